@@ -96,6 +96,11 @@ impl<'a> RuleClaim<'a> {
         if let ClaimSubject::Rule(rule) = self.subject { Some(rule) } else { None }
     }
 
+    /// Returns true if the claim is searched in a declared bound, which is so unless the new version declares none.
+    pub(super) fn has_declared_bound(&self) -> bool {
+        self.bound.is_some()
+    }
+
     pub(super) fn is_open(&self) -> bool {
         self.finding.is_none()
     }
@@ -127,7 +132,7 @@ impl<'a> RuleClaim<'a> {
     }
 
     /// Returns true if the claim is established only within a bound.
-    pub(super) fn is_bounded(&self) -> bool {
+    pub(super) fn has_bounded_finding(&self) -> bool {
         matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.bound().is_some())
     }
 

@@ -22,8 +22,8 @@ use super::samples::literal;
 use super::union::Union;
 use selvedge_spec::internal::{compare, not};
 use selvedge_spec::ir::{
-    Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System,
-    Target, Type, ValueExpr,
+    Assignment, Comparison, Effect, Entity, EntityId, Expr, Field, FieldId, Literal, RelatedChange, Root, SpanId,
+    StateId, System, Target, Type, ValueExpr,
 };
 use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
 
@@ -150,17 +150,12 @@ impl<'a> StepBuilder<'a> {
                 changes.extend(self.convert(conversion, selected, [from, split.to])?);
                 unsplit.push(not(condition));
             }
-            let to = conversion.states[old_state.0].unwrap_or_else(|| self.illegal_state(conversion, from));
+            // A row whose state is removed stays in it. The union has that state, but the row is illegal in the new
+            // version.
+            let to = conversion.states[old_state.0].unwrap_or(from);
             changes.extend(self.convert(conversion, unsplit, [from, to])?);
         }
         Ok(changes)
-    }
-
-    /// The target for rows whose state is removed: a state that only the old version has, so that the rows are illegal.
-    /// Such states follow the new ones in the union, and the removed state is one of them.
-    fn illegal_state(&self, conversion: &RowConversion, from: StateId) -> StateId {
-        let first_old = self.union.new.entity(conversion.new).states.len();
-        if from.0 >= first_old { from } else { StateId(first_old) }
     }
 
     /// The changes that take the rows with these conditions from one state to another, one for each combination of
@@ -235,25 +230,37 @@ impl<'a> StepBuilder<'a> {
         cases
     }
 
-    /// Decides the fate of a field's value in rows to which these defaults can apply.
+    /// Decides the fate of a field's value in the rows of one state. `defaults` are those that can apply in that state.
+    ///
+    /// | field | without such defaults | with such defaults |
+    /// |---|---|---|
+    /// | kept from the old version, and required there | `AlwaysKept` | `AlwaysKept` |
+    /// | kept from the old version, and optional there | `AlwaysKept` | `KeptIfPresent` |
+    /// | new, and [perhaps filled already](Self::may_be_backfilled) | `AlwaysKept` | `KeptIfPresent` |
+    /// | any other new field | `Overwritten` | `Overwritten` |
     fn stored_value(&self, conversion: &RowConversion, field: FieldId, defaults: &[&FieldDefault]) -> StoredValue {
-        // The source is the old field whose data this field keeps.
-        let source = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
-        match source {
-            None if !self.may_be_backfilled(conversion, field) => StoredValue::Overwritten,
-            Some(source) if !source.optional => StoredValue::AlwaysKept,
-            _ if defaults.is_empty() => StoredValue::AlwaysKept,
-            _ => StoredValue::KeptIfPresent,
+        let filled_where_absent =
+            if defaults.is_empty() { StoredValue::AlwaysKept } else { StoredValue::KeptIfPresent };
+        let old_field = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
+        match old_field {
+            Some(old_field) if old_field.optional => filled_where_absent,
+            Some(_) => StoredValue::AlwaysKept,
+            None if self.may_be_backfilled(conversion, field) => filled_where_absent,
+            None => StoredValue::Overwritten,
         }
     }
 
-    /// Returns true if a new field may have a value that the conversion must keep. A backfill may have filled the field
-    /// from its defaults, and in a repeated pass new code may have written it. A recomputed field is overwritten.
+    /// Returns true if a new field may already have a value that the conversion must keep. That needs a backfill, and a
+    /// field that is not recomputed each time.
     fn may_be_backfilled(&self, conversion: &RowConversion, field: FieldId) -> bool {
-        let has_default = conversion.defaults.iter().any(|default| default.field == field);
-        conversion.is_backfilled
-            && !conversion.recomputed.contains(&field)
-            && (has_default || self.pass == ConversionPass::Repeated)
+        if !conversion.is_backfilled || conversion.recomputed.contains(&field) {
+            return false;
+        }
+
+        // The defaults of all states count, because the row may have been in another state when it was filled.
+        let backfill_may_have_filled = conversion.defaults.iter().any(|default| default.field == field);
+        let new_code_may_have_written = self.pass == ConversionPass::Repeated;
+        backfill_may_have_filled || new_code_may_have_written
     }
 
     /// Rewrites an expression of a split or a default, which has the ids of the old version, for the converted row.
@@ -275,18 +282,8 @@ impl<'a> StepBuilder<'a> {
     fn name_sums(&mut self, entity: EntityId, expr: &mut Expr) {
         match expr {
             Expr::Count(_) | Expr::Sum(..) => {
-                let extended = &mut self.phased.entities[entity.0];
-                let mut field = extended.key.clone();
-                field.name.text = format!("sum {}", extended.fields.len());
-                field.wire.clone_from(&field.name.text);
-                field.ty = Type::Int;
-                field.optional = true;
-                extended.fields.push(field);
-                // As a computed number, it is never absent.
-                let named = Expr::Convert(
-                    None,
-                    Expr::Path(field_path(&self.rows.root(), FieldId(extended.fields.len() - 1))).into(),
-                );
+                let field = add_field_for_sum(&mut self.phased.entities[entity.0]);
+                let named = as_number(Expr::Path(field_path(&self.rows.root(), field)));
                 let sum = std::mem::replace(expr, named.clone());
                 let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
                 self.equations.push(equation);
@@ -300,6 +297,22 @@ impl<'a> StepBuilder<'a> {
             _ => {}
         }
     }
+}
+
+/// Appends an optional integer field to an entity.
+fn add_field_for_sum(entity: &mut Entity) -> FieldId {
+    let id = FieldId(entity.fields.len());
+    // Any field will do as a pattern, and every entity has a key.
+    let mut field = Field { ty: Type::Int, optional: true, ..entity.key.clone() };
+    field.name.text = format!("sum {}", id.0);
+    field.wire.clone_from(&field.name.text);
+    entity.fields.push(field);
+    id
+}
+
+/// Reads an optional field as a computed number, which is never absent.
+fn as_number(field: Expr) -> Expr {
+    Expr::Convert(None, field.into())
 }
 
 /// The value of a constant default; absent for a computed one.

@@ -19,12 +19,12 @@ use selvedge_sql_schema::is_constraint;
 pub(super) fn legal_world(system: &System) -> Expr {
     let entities = (0..system.entities.len()).map(EntityId);
     let rows = entities.map(|entity| all_rows(entity, legal_row(system, entity, &Root::Bound(0))));
-    let rules = system.rules.iter().filter(|rule| is_constraint(system, rule)).filter_map(invariant);
+    let rules = system.rules.iter().filter(|rule| is_constraint(system, rule)).filter_map(condition_of_rule);
     Expr::All(rows.chain(rules).collect())
 }
 
 /// The condition that a safety rule over worlds claims for every world.
-pub(super) fn invariant(rule: &Rule) -> Option<Expr> {
+pub(super) fn condition_of_rule(rule: &Rule) -> Option<Expr> {
     match (rule.kind, &rule.body) {
         (RuleKind::Always, RuleBody::World(body)) => Some(body.clone()),
         (RuleKind::Never, RuleBody::World(body)) => Some(not(body.clone())),

@@ -13,7 +13,7 @@
 //! During a backfill, the phase `Written` lies between an old command and the triggers that convert its rows.
 
 use super::backfill;
-use super::legal::{all_rows, field_path, invariant};
+use super::legal::{all_rows, condition_of_rule, field_path};
 use super::old_rows::OldRows;
 use super::phases::{OLD, Phases, WRITTEN, always};
 use super::renumber::Renumber;
@@ -80,7 +80,7 @@ impl Phases<'_> {
 
     /// The new claims, the old ones that no new rule states, and the equations of computed defaults.
     fn claims_from_step_on(&self, old_claims: Vec<Expr>, new_claims: Vec<Expr>) -> Vec<Expr> {
-        let new_rules: Vec<_> = self.union.new.rules.iter().filter_map(invariant).collect();
+        let new_rules: Vec<_> = self.union.new.rules.iter().filter_map(condition_of_rule).collect();
         let mut claims = new_claims;
         for claim in old_claims {
             if !new_rules.contains(&claim) && !claims.contains(&claim) {
@@ -95,7 +95,7 @@ impl Phases<'_> {
     /// are tried there and before the step.
     fn lemmas_of_backfill(&self, before_step: Vec<Expr>, new_claims: &[Expr]) -> Vec<Lemma> {
         let mut claims = before_step;
-        claims.extend(self.union.new.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(invariant));
+        claims.extend(self.union.new.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(condition_of_rule));
         claims.extend_from_slice(new_claims);
         claims.sort();
         claims.dedup();
@@ -116,10 +116,10 @@ fn numbered_rules(lemmas: Vec<Lemma>) -> Vec<Rule> {
 /// The conditions of a version's rules, and its inferred invariants. It leaves out the constraints, which the induction
 /// assumes anyway, and the rules with `within`, which need not hold beyond their bounds.
 fn claims_of(system: &System, inferred: &[Expr], is_excluded: &dyn Fn(&Rule) -> bool) -> Vec<Expr> {
-    let declared: Vec<_> = system.rules.iter().filter_map(invariant).collect();
+    let declared: Vec<_> = system.rules.iter().filter_map(condition_of_rule).collect();
     let is_useful = |rule: &&Rule| rule.within.is_empty() && !is_constraint(system, rule) && !is_excluded(rule);
 
-    let rules = system.rules.iter().filter(is_useful).filter_map(invariant);
+    let rules = system.rules.iter().filter(is_useful).filter_map(condition_of_rule);
     rules.chain(inferred.iter().filter(|it| !declared.contains(it)).cloned()).collect()
 }
 

@@ -12,6 +12,16 @@
 //!
 //! Suppose that only the guard of `Ship` changes. The mixed system is then the new version and one more command,
 //! `old Ship`, whose messages go to the same receivers.
+//!
+//! The system is built from the *union*, which has all items of both versions. An entity, field or command of the new
+//! version has the same index in all three systems. Only the old commands are numbered differently:
+//!
+//! ```text
+//! index          0     1      2          3
+//! new version    Pay   Ship
+//! union          Pay   Ship   old Pay    old Ship
+//! mixed system   Pay   Ship   old Ship
+//! ```
 
 use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound, first_worlds};
@@ -49,7 +59,7 @@ impl<'a> MixedSystem<'a> {
         if let Some(conversion) = union.conversions.iter().find(|it| !keeps_rows(union, it)) {
             return Err(format!("the rows of `{}` are converted", new.entity(conversion.new).name));
         }
-        if union.system.entities.len() > new.entities.len() {
+        if union.removes_entity() {
             return Err("an entity is removed".to_owned());
         }
 
@@ -103,13 +113,18 @@ impl<'a> MixedSystem<'a> {
         let RuleBody::Step(step) = &rule.body else { return Some(goals) };
         // The rule itself covers an unchanged old command, which this system does not have a second time.
         if let Some(Namesake { command, outcomes }) = namesake(self.union, rule).ok()?
-            && let Some(position) = self.union_indices.iter().position(|index| *index == command.0)
+            && let Some(mixed_id) = self.mixed_id(command)
         {
-            let command = Some(CommandId(position));
+            let command = Some(mixed_id);
             let copies = outcomes.into_iter().map(|it| StepBody { command, outcome: Some(it), ..step.clone() });
             goals.extend(copies.map(|copy| Rule { body: RuleBody::Step(copy), ..rule.clone() }));
         }
         Some(goals)
+    }
+
+    /// The id in this system of a command of the union; `None` for an unchanged old command.
+    fn mixed_id(&self, union_id: CommandId) -> Option<CommandId> {
+        self.union_indices.iter().position(|index| *index == union_id.0).map(CommandId)
     }
 
     /// The system for an induction. That lets each command get a message any number of times, or never, so it does not
@@ -146,6 +161,8 @@ impl<'a> MixedSystem<'a> {
     /// The system for a search within a bound of the new version. A search delivers a message to all its receivers, so
     /// the versions must not differ in a receiver.
     pub(super) fn for_search(&self, rules: Vec<Rule>, bound: usize, cone: &Cone<'_>) -> Result<System, String> {
+        // `new` accepts filled fields for the sake of an induction, which allows each value in them. A search would
+        // have only the values that this system writes, and so miss those that the step fills in.
         if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
             return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
         }
@@ -164,14 +181,17 @@ impl<'a> MixedSystem<'a> {
         let choice = BoundChoice::Declared(index);
         let mut bound = BoundBuilder { union, choice, purpose: Purpose::Runs, cone, numbers: &[] }.build(&union.system);
 
+        // The builder always adds the row of the phase, as an entity after those of the union.
         bound.keys.remove(phase_entity(union).0);
         bound.start = without_phase(union, bound.start);
         bound.late.clone_from(&declared.late);
 
         let mut inputs = Vec::new();
         for command in self.union_indices.iter().copied() {
-            // The bound of a phased system gives a command with a sender no values, so that takes the declared ones.
-            let source = if union.new.commands.get(command).is_some_and(has_sender) { declared } else { &bound };
+            // The builder gives no values to a command with `from` or `reads`, so that takes the declared ones. It is a
+            // new command, because `for_search` refuses a changed old one.
+            let is_new_with_sender = !union.is_old(command) && has_sender(union.declared_command(command));
+            let source = if is_new_with_sender { declared } else { &bound };
             inputs.push(source.inputs[command].clone());
         }
         bound.inputs = inputs;
@@ -196,14 +216,15 @@ fn without_phase(union: &Union<'_>, mut starts: Vec<Start>) -> Vec<Start> {
 /// has just created, which must be in the new initial state.
 fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool {
     let filled = filled_fields(conversion);
-    let mut fields = union.new.entity(conversion.new).fields.iter().zip(&conversion.sources).enumerate();
-    let has_initial_state =
-        conversion.states[union.old.entity(conversion.old).initial.0] == Some(union.new.entity(conversion.new).initial);
+    let new = union.new.entity(conversion.new);
+    // The source of a field is the old field whose data it keeps.
+    let is_kept = |field: FieldId| conversion.sources[field.0].is_some();
+    let is_satisfied = |field: FieldId| new.field(field).optional || is_kept(field) || filled.contains(&field);
 
-    has_initial_state
-        && union.keeps_states(conversion)
-        && filled.iter().all(|field| conversion.sources[field.0].is_none())
-        && fields.all(|(index, (field, source))| field.optional || source.is_some() || filled.contains(&FieldId(index)))
+    let has_initial_state = conversion.states[union.old.entity(conversion.old).initial.0] == Some(new.initial);
+    let fills_only_new_fields = !filled.iter().copied().any(is_kept);
+    let has_every_required_field = (0..conversion.sources.len()).map(FieldId).all(is_satisfied);
+    has_initial_state && union.keeps_states(conversion) && fills_only_new_fields && has_every_required_field
 }
 
 /// Lists the new fields that the step fills.

@@ -18,7 +18,7 @@
 use super::engine::MigrationEngine;
 use super::induction::old_invariants;
 use super::influence::Cone;
-use super::legal::invariant;
+use super::legal::condition_of_rule;
 use super::old_rows::{OldRows, TRUE};
 use super::renumber::Renumber;
 use super::union::Union;
@@ -49,9 +49,11 @@ pub(super) fn needs_test(union: &Union<'_>, union_invariant: &Expr) -> bool {
 }
 
 /// Returns true for an invariant of a proof that is about the service's rows alone, and that no step can test.
+///
+/// This predicts that [`RowPremises::add_proof`] would record an obstacle, so that the prover can try to do without the
+/// invariant. One about messages or outside rows is no obstacle: it is not tested but [assumed](RowPremises::assume).
 pub(super) fn is_obstacle(union: &Union<'_>, union_invariant: &Expr) -> bool {
-    let is_stored = |entity: EntityId| entity.0 < union.new.entities.len() && !union.new.is_outside(entity);
-    if !Cone::of_condition(union, union_invariant).entities().all(is_stored) {
+    if !Cone::of_condition(union, union_invariant).entities().all(|entity| union.is_stored(entity)) {
         return false;
     }
     match OldRows::new(union).expr(union_invariant) {
@@ -67,7 +69,8 @@ impl RowPremises {
         }
     }
 
-    /// Adds the invariants of an induction over both versions.
+    /// Adds the invariants of an induction over both versions. The prover lists those about messages and outside rows
+    /// separately, in `Proofs::beyond_service`, and they are left to the caller.
     pub(super) fn add_proof(&mut self, union: &Union<'_>, proofs: &Proofs) {
         self.row_limits.extend(proofs.row_limits.clone());
         for union_invariant in &proofs.invariants {
@@ -84,15 +87,10 @@ impl RowPremises {
     pub(super) fn add_search(&mut self, engine: &MigrationEngine<'_>, cone: &Cone<'_>) {
         let union = engine.union;
         let is_wanted = |old_condition: &Expr| is_assumed_by_search(union, cone, old_condition);
-        let (left_out_rules, rules): (Vec<_>, Vec<_>) =
-            union.old.rules.iter().partition(|rule| is_left_out(union, rule));
-        let left_out: Vec<_> = left_out_rules.into_iter().filter_map(invariant).collect();
 
-        // A rule that reads the clock can be false while a timer is late. It counts only if induction proves it.
-        let mut old_conditions: Vec<_> =
-            rules.into_iter().filter_map(invariant).filter(|it| is_wanted(it) && !it.reads_clock()).collect();
-        match old_invariants(engine, &is_wanted) {
-            Ok(inferred) => old_conditions.extend(inferred.into_iter().filter(|it| !left_out.contains(it))),
+        let mut old_conditions = stated_conditions(union, &is_wanted);
+        match proved_conditions(engine, &is_wanted) {
+            Ok(proved) => old_conditions.extend(proved),
             Err(reason) => self.without_inference = Some(reason),
         }
 
@@ -108,6 +106,27 @@ impl RowPremises {
         }
         Ok(())
     }
+}
+
+/// The wanted conditions that the old rules state, which count without a proof. A rule that reads the clock is not
+/// among them, because it can be false while a timer is late.
+fn stated_conditions(union: &Union<'_>, is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Expr> {
+    let rules = union.old.rules.iter().filter(|rule| !is_left_out(union, rule));
+    rules.filter_map(condition_of_rule).filter(|it| is_wanted(it) && !it.reads_clock()).collect()
+}
+
+/// The wanted conditions that induction proves for the old version, or the reason why Z3 did not answer.
+///
+/// The induction proves old rules as well as inferred invariants. So a rule that reads the clock can be among the
+/// results, and the rules that get no test have to be removed from them.
+fn proved_conditions(engine: &MigrationEngine<'_>, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, String> {
+    let union = engine.union;
+    let left_out_rules = union.old.rules.iter().filter(|rule| is_left_out(union, rule));
+    let left_out: Vec<_> = left_out_rules.filter_map(condition_of_rule).collect();
+
+    let mut proved = old_invariants(engine, is_wanted)?;
+    proved.retain(|condition| !left_out.contains(condition));
+    Ok(proved)
 }
 
 /// Returns a condition with its words for the user, or the reason why no step can test it.
@@ -140,7 +159,7 @@ fn is_left_out(union: &Union<'_>, rule: &Rule) -> bool {
 /// Returns true if a condition is the claim of an old rule. The invariant of a proof has been to the union and back,
 /// which can simplify it, so the claim is also compared after that round trip.
 fn states_condition(union: &Union<'_>, old_rule: &Rule, old_condition: &Expr) -> bool {
-    let Some(claim) = invariant(old_rule) else { return false };
+    let Some(claim) = condition_of_rule(old_rule) else { return false };
     let after_round_trip = || OldRows::new(union).expr(&Renumber::new(union).expr(&claim));
     claim == *old_condition || after_round_trip().as_ref() == Some(old_condition)
 }

@@ -2,6 +2,9 @@
 //!
 //! That system runs the commands of both versions at once. Not all its runs are real, so a violation there only leaves
 //! a claim *open*, which means without a finding. The *step* is the SQL that converts the stored rows.
+//!
+//! A *premise* is an assumption about the stored data. Each invariant of a proof becomes one: the step tests it if it
+//! can, and one about messages or outside rows is only printed.
 
 use super::bounds::BoundChoice;
 use super::claim::RuleClaim;
@@ -11,13 +14,14 @@ use super::influence::Cone;
 use super::mixed::MixedSystem;
 use super::premises::{RowPremises, is_obstacle};
 use super::union::Union;
+use selvedge_engine::report::Report;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs};
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Expr, Rule, RuleBody, RuleKind};
 use std::collections::BTreeMap;
 
-/// What a search assumes. Tests of the stored rows alone would not show that they fit the rest.
+/// The premise of a search. Tests of the stored rows alone would not show that they fit the rest.
 const SEARCH_PREMISE: &str =
     "that the commands of the two versions can produce the stored rows, the messages and the outside rows together";
 
@@ -54,6 +58,33 @@ fn is_goal(claim: &RuleClaim<'_>) -> bool {
     ProofRole::of(claim) == ProofRole::Goal
 }
 
+/// The invariants that the prover tries to do without once it has a proof, so that there are fewer premises. Trying
+/// takes twice as long as the proof, so it needs a reason.
+#[derive(Clone, Copy)]
+enum AvoidedInvariants {
+    All,
+    /// Only those about stored rows that the step cannot test in SQL.
+    Untestable,
+}
+
+impl AvoidedInvariants {
+    fn choose(union: &Union<'_>, claims: &[RuleClaim<'_>]) -> Self {
+        // The user does not want the step to test a skipped rule, and any invariant may be such a rule.
+        let skips_rules = !union.options.skipped_rules.is_empty();
+        // A goal about outside rows needs premises about them anyway, such as "each charge at the provider has an
+        // order". Without such a goal, a smaller proof may need none of these, which nothing can test.
+        let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside());
+        if skips_rules || !has_outside_goal { Self::All } else { Self::Untestable }
+    }
+
+    fn includes(self, union: &Union<'_>, invariant: &Expr) -> bool {
+        match self {
+            Self::All => true,
+            Self::Untestable => is_obstacle(union, invariant),
+        }
+    }
+}
+
 /// The methods that work on the mixed system. Each adds to `premises` what its findings assume of the stored data.
 pub(super) struct MessageJudge<'j> {
     pub(super) engine: &'j MigrationEngine<'j>,
@@ -62,7 +93,10 @@ pub(super) struct MessageJudge<'j> {
 }
 
 impl MessageJudge<'_> {
-    /// Proves some goals, and gives the others a reason. Returns the proofs if an induction has run.
+    /// Proves some goals. Returns the proofs if an induction has run.
+    ///
+    /// A goal gets a reason if the induction fails on it or cannot run. It gets none if it alone is left out of the
+    /// induction.
     pub(super) fn prove(
         &self,
         claims: &mut [RuleClaim<'_>],
@@ -96,18 +130,19 @@ impl MessageJudge<'_> {
     fn induction(&self, claims: &[RuleClaim<'_>], inference: Inference) -> Result<(Vec<Rule>, Proofs), String> {
         let mixed = MixedSystem::new(self.with_outside)?;
         let used = claims.iter().filter(|claim| ProofRole::of(claim) != ProofRole::Unused).filter_map(RuleClaim::rule);
-        // The mixed system declines a rule that a proof in it would not establish. The error names the two causes.
+        // `goals` leaves out a rule that reads a field which the step fills, or an input which the old command lacks. A
+        // proof in the mixed system would not establish such a rule.
         let rules: Vec<_> = used.filter_map(|rule| mixed.goals(rule)).flatten().collect();
         let is_rule_of_goal = |rule: &Rule| claims.iter().any(|claim| is_goal(claim) && claim.name() == rule.name.text);
         if !rules.iter().any(is_rule_of_goal) {
             return Err("it reads a field that the step fills, or an input that the old command lacks".to_owned());
         }
 
-        let has_outside_goal = claims.iter().any(|claim| is_goal(claim) && claim.is_outside());
+        let avoided = AvoidedInvariants::choose(self.with_outside, claims);
         let task = ProofTask {
             inference,
             is_goal: &is_rule_of_goal,
-            is_costly: &|invariant| self.is_costly(invariant, has_outside_goal),
+            is_costly: &|invariant| avoided.includes(self.with_outside, invariant),
             // The mixed system does not model the filling of new fields, which could make such an invariant false.
             is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.with_outside, invariant)),
         };
@@ -115,33 +150,19 @@ impl MessageJudge<'_> {
         Ok((rules, proofs))
     }
 
-    /// Returns true if the prover should try to do without an invariant, which would become a premise about the stored
-    /// data. Trying takes twice as long as the proof, so it needs a reason.
-    fn is_costly(&self, invariant: &Expr, has_outside_goal: bool) -> bool {
-        // Any invariant may be one of the rules that the user skips.
-        if !self.with_outside.options.skipped_rules.is_empty() {
-            return true;
-        }
-        // A smaller proof may need no premise about outside rows at all.
-        if !has_outside_goal {
-            return true;
-        }
-        // It is about stored rows, but no SQL can test it.
-        is_obstacle(self.with_outside, invariant)
-    }
-
     /// Establishes some open claims within their bounds, and gives the others a reason.
     pub(super) fn search_bounds(&self, claims: &mut [RuleClaim<'_>], premises: &mut RowPremises) {
+        let user_names_bound = self.engine.options.bound.is_some();
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for goal in claims.iter_mut().filter_map(search_goal) {
             // A bound establishes a safety rule only if the user asks for that, by `within` or `--bound`.
-            if !goal.claim.is_unbounded_safety() || self.engine.options.bound.is_some() {
+            if !goal.claim.is_unbounded_safety() || user_names_bound {
                 by_bound.entry(goal.claim.bound).or_default().push(goal);
             }
         }
 
-        for (bound, mut open) in by_bound {
-            if let Err(reason) = self.search(bound, &mut open) {
+        for (bound_index, mut open) in by_bound {
+            if let Err(reason) = self.search(bound_index, &mut open) {
                 open.iter_mut().for_each(|goal| give_up(goal.claim, &reason));
             } else if open.iter().any(|goal| goal.claim.finding.is_some()) {
                 premises.assume(SEARCH_PREMISE.to_owned());
@@ -149,41 +170,45 @@ impl MessageJudge<'_> {
         }
     }
 
-    fn search(&self, bound: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
+    /// Searches the declared bound at an index. Fails with the reason if the search cannot run.
+    fn search(&self, bound_index: Option<usize>, open: &mut [SearchGoal<'_, '_>]) -> Result<(), String> {
         let mixed = MixedSystem::new(self.with_outside)?;
-        let bound = bound.ok_or("the new version has no bound; `selvedge check` prints one")?;
-        let choice = BoundChoice::Declared(bound);
+        let bound_index = bound_index.ok_or("the new version has no bound; `selvedge check` prints one")?;
+        let choice = BoundChoice::Declared(bound_index);
         let within = choice.describe(self.with_outside.new);
         let mut cone = Cone::new(self.with_outside);
         open.iter().for_each(|goal| cone.add_rule(&goal.rule));
         let cone = cone.closed();
 
         self.engine.announce(&within, open.iter().map(|goal| goal.claim.name()));
-        let system = mixed.for_search(rules_of(open), bound, &cone)?;
+        let system = mixed.for_search(rules_of(open), bound_index, &cone)?;
         let report = self.engine.check(&self.engine.declaration(system), None)?;
         for SearchGoal { claim, .. } in open.iter_mut() {
-            let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
-            let failure = match (verdict, &report.incomplete) {
-                (Some(Verdict::Holds), None) if let Some(reason) = claim.gap_in_bound(self.with_outside, choice) => {
-                    reason
-                }
-                // The only success: the claim gets a finding instead of a failure.
-                (Some(Verdict::Holds), None) => {
-                    claim.finding = ClaimEvidence::of_search(&report, claim.name(), choice, self.with_outside.new)
-                        .map(established_with_messages);
-                    continue;
-                }
-                (Some(Verdict::Violated), _) => {
-                    format!("it fails within {within} if both versions go on running, with any delays")
-                }
-                (_, Some(reason)) => format!("the search within {within} is incomplete: {reason}"),
-                // This premise is the rule's own condition, not an assumption about the stored data.
-                (Some(Verdict::Vacuous), None) => format!("its premise never holds within {within}"),
-                (Some(Verdict::Incomplete) | None, None) => format!("the search within {within} does not decide it"),
-            };
-            claim.failures.mixed = Some(failure);
+            if let Some(reason) = self.failure_of_search(claim, &report, choice) {
+                claim.failures.mixed = Some(reason);
+            } else {
+                let evidence = ClaimEvidence::of_search(&report, claim.name(), choice, self.with_outside.new);
+                claim.finding = evidence.map(established_with_messages);
+            }
         }
         Ok(())
+    }
+
+    /// The reason why a search does not establish a claim, or `None` if it does.
+    fn failure_of_search(&self, claim: &RuleClaim<'_>, report: &Report, choice: BoundChoice) -> Option<String> {
+        let within = choice.describe(self.with_outside.new);
+        let verdict = report.rules.iter().find(|rule| rule.name == claim.name()).map(|rule| rule.verdict);
+        match (verdict, &report.incomplete) {
+            // The claim holds in a complete search. That suffices unless the bound leaves out a command.
+            (Some(Verdict::Holds), None) => claim.gap_in_bound(self.with_outside, choice),
+            (Some(Verdict::Violated), _) => {
+                Some(format!("it fails within {within} if both versions go on running, with any delays"))
+            }
+            (_, Some(reason)) => Some(format!("the search within {within} is incomplete: {reason}")),
+            // In this message, "premise" means the `P` of a rule `P implies Q`.
+            (Some(Verdict::Vacuous), None) => Some(format!("its premise never holds within {within}")),
+            (Some(Verdict::Incomplete) | None, None) => Some(format!("the search within {within} does not decide it")),
+        }
     }
 }
 

@@ -3,8 +3,12 @@
 //! A command is given by its index in the union of both versions, and each domain has the ids of that union. A bound
 //! of the old version has other ids, so its values are translated as they are read.
 //!
+//! A *declared* bound is written in the new version, and is paired with a bound of the old version. The *own bound* of
+//! a command is the one of its version. A *small* bound is made up: it has no own bounds, and its inputs get samples.
+//!
 //! An old input also *borrows* the values of a new input with its name. If the old bound gives `amount` the value 5 and
-//! the new one 7, the old command gets both: the new rules are checked for 7, so old rows must be able to have it.
+//! the new one 7, the old command gets both: the new rules are checked for 7, so old rows must be able to have it. An
+//! input that is a key borrows no values, because the keys of an entity already come from both bounds.
 
 use super::BoundBuilder;
 use crate::migrate::influence::CommandInput;
@@ -69,15 +73,22 @@ impl<'a> BoundBuilder<'a> {
         let own = self.own_values(command, position);
         let borrowed = if self.union.is_old(command) { self.borrowed_values(field) } else { None };
 
-        match (self.keyed_entity(command, position), own) {
-            (Some(_), Some(own)) if self.restricts_keys(command, position) => InputSource::Declared(own),
-            (Some(entity), own) => {
-                let may_be_absent = own.as_ref().or(borrowed).map_or(field.optional, |values| values.contains(&None));
-                InputSource::AllKeys { entity, may_be_absent }
-            }
-            (None, None) if borrowed.is_none() => InputSource::Samples,
-            (None, own) => InputSource::Declared(own.iter().chain(borrowed).flatten().cloned().collect()),
+        if let Some(entity) = self.keyed_entity(command, position) {
+            // The declared values decide whether the key can be absent. Borrowed ones count only if there are no
+            // others.
+            let may_be_absent = own.as_ref().or(borrowed).map_or(field.optional, |values| values.contains(&None));
+            return match own {
+                Some(own) if self.restricts_keys(command, position) => InputSource::Declared(own),
+                _ => InputSource::AllKeys { entity, may_be_absent },
+            };
         }
+
+        if own.is_none() && borrowed.is_none() {
+            return InputSource::Samples;
+        }
+        let mut values = own.unwrap_or_default();
+        values.extend(borrowed.into_iter().flatten().cloned());
+        InputSource::Declared(values)
     }
 
     /// The entity of the union whose key an input is, if it is a key.
@@ -117,16 +128,22 @@ impl<'a> BoundBuilder<'a> {
 
     /// Returns true if the own bound of a command gives an input only some of the keys of an entity.
     fn restricts_keys(&self, command: usize, position: usize) -> bool {
+        let Some(bound) = self.own_bound(command) else { return false };
+
+        // Both lists come from that bound, so the ids here are those of the command's version, not those of the union.
         let (_, id) = self.union.locate(command);
         let declared = self.union.declared_command(command);
         let entity = if let Type::Ref(entity) = declared.inputs[position].ty { entity } else { declared.entity };
-        self.own_bound(command).is_some_and(|it| !it.inputs[id.0][position].iter().flatten().eq(&it.keys[entity.0]))
+        let given_keys = bound.inputs[id.0][position].iter().flatten();
+        let all_keys = &bound.keys[entity.0];
+        given_keys.ne(all_keys)
     }
 
     /// The values of an input that no bound declares. One value is enough if no rule depends on the input.
     fn sampled_values(&self, command: usize, position: usize, samples: &SampleValues) -> Domain {
         let (version, declared) = self.union.declared(command);
         let Field { ty, optional, .. } = &declared.inputs[position];
+        // The cone has the columns and inputs on which the rules depend.
         let is_relevant = self.cone.inputs().contains(&CommandInput { command, position });
 
         let mut domain = if *optional { vec![None] } else { Vec::new() };

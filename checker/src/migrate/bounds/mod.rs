@@ -10,6 +10,14 @@
 //! joined      2, 1            5, 7                    7
 //! ```
 //!
+//! A *small* bound is made up, but takes its first worlds and its assumptions about time from declared bounds:
+//!
+//! | part | for a declared bound | for a small bound |
+//! |---|---|---|
+//! | keys and values | that bound and its old counterpart | samples |
+//! | first rows of old tables | its old counterpart | the first old bound |
+//! | first rows of added tables | that bound | the new bound that `--bound` names, or else the first |
+//!
 //! This file has the keys and the first worlds. `domains` has the values of the inputs.
 
 mod domains;
@@ -65,9 +73,13 @@ impl BoundChoice {
     }
 }
 
+/// The rows that the added tables have in one first world. It can be empty.
+type AddedRows = Vec<FirstRow>;
+
 pub(super) struct BoundBuilder<'a> {
     pub(super) union: &'a Union<'a>,
     pub(super) choice: BoundChoice,
+    /// The method that gets the bound: a search for safety, a search for rules about runs, or an induction.
     pub(super) purpose: Purpose,
     /// The columns and inputs on which the rules depend. Only these inputs get several samples.
     pub(super) cone: &'a Cone<'a>,
@@ -142,7 +154,7 @@ impl<'a> BoundBuilder<'a> {
         }
 
         let mut starts = Vec::new();
-        for added in self.added_rows() {
+        for added in self.choices_of_added_rows() {
             for old_rows in &old_starts {
                 let rows = old_rows.iter().chain(&added).chain([&phase]).cloned().collect();
                 starts.push(Start { at: SpanId::default(), rows });
@@ -167,32 +179,36 @@ impl<'a> BoundBuilder<'a> {
         FirstRow { entity, key: renumber.literal_of(&old_entity.key.ty, &old.key), states, fields }
     }
 
-    /// The choices of rows for the new entities that no command fills. Old code does not read them, so they can exist
-    /// from the start.
-    fn added_rows(&self) -> Vec<Vec<FirstRow>> {
-        let no_rows = vec![Vec::new()];
+    /// The alternatives for the first rows of the *added tables*: those that only the new version has, and that no
+    /// command fills. Old code does not read them, so their rows can exist from the start.
+    ///
+    /// If the new version adds `Plan`, and its bound starts with the plan `basic`, a search for safety has two
+    /// alternatives: no plan, and `basic`.
+    fn choices_of_added_rows(&self) -> Vec<AddedRows> {
+        let only_empty_tables = vec![AddedRows::new()];
         match self.purpose {
             // An induction has commands that enter such rows.
-            Purpose::Induction => no_rows,
+            Purpose::Induction => only_empty_tables,
             // The tables are empty right after the conversion, and somebody fills them later.
-            Purpose::Safety => [no_rows, self.declared_added_rows()].concat(),
+            Purpose::Safety => [only_empty_tables, self.declared_added_rows()].concat(),
             // A rule about runs may wait until the tables are filled.
             Purpose::Runs => {
-                let declared = self.declared_added_rows();
-                if declared.is_empty() { no_rows } else { declared }
+                let declared_choices = self.declared_added_rows();
+                if declared_choices.is_empty() { only_empty_tables } else { declared_choices }
             }
         }
     }
 
-    /// The rows of those entities in each first world of the new version that has some.
-    fn declared_added_rows(&self) -> Vec<Vec<FirstRow>> {
+    /// The rows of the added tables in each first world of the new version that has some.
+    fn declared_added_rows(&self) -> Vec<AddedRows> {
         let added: Vec<_> = self.union.entered_by_hand().filter(|entity| !self.union.has_old_rows(*entity)).collect();
 
-        // A small bound declares no rows, so it takes them from the bound that gives it its assumptions about time.
-        let starts = self.union.assuming_bounds(self.choice).new.into_iter().flat_map(|bound| &bound.start);
+        // Unlike `new_bound`, this gives a declared bound for a small one too.
+        let new_bound = self.union.assuming_bounds(self.choice).new;
+        let starts = new_bound.into_iter().flat_map(|bound| &bound.start);
         let choices =
             starts.map(|start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect());
-        choices.filter(|rows: &Vec<_>| !rows.is_empty()).collect()
+        choices.filter(|rows: &AddedRows| !rows.is_empty()).collect()
     }
 
     /// The keys of both bounds, so that each version can address the rows of the other.
@@ -200,7 +216,7 @@ impl<'a> BoundBuilder<'a> {
         let system = &self.union.system;
         let ty = system.identity(entity);
         let mut keys: Vec<Literal> = self.new_bound().and_then(|it| it.keys.get(entity.0)).cloned().unwrap_or_default();
-        if self.new_bound().is_some()
+        if matches!(self.choice, BoundChoice::Declared(_))
             && let Some(bound) = self.old_bound()
             && let Some(old_entity) = self.union.ids.old_entity(entity)
         {

@@ -14,7 +14,7 @@ pub(in crate::migrate) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
     // A rule over steps also sees the outcomes that change nothing.
     for rule in &union.new.rules {
         if let RuleBody::Step(step) = &rule.body {
-            cone.watched.insert(step.entity);
+            cone.entities_with_step_rule.insert(step.entity);
         }
     }
 

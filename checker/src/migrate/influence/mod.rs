@@ -52,7 +52,7 @@ pub(super) struct Cone<'a> {
     inputs: BTreeSet<CommandInput>,
     /// The entities that a rule over steps judges. Each of their steps counts, even one that changes no column of the
     /// cone.
-    watched: BTreeSet<EntityId>,
+    entities_with_step_rule: BTreeSet<EntityId>,
     /// True if the cone has the waiting messages. It has all or none, because messages hold each other back.
     has_messages: bool,
     /// True if the cone has the time: something in it reads the clock, or has a `delay`.
@@ -62,8 +62,8 @@ pub(super) struct Cone<'a> {
 impl<'a> Cone<'a> {
     /// The empty cone.
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        let (columns, inputs, watched) = Default::default();
-        Self { union, columns, inputs, watched, has_messages: false, has_time: false }
+        let (columns, inputs, entities_with_step_rule) = Default::default();
+        Self { union, columns, inputs, entities_with_step_rule, has_messages: false, has_time: false }
     }
 
     /// The columns and inputs that a rule of the new version reads directly.
@@ -92,7 +92,7 @@ impl<'a> Cone<'a> {
             RuleBody::World(condition) => self.add_expr(condition, &world),
             RuleBody::Step(step) => {
                 self.add_states(step.entity);
-                self.watched.insert(step.entity);
+                self.entities_with_step_rule.insert(step.entity);
                 self.add_expr(&step.condition, &PathRoots::new(Some(step.entity), step.command));
             }
             RuleBody::Run(run) => {

@@ -11,7 +11,8 @@
 //! ```
 //!
 //! The slice ends with the values of `id` and `amount`, and the assumptions about the command's time. Writing it adds
-//! all that it mentions to the cone, here `limit` and the two inputs.
+//! all that it mentions to the cone, here `limit` and the two inputs. A larger cone can give a longer slice, so
+//! `closure` writes all slices again until the cone stops growing, and uses only those of that last round.
 //!
 //! Slices are only compared between the old and the new version. Equal texts must have equal meanings, so they use the
 //! names of the union of both versions, which are distinct. A needless difference only makes a command count as
@@ -45,7 +46,7 @@ pub(super) fn slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines) -> 
     cone.add_rows(command.entity);
     cone.has_messages |= command.from.is_some();
     cone.has_time |= union.has_delay(index);
-    let writer = SliceWriter { cone, union, index, command, reading_order: Vec::new() };
+    let writer = SliceWriter { cone, union, index, command, inputs_read: InputsRead::default() };
     Some(writer.write(&command.outcomes[..=last], deadlines))
 }
 
@@ -67,21 +68,39 @@ fn is_message(cone: &Cone<'_>, index: usize, emission: &Emission) -> bool {
 fn is_relevant(cone: &Cone<'_>, change: Change<'_>) -> bool {
     let has = |slot| cone.has(change.entity, slot);
     let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
-    cone.watched.contains(&change.entity)
+    cone.entities_with_step_rule.contains(&change.entity)
         || (matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete) && has(Slot::Key))
         || (matches!(change.effect, Effect::Move(_)) && has(Slot::State))
         || fields.any(|field| has(Slot::Field(*field)))
 }
 
-/// The writer of one slice.
+/// The positions of the inputs that a slice has read so far, in order and with repeats.
+///
+/// A slice names an input by its first place in this list, so that renaming the input changes no slice. `Withdraw`
+/// reads its key first and then `amount`, so the slice calls them `0` and `1`.
+#[derive(Default)]
+struct InputsRead(Vec<usize>);
+
+impl InputsRead {
+    fn record(&mut self, positions: impl IntoIterator<Item = usize>) {
+        self.0.extend(positions);
+    }
+
+    /// The first place of the input at a position, or `None` if it has not been read yet.
+    fn rank(&self, position: usize) -> Option<usize> {
+        self.0.iter().position(|read| *read == position)
+    }
+}
+
+/// The writer of one slice. Each `describe_*` method returns a text, and also adds what that text reads to `cone` and
+/// to `inputs_read`. So the order of the calls decides the names of the inputs.
 struct SliceWriter<'c, 'a> {
     cone: &'c mut Cone<'a>,
     union: &'a Union<'a>,
     /// The index of `command` in the union.
     index: usize,
     command: &'a Command,
-    /// The position of the input for each read so far. The text names an input by its first place in this list.
-    reading_order: Vec<usize>,
+    inputs_read: InputsRead,
 }
 
 impl SliceWriter<'_, '_> {
@@ -103,6 +122,7 @@ impl SliceWriter<'_, '_> {
             parts.extend(self.describe_outcome(outcome, &scope));
         }
 
+        // This comes last, because the outcomes have added the inputs that they read to the cone.
         let inputs = self.describe_inputs();
         format!("{parts:?} {inputs:?} {}", self.union.timing(self.index))
     }
@@ -209,7 +229,7 @@ impl SliceWriter<'_, '_> {
     fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
         let reads = ExprReads::of(expr, scope);
         self.cone.add_reads(&reads, scope.command);
-        self.reading_order.extend(reads.inputs);
+        self.inputs_read.record(reads.inputs);
 
         // The printer knows a bound row only from its quantifier, so each row of the scope gets one.
         let quantified = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
@@ -247,14 +267,14 @@ impl SliceWriter<'_, '_> {
 
     fn read_input(&mut self, position: usize) {
         self.cone.add_input(CommandInput { command: self.index, position });
-        self.reading_order.push(position);
+        self.inputs_read.record([position]);
     }
 
-    /// Names an input by the order of reading, so that renaming it changes no slice. It keeps its declared name if the
-    /// cone is that of a rule over steps, which can refer to that name.
+    /// Names an input by its rank, once its read is recorded. It keeps its declared name if the cone is that of a rule
+    /// over steps, which can refer to that name.
     fn input_name(&self, position: usize) -> String {
-        let has_rule_over_steps = !self.cone.watched.is_empty();
-        match self.reading_order.iter().position(|read| *read == position) {
+        let has_rule_over_steps = !self.cone.entities_with_step_rule.is_empty();
+        match self.inputs_read.rank(position) {
             Some(rank) if !has_rule_over_steps => rank.to_string(),
             _ => self.command.inputs[position].name.text.clone(),
         }

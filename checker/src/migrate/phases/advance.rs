@@ -11,8 +11,10 @@
 //!
 //! `converted` is the step. The arrows out of `Converted` are its commit, which needs rows that are legal in the new
 //! version. `converted again` is the triggers of a backfill, which convert what the old command has written.
+//! Online, `switched` is enabled only in a search for rules about runs. Safety does not need `New`, because `Both` has
+//! all its steps.
 
-use super::{Phases, Purpose};
+use super::{FALSE, Phases, Purpose};
 use crate::migrate::conversion::{ConversionPass, ConversionStep, StepBuilder, SumEncoding};
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
@@ -91,6 +93,10 @@ pub(in crate::migrate) fn add_move(
     MoveId(moves.len() - 1)
 }
 
+fn has_no_rows(entity: EntityId) -> Expr {
+    all_rows(entity, FALSE)
+}
+
 impl Phases<'_> {
     /// Adds the entity of the phase to a system, with the moves and fields that the step needs. Returns the command
     /// that advances the phase.
@@ -107,8 +113,22 @@ impl Phases<'_> {
         self.advance(template.commands.remove(0), system)
     }
 
-    /// Completes the template's command, which advances the phase. Its outcome `converted` is the step.
+    /// Completes the template's command, which advances the phase. The result has these outcomes:
+    ///
+    /// | outcome | guard online | guard offline | effect |
+    /// |---|---|---|---|
+    /// | `created`, `other` | as in the template | the same | none |
+    /// | `converted` | in `Old` | the same | the step |
+    /// | `overlapping` | in `Converted`, with legal rows | false | to `Both` |
+    /// | `switched` | in `Both` for rules about runs, else false | in `Converted`, with legal rows | to `New` |
+    /// | `converted again`, with a backfill | in `Written` | the same | the triggers |
+    /// | `closed` | otherwise | the same | none |
+    ///
+    /// An induction starts from any world, so `with_assumptions` adds its second argument to a guard there. A search
+    /// visits only reachable worlds, and ignores that argument.
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
+        // An induction cannot compute a sum within the step. It reads an extra field instead, and `equations` says that
+        // each such field equals its sum.
         let sums = if self.purpose == Purpose::Induction { SumEncoding::ExtraField } else { SumEncoding::Inline };
         let ConversionStep { changes, equations } =
             StepBuilder::of_all_rows(self.union, system, ConversionPass::First, sums).into_step()?;
@@ -116,32 +136,31 @@ impl Phases<'_> {
         // The tables that the step creates have no rows before it.
         let added = (0..self.union.new.entities.len()).map(EntityId);
         let added = added.filter(|id| !self.union.has_old_rows(*id));
-        let added_are_empty = Expr::All(added.map(|id| all_rows(id, Expr::Any(Vec::new()))).collect());
+        let added_are_empty = Expr::All(added.map(has_no_rows).collect());
         let in_phase = |phase| Expr::In(Root::Row, [phase].into());
         let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
 
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
             unreachable!("the template has six outcomes")
         };
-        // The first worlds have the row of the phase. Deleting it ends a run, which must then stay ended.
+        // The first worlds have the row of the phase. An ending gate (see `gates`) deletes it to end a run, and this
+        // command must not create it again.
         created.effect = Effect::Keep;
-        converted.guard = Some(self.assuming(in_phase(OLD), &[&self.old_legal, &added_are_empty, &equations]));
+        converted.guard = Some(self.with_assumptions(in_phase(OLD), &[&self.old_legal, &added_are_empty, &equations]));
         converted.also = changes;
 
-        let never = Expr::Any(Vec::new());
         if self.union.offline {
-            overlapping.guard = Some(never);
+            overlapping.guard = Some(FALSE);
             switched.guard = Some(commits);
         } else {
             overlapping.guard = Some(commits);
-            // `Both` has all steps of `New`, so only a rule about runs needs the end of the old code.
-            switched.guard = Some(if self.purpose == Purpose::Runs { in_phase(BOTH) } else { never });
+            switched.guard = Some(if self.purpose == Purpose::Runs { in_phase(BOTH) } else { FALSE });
         }
 
         if self.union.has_backfill() {
             let ConversionStep { changes: also, equations } =
                 StepBuilder::of_all_rows(self.union, system, ConversionPass::Repeated, sums).into_step()?;
-            let guard = Some(self.assuming(in_phase(WRITTEN), &[&self.old_legal, &equations]));
+            let guard = Some(self.with_assumptions(in_phase(WRITTEN), &[&self.old_legal, &equations]));
             let wire = "converted again".to_owned();
             let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN_MOVE), also, wire, ..converted.clone() };
             // It goes before the outcome `otherwise`, and after `switched`, which has to keep its number.

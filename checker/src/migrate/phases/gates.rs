@@ -13,11 +13,16 @@
 //!
 //! Rules over steps apply in `Both`, `New` and `Written`. They would judge the answer of a plain gate there, although
 //! it is no real step. Where that can happen, an *ending gate* comes first. It deletes the row of the phase, without
-//! which no rule applies and no command executes.
+//! which no rule applies and no command executes. Offline, with a rule over all steps, the old `Pay` becomes:
+//!
+//! ```text
+//! old Pay:  closed when the phase is in {Both, New} and is not Old => keep, and delete the row of the phase;
+//!           closed when the phase is not Old                       => keep;  then the old outcomes
+//! ```
 
 use super::advance::{BOTH, NEW, OLD, WRITTEN};
-use super::{Phases, change, guarded};
-use selvedge_spec::ir::{CommandId, Effect, Expr, Outcome, OutcomeId, Rule, RuleBody, System, Target};
+use super::{FALSE, Phases, change, guarded};
+use selvedge_spec::ir::{Command, CommandId, Effect, Expr, Outcome, OutcomeId, Rule, RuleBody, System, Target};
 
 /// The code that executes a command.
 #[derive(Clone, Copy)]
@@ -52,30 +57,32 @@ impl JudgedSteps {
 }
 
 impl Phases<'_> {
-    /// The gates for the commands of an executor, in their order. `pattern` is an outcome that changes nothing.
-    pub(super) fn gates(&self, executor: Executor, judged: JudgedSteps, pattern: &Outcome) -> Vec<Outcome> {
+    /// Puts the gates before the outcomes of a command. `pattern` is an outcome that changes nothing.
+    pub(super) fn add_gates(&self, command: &mut Command, executor: Executor, judged: JudgedSteps, pattern: &Outcome) {
         let is_closed = Expr::Not(self.runs(executor).into());
 
         let mut gates = Vec::new();
-        if self.has_ending_gate(executor, judged) {
-            let ends_when = match executor {
-                Executor::OldCode | Executor::Backfill => is_closed.clone(),
-                // This gate never answers. It only keeps the ids of the outcomes independent of the rules.
-                Executor::NewCode if judged == JudgedSteps::None => Expr::Any(Vec::new()),
-                Executor::NewCode => self.is_in([WRITTEN]),
-            };
+        if let Some(ends_when) = self.ending_condition(executor, judged, &is_closed) {
             gates.push(self.ending_gate(pattern, ends_when));
         }
         gates.push(guarded(pattern, is_closed));
-        gates
+        command.outcomes.splice(..0, gates);
     }
 
     /// The condition under which an executor runs.
+    ///
+    /// An induction starts from any world, so `with_assumptions` adds its second argument there: the constraints that
+    /// the stored rows satisfy. A search visits only reachable worlds, and ignores that argument.
     fn runs(&self, executor: Executor) -> Expr {
-        let before_step = || self.assuming(self.is_in([OLD]), &[&self.old_legal]);
+        let before_step = || self.with_assumptions(self.is_in([OLD]), &[&self.old_legal]);
         match executor {
-            Executor::OldCode if self.union.offline => Expr::Any(vec![before_step()]),
-            Executor::OldCode => Expr::Any(vec![before_step(), self.old_code_overlaps()]),
+            Executor::OldCode => {
+                let mut periods = vec![before_step()];
+                if !self.union.offline {
+                    periods.push(self.old_code_overlaps());
+                }
+                Expr::Any(periods)
+            }
             Executor::NewCode => self.new_code_runs(),
             Executor::Backfill => before_step(),
         }
@@ -86,25 +93,35 @@ impl Phases<'_> {
         let mut overlaps = vec![self.is_in([BOTH])];
         if self.union.options.hold_back {
             // A row that old code cannot read exists only after that code has stopped. So old commands need legal
-            // rows, and `Both` stands for the time after them too.
+            // rows, and `Both` stands for the time after them too. A search needs this condition as well, so it is
+            // not enough to assume it below.
             overlaps.push(self.old_legal.clone());
         }
-        self.assuming(Expr::All(overlaps), &[&self.old_legal, &self.new_legal])
+        self.with_assumptions(Expr::All(overlaps), &[&self.old_legal, &self.new_legal])
     }
 
-    fn has_ending_gate(&self, executor: Executor, judged: JudgedSteps) -> bool {
+    /// The condition under which the ending gate of a command answers, or `None` if the command needs no such gate.
+    /// `is_closed` is the guard of its plain gate.
+    fn ending_condition(&self, executor: Executor, judged: JudgedSteps, is_closed: &Expr) -> Option<Expr> {
+        let judges_all_gates = judged == JudgedSteps::OfAllCommands;
+        // Old code can be closed where steps are judged: in `New` offline, in `Both` with `--hold-back`, and in
+        // `Written` with a backfill.
+        let closes_old_code = self.union.offline || self.union.options.hold_back || self.union.has_backfill();
+
         match executor {
-            // Online, and without `--hold-back` or a backfill, the old code runs wherever steps are judged.
-            Executor::OldCode => {
-                judged == JudgedSteps::OfAllCommands && (!self.stays_legal_for_old_code() || self.union.has_backfill())
+            Executor::OldCode if judges_all_gates && closes_old_code => Some(is_closed.clone()),
+            Executor::Backfill if judges_all_gates => Some(is_closed.clone()),
+            Executor::NewCode if self.new_commands_have_ending_gate() => {
+                // Without a rule over steps, the gate never answers. It only keeps the ids of the outcomes the same.
+                Some(if judged == JudgedSteps::None { FALSE } else { self.is_in([WRITTEN]) })
             }
-            Executor::NewCode => self.new_commands_have_ending_gate(),
-            Executor::Backfill => judged == JudgedSteps::OfAllCommands,
+            Executor::OldCode | Executor::Backfill | Executor::NewCode => None,
         }
     }
 
-    /// `Written` is the only phase in which steps are judged while the new code does not run. The answer does not depend
-    /// on the rules, because these are made first, and name outcomes by their ids below the gates.
+    /// Returns true if there is a phase `Written`, the only one in which steps are judged while new code does not run.
+    /// The answer does not depend on the rules, because these are made first, and name outcomes by their ids below the
+    /// gates.
     fn new_commands_have_ending_gate(&self) -> bool {
         self.union.has_backfill()
     }

@@ -7,7 +7,11 @@
 //! rejects in between. That leaves out the runs in which an old worker takes such a message after the step.
 //!
 //! The *step* converts the stored rows. A *receiver* is a command with `from`. A *gate* is an extra first outcome,
-//! which answers while the code of its version does not run.
+//! which answers while the code of its version does not run. Each command has a *plain gate*, which changes nothing.
+//! With a backfill, a new command has an *ending gate* before that, which ends the run.
+//!
+//! A command that is given as a `usize` is an index into the complete phased system. That begins with the commands of
+//! the union of both versions, so an index of the union is valid there too.
 
 use super::advance::advance_command;
 use super::{OLD, Phases, guarded};
@@ -48,7 +52,7 @@ struct Receivers {
 impl Phases<'_> {
     /// Builds the system for runs. If the versions cannot share their messages, it delivers none.
     pub(in crate::migrate) fn for_runs(&self, rules: Vec<Rule>) -> Result<RunSystem, String> {
-        let Some((shared, receivers)) = with_messages(self.union) else { return self.without_deliveries(rules) };
+        let Some((shared, receivers)) = with_shared_messages(self.union) else { return self.without_deliveries(rules) };
 
         let mut system = self.add_phases(shared, rules)?;
         for pair in &receivers {
@@ -79,7 +83,8 @@ impl Phases<'_> {
     /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them:
     ///
     /// ```text
-    /// the gates of the new receiver
+    /// the ending gate of the new receiver, if it has one
+    /// its plain gate      never
     /// each new outcome    when the new code runs && its guard
     /// each old outcome    when the phase is Old && its guard
     /// a rejection         otherwise
@@ -87,29 +92,30 @@ impl Phases<'_> {
     ///
     /// Without an old receiver, one outcome that changes nothing takes the place of the old ones.
     fn merged(&self, system: &System, receivers: &Receivers) -> Command {
-        let declared = &self.union.system.commands;
-        let mut command = system.commands[receivers.new].clone();
-        command.name = declared[receivers.new].name.clone();
+        let new = &system.commands[receivers.new];
+        let (gates, new_outcomes) = new.outcomes.split_at(self.gate_count(system, CommandId(receivers.new)));
+        let (plain_gate, ending_gate) = gates.split_last().expect("each command has a plain gate");
 
-        let new_outcomes = command.outcomes.split_off(self.gate_count(system, CommandId(receivers.new)));
-        let last_gate = command.outcomes.pop().expect("each command has a gate");
-        let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command.name.at };
-        let idle = Outcome { wire: name.text.clone(), name, guard: None, ..last_gate.clone() };
-
-        // The last gate answers when the new code does not run, and would swallow the message. With the opposite
-        // condition added, it keeps its position and never answers.
-        command.outcomes.push(only_if(self.new_code_runs(), &last_gate));
-        command.outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.new_code_runs(), outcome)));
-
+        let command_name = self.union.system.commands[receivers.new].name.clone();
+        let name = Name { text: "not executed, because the new code does not run yet".to_owned(), at: command_name.at };
+        let not_executed = Outcome { wire: name.text.clone(), name, guard: None, ..plain_gate.clone() };
+        let rejection = Outcome { effect: REJECTION, ..not_executed.clone() };
         let old_outcomes = match receivers.old {
             Some(old) => &system.commands[old].outcomes[self.gate_count(system, CommandId(old))..],
-            None => std::slice::from_ref(&idle),
+            None => std::slice::from_ref(&not_executed),
         };
-        // In a search without late timers, `assuming` adds that none is late.
-        let is_before_step = self.assuming(self.is_in([OLD]), &[]);
-        command.outcomes.extend(old_outcomes.iter().map(|outcome| only_if(is_before_step.clone(), outcome)));
-        command.outcomes.push(Outcome { effect: REJECTION, ..idle });
-        command
+
+        // The plain gate answers when the new code does not run, and would swallow the message. With the opposite
+        // condition added, it keeps its position and never answers.
+        let disabled_gate = only_if(self.new_code_runs(), plain_gate);
+        let is_before_step = self.without_late_timers(self.is_in([OLD]));
+
+        let mut outcomes = ending_gate.to_vec();
+        outcomes.push(disabled_gate);
+        outcomes.extend(new_outcomes.iter().map(|outcome| only_if(self.new_code_runs(), outcome)));
+        outcomes.extend(old_outcomes.iter().map(|outcome| only_if(is_before_step.clone(), outcome)));
+        outcomes.push(rejection);
+        Command { name: command_name, outcomes, ..new.clone() }
     }
 
     /// Removes some commands with the rules about them, and adds a bound that has the first worlds.
@@ -164,16 +170,29 @@ fn loses_receiver(union: &Union<'_>, event: EventId) -> bool {
 
 /// Returns the union with the events of the new version, and its receivers. `None` if there is no message to deliver,
 /// or if the old messages do not fit the new events and receivers.
-fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
-    let new = union.new;
+fn with_shared_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
     let has_senders = union.system.command_with_sender().is_some();
     // The entities from the boundary on count as outside. The union appends a removed entity, which would then count as
     // outside too, and its messages would come in any order.
-    let has_misplaced_entity = new.boundary.is_some() && union.system.entities.len() > new.entities.len();
+    let has_misplaced_entity = union.new.boundary.is_some() && union.removes_entity();
     if !has_senders || has_misplaced_entity {
         return None;
     }
 
+    let system = union_with_new_events(union)?;
+    let mut outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    if !outcomes.all(|outcome| has_single_messages(union, outcome)) {
+        return None;
+    }
+
+    let receivers = receivers(union, &system)?;
+    Some((system, receivers))
+}
+
+/// Returns the union with the events of the new version and a single error. `None` if an old command does not fit those
+/// events.
+fn union_with_new_events(union: &Union<'_>) -> Option<System> {
+    let new = union.new;
     let error = Payload {
         name: new.name.clone(),
         docs: String::new(),
@@ -190,17 +209,11 @@ fn with_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
         for outcome in command.outcomes.iter_mut().filter(|outcome| outcome.is_rejection()) {
             outcome.effect = REJECTION;
         }
-        if !command.outcomes.iter().all(|outcome| has_single_messages(union, outcome)) {
-            return None;
-        }
     }
-
-    let receivers = receivers(union, &system)?;
-    Some((system, receivers))
+    Some(system)
 }
 
-/// Pairs the receivers of the outbox by their names; `None` if an old one has no successor with the same inputs, or
-/// their order changes.
+/// Pairs the receivers of the outbox by their names; `None` if an old one has no [successor](is_successor).
 fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
     let of_outbox = (0..system.commands.len()).filter(|index| receives_from_outbox(system, &system.commands[*index]));
     let (old, new): (Vec<_>, Vec<_>) = of_outbox.partition(|index| union.is_old(*index));
@@ -218,7 +231,8 @@ fn receives_from_outbox(system: &System, command: &Command) -> bool {
     command.from.as_ref().and_then(|from| from.event).is_some_and(|event| event.0 < service_events)
 }
 
-/// Returns true if a new receiver has the name of an old one, addresses the same row, and gets the same inputs.
+/// Returns true if a new receiver has the name of an old one, addresses the same row, and is sent in the same way.
+/// `Union::sending` has its timing, its inputs, and its place in the order of the receivers of its event.
 fn is_successor(union: &Union<'_>, system: &System, old: usize, new: usize) -> bool {
     let before = &system.commands[old];
     let after = &system.commands[new];

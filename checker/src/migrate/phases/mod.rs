@@ -11,6 +11,10 @@
 //! | `New` | new | |
 //! | `Written` (backfill only) | none | the triggers, which convert what an old command has just written in `Both` |
 //!
+//! Each command gets *gates*: extra first outcomes, which answer while its code does not run. So the `Pay` of the old
+//! version becomes `old Pay`, which online changes nothing outside `Old` and `Both`, and else has its declared
+//! outcomes.
+//!
 //! This file has the conditions on the phase, and puts the system together.
 //!
 //! | module | job |
@@ -36,7 +40,7 @@ use super::by_hand;
 use super::conversion::constant_default;
 use super::legal::{computed_key, legal_world};
 use super::renumber::Renumber;
-use super::time::{punctual, without_calendar};
+use super::time;
 use super::union::{CodeVersion, Union, as_old};
 use advance::{BOTH, CONVERTED, NEW, WRITE_MOVE};
 use gates::{Executor, JudgedSteps};
@@ -44,6 +48,9 @@ use selvedge_spec::ir::{
     Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Outcome, RelatedChange, Root, Rule, SpanId, StateId,
     System, Target,
 };
+
+/// The condition that never holds: a disjunction without alternatives.
+const FALSE: Expr = Expr::Any(Vec::new());
 
 /// The use of a phased system.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,13 +72,13 @@ pub(super) struct Phases<'a> {
     /// The condition that all rows satisfy the constraints of the new schema.
     new_legal: Expr,
     /// The condition that no timer is too late, if only such runs count.
-    punctual: Option<Expr>,
+    no_late_timer: Option<Expr>,
 }
 
 impl<'a> Phases<'a> {
     pub(super) fn new(union: &'a Union<'a>, purpose: Purpose) -> Self {
         let old_legal = Renumber::new(union).expr(&legal_world(union.old));
-        Self { union, purpose, old_legal, new_legal: legal_world(union.new), punctual: None }
+        Self { union, purpose, old_legal, new_legal: legal_world(union.new), no_late_timer: None }
     }
 
     /// The builder for a search in which nothing happens, and no rule applies, while a timer is later than its `delay`.
@@ -79,8 +86,9 @@ impl<'a> Phases<'a> {
         let phases = Self::new(union, Purpose::Safety);
         let old_runs = Expr::All(vec![phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
         let versions = [(old_runs, CodeVersion::Old), (phases.has_started(), CodeVersion::New)];
-        let each = versions.map(|(runs, version)| Expr::Implies(runs.into(), punctual(union, choice, version).into()));
-        Self { punctual: Some(Expr::All(each.into())), ..phases }
+        let each =
+            versions.map(|(runs, version)| Expr::Implies(runs.into(), time::punctual(union, choice, version).into()));
+        Self { no_late_timer: Some(Expr::All(each.into())), ..phases }
     }
 
     fn phase_row(&self) -> Lookup {
@@ -95,40 +103,47 @@ impl<'a> Phases<'a> {
     /// A condition with what this kind of system may assume:
     ///
     /// - A plain search assumes nothing, because it visits only reachable worlds.
-    /// - An induction starts from any world. So it adds `known`, which is true in each real world with that condition.
+    /// - An induction starts from any world. So it adds `for_induction`, which holds in each real world with that
+    ///   condition.
     /// - A [punctual](Self::punctual()) search adds that no timer is late.
-    fn assuming(&self, condition: Expr, known: &[&Expr]) -> Expr {
+    fn with_assumptions(&self, condition: Expr, for_induction: &[&Expr]) -> Expr {
         let mut parts = vec![condition];
         if self.purpose == Purpose::Induction {
-            parts.extend(known.iter().copied().cloned());
+            parts.extend(for_induction.iter().copied().cloned());
         }
-        parts.extend(self.punctual.clone());
+        parts.extend(self.no_late_timer.clone());
         Expr::All(parts)
+    }
+
+    /// A condition, to which a [punctual](Self::punctual()) search adds that no timer is late.
+    fn without_late_timers(&self, condition: Expr) -> Expr {
+        self.with_assumptions(condition, &[])
     }
 
     /// The condition under which new commands execute.
     fn new_code_runs(&self) -> Expr {
         if self.stays_legal_for_old_code() {
-            self.assuming(self.is_in([BOTH, NEW]), &[&self.new_legal, &self.old_legal])
+            self.with_assumptions(self.is_in([BOTH, NEW]), &[&self.new_legal, &self.old_legal])
         } else {
-            self.assuming(self.is_in([BOTH, NEW]), &[&self.new_legal])
+            self.with_assumptions(self.is_in([BOTH, NEW]), &[&self.new_legal])
         }
     }
 
-    /// Returns true if the proof about single rows shows that new code writes only what old code can read.
+    /// Returns true if new code writes only rows that old code can read. An online migration has to prove that
+    /// separately, unless `--hold-back` lets the schema refuse such rows until the old code has stopped.
     fn stays_legal_for_old_code(&self) -> bool {
         !self.union.offline && !self.union.options.hold_back
     }
 
     /// The condition that the step has been committed, or is about to be.
     pub(super) fn has_started(&self) -> Expr {
-        // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only if the user
-        // expects the step to fail on some of them.
+        // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only with
+        // `--unproved`, by which the user accepts that the step fails on some of them.
         if self.purpose == Purpose::Induction && !self.union.options.unproved {
             return self.is_in([CONVERTED, BOTH, NEW]);
         }
         let commits = Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()]);
-        self.assuming(Expr::Any(vec![self.is_in([BOTH, NEW]), commits]), &[])
+        self.without_late_timers(Expr::Any(vec![self.is_in([BOTH, NEW]), commits]))
     }
 
     /// Builds the system with these rules, which [`Phases::rule`] and its like have made. It has no bound yet.
@@ -139,33 +154,28 @@ impl<'a> Phases<'a> {
     }
 
     /// Adds the phase, the step and the rules to a system with the commands of the union.
+    ///
+    /// The commands of the result are those of the union, the one that advances the phase, those of a backfill, and
+    /// those that enter rows by hand, in this order.
     fn add_phases(&self, mut system: System, rules: Vec<Rule>) -> Result<System, String> {
         let advance = self.add_phase_entity(&mut system)?;
         let mut backfill_commands = backfill::row_commands(self.union, &mut system, &advance)?;
 
+        // Induction does not cover calendar months, so a timer that waits for months may fire early there. A rule over
+        // steps would notice that.
         let judged = JudgedSteps::by(&rules);
         if self.purpose == Purpose::Induction && judged == JudgedSteps::None {
-            without_calendar(self.union, &mut system);
+            time::without_calendar(self.union, &mut system);
         }
 
-        let idle = advance.outcomes.last().expect("its last outcome changes nothing");
-        let add_gates = |command: &mut Command, executor| {
-            command.outcomes.splice(..0, self.gates(executor, judged, idle));
-        };
-        for (index, command) in system.commands.iter_mut().enumerate() {
-            if self.union.is_old(index) {
-                command.name = as_old(&command.name);
-                self.add_writes_of_database(command);
-                add_gates(command, Executor::OldCode);
-            } else {
-                command.name.text.insert_str(0, "new ");
-                add_gates(command, Executor::NewCode);
-            }
-        }
+        let gate_pattern = advance.outcomes.last().expect("its last outcome changes nothing");
+        self.adapt_commands_of_union(&mut system.commands, judged, gate_pattern);
         for command in &mut backfill_commands {
-            add_gates(command, Executor::Backfill);
+            self.add_gates(command, Executor::Backfill, judged, gate_pattern);
         }
 
+        // Somebody can enter rows into a table that no command fills. A search takes such rows from its bound, but an
+        // induction needs commands for that. Their guards test the phase, so they need no gates.
         let entering_commands = if self.purpose == Purpose::Induction {
             by_hand::commands(self.union, &mut system, &advance, &self.is_in([BOTH, NEW]))
         } else {
@@ -176,17 +186,36 @@ impl<'a> Phases<'a> {
         system.commands.extend(entering_commands);
 
         // The given rules keep their positions, by which an induction reports on them.
-        let copies = self.rules_for_namesakes(&system, &rules);
+        let copies = self.copies_for_old_commands(&system, &rules);
         system.rules = rules;
         system.rules.extend(copies);
 
+        self.reset_analysis(&mut system);
+        Ok(system)
+    }
+
+    /// Names each command of the union after its version, and lets it execute only while that version runs.
+    fn adapt_commands_of_union(&self, commands: &mut [Command], judged: JudgedSteps, gate_pattern: &Outcome) {
+        for (index, command) in commands.iter_mut().enumerate() {
+            if self.union.is_old(index) {
+                command.name = as_old(&command.name);
+                self.add_writes_of_database(command);
+                self.add_gates(command, Executor::OldCode, judged, gate_pattern);
+            } else {
+                command.name.text.insert_str(0, "new ");
+                self.add_gates(command, Executor::NewCode, judged, gate_pattern);
+            }
+        }
+    }
+
+    /// Corrects what the static analysis has derived from one version alone, once the system is complete.
+    fn reset_analysis(&self, system: &mut System) {
         // The defaults of the migration can name instants too.
         let starts = [self.union.old.clock_start, self.union.new.clock_start];
         system.clock_start = starts.into_iter().fold(system.start_before_constants(None), i64::min);
-        forget_analysis(&mut system);
+        forget_analysis(system);
         // The engine checks `rows_come_back` for each resettable entity, and that is a rule about runs.
         system.entities.iter_mut().for_each(|entity| entity.is_resettable &= self.purpose == Purpose::Runs);
-        Ok(system)
     }
 
     /// Gives an old command what the database adds to its writes in an online migration: the defaults of new columns,

@@ -5,19 +5,21 @@
 //! declared outcomes.
 //!
 //! ```text
-//! phases           Old  -step->  Converted  ->  Both  ->  New
-//! has_started                    |--------------------------|    rules about worlds apply
-//! new_code_runs                                 |-----------|    rules over steps and runs apply
+//! phases           Old  -step->  Converted  ->  Both  ->  New        Written
+//! has_started                    |--------------------------|                    rules about worlds apply
+//! new_code_runs                                 |-----------|                    rules about runs apply
+//!                                               |-----------|        |-----|     rules over steps apply
 //! ```
 //!
 //! So `always P` becomes `always (has_started implies P)`. In `Converted` that counts only if the step can commit.
-//! With a backfill, an old command that writes in `Both` leads to the phase `Written`. The database then converts its
-//! rows, which leads back to `Converted`.
+//!
+//! `Written` exists only with a backfill, which adds the loop `Both -> Written -> Converted -> Both`: an old command
+//! writes, the database converts its rows, and that commits.
 
-use super::Phases;
 use super::advance::{BOTH, CONVERTED, SWITCHED_OUTCOME, WRITTEN, advance_command};
+use super::{FALSE, Phases};
 use crate::migrate::backfill;
-use crate::migrate::legal::{invariant, legal_row};
+use crate::migrate::legal::{condition_of_rule, legal_row};
 use crate::migrate::namesakes::{Namesake, namesake};
 use selvedge_spec::ir::{
     CommandId, Expr, Fairness, Name, OutcomeId, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody, System,
@@ -31,7 +33,7 @@ impl Phases<'_> {
             RuleBody::Run(run) => (rule.kind, RuleBody::Run(self.run_rule(run))),
             _ => {
                 // A rule that is no invariant becomes false, so that it cannot be established by mistake.
-                let claim = invariant(rule).unwrap_or(Expr::Any(Vec::new()));
+                let claim = condition_of_rule(rule).unwrap_or(FALSE);
                 return always(rule.name.as_str(), self.has_started(), claim);
             }
         };
@@ -58,26 +60,26 @@ impl Phases<'_> {
     }
 
     fn run_rule(&self, run: &RunBody) -> RunBody {
-        let mut phased = self.while_new_code_runs(run);
-        for fair in &mut phased.fair {
+        let mut restricted = self.while_new_code_runs(run);
+        for fair in &mut restricted.fair {
             fair.outcome = fair.outcome.map(|it| self.after_gates(it));
             fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
         }
-        phased.fair.extend(self.fairness_of_migration());
-        phased
+        restricted.fair.extend(self.fairness_of_migration());
+        restricted
     }
 
     /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the step fails on an
     /// illegal row never starts that code, so it counts as having reached the goal.
     fn while_new_code_runs(&self, run: &RunBody) -> RunBody {
-        let mut phased = run.clone();
-        let nested = phased.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
-        for condition in phased.premise.iter_mut().chain(nested).chain([&mut phased.goal]) {
+        let mut restricted = run.clone();
+        let nested = restricted.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
+        for condition in restricted.premise.iter_mut().chain(nested).chain([&mut restricted.goal]) {
             *condition = Expr::All(vec![self.new_code_runs(), condition.clone()]);
         }
         let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        phased.goal = Expr::Any(vec![phased.goal, has_failed]);
-        phased
+        restricted.goal = Expr::Any(vec![restricted.goal, has_failed]);
+        restricted
     }
 
     /// The fairness that each run has: a new timer that stays due fires, and the migration does not stop halfway.
@@ -97,14 +99,18 @@ impl Phases<'_> {
         fair
     }
 
-    /// Copies each rule about one command, under the same name, for each outcome of the old command that it judges too.
-    /// The gates of that command are no steps, and get no copy.
-    pub(super) fn rules_for_namesakes(&self, phased: &System, rules: &[Rule]) -> Vec<Rule> {
+    /// Copies the rules about one command for its *namesake*, the old command of the same name. Online, clients send
+    /// their requests to the old code too, so such a rule also judges its steps.
+    ///
+    /// A rule about `Pay` gets one copy for each declared outcome of the old `Pay`, and a rule about its outcome `paid`
+    /// gets one for the old `paid`. The copies keep the name of the rule. The gates are no steps, and get none.
+    pub(super) fn copies_for_old_commands(&self, system: &System, rules: &[Rule]) -> Vec<Rule> {
         let mut copies = Vec::new();
         for rule in rules {
             let Some(Namesake { command, outcomes }) = self.namesake(rule) else { continue };
             let RuleBody::Step(step) = &rule.body else { unreachable!("only rules over steps have namesakes") };
-            let gates = self.gate_count(phased, command);
+            // `after_gates` is for new commands. The gates of an old one depend on the rules, so they are counted.
+            let gates = self.gate_count(system, command);
             for outcome in outcomes {
                 let step =
                     StepBody { command: Some(command), outcome: Some(OutcomeId(gates + outcome.0)), ..step.clone() };
@@ -115,8 +121,8 @@ impl Phases<'_> {
     }
 
     /// The old steps that a rule judges too. A rule that cannot be evaluated on them is undecided before it comes here.
-    fn namesake(&self, phased: &Rule) -> Option<Namesake> {
-        let declared = self.union.new.rules.iter().find(|rule| rule.name.text == phased.name.text)?;
+    fn namesake(&self, rule: &Rule) -> Option<Namesake> {
+        let declared = self.union.new.rules.iter().find(|declared| declared.name.text == rule.name.text)?;
         namesake(self.union, declared).ok().flatten()
     }
 

@@ -14,6 +14,10 @@
 //! | `prove_in_phases` | open, of safety, not about outside items | establish it |
 //! | `check_new_version` | those that are not proved, refuted or left out | refute it, or reopen an inherited one |
 //! | the mixed system | open, with messages | establish it |
+//! | `judge_timers` | the built-in rule `timers_advance` | refute it, or report that it is unproved |
+//!
+//! An induction over the mixed system can prove `timers_advance` along with its goals. A [`TimersProof`] says so, and
+//! spares the later methods that rule.
 //!
 //! A proof adds its invariants to `premises`: the conditions for which the migration tests the stored rows.
 
@@ -48,53 +52,79 @@ const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
 const MAX_HINTS: usize = 2;
 
 impl<'a> RuleClaims<'a> {
-    /// Applies all methods. Where a comment says "must", correct verdicts depend on the order. Elsewhere the order
-    /// decides only the time, how much is proved, and which path or reason is printed.
+    /// Applies all methods. Where a comment in this function or its stages says "must", correct verdicts depend on the
+    /// order. Elsewhere the order decides only the time, how much is proved, and which path or reason is printed.
     pub(super) fn decide(&mut self, engine: &mut MigrationEngine<'_>) {
         // This must come first, or a search that delivers no message would establish a rule that depends on messages.
         self.classify(engine.union);
+        self.refute_early_or_inherit(engine);
+        self.decide_without_messages(engine);
 
-        // The search must precede `keep_unaffected`, to find short paths on which the old version breaks a rule.
+        // The check and the guided search must follow `keep_unaffected`: they test the inherited verdicts, and can take
+        // them back.
+        let early_timers_proof = self.check_new_version_and_prove(engine);
+        self.search_guided(engine);
+
+        // The guided search breaks a false rule far sooner than the solver gives up on it, so these proofs come last.
+        let late_timers_proof = self.decide_with_messages(engine);
+        if early_timers_proof.or(late_timers_proof) == TimersProof::Missing {
+            self.judge_timers(engine);
+        }
+    }
+
+    /// Applies the cheapest methods: a brief search, the comparison of the versions, and the known paths.
+    fn refute_early_or_inherit(&mut self, engine: &MigrationEngine<'_>) {
+        // The search must precede `keep_unaffected`. A rule that the old version breaks on a short path would otherwise
+        // inherit a verdict that it never had.
         self.search_briefly(engine);
+        // If the outside items of the versions cannot be merged, they cannot be compared, and no claim inherits.
         if let Some(with_outside) = engine.with_outside {
             self.keep_unaffected(with_outside);
         }
         self.replay_known_paths(engine);
+    }
 
-        // The report gives the failure of the last search, so the declared bounds follow the small ones.
+    /// Tries induction and the searches in bounds, all in the phased system.
+    fn decide_without_messages(&mut self, engine: &MigrationEngine<'_>) {
         let hints = self.prove_in_phases(engine, |claim| !claim.needs_messages());
+        // The report gives the failure of the last search, so the declared bounds follow the small ones.
         self.search_small_bounds(engine, &hints);
         self.search_declared_bounds(engine);
+    }
 
-        // The proof file usually has all invariants, and the check of the new version skips what they prove.
-        let mut timers = TimersProof::Missing;
-        if engine.has_proof_file() {
-            timers = self.prove_in_mixed_system(engine, Inference::Kept);
-        }
+    /// Checks the new version alone, and tries to prove the claims that need messages from known invariants: before the
+    /// check from those of the user's proof file, and after it from those that the check has inferred.
+    fn check_new_version_and_prove(&mut self, engine: &mut MigrationEngine<'_>) -> TimersProof {
+        // The user's file usually has all invariants, and the check skips the rules that they prove.
+        let timers_proof = if engine.has_proof_file() {
+            self.prove_in_mixed_system(engine, Inference::Kept)
+        } else {
+            TimersProof::Missing
+        };
 
-        // The check and the guided search must follow `keep_unaffected`: they test the inherited verdicts, and can take
-        // them back. The invariants that the check infers serve all later inductions.
+        // The invariants that the check infers serve all later inductions.
         if !self.can_skip_new_version()
-            && let Some(proof_file) = self.check_new_version(engine, timers)
+            && let Some(proof_file) = self.check_new_version(engine, timers_proof)
         {
             engine.set_proof_file(proof_file);
         }
-        timers = timers.or(self.prove_in_mixed_system(engine, Inference::Kept));
-        self.search_guided(engine);
 
-        // The guided search breaks a false rule far sooner than the solver gives up on it, so these proofs come last.
+        // This is needed even without a new file: the check can reopen a claim, and the first attempt may not have run.
+        timers_proof.or(self.prove_in_mixed_system(engine, Inference::Kept))
+    }
+
+    /// Applies the costly methods to the claims that need messages and are still open.
+    fn decide_with_messages(&mut self, engine: &MigrationEngine<'_>) -> TimersProof {
         // The claims about outside items are left to the mixed system, because the phased one lacks those items.
         if !self.is_migration_refused() {
             self.prove_in_phases(engine, RuleClaim::has_sender);
         }
-        timers = timers.or(self.prove_in_mixed_system(engine, Inference::Wide));
+
+        let timers_proof = self.prove_in_mixed_system(engine, Inference::Wide);
         if let Some(judge) = self.message_judge(engine) {
             judge.search_bounds(&mut self.all, &mut self.premises);
         }
-
-        if timers == TimersProof::Missing {
-            self.judge_timers(engine);
-        }
+        timers_proof
     }
 
     /// With messages, the check of a faulty version is long, and a refusal should not wait for further reasons.
@@ -138,7 +168,11 @@ impl<'a> RuleClaims<'a> {
         }
     }
 
-    /// Establishes the claims that the migration cannot affect.
+    /// Establishes the claims that the migration cannot affect. If the commands on which a rule depends differ, two
+    /// kinds of difference are tolerated:
+    ///
+    /// - `Deadlines`: a timer is due after two days instead of one, and nothing else reads the clock.
+    /// - `LikeCommands`: a command is proved to add no step, as when it only gets a further guard that rejects.
     fn keep_unaffected(&mut self, union: &Union<'_>) {
         // `command_likenesses` matches columns and states by their names, so a rename makes its proofs useless.
         let keeps_names = union.keeps_wire_names();

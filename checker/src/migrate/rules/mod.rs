@@ -12,7 +12,10 @@
 //! An SQL constraint establishes no rule. A command that would break the constraint fails, and a message that sends
 //! that command then blocks the later messages of its row.
 //!
-//! This file lists the *claims*, which are mostly the rules, and concludes from what the methods have found.
+//! This file lists the *claims*, which are mostly the rules, and concludes from what the methods have found. A claim is
+//! *open* until a method gives it a `finding`. A complete search of step 3 gives none: it is only noted as the claim's
+//! `passed_search`, and counts at the end if the claim is still open. Its bound is *declared* by the new version, or
+//! *small*, which means made up.
 //!
 //! | module | job |
 //! |---|---|
@@ -189,7 +192,8 @@ impl<'a> RuleClaims<'a> {
     fn record_findings(&self, checklist: &mut Checklist) -> bool {
         let mut is_bounded = false;
         for claim in &self.all {
-            is_bounded |= self.sufficient_search(claim).is_some() || claim.is_bounded();
+            // A search with messages gives its claim a finding, but one without messages leaves it open.
+            is_bounded |= self.sufficient_search(claim).is_some() || claim.has_bounded_finding();
             checklist.record(claim.entry, self.conclusion_of(claim).into());
         }
         for (subject, finding) in &self.built_in_findings {
@@ -201,6 +205,7 @@ impl<'a> RuleClaims<'a> {
 
     /// The conclusion for a claim after all methods have run.
     fn conclusion_of(&self, claim: &RuleClaim<'_>) -> Conclusion {
+        // An accepted refutation is reported as if the claim were undecided, which `--unproved` makes `LeftOut`.
         if self.accepts_refutation(claim) {
             return self.without_verdict(claim);
         }
@@ -247,6 +252,13 @@ impl<'a> RuleClaims<'a> {
     }
 
     /// The complete search that establishes a claim that has no other finding.
+    ///
+    /// | claim | a small bound suffices | a declared bound suffices |
+    /// |---|---|---|
+    /// | the converted rows are legal | never | never |
+    /// | liveness | if no bound is declared | always |
+    /// | safety, with `within` | never | always |
+    /// | other safety, which `wants_proof` | never | with `--bound` |
     fn sufficient_search<'c>(&self, claim: &'c RuleClaim<'_>) -> Option<&'c ClaimEvidence> {
         if !claim.is_open() {
             return None;
@@ -257,14 +269,14 @@ impl<'a> RuleClaims<'a> {
             (ClaimSubject::LegalRows, _) => false,
             // A small bound is made up. But induction proves no liveness, so without a declared bound there is no
             // better evidence for that.
-            (_, BoundChoice::Small(_)) => claim.bound.is_none() && claim.is_liveness(),
+            (_, BoundChoice::Small(_)) => !claim.has_declared_bound() && claim.is_liveness(),
             // Where a proof is possible, only the user can settle for a bound.
             (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.bound_of_user().is_some(),
         };
         if suffices { claim.passed_search() } else { None }
     }
 
-    /// The conclusion for a claim that no method has decided, with the reason of each.
+    /// The conclusion for a claim that is open or whose refutation is accepted, with the reasons.
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
         if claim.needs_messages() && self.is_migration_refused() {
             return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
@@ -289,7 +301,7 @@ fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
     reasons.extend(claim.failures.proof.clone());
 
     // Small bounds grow until a search is incomplete. That failure is expected if a smaller search has passed.
-    let holds_in_small_bound = claim.bound.is_none() && claim.passed_search().is_some();
+    let holds_in_small_bound = !claim.has_declared_bound() && claim.passed_search().is_some();
     if let Some(failure) = &claim.failures.search
         && !holds_in_small_bound
         && !reasons.contains(failure)

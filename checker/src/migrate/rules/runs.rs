@@ -3,8 +3,16 @@
 //! The runs begin as the paths that checks of the two versions have found, with the conversion of the rows [spliced
 //! in](crate::migrate::spliced). The path `Place, Ship` gives `old Place`, the conversion, `new Ship`, among others.
 //!
-//! A *claim* is mostly a rule of the new version. It is *inherited* if it is taken to hold as in the old version. Runs
-//! can only refute a claim, so skipping them establishes nothing.
+//! A *claim* is mostly a rule of the new version. Runs can only refute a claim, so skipping them establishes nothing.
+//! They select their claims by these properties:
+//!
+//! | property | the claim |
+//! |---|---|
+//! | `is_open` | has no finding yet, although a `sufficient_search` within a bound may establish it in the end |
+//! | `needs_messages` | depends on messages or outside systems, which the searches within bounds do not follow |
+//! | `is_unbounded_safety` | is one of safety, and no `within` restricts it to some bounds |
+//! | `is_inherited` | is taken to hold as in the old version |
+//! | `is_inductive` | is proved by induction |
 
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
@@ -19,11 +27,11 @@ use crate::migrate::spliced::spliced_runs;
 use crate::migrate::union::Union;
 use selvedge_engine::report::Report;
 use selvedge_engine::unbounded::internal::{RunEffort, TimedRun, seek_violation_from};
-use selvedge_spec::ir::{Rule, Supplied, System};
+use selvedge_spec::ir::{Rule, System};
 use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
-    /// Replays the paths of both versions for the claims that no bounded search reaches, before any proof is tried.
+    /// Replays the paths of both versions for the open claims that need messages, before any proof is tried.
     pub(super) fn replay_known_paths(&mut self, engine: &MigrationEngine<'_>) {
         let selected = self.safety_claims(|claim| claim.is_open() && claim.needs_messages());
         self.refute_by_runs(engine, &selected, RunEffort::First);
@@ -124,9 +132,18 @@ fn seek_with_unique_names(
     Some(report)
 }
 
-/// Returns false if a run could deliver a message later than its `delay`, or give an old command several tenants.
+/// Returns true if each run could happen in production, so that a violation in it is a real one.
 fn has_real_runs(union: &Union<'_>) -> bool {
-    let renumber = Renumber::new(union);
-    let is_tenant_of_union = |old: &Supplied| union.system.is_tenant(&renumber.ty(&old.field.ty));
-    !limits_delays(union) && union.old.tenant().is_none_or(is_tenant_of_union)
+    // A run can deliver a message at any time, also later than its `delay` allows.
+    !limits_delays(union) && knows_old_tenant(union)
+}
+
+/// Returns true if the old version has no tenant, or if its type is that of the union's tenant too.
+///
+/// A server gives all inputs of one request the same tenant. Runs do likewise, but only for the union's tenant, which
+/// is that of the new version. If a migration changes its type from `TeamId` to `OrgId`, a run could send an old
+/// command with two different `TeamId`s, which no server would.
+fn knows_old_tenant(union: &Union<'_>) -> bool {
+    let Some(old_tenant) = union.old.tenant() else { return true };
+    union.system.is_tenant(&Renumber::new(union).ty(&old_tenant.field.ty))
 }

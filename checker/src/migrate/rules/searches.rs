@@ -2,6 +2,19 @@
 //!
 //! A *claim* is a statement to be decided, mostly a rule. A *declared* bound comes from the new version. A *small*
 //! bound is made up: a few rows of each entity, and sample values for the inputs.
+//!
+//! Each claim has one declared bound of its own, `claim.bound`, unless the new version declares none. That is the
+//! `default_bound`, which `--bound` can choose, unless the rule's `within` excludes it. The searches are, in order:
+//!
+//! | search | bound | limit on worlds | claims |
+//! |---|---|---|---|
+//! | brief | the default one, or else 2 rows | `FIRST_WORLDS` | those whose own bound it is |
+//! | small | 2 rows, then more, or else 1 | `SMALL_WORLDS` | see `suits_small_bound` |
+//! | declared | the claim's own | only the user's | those that have not passed it yet |
+//! | further, without `--bound` | the other declared ones | `SMALL_WORLDS` | the rules that apply in them |
+//!
+//! A counterexample refutes a claim. A claim *passes* a complete search in which it holds. All but the further searches
+//! record that as its `passed_search`, whose bound is its `searched_bound`.
 
 use super::search_result::SearchResult;
 use super::{RuleClaims, cone_of};
@@ -52,13 +65,15 @@ impl RuleClaims<'_> {
         // The bound of a claim grows as long as its searches are complete.
         let mut always_complete = self.search_and_record(engine, small(2), &suits_small_bound);
         for rows in 3..=max_rows {
-            always_complete = self.search_and_record(engine, small(rows), &|it| always_complete.contains(&it.entry));
+            let complete_with_fewer_rows = always_complete;
+            always_complete =
+                self.search_and_record(engine, small(rows), &|claim| complete_with_fewer_rows.contains(&claim.entry));
         }
 
-        // One row is the fallback for a claim that has outgrown the limit without passing any search.
+        // One row is the fallback for a claim that has passed no search, usually because two rows exceed the limit. It
+        // is useless if all searches were complete, since the limit is then not the cause.
         self.search_and_record(engine, small(1), &|claim| {
-            let has_outgrown_limit = !always_complete.contains(&claim.entry);
-            suits_small_bound(claim) && has_outgrown_limit && claim.passed_search().is_none()
+            suits_small_bound(claim) && claim.passed_search().is_none() && !always_complete.contains(&claim.entry)
         });
     }
 
@@ -140,12 +155,15 @@ impl RuleClaims<'_> {
 /// Returns true if a search, which sends no command with `from` or `reads`, is of use for a claim.
 fn suits_search(claim: &RuleClaim<'_>, union: &Union<'_>) -> bool {
     match claim.message_need {
+        // The claim depends on no such command.
         MessageNeed::None => true,
+        // The claim is about an outside system, which the searched system lacks.
         MessageNeed::OutsideItems => false,
+        // In the other cases it depends on such a command.
         // A path that delivers no message is not fair, and may exceed the `delay` of a message. So it refutes nothing.
         MessageNeed::Sender(_) if claim.is_liveness() || limits_delays(union) => false,
-        // The guided search delivers messages, and so serves better, unless the claim needs a bound or commands in
-        // flight.
+        // The guided search delivers messages, and so serves better, unless the rule names its bounds with `within`,
+        // or reads the row on which a command in flight was based.
         MessageNeed::Sender(_) => claim.has_within() || reads_basis(claim),
     }
 }
@@ -155,9 +173,9 @@ fn reads_basis(claim: &RuleClaim<'_>) -> bool {
 }
 
 /// Returns true if a claim may be judged with sample values. A run often makes progress only with the declared values.
-/// So if there is a declared bound, samples judge only safety.
+/// So if there is a declared bound, samples judge only the claims that want a proof: those of safety without `within`.
 fn suits_small_bound(claim: &RuleClaim<'_>) -> bool {
-    claim.wants_proof() || claim.bound.is_none()
+    claim.wants_proof() || !claim.has_declared_bound()
 }
 
 /// Returns true if a declared bound applies to a claim, but is not the one that establishes it.

@@ -57,6 +57,16 @@ impl<'a> Union<'a> {
         self.conversions.iter().any(|conversion| conversion.new == entity)
     }
 
+    /// Returns true if the new version lacks an entity of the old one. The union appends such entities to the new ones.
+    pub(super) fn removes_entity(&self) -> bool {
+        self.system.entities.len() > self.new.entities.len()
+    }
+
+    /// Returns true if an entity of the union has a table in the new version: it is neither removed nor outside.
+    pub(super) fn is_stored(&self, entity: EntityId) -> bool {
+        entity.0 < self.new.entities.len() && !self.new.is_outside(entity)
+    }
+
     /// Returns true if the step leaves every row of an entity in its state of the union.
     pub(super) fn keeps_states(&self, conversion: &RowConversion) -> bool {
         let mut old_states = self.old.entity(conversion.old).state_ids();
