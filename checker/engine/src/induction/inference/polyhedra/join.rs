@@ -3,6 +3,10 @@
 //! A *region* is a set of inequalities, such as `score - 60 * darts <= 0`, whose left side is a *direction* and whose
 //! right side is a *limit*. The exact hull gains facets with each step, and most of them are accidents. So a join first
 //! chooses the directions that are worth keeping, and then takes the limit of the exact hull in each of them.
+//!
+//! A *facet* is an inequality that bounds a hull. It is *simple* if it belongs to an equation, or if its factors are
+//! constants of the declaration or, in most analyses, few and small. So `score - 60 * darts <= 0` is simple, and
+//! `17 * x + 23 * y - 41 * z <= 5` is not. Only simple facets give new directions.
 
 use super::affine::{Affine, Direction};
 use super::cone::Generators;
@@ -46,6 +50,8 @@ impl<'s, 'a> Joiner<'s, 'a> {
 
         let exact_hull = polyhedron(self.steps, region).generators().hull(rows);
         let mut joined = self.region_in_directions(&exact_hull, directions);
+        // An old inequality that the new rows satisfy stays exactly as it is. This adds its direction if that was not
+        // chosen, and otherwise replaces the limit of the hull by the old one, which is the same or looser.
         joined.extend(self.stable_limits(region, rows));
         joined
     }
@@ -59,8 +65,9 @@ impl<'s, 'a> Joiner<'s, 'a> {
 
     /// Lists the directions of a region that a join keeps even if they are not among the facets of the near hull.
     ///
-    /// That hull cannot show a direction with a far limit. And the facet that replaces a conserved direction is often
-    /// not simple, so that nothing would be left of either.
+    /// That hull cannot show a direction with a far limit. And it can lose a conserved direction. Say that `spent + credit`
+    /// is at most 1,000 if `loans == 0`, and at most 9,001,000 if `loans == 1`. The hull has the facet
+    /// `spent + credit - 9_000_000 * loans <= 1_000` in place of both. If that is not simple, the sum would have no limit.
     fn directions_to_keep(&self, region: &Region) -> Vec<Direction> {
         let kept = region.iter().filter(|(direction, limit)| **limit >= FAR || self.is_conserved(direction));
         kept.map(|(direction, _)| direction.clone()).collect()

@@ -3,6 +3,8 @@
 //! A hash function pads its input until a block has 56 bytes, and a rule says that it adds at most 64. The reason is
 //! `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block. No template has that. The analysis divides
 //! the rows into *cells*, here at `fill == 56`, and computes for each a convex *region* with all rows that can be reached.
+//! A *precision* chooses the variables that an analysis follows, and the *partitions* that make its cells. It is not known
+//! in advance which precision finds an invariant, so many are tried.
 //!
 //! | module | job |
 //! |---|---|
@@ -65,6 +67,12 @@ const LONG_WORK: usize = 25_000_000;
 /// The work after which no further first attempt begins. The second attempts get as much.
 const PASS_WORK: usize = 50_000_000;
 
+/// The work for weakening an invariant that has been found.
+const WEAKENING_WORK: usize = 25_000_000;
+
+/// The work after which no further analysis without a goal begins.
+const WORK_WITHOUT_GOAL: usize = 25_000_000;
+
 /// The budgets for a goal that may well be false: one pass over the precisions.
 pub(super) const BRIEF: &[usize] = &[SHORT_WORK];
 
@@ -80,8 +88,10 @@ pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
     let clauses = tuple.clauses(&RowFacts::default(), &RowGoal::Condition(Expr::All(Vec::new())));
     let work = Work::default();
     let mut found = BTreeSet::new();
-    for precision in precisions_without_goal(tuple, &clauses).into_iter().take_while(|_| work.spent() < LONG_WORK) {
-        work.allow(SHORT_WORK);
+    for precision in
+        precisions_without_goal(tuple, &clauses).into_iter().take_while(|_| work.spent() < WORK_WITHOUT_GOAL)
+    {
+        work.start_budget(SHORT_WORK);
         let regions = reachable(&Steps::new(tuple, &clauses, precision, &work)).unwrap_or_default();
         found.extend(
             regions.into_values().flatten().map(|(sum, limit)| (sum.terms().count(), weight(&sum), sum, limit)),
@@ -99,6 +109,13 @@ struct PlannedAnalysis<'a> {
     precision: AnalysisPrecision,
 }
 
+/// The result of one pass over some analyses.
+enum PassEnd<'a> {
+    Found(Expr),
+    /// No analysis has succeeded. These have run out of work, and are in the order for the next pass.
+    ToRepeat(Vec<PlannedAnalysis<'a>>),
+}
+
 /// Returns a condition on a row that some clauses keep, and that implies their goal.
 ///
 /// Each of the `budgets` is the work for one analysis in one *pass*. The first pass tries the precisions, the cheapest
@@ -111,47 +128,80 @@ pub(super) fn invariant_for(
 ) -> Option<Expr> {
     let work = Work::default();
     let restated: Vec<_> = tuple.with_products(clauses).into_iter().chain(tuple.with_remainders(clauses)).collect();
-    let mut open = Vec::new();
-    open.extend(precisions(tuple, clauses).into_iter().map(|precision| PlannedAnalysis { tuple, clauses, precision }));
-    for (wider_tuple, restated_clauses) in &restated {
-        // The restated clauses have further variables at the end. A precision that follows none of these adds nothing.
-        let follows_more = |precision: &AnalysisPrecision| precision.numbers.last() >= Some(&tuple.variables.len());
-        for precision in precisions(wider_tuple, restated_clauses).into_iter().filter(follows_more) {
-            open.push(PlannedAnalysis { tuple: wider_tuple, clauses: restated_clauses, precision });
+    let mut planned = plan_analyses(tuple, clauses, &restated);
+    for budget in budgets {
+        match run_pass(planned, *budget, &work, is_stopped) {
+            PassEnd::Found(invariant) => return Some(invariant),
+            PassEnd::ToRepeat(analyses) => planned = analyses,
         }
-    }
-    sort_by_key(&mut open, |analysis| analysis.precision.cost());
-
-    for budget in budgets.iter().copied() {
-        let end = work.spent() + PASS_WORK;
-        for PlannedAnalysis { tuple, clauses, precision } in std::mem::take(&mut open) {
-            if work.spent() > end || is_stopped() {
-                break;
-            }
-
-            let mut steps = Steps::new(tuple, clauses, precision, &work);
-            work.allow(budget);
-            if let Ok(mut regions) = reachable(&steps) {
-                coarsen(&mut steps, &mut regions, budget);
-                work.allow(LONG_WORK);
-                invariant::weaken(&steps, &mut regions);
-                return Some(invariant::condition_of(&steps, &regions));
-            }
-            if work.is_used_up() {
-                open.push(PlannedAnalysis { tuple, clauses, precision: steps.precision });
-            }
-        }
-        // An analysis with many cells needs the work. One with few has more likely lost itself in facets.
-        sort_by_key(&mut open, |analysis| {
-            (analysis.precision.numbers.len(), Reverse(analysis.precision.partitions.len()))
-        });
     }
     None
 }
 
+/// Lists the analyses of the first pass, the cheapest first. Each of the `restated` tuples has the variables of `tuple`,
+/// followed by further ones for products or remainders, and comes with clauses over them.
+fn plan_analyses<'a>(
+    tuple: &'a RowTuple<'a>,
+    clauses: &'a [HornClause],
+    restated: &'a [(RowTuple<'a>, Vec<HornClause>)],
+) -> Vec<PlannedAnalysis<'a>> {
+    let mut planned = Vec::new();
+    for precision in precisions(tuple, clauses) {
+        planned.push(PlannedAnalysis { tuple, clauses, precision });
+    }
+
+    let first_further_variable = tuple.variables.len();
+    for (wider_tuple, restated_clauses) in restated {
+        for precision in precisions(wider_tuple, restated_clauses) {
+            // Without a further variable, it would only repeat an analysis of the original clauses.
+            if precision.follows_number_from(first_further_variable) {
+                planned.push(PlannedAnalysis { tuple: wider_tuple, clauses: restated_clauses, precision });
+            }
+        }
+    }
+    sort_by_key(&mut planned, |analysis| analysis.precision.cost());
+    planned
+}
+
+/// Tries some analyses in turn, each with the same budget, until one finds an invariant. Those that have not begun when
+/// [`PASS_WORK`] is used up are given up for good.
+fn run_pass<'a>(
+    planned: Vec<PlannedAnalysis<'a>>,
+    budget: usize,
+    work: &Work,
+    is_stopped: &dyn Fn() -> bool,
+) -> PassEnd<'a> {
+    let end = work.spent() + PASS_WORK;
+    let mut to_repeat = Vec::new();
+    for PlannedAnalysis { tuple, clauses, precision } in planned {
+        if work.spent() > end || is_stopped() {
+            break;
+        }
+
+        let mut steps = Steps::new(tuple, clauses, precision, work);
+        work.start_budget(budget);
+        if let Ok(mut regions) = reachable(&steps) {
+            coarsen(&mut steps, &mut regions, budget);
+            work.start_budget(WEAKENING_WORK);
+            invariant::weaken(&steps, &mut regions);
+            return PassEnd::Found(invariant::condition_of(&steps, &regions));
+        }
+        if work.is_used_up() {
+            to_repeat.push(PlannedAnalysis { tuple, clauses, precision: steps.precision });
+        }
+    }
+
+    // Few numbers and many partitions come first. An analysis with many cells really needs more work, whereas one with
+    // few has more likely spent its budget on ever more inequalities.
+    sort_by_key(&mut to_repeat, |analysis| {
+        (analysis.precision.numbers.len(), Reverse(analysis.precision.partitions.len()))
+    });
+    PassEnd::ToRepeat(to_repeat)
+}
+
 /// Gives up each partition that the goal does not need.
 fn coarsen(steps: &mut Steps<'_>, regions: &mut CellRegions, budget: usize) {
-    steps.work.allow(2 * budget);
+    steps.work.start_budget(2 * budget);
     for index in (0..steps.precision.partitions.len()).rev() {
         let finer = steps.precision.clone();
         steps.precision.partitions.remove(index);

@@ -62,6 +62,11 @@ impl AnalysisPrecision {
         sum.terms().all(|(variable, _)| self.numbers.contains(&variable))
     }
 
+    /// Returns true if some followed number is the variable `first` or a later one.
+    pub(super) fn follows_number_from(&self, first: usize) -> bool {
+        self.numbers.iter().any(|number| *number >= first)
+    }
+
     pub(super) fn variables(&self) -> BTreeSet<usize> {
         self.flags.iter().chain(&self.numbers).copied().collect()
     }

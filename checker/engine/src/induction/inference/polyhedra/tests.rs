@@ -11,7 +11,7 @@ use selvedge_spec::ir::{Arithmetic, Comparison};
 const VARIABLES: [usize; 3] = [0, 1, 2];
 
 fn cube(low: i64, high: i64, work: &Work) -> Polyhedron<'_> {
-    work.allow(usize::MAX / 2);
+    work.start_budget(usize::MAX / 2);
     let whole = Polyhedron::whole(&VARIABLES, work);
     VARIABLES.iter().fold(whole, |part, it| part.within(&Affine::variable(*it), (low, high)).expect("it has points"))
 }

@@ -10,8 +10,8 @@ pub(super) struct Work {
 }
 
 impl Work {
-    /// Allows so much more from now on.
-    pub(super) fn allow(&self, amount: usize) {
+    /// Allows an amount of work from now on. Anything that is left of the previous budget is forgotten.
+    pub(super) fn start_budget(&self, amount: usize) {
         self.limit.set(self.spent() + amount);
     }
 
