@@ -1,6 +1,7 @@
 //! Proves safety rules by induction: they hold in the first worlds, and no step from a world in which they all hold
 //! breaks one.
 //!
+//! A *claim* is a rule, or an auxiliary invariant that helps to prove rules.
 //! A claim that fails is dropped, and the others are proved again without it (the Houdini algorithm). Nothing is
 //! assumed of a world but the claims: even that rows have their types is one of them. So a gap in the static analysis
 //! can cost a proof, but cannot produce one.
@@ -41,10 +42,10 @@ impl<'a> ProofTarget<'_, 'a> {
     }
 }
 
-/// The result of an induction. Claims that are forbidden, or false in a first world, are in neither list.
+/// The result of a complete induction. Claims that are forbidden, or false in a first world, are in neither list.
 pub(super) struct InductionResult<'a> {
-    /// The claims that were not dropped, in their order. They are marked as proved, unless the induction ended early.
-    pub(super) remaining: Vec<InductiveClaim<'a>>,
+    /// The claims that are inductive together, in their order.
+    pub(super) proved: Vec<InductiveClaim<'a>>,
     /// The claims whose induction step failed.
     pub(super) failures: Vec<FailedClaim<'a>>,
 }
@@ -63,21 +64,38 @@ impl<'a> Prover<'_, 'a> {
     pub(super) fn prove_all(
         &mut self,
         solver: &mut SmtSolver<'_>,
-        claims: Vec<InductiveClaim<'a>>,
+        mut claims: Vec<InductiveClaim<'a>>,
     ) -> Result<InductionResult<'a>, String> {
-        self.prove_until(solver, claims, ProofTarget::AllClaims, usize::MAX)
+        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, None)?;
+        Ok(InductionResult { proved: claims, failures })
     }
 
-    /// Works like [`Self::prove_all`], but ends early in two cases, and then marks nothing as proved:
-    /// - no unproved claim of the `target` remains;
-    /// - a rule fails when the solver has already got more than `max_questions` since its start.
-    pub(super) fn prove_until(
+    /// Works like [`Self::prove_all`], but gives up if a rule fails when the solver has already got more than
+    /// `questions` since its start. Returns `None` if that leaves some claims undecided.
+    pub(super) fn prove_all_unless_rule_fails_after(
         &mut self,
         solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
+        questions: usize,
+    ) -> Result<Option<InductionResult<'a>>, String> {
+        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, Some(questions))?;
+        let is_complete = claims.iter().all(|claim| claim.is_proved);
+        Ok(is_complete.then_some(InductionResult { proved: claims, failures }))
+    }
+
+    /// Removes claims from a list until the rest are inductive together, and marks these as proved. The list keeps its
+    /// order. Returns the claims whose induction step has failed.
+    ///
+    /// It ends early in two cases, and then marks nothing as proved:
+    /// - no unproved claim of the `target` remains;
+    /// - a rule fails when the solver has got more questions since its start than `give_up_on_failure_after`.
+    pub(super) fn prove_until(
+        &mut self,
+        solver: &mut SmtSolver<'_>,
+        claims: &mut Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
-        max_questions: usize,
-    ) -> Result<InductionResult<'a>, String> {
+        give_up_on_failure_after: Option<usize>,
+    ) -> Result<Vec<FailedClaim<'a>>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
@@ -88,22 +106,26 @@ impl<'a> Prover<'_, 'a> {
         let mut proofs = Vec::new();
         while claims.iter().any(|claim| target.includes(claim) && !claim.is_proved) {
             if proofs.len() == claims.len() {
-                self.record_proofs(&mut claims, &proofs);
+                self.record_proofs(claims, &proofs);
                 break;
             }
 
             next %= claims.len();
-            match self.prove(solver, &claims[next], &claims)? {
+            match self.prove(solver, &claims[next], claims)? {
                 Ok(proof) => {
                     proofs.push(proof);
                     next += 1;
                 }
                 Err(failure) => {
-                    // The proofs so far assumed this claim, unless it is about steps.
-                    if !claims.remove(next).is_about_steps() {
+                    // The following claim moves to `next`. The proofs so far have assumed the dropped claim, and must be
+                    // repeated. Only a claim about steps is never assumed, so then they stay valid.
+                    let dropped = claims.remove(next);
+                    if !dropped.is_about_steps() {
                         proofs.clear();
                     }
-                    let gives_up = failure.claim.is_rule() && solver.questions > max_questions;
+
+                    let is_late = give_up_on_failure_after.is_some_and(|limit| solver.questions > limit);
+                    let gives_up = dropped.is_rule() && is_late;
                     failures.push(*failure);
                     if gives_up {
                         break;
@@ -111,7 +133,7 @@ impl<'a> Prover<'_, 'a> {
                 }
             }
         }
-        Ok(InductionResult { remaining: claims, failures })
+        Ok(failures)
     }
 
     fn record_proofs(&mut self, claims: &mut [InductiveClaim<'a>], proofs: &[Proof]) {
@@ -213,10 +235,49 @@ impl<'a> Prover<'_, 'a> {
     }
 }
 
+/// The claims that a question assumes before the step.
+#[derive(Clone, Copy)]
+enum Assumed {
+    /// The claim to prove, and those that neither count, add nor ask for rows.
+    CheapClaims,
+    AllClaims,
+}
+
+/// The *laws* that a question has. They are axioms about counts and sums over rows.
+#[derive(Clone, Copy, PartialEq)]
+enum Laws {
+    Basic,
+    /// Also those that few proofs need.
+    Further,
+}
+
+/// The assumption that a question makes about the size of sums.
+#[derive(Clone, Copy, PartialEq)]
+enum Sums {
+    MayOverflow,
+    /// No sum overflows. That holds up to a number of rows, which the proof reports.
+    Exact,
+}
+
+/// The questions that follow if the cheap claims with the basic laws give no proof, in their order.
+const LATER_TRIES: [(Assumed, Laws, Sums); 7] = [
+    (Assumed::AllClaims, Laws::Basic, Sums::MayOverflow),
+    (Assumed::CheapClaims, Laws::Basic, Sums::Exact),
+    (Assumed::AllClaims, Laws::Basic, Sums::Exact),
+    (Assumed::CheapClaims, Laws::Further, Sums::MayOverflow),
+    (Assumed::AllClaims, Laws::Further, Sums::MayOverflow),
+    (Assumed::CheapClaims, Laws::Further, Sums::Exact),
+    (Assumed::AllClaims, Laws::Further, Sums::Exact),
+];
+
 /// Returns true, and extends the proof, if no world that satisfies all claims has the step of a script.
 ///
 /// Each try assumes some of the claims and some laws, so `unsat` for any of them is a proof; `unknown` is none. The
-/// cheap ones come first, because a needless assumption can make Z3 give up.
+/// cheap ones come first, because a needless assumption can make Z3 give up. So do the tactics:
+/// 1. [`Tactic::Triggers`] instantiates quantifiers only with terms that occur. It gets the cheap claims, and then the
+///    [`LATER_TRIES`].
+/// 2. [`Tactic::Models`] also instantiates them with the values of Z3's models. It gets all claims.
+/// 3. [`Tactic::Products`] first multiplies products out. It gets the cheap claims, if the script has a product.
 fn refute(
     solver: &mut SmtSolver<'_>,
     broken: &SmtScript<'_>,
@@ -225,6 +286,7 @@ fn refute(
     title: &str,
     proof: &mut Proof,
 ) -> Result<bool, String> {
+    // Two tries can have the same script, for example if no claim is costly. The solver gets it only once.
     let mut asked = Vec::new();
     let mut ask = |script: &SmtScript<'_>, tactic: Tactic, row_limits: RowLimits| -> Result<bool, String> {
         let question = (tactic, script.text.clone());
@@ -245,24 +307,27 @@ fn refute(
     let mut with_all_claims = broken.clone();
     assume(&mut with_all_claims, all);
 
-    // A proof may assume that sums do not overflow, up to a number of rows that it reports. That number follows from
-    // the types of the summands, so no claim about types may have been dropped.
+    // The number of rows up to which sums are exact follows from the types of the summands. So a proof may assume exact
+    // sums only if no claim about types has been dropped.
     let entity_count = broken.named.len();
     let has_types = all.iter().filter(|other| other.is_about_types()).count() == entity_count;
-    // Some of these combinations give the same script, which `ask` sends only once.
-    for has_more_laws in [false, true] {
-        for is_exact in [false, has_types] {
-            for mut script in [with_cheap_claims.clone(), with_all_claims.clone()] {
-                if has_more_laws {
-                    script.relate_sums_further();
-                }
-                let row_limits = if is_exact { script.assume_exact_sums() } else { RowLimits::new() };
-                if ask(&script, Tactic::Triggers, row_limits)? {
-                    return Ok(true);
-                }
-            }
+    for (assumed, laws, sums) in LATER_TRIES {
+        if sums == Sums::Exact && !has_types {
+            continue;
+        }
+        let mut script = match assumed {
+            Assumed::CheapClaims => with_cheap_claims.clone(),
+            Assumed::AllClaims => with_all_claims.clone(),
+        };
+        if laws == Laws::Further {
+            script.relate_sums_further();
+        }
+        let row_limits = if sums == Sums::Exact { script.assume_exact_sums() } else { RowLimits::new() };
+        if ask(&script, Tactic::Triggers, row_limits)? {
+            return Ok(true);
         }
     }
+
     with_all_claims.drop_laws_of_products();
     if ask(&with_all_claims, Tactic::Models, RowLimits::new())? {
         return Ok(true);

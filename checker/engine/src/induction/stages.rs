@@ -8,12 +8,12 @@
 
 use super::Prover;
 use super::claims::InductiveClaim;
-use super::proof::{FailedClaim, InductionResult, ProofTarget};
+use super::proof::{FailedClaim, InductionResult};
 use super::solver::SmtSolver;
 use std::mem::take;
 
-/// The number of questions after which an induction is long. They take about a second.
-const SHORT_INDUCTION: usize = 100;
+/// The number of questions after which the failure of a rule postpones the induction. They take about a second.
+const MANY_QUESTIONS: usize = 100;
 
 /// The progress of the induction of a check.
 #[derive(Default)]
@@ -51,13 +51,10 @@ impl<'a> Prover<'_, 'a> {
     pub(super) fn induce_or_postpone(&mut self) -> Result<InductionStage<'a>, String> {
         let mut begun = self.begin_induction()?;
         let claims = self.with_rules_and_kept_claims(&begun.auxiliary);
-        let result = self.prove_until(&mut begun.solver, claims, ProofTarget::AllClaims, SHORT_INDUCTION)?;
-
-        let has_ended_early = result.remaining.iter().any(|claim| !claim.is_proved);
-        if has_ended_early {
-            return Ok(InductionStage::Postponed(begun));
-        }
-        Ok(InductionStage::Done(self.record_induction(begun.solver, result)))
+        Ok(match self.prove_all_unless_rule_fails_after(&mut begun.solver, claims, MANY_QUESTIONS)? {
+            Some(result) => InductionStage::Done(self.record_induction(begun.solver, result)),
+            None => InductionStage::Postponed(begun),
+        })
     }
 
     /// Runs the second part of the induction if it is postponed, and otherwise does nothing.
@@ -91,7 +88,7 @@ impl<'a> Prover<'_, 'a> {
         claims.retain(|claim| !claim.is_rule());
         let result = self.prove_all(&mut solver, claims)?;
 
-        let mut auxiliary = result.remaining;
+        let mut auxiliary = result.proved;
         auxiliary.extend(result.failures.into_iter().map(|failure| failure.claim));
         Ok(BegunInduction { solver, auxiliary })
     }
@@ -115,8 +112,8 @@ impl<'a> Prover<'_, 'a> {
     /// Notes which claims of the proof file a complete induction has proved, and returns that induction.
     fn record_induction(&mut self, solver: SmtSolver<'a>, result: InductionResult<'a>) -> InductionState<'a> {
         self.evidence.kept.is_examined = true;
-        self.report_kept(&result.remaining);
-        InductionState { solver, proved: result.remaining, failures: result.failures }
+        self.report_kept(&result.proved);
+        InductionState { solver, proved: result.proved, failures: result.failures }
     }
 
     /// Lists the proved claims, and then the failed ones, apart from the rules that a path breaks.

@@ -55,13 +55,13 @@ impl<'a> Prover<'_, 'a> {
             return;
         }
 
-        let runs_induction =
-            matches!(task, SolverTask::Induction { .. }) || matches!(self.state.stage, InductionStage::Postponed(_));
+        // Every task first ends a postponed induction, so that induction can fail within any task.
+        let includes_postponed_induction = matches!(self.state.stage, InductionStage::Postponed(_));
 
         // The stage is moved out for the task, which borrows it and `self` at the same time.
         let mut stage = take(&mut self.state.stage);
         if let Err(reason) = self.run_task(task, &mut stage) {
-            self.end_solver(task, runs_induction, &reason);
+            self.end_solver(task, includes_postponed_induction, &reason);
         }
         if let InductionStage::Done(state) = &stage
             && let Err(reason) = state.solver.check_time()
@@ -89,15 +89,7 @@ impl<'a> Prover<'_, 'a> {
             (SolverTask::PolyhedralInference, InductionStage::Done(state)) => {
                 self.infer_for_single_rows(state, every_rule)?;
             }
-            (SolverTask::WideInference, InductionStage::Done(state)) => {
-                let goals = self.evidence.rule_goals();
-                self.infer_widely(state, every_rule)?;
-                // A newly proved rule needs a path to its premise. It also leaves the budget for paths to the other
-                // rules. With independent rows, the plan has yet to ask for paths.
-                if self.evidence.rule_goals() != goals && !self.setting.needs_one_row() {
-                    self.find_paths(Evidence::rule_goals)?;
-                }
-            }
+            (SolverTask::WideInference, InductionStage::Done(state)) => self.infer_widely_and_renew_paths(state)?,
 
             // These four tasks work on the failures of an induction, so without one they have nothing to do.
             (
@@ -111,8 +103,25 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
+    /// Runs the wide inference, and then seeks paths for the rules if its proofs have changed which paths they lack.
+    ///
+    /// A newly proved rule needs a path to its premise, to show that it is not vacuous. And since it needs no
+    /// counterexample, more of the budget for paths is left for the rules that are still open.
+    fn infer_widely_and_renew_paths(&mut self, state: &mut InductionState<'a>) -> Result<(), String> {
+        let missing_paths_before = self.evidence.rule_goals();
+        self.infer_widely(state, &|_| true)?;
+        if self.evidence.rule_goals() == missing_paths_before {
+            return Ok(());
+        }
+
+        // If one row decides all rules, the plan gives the task `PathsForRules` after this one. Otherwise it gives that
+        // task only before.
+        let plan_seeks_paths_later = self.setting.needs_one_row();
+        if plan_seeks_paths_later { Ok(()) } else { self.find_paths(Evidence::rule_goals) }
+    }
+
     /// Records that the solver has failed or reached a limit during a task, and adds a note that says what is lost.
-    fn end_solver(&mut self, task: SolverTask, runs_induction: bool, reason: &str) {
+    fn end_solver(&mut self, task: SolverTask, includes_postponed_induction: bool, reason: &str) {
         self.state.has_ended = true;
         self.evidence.kept.is_cut_short = true;
 
@@ -121,16 +130,18 @@ impl<'a> Prover<'_, 'a> {
             SolverTask::Induction { .. } if is_missing => {
                 self.evidence.note_missing_solver(format!("Induction proved nothing: {reason}."));
             }
+            SolverTask::Induction { .. } => self.evidence.note(format!("Induction proved nothing: {reason}.")),
             SolverTask::Ranks if is_missing => {
                 self.evidence.note_missing_solver(format!("No liveness rule was proved: {reason}."));
             }
             SolverTask::Ranks => self.evidence.note(format!("The proofs of liveness ended early: {reason}.")),
-            _ if runs_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
+            _ if includes_postponed_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
             _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
         }
     }
 
-    /// Runs the wide inference, after collecting more worlds of the rarest kinds.
+    /// Runs the wide inference, after collecting more worlds of the rarest kinds. `is_goal` takes the index of a
+    /// declared rule, and returns true if its proof is wanted.
     ///
     /// Among its many guesses, some hold by accident in the few worlds that follow a rare outcome: "approved leave lies
     /// before pending leave". Each hides the weaker guess that is true: "they do not overlap".

@@ -2,9 +2,16 @@
 //!
 //! `selvedge migrate` is such a caller. *Inference* guesses auxiliary invariants for the rules that are not inductive
 //! by themselves. The module `methods` applies the induction and the inference in turn.
+//!
+//! | function | messages | result | if the induction refuses the declaration |
+//! |---|---|---|---|
+//! | [`prove_by_induction`] | are ignored | the result for each rule | each rule fails |
+//! | [`prove_with_invariants`] | are followed | also the invariants that the proofs need | each rule fails |
+//! | [`all_invariants`] | are followed | all invariants that it can prove | an error |
 
 mod methods;
 
+use super::explanations::FailingNumbers;
 use super::{Prover, ProverState};
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::EntityReads;
@@ -39,17 +46,23 @@ pub enum Induction {
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
     let task = ProofTask::new(Inference::Plain);
+    let declaration = with_system(declaration, without_messages(&declaration.system));
+    prove_with_invariants(&declaration, options, task).map(|proofs| proofs.rules)
+}
 
-    // Take the system without the hidden rows for messages, and let any client send any command. That only adds runs.
-    let is_lowered = declaration.system.commands.iter().any(|command| command.inbox.is_some());
-    let written = if is_lowered { declaration.system.as_declared() } else { &declaration.system };
+/// Returns a system in which any client can send any command with any inputs. That only adds runs.
+fn without_messages(system: &System) -> System {
+    // A command with an inbox takes its messages from hidden rows, which the declaration as written does not have.
+    let has_inbox = system.commands.iter().any(|command| command.inbox.is_some());
+    let written = if has_inbox { system.as_declared() } else { system };
+
+    // With `declared: None`, `as_declared` returns the edited system itself, and not the original with its messages.
     let mut system = System { declared: None, ..written.clone() };
     for command in &mut system.commands {
         command.from = None;
         command.reads.clear();
     }
-
-    prove_with_invariants(&with_system(declaration, system), options, task).map(|proofs| proofs.rules)
+    system
 }
 
 /// The guesses that an induction may try.
@@ -148,6 +161,7 @@ pub fn all_invariants(
     with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted)).map_err(|refusal| refusal.message)?
 }
 
+/// Runs some work on a new prover. An error means that the declaration or the options are refused before the work begins.
 fn with_prover<T>(
     declaration: &Declaration,
     options: &Options,
@@ -159,38 +173,47 @@ fn with_prover<T>(
     })
 }
 
+/// Carries out a task, and collects its results.
 fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
     let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
-    let failing = prover.prove_alone(task)?;
-    let result = |rule: usize| {
-        let evidence = &prover.evidence.rules[RuleId::declared(rule).0];
-        if evidence.is_proof() {
-            return Induction::Proved;
-        }
-        let numbers = failing.iter().filter(|step| step.rule == rule).flat_map(|step| &step.numbers);
-        let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
-        Induction::Failed { reason: evidence.describe(), numbers }
-    };
-    let rules: Vec<_> = (0..prover.setting.places.system.rules.len()).map(result).collect();
-
-    let mut results = prover.setting.places.system.rules.iter().zip(&rules);
-    if results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved) {
-        // If a limit ends this, the proofs stand with all their invariants.
-        if let Ok(Some(fewer)) = prover.fewer_invariants(task.is_goal, task.is_costly) {
-            prover.state.invariants = fewer;
-        }
-    } else {
-        prover.state.invariants.clear();
-    }
-
     let system = prover.setting.places.system;
+    let failing = prover.prove_alone(task)?;
+    let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(&prover, rule, &failing)).collect();
+
+    let mut results = system.rules.iter().zip(&rules);
+    let has_proved_goal = results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved);
+    let needed = if has_proved_goal { needed_invariants(&mut prover, task) } else { Vec::new() };
     let row_limits = prover.evidence.row_limits_in_words();
-    let (beyond, invariants): (Vec<_>, Vec<_>) =
-        take(&mut prover.state.invariants).into_iter().partition(|invariant| {
-            let mut reads = EntityReads::default();
-            reads.expr(invariant);
-            reads.0.iter().any(|entity| system.is_outside(*entity) || system.is_hidden(*entity))
-        });
+
+    let (beyond, invariants): (Vec<_>, Vec<_>) = needed.into_iter().partition(|it| reads_beyond_service(system, it));
     let beyond_service = beyond.iter().map(|invariant| Printer::new(system).expr(invariant)).collect();
     Ok(Proofs { rules, invariants, beyond_service, row_limits, timers_advance: prover.state.timers_advance })
+}
+
+/// Returns the result for the declared rule with an index. `failing` has the steps that break the unproved rules.
+fn result_of_rule(prover: &Prover<'_, '_>, rule: usize, failing: &[FailingNumbers]) -> Induction {
+    let evidence = &prover.evidence.rules[RuleId::declared(rule).0];
+    if evidence.is_proof() {
+        return Induction::Proved;
+    }
+
+    let numbers = failing.iter().filter(|step| step.rule == rule).flat_map(|step| &step.numbers);
+    let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
+    Induction::Failed { reason: evidence.describe(), numbers }
+}
+
+/// Returns invariants from which the proved goals follow, with as few costly ones as the solver finds.
+fn needed_invariants(prover: &mut Prover<'_, '_>, task: ProofTask<'_>) -> Vec<Expr> {
+    match prover.fewer_invariants(task.is_goal, task.is_costly) {
+        Ok(Some(fewer)) => fewer,
+        // If none can be spared, or a limit ends the attempt, the proofs stand with all invariants that were proved.
+        Ok(None) | Err(_) => take(&mut prover.state.invariants),
+    }
+}
+
+/// Returns true if an invariant reads the rows of an outside system, or the hidden rows for messages.
+fn reads_beyond_service(system: &System, invariant: &Expr) -> bool {
+    let mut reads = EntityReads::default();
+    reads.expr(invariant);
+    reads.0.iter().any(|entity| system.is_outside(*entity) || system.is_hidden(*entity))
 }

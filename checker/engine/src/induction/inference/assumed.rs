@@ -4,6 +4,9 @@
 //! caller says which invariants are *costly*, and the proofs do without those where they can. A *claim* is a statement
 //! of the induction: a rule, an invariant, or the types or facts of an entity. A *goal* is a rule whose proof the
 //! caller wants. A *candidate*, or *guess*, is a condition that may be an invariant.
+//!
+//! [`Prover::fewer_invariants`] shortens the list of invariants for proofs that exist. [`Prover::prove_guesses`] finds
+//! all invariants of a declaration that it can, without any goal.
 
 use super::ROUND_WORK;
 use super::candidates::Candidates;
@@ -33,6 +36,7 @@ impl<'a> Prover<'_, 'a> {
         }
 
         let claims = self.claims_to_prove_again(is_goal, free);
+        // The goals and the types must be proved. The facts and the free invariants are proved only if these need them.
         let is_required = |index: &usize| claims[*index].is_rule() || claims[*index].is_about_types();
         let required: Vec<_> = (0..claims.len()).filter(is_required).collect();
 
@@ -45,7 +49,7 @@ impl<'a> Prover<'_, 'a> {
         // The selection only suggests claims. They count if the induction proves every one of them.
         let suggested = needed.iter().map(|index| selection.claims[*index].clone()).collect();
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
-        let proved = self.prove_all(&mut solver, suggested)?.remaining;
+        let proved = self.prove_all(&mut solver, suggested)?.proved;
         if proved.len() < needed.len() {
             return Ok(None);
         }
@@ -57,10 +61,14 @@ impl<'a> Prover<'_, 'a> {
     fn claims_to_prove_again(&self, is_goal: &dyn Fn(&Rule) -> bool, free: Vec<Expr>) -> Vec<InductiveClaim<'a>> {
         let rules = &self.setting.places.system.rules;
         let mut claims = self.claims();
-        claims.retain(|claim| match claim.rule() {
-            Some(rule) => claim.is_proved && is_goal(&rules[rule]),
-            // A claim with a condition on worlds is an invariant. If it is proved, it is among the free or costly ones.
-            None => claim.condition().is_none(),
+        claims.retain(|claim| {
+            if let Some(rule) = claim.rule() {
+                return claim.is_proved && is_goal(&rules[rule]);
+            }
+            // An invariant is left out here, since a proved one comes back among the free or the costly ones. That leaves
+            // the types, the facts, and any rule about steps that the check skips.
+            let is_invariant = claim.condition().is_some();
+            !is_invariant
         });
         claims.iter_mut().for_each(|claim| claim.is_proved = false);
 
@@ -88,11 +96,10 @@ impl<'a> Prover<'_, 'a> {
 
         let mut claims = self.claims();
         claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
-        let screened = self.screen(&mut session, &mut claims, &candidates)?;
-        claims.extend(screened.into_iter().map(InductiveClaim::guess));
+        let surviving_claims_and_guesses = self.screen(&mut session, claims, &candidates)?;
 
         // The induction collects the condition of each claim that it proves in `self.state.invariants`.
-        self.prove_all(&mut solver, claims)?;
+        self.prove_all(&mut solver, surviving_claims_and_guesses)?;
         Ok(std::mem::take(&mut self.state.invariants))
     }
 }

@@ -7,6 +7,17 @@
 //! A *claim* is a statement to prove, known by its index. It is *given*, like a rule, or is a *guess*: a possible
 //! invariant. It is *accepted* if it is proved or needed anyway. It is *costly* if it counts, adds or asks for rows;
 //! several of these together soon use up the solver's work. The order of the guesses decides which proofs are found.
+//!
+//! The *laws* are axioms about counts and sums over rows. Every try has the basic ones. The further laws take a second
+//! question to the solver, so only the most promising tries get all laws.
+//!
+//! | tries | guesses | laws |
+//! |---|---|---|
+//! | one | the base | all |
+//! | up to 16 | the base and one extra guess, such as `total == sum(...)` | basic |
+//! | up to 3, if the question has a sum | the base and one extra guess that limits a count, such as `count(...) <= 100` | all |
+//!
+//! Each try also assumes `question.always_assumed`: the claim to prove, and the accepted claims that are not costly.
 
 use super::pool::ClaimSet;
 use super::question::{Question, SumLaws};
@@ -33,7 +44,7 @@ struct RowGuesses {
 impl<'a> Selection<'_, 'a> {
     /// Returns the claims that a proof uses; `None` if no try succeeds. `costly_guesses` are the costly guesses that were
     /// needed to exclude the small worlds.
-    pub(super) fn try_blindly(
+    pub(super) fn try_unsuggested_guesses(
         &mut self,
         session: &mut SmtSession<'_>,
         question: &Question<'a>,
@@ -71,25 +82,32 @@ impl<'a> Selection<'_, 'a> {
 
     /// Lists the base: the accepted costly claims, the guesses that have excluded worlds, and the limits of lists.
     fn base_guesses(&self, question: &Question<'a>, costly_guesses: &[usize], list_limits: Vec<usize>) -> Vec<usize> {
-        let cheap_guesses = question.best(|it| !self.claims[it].is_costly());
+        // The question has every guess that has excluded a world. Of the costly ones, only the needed ones are taken.
+        let cheap_guesses = question.guesses_by_rank(|it| !self.claims[it].is_costly());
         let mut base = [question.accepted_costly.as_slice(), costly_guesses, cheap_guesses.as_slice()].concat();
         base.extend(self.new_among(list_limits, question, &base));
         base
     }
 
     /// Lists the extra guesses: the costly claims beyond the base that read an entity which the question counts or adds.
+    ///
+    /// They come from the given claims, then from the guesses about whole worlds (as opposed to each row), and then from
+    /// the guesses about each row `with_aggregates`.
     fn extra_guesses(&self, question: &Question<'a>, base: &[usize], with_aggregates: Vec<usize>) -> Vec<usize> {
         let known = self.claims.given().chain(self.claims.world_guesses());
         let costly = known.filter(|it| self.claims[*it].is_costly()).chain(with_aggregates).collect();
 
         let mut extras = self.new_among(costly, question, base);
         extras.retain(|claim| {
-            self.claims[*claim].entities().into_iter().flatten().any(|entity| question.script.sums_over(entity))
+            // Only a claim about steps has no fixed entities, and it cannot be assumed.
+            let Some(entities) = self.claims[*claim].entities() else { return false };
+            entities.into_iter().any(|entity| question.script.sums_over(entity))
         });
         extras
     }
 
-    /// Removes from some claims the repeats, the failed ones, and those that the question or `base` already has.
+    /// Removes from some claims the repeats, those that have been given up as unprovable, and those that the question
+    /// or `base` already assumes.
     fn new_among(&self, mut claims: Vec<usize>, question: &Question<'a>, base: &[usize]) -> Vec<usize> {
         let mut seen: ClaimSet = base.iter().chain(&question.always_assumed).chain(self.failed()).copied().collect();
         claims.retain(|claim| seen.insert(*claim));

@@ -2,7 +2,8 @@
 //!
 //! A guess is a *clause*: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)". The
 //! *table* of an entity finds the clauses that hold in all observed rows. The *support* of a clause is the number of
-//! observed rows that satisfy its premise. The conclusion `NO_ROWS` says that there is no such row.
+//! observed rows that satisfy its premise. The conclusion `NO_ROWS` says that there is no such row. A *speculative*
+//! conclusion is one that is worth a try only when it excludes a counterexample from the solver, so it is not listed.
 
 use super::premises::Premises;
 use super::ranking::MIN_SUPPORT;
@@ -23,7 +24,11 @@ pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId
     let table = spaces.table(SpaceId::of_entity(entity));
     let mut guesses = Vec::new();
     for clause in clauses {
-        let premise = table.premises(clause.premises).pop().cloned();
+        let premise = match table.premises(clause.premises)[..] {
+            [] => None,
+            [flag] => Some(flag.clone()),
+            _ => continue,
+        };
         let condition = table.space.conclusions[clause.conclusion].clone();
         // A premise counts only with enough observations, and if it does not read just what the conclusion does.
         let is_likely = match &premise {
@@ -31,7 +36,9 @@ pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId
             None => true,
         };
         if is_likely {
-            let rows = CandidateRows { entity, premise, states: [clause.states[0]].into() };
+            // A clause has a state for each of its rows, and these clauses are about one row.
+            let state = clause.states[0];
+            let rows = CandidateRows { entity, premise, states: [state].into() };
             guesses.push(Candidate { rows: Some(rows), condition });
         }
     }
@@ -46,8 +53,9 @@ pub(super) fn of_unobserved_states(system: &System, spaces: &mut ClauseSpaces<'_
 
     let mut guesses = Vec::new();
     for state in declared.state_ids() {
-        let is_reachable = declared.facts[state.0].is_some();
-        if !is_reachable || table.has_observed(&[state]) {
+        // The static analysis has no facts for a state in which it finds that no row can be.
+        let is_statically_possible = declared.facts[state.0].is_some();
+        if !is_statically_possible || table.has_observed(&[state]) {
             continue;
         }
         let conclusions = table.space.conclusions.iter().enumerate();

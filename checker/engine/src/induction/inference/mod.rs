@@ -13,6 +13,7 @@
 //! | `question`, `small_worlds` | ask the solver for it: about any number of rows, and about a few |
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
 //! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
+//! | `reporting` | writes the proved invariants into the report |
 //!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
 //! premises also satisfy a conclusion. A *space* has the premises and conclusions for one list of entities. A guess
@@ -33,6 +34,7 @@ mod premises;
 mod question;
 mod ranking;
 mod reads;
+mod reporting;
 mod screening;
 mod selection;
 mod single_rows;
@@ -54,10 +56,7 @@ use selection::Selection;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::units;
-use selvedge_spec::internal::{PathRoots, compute};
-use selvedge_spec::interpret::{Scope, World};
-use selvedge_spec::ir::{Arithmetic, Expr, Literal, System};
-use selvedge_spec::print::Printer;
+use selvedge_spec::internal::PathRoots;
 
 /// The work that Z3 may spend on one rule with one range of guesses, in its own units.
 const RULE_WORK: u64 = 15_000_000;
@@ -97,6 +96,7 @@ impl<'a> Prover<'_, 'a> {
         Ok(())
     }
 
+    /// Seeks invariants for each goal in turn among one range of guesses, and lets the induction confirm them.
     fn infer_for(
         &mut self,
         goals: &[InductiveClaim<'a>],
@@ -115,10 +115,11 @@ impl<'a> Prover<'_, 'a> {
             let goal_index = selection.claims.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
                 let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-                let remaining = self.confirm(state, claims, ProofTarget::Only(goal))?;
-                // If none was dropped, the claims have got their names and proofs, which the later goals can use.
-                if remaining.len() == needed.len() {
-                    for (index, claim) in needed.into_iter().zip(remaining) {
+                let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
+                // `confirm` keeps the order, so if it has dropped nothing, the two lists pair up. The selection then
+                // takes over the names and proofs of the claims, which the later goals can use.
+                if not_dropped.len() == needed.len() {
+                    for (index, claim) in needed.into_iter().zip(not_dropped) {
                         selection.claims.update(index, claim);
                     }
                 }
@@ -136,90 +137,57 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Names the guesses among some claims, and runs the induction for the sake of the `target`. The claims that it
-    /// proves join `state.proved`, and leave `state.failures`. Returns the claims that it has not dropped.
+    /// proves join `state.proved`, and leave `state.failures`.
+    ///
+    /// Returns the claims that it has not dropped, in their order. They may be unproved, since the induction ends as soon
+    /// as the target fails.
     fn confirm(
         &mut self,
         state: &mut InductionState<'a>,
         mut claims: Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
     ) -> Result<Vec<InductiveClaim<'a>>, String> {
-        let mut inferred = Vec::new();
+        let names_of_guesses = self.name_guesses(&mut claims);
+        let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
+        self.prove_until(&mut state.solver, &mut claims, target, None)?;
+
+        let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
+        let newly_proved = claims.iter().filter(is_new).cloned().collect();
+        self.record_newly_proved(state, newly_proved, &names_of_guesses);
+        Ok(claims)
+    }
+
+    /// Replaces each guess among some claims by an invariant with a fresh name, and returns these names.
+    fn name_guesses(&mut self, claims: &mut [InductiveClaim<'a>]) -> Vec<String> {
+        let mut names = Vec::new();
         for claim in claims.iter_mut().filter(|claim| claim.is_guess()) {
             let condition = claim.condition().expect("a guess is about worlds");
             let condition = units::with_units(self.setting.places, &condition, &PathRoots::new(None, None));
             *claim = InductiveClaim::invariant(self.evidence.name_for_invariant(), condition);
-            inferred.push(claim.name.clone());
+            names.push(claim.name.clone());
         }
+        names
+    }
 
-        let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
-        let remaining = self.prove_until(&mut state.solver, claims, target, usize::MAX)?.remaining;
-
-        let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
-        let proved: Vec<_> = remaining.iter().filter(is_new).cloned().collect();
+    /// Moves some claims from the failed to the proved ones, and reports the invariants among them that were guessed or
+    /// come from the proof file.
+    fn record_newly_proved(
+        &mut self,
+        state: &mut InductionState<'a>,
+        proved: Vec<InductiveClaim<'a>>,
+        names_of_guesses: &[String],
+    ) {
         for claim in &proved {
             state.failures.retain(|failure| !failure.claim.is_same(claim));
             if let Some(rule) = claim.rule() {
                 self.evidence.rules[RuleId::declared(rule).0]
                     .grounds
                     .push("it needs the inferred invariants".to_owned());
-            } else if inferred.contains(&claim.name) {
+            } else if names_of_guesses.contains(&claim.name) {
                 self.report_invariant(claim);
             }
         }
         self.report_kept(&proved);
         state.proved.extend(proved);
-        Ok(remaining)
-    }
-
-    /// Records the proofs of those claims that come from the proof file.
-    pub(super) fn report_kept(&mut self, proved: &[InductiveClaim<'a>]) {
-        for claim in proved {
-            if let Some(kept) = self.evidence.kept.invariants.iter_mut().find(|kept| kept.name == claim.name) {
-                kept.is_proved = true;
-                if !kept.is_lemma {
-                    self.report_invariant(claim);
-                }
-            }
-        }
-    }
-
-    fn report_invariant(&mut self, claim: &InductiveClaim<'a>) {
-        let system = self.setting.places.system;
-        let Some(condition) = claim.condition() else { return };
-        let text = Printer::new(system).expr(&with_written_limits(&folded(system, &condition)));
-
-        // A declaration cannot speak of the messages that have been emitted.
-        let reads_messages = claim.entities().into_iter().flatten().any(|entity| system.is_hidden(entity));
-        let rule = format!("{}always {}: {text};", if reads_messages { "// " } else { "" }, claim.name);
-        if self.setting.options.unbounded.certificate {
-            self.evidence.report.certificate += &format!("; {rule}\n");
-        }
-        self.evidence.report.invariants.push(rule);
-        self.evidence.kept.inferred.push(text);
-    }
-}
-
-/// Replaces each comparison of two constants by `true` or `false`, because a declaration must not contain one.
-fn folded(system: &System, condition: &Expr) -> Expr {
-    let varies =
-        |part: &Expr| !matches!(part, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_));
-    if matches!(condition, Expr::Compare(..))
-        && !condition.contains(varies)
-        && let Ok(value) = Scope::world(system, &World::empty(system)).holds(condition)
-    {
-        return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
-    }
-    condition.map_children(|child, _| folded(system, child))
-}
-
-/// Makes the printer write the `max(divisor, 1)` of each division. A guess may lack the guard that keeps its divisor positive.
-fn with_written_limits(expr: &Expr) -> Expr {
-    match expr.map_children(|child, _| with_written_limits(child)) {
-        Expr::Arithmetic(operation @ (Arithmetic::Div | Arithmetic::Rem), dividend, divisor)
-            if matches!(*divisor, Expr::Arithmetic(Arithmetic::Max, ..)) =>
-        {
-            compute(operation, *dividend, compute(Arithmetic::Max, *divisor, Expr::Literal(Literal::Int(1))))
-        }
-        other => other,
     }
 }

@@ -53,14 +53,14 @@ pub(super) enum SumLaws {
 
 impl Question<'_> {
     /// Lists the claims of the guesses that pass a test, the lowest rank first.
-    pub(super) fn best(&self, is_wanted: impl Fn(usize) -> bool) -> Vec<usize> {
+    pub(super) fn guesses_by_rank(&self, is_wanted: impl Fn(usize) -> bool) -> Vec<usize> {
         let sorted = BTreeSet::from_iter(&self.guesses);
         sorted.into_iter().map(|guess| guess.claim).filter(|claim| is_wanted(*claim)).collect()
     }
 
     /// Lists all guesses, the best first.
     pub(super) fn all_guesses(&self) -> Vec<usize> {
-        self.best(|_| true)
+        self.guesses_by_rank(|_| true)
     }
 }
 

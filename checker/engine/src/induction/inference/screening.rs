@@ -13,7 +13,6 @@ use crate::induction::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::candidates::Candidate;
 use selvedge_smt::guesses::merging::merge;
-use selvedge_spec::ir::Expr;
 use std::collections::VecDeque;
 
 /// The rows of each entity.
@@ -38,18 +37,18 @@ struct Screening<'s, 'a> {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Keeps the claims that are inductive in small worlds together with some candidates, and returns those candidates
-    /// as invariants.
+    /// Returns the claims and the candidates that are inductive together in small worlds. The claims come first, and the
+    /// candidates follow as guesses.
     pub(super) fn screen(
         &self,
         session: &mut SmtSession<'_>,
-        claims: &mut Vec<InductiveClaim<'a>>,
+        claims: Vec<InductiveClaim<'a>>,
         candidates: &[Candidate],
-    ) -> Result<Vec<Expr>, String> {
+    ) -> Result<Vec<InductiveClaim<'a>>, String> {
         let system = self.setting.places.system;
         let own = claims.len();
         let all: Vec<_> =
-            claims.drain(..).chain(candidates.iter().map(|it| InductiveClaim::guess(it.invariant(system)))).collect();
+            claims.into_iter().chain(candidates.iter().map(|it| InductiveClaim::guess(it.invariant(system)))).collect();
         // A claim that fails in a first world is no invariant.
         let is_alive = all.iter().map(|claim| claim.holds_at_first(self.setting)).collect();
         let mut screening = Screening { claims: &all, is_alive };
@@ -65,8 +64,8 @@ impl<'a> Prover<'_, 'a> {
         session.with(&text, |session| self.drop_claims(session, &world, &mut screening))?;
 
         let is_alive = &screening.is_alive;
-        claims.extend(survivors(&all[..own], &is_alive[..own]).cloned());
-        Ok(merge(system, survivors(candidates, &is_alive[own..])))
+        let guesses = merge(system, survivors(candidates, &is_alive[own..])).into_iter().map(InductiveClaim::guess);
+        Ok(survivors(&all[..own], &is_alive[..own]).cloned().chain(guesses).collect())
     }
 
     /// Asks about each outcome in turn, until none breaks a claim.

@@ -153,7 +153,7 @@ impl<'a> Selection<'_, 'a> {
     /// The solver is asked again to do without as many costly guesses as it can, while all other assumptions stay. If it
     /// gives up, all costly guesses count as needed.
     fn needed_costly(&self, session: &mut SmtSession<'_>, posed: &PosedQuestion<'_, 'a>) -> Result<Vec<usize>, String> {
-        let costly = posed.question.best(|it| self.claims[it].is_costly());
+        let costly = posed.question.guesses_by_rank(|it| self.claims[it].is_costly());
         if costly.is_empty() {
             return Ok(costly);
         }

@@ -98,37 +98,48 @@ impl<'a> Selection<'_, 'a> {
         if self.is_exhausted(session) { Support::OutOfBudget } else { Support::Failed }
     }
 
-    /// Collects guesses from ever larger worlds, and tries a proof after each size.
+    /// Collects guesses from ever larger worlds, and tries a proof after each size. A world has the rows that the step
+    /// names, and a number of *spare* rows of each entity.
     fn try_small_worlds(
         &mut self,
         evidence: &Evidence<'a>,
         session: &mut SmtSession<'_>,
         question: &mut Question<'a>,
     ) -> Result<GuidedProof, String> {
-        let mut costly_guesses = Vec::new();
+        let mut needed_costly_guesses = Vec::new();
         for spare in 0..=MAX_SPARE {
             let count_before = question.guesses.len();
             let worlds = self.exclude_worlds(evidence, session, question, WorldSize::Spare(spare))?;
-            let selected = match &worlds {
-                SmallWorlds::Excluded(used) => question.best(|it| !self.claims[it].is_costly() || used.contains(&it)),
-                SmallWorlds::Unknown => question.all_guesses(),
-                SmallWorlds::Remain => return Ok(GuidedProof::Impossible),
-            };
-
             // If larger worlds have added no guess, the proof has already been tried.
             let is_new_question = spare == 0 || question.guesses.len() > count_before;
+
+            let excluding_guesses = match worlds {
+                SmallWorlds::Excluded(guesses) => guesses,
+                SmallWorlds::Remain => return Ok(GuidedProof::Impossible),
+                // It is unknown which guesses this size needs, so a last proof gets them all. If that fails, the result
+                // has the guesses that the previous size has needed.
+                SmallWorlds::Unknown => {
+                    if is_new_question
+                        && let Some(used) =
+                            self.prove_with_guesses(session, question, &question.all_guesses(), SumLaws::All)?
+                    {
+                        return Ok(GuidedProof::Found(used));
+                    }
+                    return Ok(GuidedProof::Open(needed_costly_guesses));
+                }
+            };
+
+            let cheap_or_needed =
+                question.guesses_by_rank(|it| !self.claims[it].is_costly() || excluding_guesses.contains(&it));
             if is_new_question
-                && let Some(used) = self.prove_with_guesses(session, question, &selected, SumLaws::All)?
+                && let Some(used) = self.prove_with_guesses(session, question, &cheap_or_needed, SumLaws::All)?
             {
                 return Ok(GuidedProof::Found(used));
             }
-            if matches!(worlds, SmallWorlds::Unknown) {
-                break;
-            }
-            costly_guesses = selected;
-            costly_guesses.retain(|it| self.claims[*it].is_costly() && !question.accepted_costly.contains(it));
+            needed_costly_guesses = cheap_or_needed;
+            needed_costly_guesses.retain(|it| self.claims[*it].is_costly() && !question.accepted_costly.contains(it));
         }
-        Ok(GuidedProof::Open(costly_guesses))
+        Ok(GuidedProof::Open(needed_costly_guesses))
     }
 
     /// Makes the last attempts for a step that small worlds have not decided. `costly_guesses` come from these worlds.
@@ -145,7 +156,9 @@ impl<'a> Selection<'_, 'a> {
         // The step may need many rows, as after a guard `count(...) > 40`. This search only adds guesses to the
         // question: a world with a crowd of unseen rows is not exact, so its result decides nothing.
         self.exclude_worlds(evidence, session, &mut question, WorldSize::Crowd)?;
-        if let Some(used) = self.try_blindly(session, &question, costly_guesses)? {
+
+        // Some needed guesses exclude no small world, such as a limit of 100 rows. They can only be tried one by one.
+        if let Some(used) = self.try_unsuggested_guesses(session, &question, costly_guesses)? {
             return Ok(Support::Proved(used));
         }
 

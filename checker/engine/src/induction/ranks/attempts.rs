@@ -9,6 +9,14 @@
 //! | first | all that satisfy the proved claims | none |
 //! | second | only those that also satisfy guessed facts, which it proves | the small fields |
 //! | third | the same | also the comparisons in the guards |
+//!
+//! Sets of rows are [`Regions`]: some nodes, each with those *candidate facts* that all its rows satisfy. Each question to
+//! the solver is about one step of the row. `contains` is a formula that the row *before* the step is in the set. `grow`
+//! asks for a step that satisfies some formulas and ends outside the set, and adds the row *after* that step.
+//!
+//! Take `(self in Queued && self.is_urgent) leads to self in Done`. The set of waiting rows first gets the node `Queued`
+//! with the fact `is_urgent`. A step `Start` adds the node `Running`, which has that fact too unless `Start` can clear it.
+//! A step `Finish` reaches the goal, and so adds nothing.
 
 use super::elimination::{Assumption, Elimination};
 use super::questions::{Abort, QuestionBudget, RowQuestions};
@@ -17,7 +25,7 @@ use crate::induction::Prover;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
-use selvedge_smt::guesses::progress::{flags, measures, row_comparisons};
+use selvedge_smt::guesses::progress::{Measure, flags, measures, row_comparisons};
 use selvedge_spec::internal::{all, not};
 use selvedge_spec::ir::Expr;
 
@@ -81,13 +89,9 @@ impl<'a> Prover<'_, 'a> {
         reachable: String,
         flags: Vec<Expr>,
     ) -> Result<Attempt, Abort> {
-        let read = rule.read_fields();
         let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
 
-        let mut groups = Vec::from(measures(rule.system, rule.entity, &read));
-        // The measures that the proof file names are tried first.
-        let kept = self.evidence.kept.rank(rule.index);
-        groups.insert(0, groups.iter().flatten().filter(|measure| kept.contains(&measure.text)).cloned().collect());
+        let groups = self.measures_in_order_of_trial(rule);
         let assumptions = &Assumption::all(rule, questions);
         let mut elimination =
             Elimination { rule, questions, waiting, reachable, assumptions, measures: &groups, rank: Vec::new() };
@@ -101,6 +105,15 @@ impl<'a> Prover<'_, 'a> {
         ))
     }
 
+    /// Lists the possible measures in groups, which are tried in turn. The first group repeats those measures of the other
+    /// groups that the proof file names for the rule.
+    fn measures_in_order_of_trial(&self, rule: RowLiveness<'a>) -> Vec<Vec<Measure>> {
+        let groups = measures(rule.system, rule.entity, &rule.read_fields());
+        let names_in_proof_file = self.evidence.kept.rank(rule.index);
+        let named = groups.iter().flatten().filter(|measure| names_in_proof_file.contains(&measure.text));
+        [named.cloned().collect()].into_iter().chain(groups).collect()
+    }
+
     /// Returns a formula that is true of every row that a run can have. It consists of those `guesses` that no step
     /// breaks, for each node.
     fn reachable_rows(
@@ -110,8 +123,9 @@ impl<'a> Prover<'_, 'a> {
         guesses: &[Expr],
     ) -> Result<String, Abort> {
         questions.budget = QuestionBudget::FOR_PROOF;
-        let mut reached =
-            Regions::new(rule, flags(rule.system, rule.entity, &rule.read_fields(), Vec::new()), guesses.to_vec());
+        let small_fields = flags(rule.system, rule.entity, &rule.read_fields(), Vec::new());
+        let candidate_facts = guesses.to_vec();
+        let mut reached = Regions::new(rule, small_fields, candidate_facts);
         // The first rows are the base case. The observed ones only save questions.
         let first = self.setting.first.iter().flat_map(|world| world.rows(rule.entity));
         first.chain(self.observed_rows(rule).into_iter().flatten()).for_each(|row| reached.add_row(row));
@@ -148,11 +162,13 @@ fn waiting_rows<'a>(
     reachable: &str,
     flags: Vec<Expr>,
 ) -> Result<Regions<'a>, Abort> {
-    let mut waiting = Regions::new(rule, flags, parts_of(rule.premise));
+    let candidate_facts = parts_of(rule.premise);
+    let mut waiting = Regions::new(rule, flags, candidate_facts);
     let starts = and(&[questions.exists(Moment::Before), questions.holds(rule.premise, Moment::Before)]);
     let lacks_goal = [Moment::Before, Moment::After].map(|moment| questions.fails(rule.goal, moment));
 
-    // The script can choose no step at all, so a row that starts to wait enters the set as it is.
+    // The solver may also choose a step that leaves the row unchanged. So `grow` adds the rows that satisfy the premise
+    // themselves, and not only their successors.
     loop {
         let source = or(&[starts.clone(), waiting.contains(questions, &waiting.nodes())]);
         let step_while_waiting = [[reachable.to_owned(), source], lacks_goal.clone()].concat();
@@ -167,6 +183,7 @@ fn parts_of(premise: &Expr) -> Vec<Expr> {
     match premise {
         Expr::All(parts) => parts.iter().flat_map(parts_of).collect(),
         Expr::Not(inner) if let Expr::Any(parts) = &**inner => parts.iter().cloned().map(not).collect(),
+        // A test of the state is of no use as a fact, since each node has a single state.
         Expr::In(..) => Vec::new(),
         other => vec![other.clone()],
     }
