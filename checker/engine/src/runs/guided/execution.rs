@@ -21,12 +21,12 @@ pub(super) enum PathExecution<'a> {
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Chooses the execution of a path whose last step has brought some news; `None` if it is not worth one.
-    /// `end_of_long_path` is the simulation before that step if the path is long, and `None` if it is short.
+    /// `simulation_before_step` is there if the path is long, and `None` if it is short.
     pub(super) fn choose_execution(
         &self,
         path: &Path<'a>,
         news: StepNews,
-        end_of_long_path: Option<Simulation<'a>>,
+        simulation_before_step: Option<Simulation<'a>>,
     ) -> Option<PathExecution<'a>> {
         // Only the execution tells which moves between states an `also` has taken in other rows.
         let may_show_move = news.has_new_rows && self.observer.seeks_move();
@@ -36,7 +36,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return None;
         }
 
-        Some(match end_of_long_path {
+        Some(match simulation_before_step {
             _ if path.begins_after_leap() => PathExecution::SinceLeap,
             Some(before_last_step) if !news.may_reach_goal => PathExecution::LastStepFrom(before_last_step),
             _ => PathExecution::Whole,

@@ -9,10 +9,19 @@
 //! |---|---|
 //! | a booking's key `{ shop: 1, number: 3 }`, also as a reference | its `number` is, since that is the very same field |
 //! | a car's key `{ shop: 1, number: 3 }`, of another record type | no, since that is another field |
+//! | the key `3` of a row, if the created key is a plain `3` too | yes if it has the same entity, or the same named type |
 //! | a plain input `number: 3` | yes, since it has the name and the type of the part |
 //! | a plain input `seats: 3` | only if its type is a named one, and that of the part |
 //!
-//! This is a guess, and a wrong one only gives a useless path.
+//! In a *chain*, each new row refers to that of the round before. There, any other key of the created entity is replaced
+//! too. Say that the original step `Reply(id: 7, parent: 3)` has created the comment 7, below the existing comment 3.
+//!
+//! | round | `original` | `previous` | `current` | step | step in a chain |
+//! |---|---|---|---|---|---|
+//! | 1 | 7 | 7 | 20 | `Reply(id: 20, parent: 3)` | `Reply(id: 20, parent: 7)` |
+//! | 2 | 7 | 20 | 21 | `Reply(id: 21, parent: 3)` | `Reply(id: 21, parent: 20)` |
+//!
+//! All this is a guess, and a wrong one only gives a useless path.
 
 use super::fresh_keys::{CreatedKey, CreatedKeys};
 use crate::simulation::RunStep;
@@ -34,6 +43,7 @@ struct ValueSite<'a> {
     field: &'a Field,
     /// The entity, if the value is one of its keys or a part of one.
     key_of: Option<EntityId>,
+    /// True if the value is a field of a record, and not a whole input or key.
     is_in_record: bool,
 }
 
@@ -81,7 +91,8 @@ impl InputRewriter<'_, '_> {
             return None;
         }
 
-        // In a chain, the row of the previous round takes the place of any older row of its entity.
+        // The value is no created key. If it is a key of the same entity, it names a row that the original steps have
+        // not created, like `parent: 3`. A chain puts the row of the previous round in its place, whatever the value is.
         let key = self.keys.iter().find(|key| site.key_of == Some(key.entity) && site.is_declared_as(key.part))?;
         Some(&key.previous)
     }
@@ -90,16 +101,22 @@ impl InputRewriter<'_, '_> {
 impl ValueSite<'_> {
     /// Returns true if a value in this place that equals a key probably names its row.
     fn may_name(self, key: &CreatedKey<'_>) -> bool {
-        // Parts of two different keys may have the same type and even the same value.
-        if self.is_in_record && key.is_in_record {
+        // Parts of two different records may have the same type and even the same value, so only the very same field counts.
+        let are_both_parts_of_records = self.is_in_record && key.is_in_record;
+        if are_both_parts_of_records {
             return self.is_declared_as(key.part);
         }
+        if self.field.ty != key.part.ty {
+            return false;
+        }
 
-        let is_same_place = match self.key_of {
-            Some(entity) => entity == key.entity,
-            None => self.field.name.text == key.part.name.text,
-        };
-        self.field.ty == key.part.ty && (is_same_place || matches!(self.field.ty, Type::Named(_)))
+        let has_same_named_type = matches!(self.field.ty, Type::Named(_));
+        match self.key_of {
+            // The value is a key or a reference, so its entity is known.
+            Some(entity) => entity == key.entity || has_same_named_type,
+            // The value is a plain input, such as `number` or `seats`.
+            None => self.field.name.text == key.part.name.text || has_same_named_type,
+        }
     }
 
     /// Returns true if this place has the very same declaration as a field, and not just an equal name and type.

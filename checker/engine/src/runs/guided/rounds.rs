@@ -2,6 +2,15 @@
 //!
 //! Each round of `Invite, Accept` adds a member, and so brings `count(active) <= 10` closer to being false. The rounds
 //! go on as long as they make such progress. Each step offers the path to the pool of kept paths.
+//!
+//! A step is adjusted to the path in three ways before it is taken:
+//!
+//! 1. An *echo*, which is an input that followed a field of its row, follows it again: `Receive(seq: 5)` becomes
+//!    `Receive(seq: 6)` once the row has `last_seq = 5`.
+//! 2. A step that went to the same row as the step before it does so again. In `Deliver(7), Accept(7)`, the delivery may
+//!    go to row 8 in this round. Then `Accept` goes to row 8 too.
+//! 3. `take_adapted` waits until a timer is due. If a delivery changes nothing, it delivers another message to the same
+//!    command, which is how a delivery gets to another row.
 
 use super::GuidedSearch;
 use super::pool::{Gain, Path};
@@ -34,9 +43,9 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut taken: Vec<StepGain> = Vec::new();
         for (position, mut step) in stretch.next_round(&path.end).into_iter().enumerate() {
             stretch.apply_echoes(position, &mut step, &path.end.world);
-            // The previous step may have become the delivery of another message, to another row. Then this step follows
-            // it.
-            if stretch.shares_row_with_previous(position) && taken.last().is_some_and(|last| last.has_effect) {
+            // If the previous step was not possible, this is about the last step of the round that was.
+            let has_last_step_changed_world = taken.last().is_some_and(|last| last.has_effect);
+            if stretch.shares_row_with_previous(position) && has_last_step_changed_world {
                 self.address_last_row(&mut step, path);
             }
             taken.extend(self.take_adapted(path, step));

@@ -1,13 +1,17 @@
 //! Takes the steps of a new path on the interpreter, and offers the path after each step to the pool.
 //!
 //! A *feature* is something that a step can show, such as its *cell* (its outcome in a state) or the value of a
-//! comparison. The *pool* keeps the best path to each feature. A step passes through three stages:
+//! comparison. The *pool* keeps the best path to each feature. A step passes through four stages:
 //!
 //! 1. `observe_step` lets the observer list the step's features, as *sightings*. They stay there until the next step.
 //! 2. The pool rates each sighting with a [`Gain`]: `Nothing` < `Shorter` < `Closer` < `New`. If the pool has a path on
 //!    which `count < 10` is true with a count of 7, then a count of 8 is `Closer`, and a count of 10 is `New`.
-//! 3. `append` stores the path wherever it is of use, and executes it on the system under check if it may add to the
-//!    report. Only that execution counts for a verdict.
+//! 3. `choose_execution` decides whether the path may add to the report, and so is executed on the system under check.
+//!    Only that execution counts for a verdict.
+//! 4. `append` adds the step to the path, stores the path wherever it is of use, and executes it if that was chosen.
+//!
+//! In the first three stages, `path.end` is already the simulation after the step. All else in the path, such as its steps
+//! and its length, is still without the step.
 //!
 //! A path begins in an initial world, or after a *leap* that has skipped many equal rounds of steps. Its *unfolded*
 //! length includes the skipped steps. The *corpus* records the cells that any run has reached.
@@ -23,10 +27,11 @@ use selvedge_spec::interpret::{World, due_at};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The inference of invariants gets one in this many worlds, besides those with a new feature.
+/// The inference of invariants gets one in this many worlds as a sample. It also gets each world with a new feature,
+/// whatever its size.
 const STEPS_PER_SAMPLE: usize = 4;
 
-/// The maximum number of rows and messages of such a world. Testing a guess about pairs in a larger one costs too much.
+/// The maximum number of rows and messages of a sample. Testing a guess about pairs in a larger one costs too much.
 const MAX_SAMPLE_SIZE: usize = 40;
 
 /// The result of a step that was possible.
@@ -107,12 +112,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let command = if let RunStep::Command(id, input) = &step { Some((*id, input)) } else { None };
         self.observer.begin_step(&path.end, command);
         let world_before = path.end.world.clone();
-        let end_of_long_path = if path.length > MAX_SHORT_PATH_STEPS { Some(path.end.clone()) } else { None };
+        // Of a long path, it is often enough to execute the last step. That needs the simulation from before it.
+        let simulation_before_step = if path.length > MAX_SHORT_PATH_STEPS { Some(path.end.clone()) } else { None };
         let taken = path.end.take(&step)?;
 
         let news = self.observe_step(path, &world_before, &taken);
-        let execution = self.choose_execution(path, news, end_of_long_path);
+        let execution = self.choose_execution(path, news, simulation_before_step);
         if taken.has_effect {
+            path.last_cell = taken.cells.first().copied().or(path.last_cell);
             self.append(path, step, news, execution);
         } else if news.may_reach_goal || news.result.gain > Gain::Nothing {
             // Longer paths do not need a step that changes nothing, so only a copy of the path gets it.
@@ -122,7 +129,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Completes and rates the sightings of a step that has been taken but not appended. Adds its cells to the corpus.
-    fn observe_step(&mut self, path: &mut Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
+    fn observe_step(&mut self, path: &Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
         self.observer.observe_result(taken, &path.end.world);
         let may_reach_goal = self.observer.observe_rules(before, taken, &path.end);
         if taken.has_effect {
@@ -158,10 +165,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Observes the features that only a step with an effect has, and notes its outcome in the path.
-    fn observe_change(&mut self, path: &mut Path<'a>, taken: &TakenStep) {
+    /// Observes the features that only a step with an effect has.
+    fn observe_change(&mut self, path: &Path<'a>, taken: &TakenStep) {
         if let Some(cell) = taken.cells.first()
-            && let Some(earlier) = path.last_cell.replace(*cell)
+            && let Some(earlier) = path.last_cell
         {
             self.observer.observe_outcome_pair(earlier, *cell);
         }
@@ -177,12 +184,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn sample_world(&mut self, end: &Simulation<'_>, step: StepGain) {
         self.effective_steps += usize::from(step.has_effect);
         let is_sample = step.has_effect && self.effective_steps.is_multiple_of(STEPS_PER_SAMPLE);
-        if step.gain == Gain::New || is_sample && end.size() <= MAX_SAMPLE_SIZE {
+        if step.gain == Gain::New || (is_sample && end.size() <= MAX_SAMPLE_SIZE) {
             self.runs.evidence.keep_world(Arc::new(end.world.clone()), end.now);
         }
     }
 
-    /// Keeps a path for each feature of its last step for which it is the best.
+    /// Keeps a path for each feature of its last step, which is already appended, for which it is the best.
     fn keep(&mut self, path: &Path<'a>, has_effect: bool) {
         let shared = Rc::new(path.clone());
         let mut best = Gain::Nothing;

@@ -159,7 +159,7 @@ impl HangSearch<'_, '_, '_> {
                 continue;
             }
 
-            let listed = &self.values.of_fair[&id];
+            let listed = &self.values.of_fair_and_timers[&id];
             if !listed.is_complete {
                 result = Enabledness::Unknown;
             }

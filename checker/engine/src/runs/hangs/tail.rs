@@ -28,6 +28,11 @@ impl<'a> Tail<'a> {
         self.cells.len()
     }
 
+    /// Returns the index in `rows` of the row after half of the steps.
+    pub(super) fn middle_index(&self) -> usize {
+        self.last_index() / 2
+    }
+
     /// Returns the number of steps of the walk before the row with an index.
     pub(super) fn steps_before(&self, index: usize) -> usize {
         self.walk.steps.len() - self.cells.len() + index
@@ -39,15 +44,19 @@ impl<'a> Tail<'a> {
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Takes a step. Returns `None` if the row no longer waits.
+    /// Takes a step, and records it unless it changes nothing. Returns `Some` in both cases, as long as the row still
+    /// waits. `None` means that the wait has ended, so that a caller can leave with `?`.
     pub(super) fn take_in_tail(&mut self, tail: &mut Tail<'a>, step: &RunStep) -> Option<()> {
-        if self.take(&mut tail.walk, step) {
-            if !tail.walk.waits {
-                return None;
-            }
-            tail.rows.push(tail.walk.row()?.clone());
-            tail.cells.push(tail.walk.last_cell);
+        let has_changed = self.take(&mut tail.walk, step);
+        if !has_changed {
+            return Some(());
         }
+        if !tail.walk.waits {
+            return None;
+        }
+
+        tail.rows.push(tail.walk.row()?.clone());
+        tail.cells.push(tail.walk.last_cell);
         Some(())
     }
 
@@ -58,6 +67,10 @@ impl<'a> HangSearch<'_, '_, 'a> {
             let walk = self.walk(&shorter.steps);
             walk.waits && walk.row() == Some(&tail.rows[index])
         });
-        Run { first: 0, steps: self.walk(&run.steps).steps }
+
+        // A walk sends each command to its one row, and leaves out the steps that change nothing. So only the steps that
+        // it has really taken are sure to lead to that row when they are executed as they are.
+        let effective_steps = self.walk(&run.steps).steps;
+        Run { first: 0, steps: effective_steps }
     }
 }

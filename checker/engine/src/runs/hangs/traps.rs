@@ -38,8 +38,13 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration. Returns
     /// `None` if the row no longer waits.
     fn let_time_pass(&mut self, tail: &mut Tail<'a>) -> Option<()> {
-        let round: Vec<_> =
-            self.values.of_fair.iter().map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone())).collect();
+        // One input for each command is enough, since these rounds only suggest a trap. The solver tests it for all inputs.
+        let round: Vec<_> = self
+            .values
+            .of_fair_and_timers
+            .iter()
+            .map(|(id, listed)| RunStep::Command(*id, listed.inputs[0].clone()))
+            .collect();
         let constants = self.inputs.constants.iter().filter_map(number).filter_map(|it| i64::try_from(it).ok());
         let longest = constants.filter(|constant| *constant < MAX_DURATION).max().unwrap_or(0).max(1);
 
@@ -62,8 +67,9 @@ impl<'a> HangSearch<'_, '_, 'a> {
         }
         *tries += 1;
 
-        // The first rows may be on their way into the trap, and have other values.
-        let starts = BTreeSet::from([0, tail.cells.len() / 2]);
+        // The first rows may be on their way into the trap, and have other values. So the second half of the rows
+        // is tried alone too.
+        let starts = BTreeSet::from([0, tail.middle_index()]);
         let solver = self.solver.as_mut()?;
         let (start, states) = starts.into_iter().find_map(|start| Some((start, solver.trap(&tail.rows[start..])?)))?;
 

@@ -19,7 +19,7 @@ pub(super) struct Values {
     /// The boundary values, by ascending magnitude.
     numbers: Vec<i128>,
     /// The inputs of each fair command and timer.
-    pub(super) of_fair: BTreeMap<CommandId, ListedInputs>,
+    pub(super) of_fair_and_timers: BTreeMap<CommandId, ListedInputs>,
 }
 
 /// Some inputs of a command. Their key is arbitrary.
@@ -45,9 +45,9 @@ impl Values {
         let mut numbers: Vec<_> = centres.iter().flat_map(|centre| [centre - 1, *centre, centre + 1]).collect();
         numbers.sort_by_key(|number| number.unsigned_abs());
 
-        let mut values = Self { numbers, of_fair: BTreeMap::new() };
+        let mut values = Self { numbers, of_fair_and_timers: BTreeMap::new() };
         for id in rule.timers().chain(rule.fair_commands()) {
-            values.of_fair.insert(id, values.list_inputs(system, system.command(id)));
+            values.of_fair_and_timers.insert(id, values.list_inputs(system, system.command(id)));
         }
         values
     }

@@ -8,6 +8,7 @@
 //! of that margin, which limits the share of the search that one boundary can get.
 
 use super::archive::{MarginValues, RowOrigin};
+use super::goals::CandidatePath;
 use super::pace::RolloutPace;
 use super::rollout::Rollout;
 use super::{RolloutPlan, Swarm};
@@ -118,7 +119,7 @@ impl<'p> Swarm<'p, '_, '_> {
 
             let origin = RowOrigin::Rollout(self.plans.len() - 1);
             if let Some(goal) = self.reached_goal(rollout, transition) {
-                self.execute(goal, origin, rollout.length - 1, rollout);
+                self.execute(goal, CandidatePath { origin, length: rollout.length - 1, last: rollout });
             }
             *has_added |= self.archive.offer(rollout.row(), rollout.length, origin, distances);
         }

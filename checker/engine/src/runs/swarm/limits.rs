@@ -1,8 +1,19 @@
 //! The limits on the paths of a swarm, which follow from its purpose.
 //!
-//! A path that decides a rule is executed in full and printed, so it must not be too long, and should be *regular*: the
-//! result of a policy that leaves nothing to chance, whose rounds a report can fold. A path to an outcome need only be
-//! taken by the interpreter, and may contain a *leap*, which skips many equal rounds by computing their result.
+//! A swarm makes many *rollouts*: runs of one row, each under a *policy* that chooses its commands. It keeps the most
+//! promising rows in an *archive*, from which later rollouts start.
+//!
+//! A path that decides a rule is executed in full and printed, so it must not be too long. It should also be *regular*:
+//! its policy leaves nothing to chance, so it repeats the same steps, which a report can fold. A path to an outcome need
+//! only be taken by the interpreter, and may contain a *leap*, which skips such repetitions by computing their result.
+//!
+//! | purpose | a goal is about a rule | length | prefers regular paths | may leap |
+//! |---|---|---|---|---|
+//! | reach goals | no | longest | no | yes |
+//! | reach goals, in the last swarm of a check | yes | longest | no | no |
+//! | reach goals, in an earlier swarm | yes | printable | yes | no |
+//! | fill the archive | no | longest, up to `max_steps` | no | no |
+//! | fill the archive | yes | printable, up to `max_steps` | yes | no |
 
 use super::program::RowProgram;
 use super::{RolloutPlan, SwarmEffort, SwarmPurpose};
@@ -27,25 +38,30 @@ impl PathLimits {
     pub(super) fn new(setting: &Setting<'_>, program: &RowProgram<'_>, purpose: SwarmPurpose) -> Self {
         let mut goals = program.transitions.iter().flat_map(|transition| &transition.goals);
         let seeks_rule = goals.any(|(goal, _)| goal.is_about_rule());
-        let has_depth_limit = setting.options.limits.depth.is_some();
-        // The last swarm also takes paths that are too long to print, so that the report can at least mention them.
-        let needs_printable_paths = seeks_rule && purpose != SwarmPurpose::ReachGoals(SwarmEffort::Last);
 
-        // Under a limit on the depth, each path is executed in full.
-        let max_length = if needs_printable_paths || has_depth_limit {
-            MAX_COUNTEREXAMPLE_STEPS.min(setting.max_depth())
-        } else {
-            MAX_INTERPRETED_STEPS
-        };
-        let prefers_regular_paths = needs_printable_paths;
-        match purpose {
-            // A leap could pass the user's limit on the depth, and its rows would displace those with a path for a
-            // rule.
-            SwarmPurpose::ReachGoals(_) => {
-                Self { max_length, prefers_regular_paths, may_leap: !seeks_rule && !has_depth_limit }
+        // Under the user's limit on the depth, each path is executed in full, and a leap could pass the limit.
+        let has_depth_limit = setting.options.limits.depth.is_some();
+        let printable = MAX_COUNTEREXAMPLE_STEPS.min(setting.max_depth());
+        let longest = if has_depth_limit { printable } else { MAX_INTERPRETED_STEPS };
+
+        // A swarm that seeks a rule never leaps. The rows after a leap have no path that can be printed, and would take
+        // the places of rows with such a path in the archive.
+        match (purpose, seeks_rule) {
+            (SwarmPurpose::ReachGoals(_), false) => {
+                Self { max_length: longest, prefers_regular_paths: false, may_leap: !has_depth_limit }
             }
-            SwarmPurpose::FillArchive { max_steps } => {
-                Self { max_length: max_length.min(max_steps), prefers_regular_paths, may_leap: false }
+            // The last swarm also takes paths that are too long to print, so that the report can at least mention them.
+            (SwarmPurpose::ReachGoals(SwarmEffort::Last), true) => {
+                Self { max_length: longest, prefers_regular_paths: false, may_leap: false }
+            }
+            (SwarmPurpose::ReachGoals(_), true) => {
+                Self { max_length: printable, prefers_regular_paths: true, may_leap: false }
+            }
+            (SwarmPurpose::FillArchive { max_steps }, false) => {
+                Self { max_length: longest.min(max_steps), prefers_regular_paths: false, may_leap: false }
+            }
+            (SwarmPurpose::FillArchive { max_steps }, true) => {
+                Self { max_length: printable.min(max_steps), prefers_regular_paths: true, may_leap: false }
             }
         }
     }

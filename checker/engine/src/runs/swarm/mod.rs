@@ -146,8 +146,8 @@ struct Swarm<'p, 'e, 'a> {
     seeds: Vec<SwarmSeed<'a>>,
     /// The rollouts that have added to the archive, and then the current one.
     plans: Vec<RolloutPlan>,
-    /// The open goals, each with the number of paths that have seemed to reach it.
-    goals: BTreeMap<PathGoal, usize>,
+    /// The open goals, each with the number of paths that have seemed to reach it, but did not.
+    false_alarms_by_open_goal: BTreeMap<PathGoal, usize>,
     /// The work of the finished rollouts.
     work: usize,
     max_work: usize,
@@ -188,7 +188,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         purpose: SwarmPurpose,
         max_work: usize,
     ) -> Self {
-        let goals = match purpose {
+        let false_alarms_by_open_goal = match purpose {
             SwarmPurpose::ReachGoals(_) => program
                 .transitions
                 .iter()
@@ -206,7 +206,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
             accounts: BoundaryAccounts::new(margins.count(), margins.of_goals),
             seeds: vec![SwarmSeed::AfterRun(Run { first: 0, steps: Vec::new() })],
             plans: Vec::new(),
-            goals,
+            false_alarms_by_open_goal,
             work: 0,
             max_work,
             runs,
@@ -235,7 +235,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
     }
 
     fn is_done(&self) -> bool {
-        matches!(self.purpose, SwarmPurpose::ReachGoals(_)) && self.goals.is_empty()
+        matches!(self.purpose, SwarmPurpose::ReachGoals(_)) && self.false_alarms_by_open_goal.is_empty()
     }
 
     fn has_budget(&self) -> bool {

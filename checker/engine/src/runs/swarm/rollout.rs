@@ -4,6 +4,10 @@
 //! A *transition* is an outcome of a command in one state. A *policy* lists for each state some *entries*, each of
 //! which is a transition with preferred inputs. Under the entries "debit, refill", a rollout debits if it can, and else
 //! refills.
+//!
+//! A caller either calls `advance` again and again, or `take_only_step` once. After each call that succeeds, `row`,
+//! `satisfies` and `record` describe the step that it has taken. After one that fails, the rollout is over. `satisfies` and
+//! `record` must not be used then, since a failed attempt may have overwritten the inputs, the transition and the instant.
 
 use super::policy::{Dice, PolicyEntry, RunPolicy};
 use super::program::{RowProgram, TimedRow, state_index};
@@ -20,7 +24,7 @@ const ELEMENTS_PER_WORK: usize = 4;
 pub(super) struct Rollout<'p> {
     program: &'p RowProgram<'p>,
     dice: Dice,
-    /// The row before and after the last step.
+    /// The row before and after the last step that was tried. Each attempt computes `after` from `before`.
     change: RowChange,
     /// The inputs of the last step that was tried.
     input: Input,
@@ -45,7 +49,8 @@ impl<'p> Rollout<'p> {
     /// none, which ends the rollout.
     pub(super) fn advance(&mut self, policy: &RunPolicy) -> Option<usize> {
         let previous = self.change.applied_transition();
-        self.change.begin_next_step(self.program);
+        // The row after the previous step becomes the row before this one.
+        self.change.commit_last_step(self.program);
         self.charge_for_lists();
         let entries = &policy.states[state_index(self.row().state())];
 
@@ -74,6 +79,7 @@ impl<'p> Rollout<'p> {
     /// Takes one transition as the only step of a new rollout, even if it changes nothing. The step is not counted in
     /// `length`. Returns false if no input for it was found.
     pub(super) fn take_only_step(&mut self, entry: &PolicyEntry) -> bool {
+        // A new rollout has no previous step to commit.
         self.apply(entry)
     }
 
@@ -86,8 +92,8 @@ impl<'p> Rollout<'p> {
         }
     }
 
-    /// Returns true, and counts the step, if a transition is possible and has changed the row. Otherwise the state and
-    /// the fields are as they were, so another entry can be tried.
+    /// Returns true, and counts the step, if a transition is possible and has changed the row. Otherwise there is
+    /// nothing to undo: the attempt has written no value, or only those that the row had. So another entry can be tried.
     fn take_if_it_changes_row(&mut self, entry: &PolicyEntry) -> bool {
         let has_effect = self.apply(entry) && self.change.has_effect(self.program);
         self.length += usize::from(has_effect);

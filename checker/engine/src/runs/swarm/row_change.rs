@@ -3,7 +3,7 @@
 //!
 //! This rests on one invariant: `after` differs from `before` only in its state, its instant, and the fields that the
 //! applied transition writes. Applying a second transition does not undo the first. So a caller may try another one
-//! only if the first has had no effect, and must otherwise begin the next step.
+//! only if the first has had no effect, and must otherwise commit it first.
 
 use super::program::{RowProgram, TimedRow};
 use selvedge_spec::interpret::Input;
@@ -34,7 +34,7 @@ impl RowChange {
     }
 
     /// Begins the next step, by making `before` equal to `after`.
-    pub(super) fn begin_next_step(&mut self, program: &RowProgram<'_>) {
+    pub(super) fn commit_last_step(&mut self, program: &RowProgram<'_>) {
         let Self { before, after, applied } = self;
         match *applied {
             Some(transition) if after.exists => {
