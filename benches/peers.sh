@@ -3,7 +3,7 @@
 # the generated code. All have to find the same numbers of worlds and steps. Figures are CPU seconds (user and system) of one thread,
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
 # The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them. The exact engine and SPIN take
-# turns five times, and their figures are medians.
+# turns five times, except on the three largest systems, and their figures are medians.
 # A second table compares the symmetry reductions of Selvedge and rumur. The first has none.
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
@@ -69,12 +69,12 @@ race() {
     echo
 }
 
-# pair_with_spin EXACT...: writes five lines to $place/pairs, with the CPU seconds of the exact engine, of SPIN, and of SPIN with the least
+# pair_with_spin EXACT...: writes $pairs lines to $place/pairs, with the CPU seconds of the exact engine, of SPIN, and of SPIN with the least
 # stack and hash table that fit the results in $place/spin.out
 pair_with_spin() {
     local fitted own roomy_spin fitted_spin
     read -ra fitted < <(awk '/depth reached/ { depth = $6 + 2 } /states, stored/ { printf "-m%d -w%d\n", depth, log($1) / log(2) + 2 }' "$place/spin.out")
-    for _ in 1 2 3 4 5; do
+    for _ in $(seq "${pairs:-5}"); do
         own=$(seconds '%3U %3S' "$@")
         roomy_spin=$(seconds '%3U %3S' "$place/spin.pan" "${roomy[@]}")
         fitted_spin=$(seconds '%3U %3S' "$place/spin.pan" "${fitted[@]}")
@@ -112,10 +112,12 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     interpreted "token ring" checker/tests/known_answers/created/tokenring.life
     generated WorkerDeployment daemons/host/src/worker_deployment.rs ci
     generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
-    generated "two-phase commit" checker/tests/engine/two_phase.life eight
-    generated LoomAgent model/src/loom_agent.rs peers
+    pairs=1 generated "two-phase commit" checker/tests/engine/two_phase.life eight
+    pairs=1 generated LoomAgent model/src/loom_agent.rs peers
     { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"
-    without_code=yes interpreted "tickets with two bookings" "$place/tickets.life"
+    pairs=1 without_code=yes interpreted "tickets with two bookings" "$place/tickets.life"
+    printf '\nUp to WorkerDeployment, the figures of Selvedge and SPIN are medians of five paired runs. SPIN clears its stack and its hash table first,'
+    printf ' so *memory fitted* has the least sizes of both that the system needs, which a user knows only after a first run.\n'
     printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
     seats 6 six
     seats 8 eight
