@@ -2,6 +2,7 @@
 
 use super::comparison::agrees_with_queues;
 use super::report;
+use crate::plan::{planned, without_solver};
 use crate::time::edited;
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::report::Report;
@@ -221,6 +222,28 @@ fn endless_transactions_do_not_excuse_a_fair_command() {
     for text in [text.to_owned(), edited(&edited(text, ", set { at = now }", ""), "at: Timestamp;", "")] {
         expect(&text, &[("opens", Holds)]);
     }
+}
+
+/// The fault lies too deep for a derived bound, and the second command of the transaction undoes it.
+#[test]
+fn a_run_breaks_a_constraint_within_a_transaction_but_no_other_rule() {
+    let text = "context bank.sweeps {
+    newtype Count(Int in 0..=100000);
+    entity Account { key id: Int; balance: Int; sweeps: Count; states initial final Open; }
+    event Swept { id: Int }
+    command Open(id: Int) on Account[id] { opened when absent => create, set { balance = 3, sweeps = 0 }; known otherwise => keep; }
+    command Sweep(id: Int) on Account[id] {
+        idle when absent || self.sweeps == 100000 => keep;
+        swept otherwise => set { sweeps = self.sweeps + 1 }, emit Swept;
+    }
+    command Take(id: Int) on Account[id] from Swept { idle when absent || self.sweeps < 40 => keep; taken otherwise => set { balance = -2 }; }
+    command Give(id: Int) on Account[id] from Swept { idle when absent => keep; given otherwise => set { balance = 3 }; }
+    always constraint: all a in Account: a.balance >= 0;
+    always no_constraint: count(a in Account: a.balance < 0) == 0;
+}";
+    let report = planned(text, &without_solver());
+    assert_eq!(rule(&report, "constraint").verdict, Violated, "{}", shown(&report));
+    assert_ne!(rule(&report, "no_constraint").verdict, Violated, "{}", shown(&report));
 }
 
 /// A parcel is announced to a carrier and noted in a ledger. Then it is closed.

@@ -140,12 +140,12 @@ impl ExecutedPath {
         steps.position(|step| step == (&before, &action)).map(|index| index + 1)
     }
 
-    /// Returns the number of actions before a world. For a declared rule about worlds, the path goes on from there to
-    /// the first settled world that decides the rule too.
+    /// Returns the number of actions before a world. For a rule about settled worlds, the path goes on from there to
+    /// the first such world that decides the rule too.
     fn length_to_world(&self, system: &System, rule: RuleId, witness: WorldId) -> Option<usize> {
         let first_visit = self.worlds.iter().position(|world| *world == witness)?;
         let Settled::Only(settled) = &self.path.settled else { return Some(first_visit) };
-        let Some((declared, condition)) = rule_about_worlds(system, rule) else { return Some(first_visit) };
+        let Some((declared, condition)) = rule_about_settled_worlds(system, rule) else { return Some(first_visit) };
 
         let mut later = settled.range(first_visit..self.worlds.len());
         let (length, _) = later.find(|(_, world)| match world.value_of(system, condition) {
@@ -158,22 +158,18 @@ impl ExecutedPath {
     }
 }
 
-/// Returns a rule with its condition, if it is a declared rule about worlds.
-fn rule_about_worlds(system: &System, rule: RuleId) -> Option<(&Rule, &Expr)> {
+/// Returns a rule with its condition, if it is a declared rule for which only settled worlds count.
+fn rule_about_settled_worlds(system: &System, rule: RuleId) -> Option<(&Rule, &Expr)> {
     let RuleRef::Declared(index) = rule.rule() else { return None };
     let declared = system.rules.get(index)?;
     let RuleBody::World(condition) = &declared.body else { return None };
-    Some((declared, condition))
+    // The database tests a constraint on single rows after each command, and so also within a transaction.
+    if declared.row_constraint().is_some() { None } else { Some((declared, condition)) }
 }
 
 /// Returns the premise of a rule if it has to hold in a settled world; `None` if any world or step counts.
 fn premise_to_confirm(system: &System, rule: RuleId) -> Option<Expr> {
-    let (declared, condition) = rule_about_worlds(system, rule)?;
-    // The database tests a constraint on single rows after each command, and so also within a transaction.
-    if declared.row_constraint().is_some() {
-        return None;
-    }
-
+    let (declared, condition) = rule_about_settled_worlds(system, rule)?;
     let claimed_value = declared.kind != RuleKind::Never;
     Some(premise(condition, claimed_value))
 }
