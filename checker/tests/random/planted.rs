@@ -136,18 +136,23 @@ fn a_reply_that_is_none_of_the_declared_is_found() {
 fn the_last_command_before_each_new_start_is_compared() {
     let declaration = Declaration::parse("system.rs", loom_agent::SOURCE, false).expect("it is sound");
     for (commands, life, faulty) in [(35, 0, 35), (70, 35, 35), (70, 35, 70), (50, 35, 50)] {
-        let executed = Cell::new(0);
-        let forgetful = |store: &mut LoomAgents, command: Command| {
-            let reply = LoomAgents::execute(store, command);
-            executed.set(executed.get() + 1);
-            if executed.get() == faulty {
-                assert_ne!(*store, LoomAgents::new(), "there are rows to lose");
-                *store = LoomAgents::new();
-            }
-            reply
-        };
-        let how = Drive { commands, life, bound: Some("m".to_owned()), ..Drive::default() };
-        let found = drive_by::<LoomAgents>(&declaration.system, &how, forgetful).expect_err("the rows are gone");
-        assert!(found.what.starts_with("the rows or views differ"), "{found}");
+        let mut losses = 0;
+        for seed in 0..10 {
+            let executed = Cell::new(0);
+            let has_lost_rows = Cell::new(false);
+            let forgetful = |store: &mut LoomAgents, command: Command| {
+                let reply = LoomAgents::execute(store, command);
+                executed.set(executed.get() + 1);
+                if executed.get() == faulty {
+                    has_lost_rows.set(std::mem::take(store) != LoomAgents::new());
+                }
+                reply
+            };
+            let how = Drive { commands, life, seed, bound: Some("m".to_owned()) };
+            let result = drive_by::<LoomAgents>(&declaration.system, &how, forgetful);
+            assert_eq!(result.is_err(), has_lost_rows.get(), "{how:?}");
+            losses += usize::from(has_lost_rows.get());
+        }
+        assert!(losses > 0);
     }
 }
