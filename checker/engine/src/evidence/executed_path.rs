@@ -38,16 +38,16 @@ pub(super) enum Settled {
     /// Each command is a transaction of its own, as in the path of a search.
     All,
     /// Only these worlds are settled. The key is the number of actions before the world.
-    Only(BTreeMap<usize, TimedWorld>),
+    Only(BTreeMap<usize, SettledWorld>),
 }
 
 /// A world of the interpreter, which includes the logs of messages, and the time in it.
-pub(super) struct TimedWorld {
+pub(super) struct SettledWorld {
     pub(super) world: Arc<World>,
     pub(super) now: i64,
 }
 
-impl TimedWorld {
+impl SettledWorld {
     /// Returns the value of a condition; `None` if it cannot be evaluated.
     fn value_of(&self, system: &System, condition: &Expr) -> Option<bool> {
         Scope::world(system, &self.world).at(self.now).holds(condition).ok()
@@ -71,10 +71,10 @@ impl ExecutedPath {
 
     /// Lists the settled worlds of a path that is [`Settled::Only`], in the order in which it has first visited them.
     /// A world that it has visited several times is listed once, with the time of the last visit.
-    pub(super) fn distinct_settled_worlds(&self) -> Vec<&TimedWorld> {
+    pub(super) fn distinct_settled_worlds(&self) -> Vec<&SettledWorld> {
         let Settled::Only(settled) = &self.path.settled else { return Vec::new() };
         let with_ids = settled.iter().filter_map(|(length, world)| Some((*self.worlds.get(*length)?, world)));
-        let by_id: BTreeMap<WorldId, &TimedWorld> = inserted(with_ids);
+        let by_id: BTreeMap<WorldId, &SettledWorld> = inserted(with_ids);
         by_id.into_values().collect()
     }
 
@@ -140,36 +140,48 @@ impl ExecutedPath {
         steps.position(|step| step == (&before, &action)).map(|index| index + 1)
     }
 
-    /// Returns the number of actions before a world. For a rule about settled worlds, the path goes on from there to
-    /// the first such world that decides the rule too.
+    /// Returns the number of actions before a world. For a declared rule about worlds, the path goes on from there to
+    /// the first settled world that decides the rule too. A constraint needs no such world.
     fn length_to_world(&self, system: &System, rule: RuleId, witness: WorldId) -> Option<usize> {
         let first_visit = self.worlds.iter().position(|world| *world == witness)?;
         let Settled::Only(settled) = &self.path.settled else { return Some(first_visit) };
-        let Some((declared, condition)) = rule_about_settled_worlds(system, rule) else { return Some(first_visit) };
+        let Some((declared, condition)) = rule_about_worlds(system, rule) else { return Some(first_visit) };
 
         let mut later = settled.range(first_visit..self.worlds.len());
-        let (length, _) = later.find(|(_, world)| match world.value_of(system, condition) {
+        let deciding = later.find(|(_, world)| match world.value_of(system, condition) {
             Some(value) if declared.kind == RuleKind::Always => !value,
             Some(value) => value,
             // A rule that cannot be evaluated counts as violated.
             None => true,
-        })?;
-        Some(*length)
+        });
+        match deciding {
+            Some((length, _)) => Some(*length),
+            None if applies_within_transactions(declared) => Some(first_visit),
+            None => None,
+        }
     }
 }
 
-/// Returns a rule with its condition, if it is a declared rule for which only settled worlds count.
-fn rule_about_settled_worlds(system: &System, rule: RuleId) -> Option<(&Rule, &Expr)> {
+/// Returns a rule with its condition, if it is a declared rule about worlds.
+fn rule_about_worlds(system: &System, rule: RuleId) -> Option<(&Rule, &Expr)> {
     let RuleRef::Declared(index) = rule.rule() else { return None };
     let declared = system.rules.get(index)?;
     let RuleBody::World(condition) = &declared.body else { return None };
-    // The database tests a constraint on single rows after each command, and so also within a transaction.
-    if declared.row_constraint().is_some() { None } else { Some((declared, condition)) }
+    Some((declared, condition))
+}
+
+/// Returns true for a constraint on single rows, which the database tests after each command.
+fn applies_within_transactions(rule: &Rule) -> bool {
+    rule.row_constraint().is_some()
 }
 
 /// Returns the premise of a rule if it has to hold in a settled world; `None` if any world or step counts.
 fn premise_to_confirm(system: &System, rule: RuleId) -> Option<Expr> {
-    let (declared, condition) = rule_about_settled_worlds(system, rule)?;
+    let (declared, condition) = rule_about_worlds(system, rule)?;
+    if applies_within_transactions(declared) {
+        return None;
+    }
+
     let claimed_value = declared.kind != RuleKind::Never;
     Some(premise(condition, claimed_value))
 }

@@ -8,7 +8,7 @@
 //! impossible steps and turns each delivery into commands.
 
 use super::Evidence;
-use super::executed_path::{ExecutedPath, PlannedPath, Settled, TimedWorld};
+use super::executed_path::{ExecutedPath, PlannedPath, Settled, SettledWorld};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
@@ -115,7 +115,7 @@ impl Evidence<'_> {
 /// Turns the steps of a run into commands and waits, by taking them on a copy of the simulation `start`.
 fn simulate(start: &Simulation<'_>, steps: &[RunStep], clock_start: i64) -> PlannedPath {
     let snapshot =
-        |simulation: &Simulation<'_>| TimedWorld { world: Arc::new(simulation.world.clone()), now: simulation.now };
+        |simulation: &Simulation<'_>| SettledWorld { world: Arc::new(simulation.world.clone()), now: simulation.now };
     let mut simulation = start.clone();
     let mut commands = Vec::new();
     let mut actions = Vec::new();

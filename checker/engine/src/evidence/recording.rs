@@ -7,7 +7,7 @@
 //!   then counts as violated whatever else was found, so the report shows this path in preference to the other.
 
 use super::Evidence;
-use super::executed_path::{ExecutedPath, TimedWorld};
+use super::executed_path::{ExecutedPath, SettledWorld};
 use crate::report::RuleReport;
 use crate::rules::{RuleId, Ruling};
 use crate::state_graph::{Action, ActionExt, CommandIndex};
@@ -105,7 +105,7 @@ impl Evidence<'_> {
     fn keep_worlds(&mut self, executed: &ExecutedPath) {
         let worlds = executed.distinct_settled_worlds();
         let distance = worlds.len().div_ceil(MAX_WORLDS_PER_RUN).max(1);
-        for TimedWorld { world, now } in worlds.into_iter().rev().step_by(distance) {
+        for SettledWorld { world, now } in worlds.into_iter().rev().step_by(distance) {
             self.keep_world(Arc::clone(world), *now);
         }
     }
