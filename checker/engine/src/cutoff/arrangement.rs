@@ -53,9 +53,9 @@ pub(super) struct RenamedValue {
 
 /// The replacements that have been chosen for one world so far. Equal values of a class get the same replacement.
 #[derive(Default)]
-struct Renaming(Vec<RenamedValue>);
+struct ValueRenaming(Vec<RenamedValue>);
 
-impl Renaming {
+impl ValueRenaming {
     fn replacement(&self, class: usize, old: &Value) -> Option<Value> {
         let known = self.0.iter().find(|known| known.class == class && known.old == *old)?;
         Some(known.new.clone())
@@ -154,8 +154,8 @@ impl ValueClasses<'_> {
 
     /// Chooses replacements that space the symbolic values of each ordered class evenly within their gaps. Between the
     /// constants 0 and 90, the values 3 and 5 get about 30 and 60.
-    fn renaming_of_ordered_values(&self, rows: &[FlatRow]) -> Renaming {
-        let mut renaming = Renaming::default();
+    fn renaming_of_ordered_values(&self, rows: &[FlatRow]) -> ValueRenaming {
+        let mut renaming = ValueRenaming::default();
         for (class_index, of_class) in self.symbolic_values(rows).iter().enumerate() {
             let class = &self.all[class_index];
             if class.usage != ValueUse::Ordered {

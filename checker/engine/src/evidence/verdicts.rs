@@ -4,7 +4,7 @@
 //! visited every world: it says "holds" for any safety rule without a counterexample. This file withdraws what the
 //! evidence does not support.
 //!
-//! | [`Support`] | verdict | [`Extent`] of the scope |
+//! | [`BestEvidence`] | verdict | [`Extent`] of the scope |
 //! |---|---|---|
 //! | `Path` | the provisional one | `Example` |
 //! | `Proof` | the provisional one | `Unbounded` |
@@ -28,7 +28,7 @@ pub(super) struct Judgement {
 }
 
 /// The best evidence for the provisional result of a rule.
-enum Support {
+enum BestEvidence {
     /// Only a search within a bound can decide the rule, for this reason.
     NeedsBound(&'static str),
     /// An executed path is a counterexample, or reaches what the rule asks for.
@@ -57,44 +57,44 @@ impl Evidence<'_> {
         };
 
         let (verdict, scope) = match self.support(id, &rule) {
-            Support::NeedsBound(why) => {
+            BestEvidence::NeedsBound(why) => {
                 let failed_rank = if rule.kind == Kind::Eventually { evidence.failed_induction.clone() } else { None };
                 (Verdict::Incomplete, scope(Extent::Tried, failed_rank.unwrap_or_else(|| why.to_owned())))
             }
-            Support::Path => {
+            BestEvidence::Path => {
                 (rule.verdict, scope(Extent::Example, evidence.path_origin.unwrap_or_default().to_owned()))
             }
-            Support::Proof => (rule.verdict, scope(Extent::Unbounded, evidence.describe())),
-            Support::ProofWithoutPremise => {
+            BestEvidence::Proof => (rule.verdict, scope(Extent::Unbounded, evidence.describe())),
+            BestEvidence::ProofWithoutPremise => {
                 MAY_BE_VACUOUS.clone_into(&mut rule.detail);
                 (Verdict::Incomplete, scope(Extent::Unbounded, evidence.describe()))
             }
-            Support::Tests => (Verdict::Holds, scope(Extent::Tried, evidence.describe())),
-            Support::Insufficient => (Verdict::Incomplete, scope(Extent::Tried, evidence.describe())),
+            BestEvidence::Tests => (Verdict::Holds, scope(Extent::Tried, evidence.describe())),
+            BestEvidence::Insufficient => (Verdict::Incomplete, scope(Extent::Tried, evidence.describe())),
         };
         Judgement { rule: Some(RuleReport { verdict, ..rule }), scope }
     }
 
-    fn support(&self, id: RuleId, provisional: &RuleReport) -> Support {
+    fn support(&self, id: RuleId, provisional: &RuleReport) -> BestEvidence {
         let form = self.form(id);
         let evidence = &self.rules[id.0];
         if let RuleForm::Bounded(why) = form
             && evidence.from_derived_bound.is_none()
         {
-            return Support::NeedsBound(why);
+            return BestEvidence::NeedsBound(why);
         }
 
         let holds = provisional.verdict == Verdict::Holds;
         // A rule about coverage is met by many paths together, so its result has none.
         if provisional.path.is_some() || form == RuleForm::Reachability && holds {
-            Support::Path
+            BestEvidence::Path
         } else if evidence.is_proof() {
             let lacks_premise = evidence.is_inductive && provisional.verdict == Verdict::Vacuous;
-            if lacks_premise { Support::ProofWithoutPremise } else { Support::Proof }
+            if lacks_premise { BestEvidence::ProofWithoutPremise } else { BestEvidence::Proof }
         } else if self.is_tested(id) || holds && self.holds_for_too_few_values(id) {
-            Support::Tests
+            BestEvidence::Tests
         } else {
-            Support::Insufficient
+            BestEvidence::Insufficient
         }
     }
 

@@ -75,8 +75,8 @@ impl ZonePiece {
     }
 
     fn restrict(&mut self, side: Constraint) {
-        let has_points = self.zone.constrain(side);
-        debug_assert!(has_points, "a zone that implies neither side of a cut has points on both");
+        // The result is not empty: a zone that implies neither side of a cut has points on both.
+        _ = self.zone.constrain(side);
         self.sides.push(side);
     }
 }

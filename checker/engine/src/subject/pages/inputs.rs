@@ -58,7 +58,7 @@ fn matching_inputs(system: &System, view: &View, query: &Query, world: &World) -
         let looked_up = candidates_of_row(&scope, &lookup_comparisons);
         for searched in &searched_rows {
             let related = [looked_up.as_slice(), searched].concat();
-            matching.extend(Candidates { own: &own, related }.into_inputs(system, query));
+            matching.extend(CandidateValues { own: &own, related }.into_inputs(system, query));
         }
     }
     matching
@@ -106,12 +106,12 @@ fn from_own_row(path: &Path) -> Path {
 
 /// The candidates from one row of the view and from its related rows. A parameter takes its first candidate, and those of
 /// the view's own row come first.
-struct Candidates<'a> {
+struct CandidateValues<'a> {
     own: &'a [Candidate<'a>],
     related: Vec<Candidate<'a>>,
 }
 
-impl Candidates<'_> {
+impl CandidateValues<'_> {
     /// Builds one input with each related candidate at the front, because a parameter may have several of them.
     fn into_inputs(mut self, system: &System, query: &Query) -> Vec<Input> {
         let mut inputs = vec![self.input(system, query)];

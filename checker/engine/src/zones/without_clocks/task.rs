@@ -3,6 +3,9 @@
 //! In the system [`WithoutClocks`], a command may have one more input, its *choice*, which decides what time would.
 //! The task has a copy of a real command for each choice, so the indices of commands differ. Those of rules do not:
 //! a rule that is left out is silenced, and added rules come last.
+//!
+//! The search only outlines what can happen. The steps that it has executed are then repeated with clocks, on the real
+//! system.
 
 use crate::limits::Limits;
 use crate::rules::{Builtin, RuleId};
@@ -104,8 +107,8 @@ fn system_for_rules(untimed: &WithoutClocks, rules: &BTreeSet<usize>) -> (System
         }
     }
 
-    // Without clocks, a constant stands in for each stored instant, and there are more runs. So `events_rebuild_rows`
-    // and the rule for `resettable` would hold too easily, and are not decided here.
+    // Two rules would hold too easily, and are not decided here: `events_rebuild_rows`, because a constant stands in for
+    // each stored instant, and that for `resettable`, because a way back may exist only without clocks.
     let exempted = Builtin::EventsRebuildRows.name();
     system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
     system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);

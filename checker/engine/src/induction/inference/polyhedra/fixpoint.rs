@@ -38,7 +38,7 @@ struct Reached<'a> {
 /// Tasks with fewer resets go first, because these clauses are the inner loops. The inequality `total <= 300 * rounds`
 /// shows only after one round has got to 300.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Expansion {
+struct RegionTask {
     resets: usize,
     source: Position,
 }
@@ -66,7 +66,7 @@ struct Fixpoint<'s, 'a> {
     joiner: Joiner<'s, 'a>,
     reached: Vec<Reached<'a>>,
     positions: BTreeMap<RowCell, Position>,
-    open: BTreeSet<Expansion>,
+    open: BTreeSet<RegionTask>,
     /// For each back edge, the number of expansions in which it has enlarged the region of its target.
     growths: BTreeMap<BackEdge, usize>,
 }
@@ -86,7 +86,7 @@ pub(super) fn reachable(steps: &Steps<'_>) -> Result<CellRegions, Failure> {
     };
 
     fixpoint.add_all(None, steps.first_rows()?)?;
-    while let Some(Expansion { resets, source }) = fixpoint.open.pop_first() {
+    while let Some(RegionTask { resets, source }) = fixpoint.open.pop_first() {
         if let Reached { cell, rows: Some(rows), .. } = &fixpoint.reached[source] {
             let successors = steps.successors(&steps.changing[&resets], cell, rows)?;
             fixpoint.add_all(Some(source), successors)?;
@@ -149,7 +149,7 @@ impl Fixpoint<'_, '_> {
 
     /// Plans the steps from a region that has grown, renews its rows, and checks them against the goal.
     fn reopen(&mut self, source: Position) -> Result<(), Failure> {
-        self.open.extend(self.steps.changing.keys().map(|resets| Expansion { resets: *resets, source }));
+        self.open.extend(self.steps.changing.keys().map(|resets| RegionTask { resets: *resets, source }));
 
         let Reached { cell, region, rows } = &mut self.reached[source];
         *rows = rows_of(self.steps, cell, region);
