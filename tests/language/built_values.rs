@@ -105,6 +105,23 @@ const PAIRS: &[(&str, Code)] = &[
     ("input.any > 0 => set { is_low = «count(¦(some »x in Item: x.id == input.id)« > 0¦» }", Code::TypeMismatch),
 ];
 
+/// `Tag` has fewer fields than `Item`, so a field of an item is none of a tag.
+#[test]
+fn a_condition_on_a_bound_row_may_compare_the_fields_of_any_other_row() {
+    let tags = "entity Tag { key id: Id; states initial final Hung; }
+        command Hang(id: Id) on Tag[id] { hung when absent => create; again otherwise => keep; }";
+    for other in ["self.label", "x.label", "input.name", "Item[input.id].label"] {
+        for comparison in [format!("{other} == t.id.name"), format!("t.id.name == {other}")] {
+            let with = |tie: &str| {
+                let guard = format!("some x in Item: x.id == input.id && (some t in Tag: {comparison}{tie})");
+                analysed(&text(&format!("it when Item[input.id] is some && ({guard}) => keep"), tags)).err()
+            };
+            assert_eq!(with(" && t.id.tenant == input.tenant"), None, "{comparison}");
+            assert_eq!(with(""), Some(vec![Code::BreaksIsolation]), "{comparison}");
+        }
+    }
+}
+
 #[test]
 fn each_condition_of_a_value_is_needed() {
     for (both, code) in PAIRS {

@@ -195,8 +195,9 @@ impl IsolationCheck<'_> {
         let (entity, row) = (self.system.entity(id), Root::Bound(depth));
         // Records that can be compared have no optional fields and no lists, so equal ones have equal tenants.
         let has_tenant = |path: &Path| {
-            let fields = self.system.fields_along(entity, &[], path);
-            path.root == row && fields.last().is_some_and(|field| self.system.contains_tenant(&field.ty))
+            // A path from another row has the fields of another entity.
+            let fields = if path.root == row { self.system.fields_along(entity, &[], path) } else { Vec::new() };
+            fields.last().is_some_and(|field| self.system.contains_tenant(&field.ty))
         };
         let ties = |own: &Expr, other: &Expr| {
             matches!((own, other), (Expr::Path(own), Expr::Path(_)) if has_tenant(own)) && is_known_before(other, &row)
