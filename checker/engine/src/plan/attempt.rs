@@ -24,7 +24,7 @@ const TESTED_WORLDS: usize = 5_000;
 struct AttemptTask<'b> {
     /// The name of the bound whose assumptions it makes; `None` for the first bound, or if there is none.
     bound: Option<&'b str>,
-    /// The start of that bound; `None` for the only attempt of a check, which need not be told from others.
+    /// The start of that bound; `None` if the check makes only this attempt.
     start: Option<Start>,
     /// True if it only adds what the searches of the declared bounds have left open. Otherwise its report can become
     /// that of the check, so it seeks examples too.

@@ -63,7 +63,7 @@ impl<'w> SearchControl<'w> {
         Self { budget, work, memory: MemoryGrowth::default(), restarts: 0, nodes_at_restart: 0, is_stale: false }
     }
 
-    /// Returns the limit, if any, that forbids to expand a node of this shape and depth in a pass with so many nodes.
+    /// Returns the limit, if any, that forbids to expand a node of this shape and depth in a pass of this size.
     pub(super) fn stop(&mut self, model: &TimedModel<'_>, shape: ShapeId, depth: u32, nodes: usize) -> Option<Stop> {
         let task: &Task = model.input.task;
         if nodes as u64 > self.memory.worlds() {
@@ -82,7 +82,7 @@ impl<'w> SearchControl<'w> {
         self.memory.exceeds(task.limits.max_bytes()).then_some(Stop::Memory)
     }
 
-    /// Decides whether a pass with so many nodes ends before its next node; `None` if it goes on. `is_done` says that
+    /// Decides whether a pass of this size ends before its next node; `None` if it goes on. `is_done` says that
     /// it has no further node, or has reached a limit.
     pub(super) fn end_of_pass(
         &mut self,

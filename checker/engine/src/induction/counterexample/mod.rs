@@ -27,7 +27,7 @@ const MAX_NAMED: usize = 3;
 /// The maximum number of further rows of each entity.
 pub(super) const MAX_SPARE: usize = 2;
 
-/// The number of rows that a report says were tried. The largest world has at least so many rows of each declared
+/// The number of rows that a report says were tried. The largest world has at least this many rows of each declared
 /// entity that the step or the claim reads.
 const ROWS_TRIED: usize = 1 + MAX_SPARE;
 

@@ -23,7 +23,7 @@ const FREE_LEG_ODDS: u8 = 3;
 /// The work of offering a row to the archive.
 const WORK_OF_ARCHIVING: usize = 2;
 
-/// A rollout under way, with its measurements.
+/// A rollout in progress, with its measurements.
 struct MeasuredRollout<'p> {
     rollout: Rollout<'p>,
     /// The length of the path at which the rollout has started.

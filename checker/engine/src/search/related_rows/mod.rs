@@ -96,7 +96,7 @@ const MAX_ATTEMPTS: usize = 64;
 /// world with a missing answer is looked up twice.
 const FIRST_BATCH: usize = 4;
 
-/// A later batch has one more world for every so many visited ones.
+/// The number of visited worlds for which a later batch gets one more world.
 const VISITED_PER_BATCH_WORLD: usize = 8;
 
 /// A world counts as at least this many steps of a batch, because it takes time and memory of its own.

@@ -30,7 +30,7 @@ pub(super) fn has_unlisted_sources(system: &System, id: CommandId, outcome: Outc
     let command = system.command(id);
     let groups = &system.entity(command.entity).groups;
     match command.outcome(outcome).guard.as_ref().and_then(source_states) {
-        // A list of several states cannot be told from a group with just these, so it counts as that group.
+        // A list of several states looks the same as a group with just these, so it counts as that group.
         Some(states) => states.len() > 1 && groups.iter().any(|group| group.states == *states),
         // The guard names no states, or there is no guard, as for `refused`.
         None => true,

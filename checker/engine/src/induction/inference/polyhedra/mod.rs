@@ -4,7 +4,7 @@
 //! `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block. No template has that. The analysis divides
 //! the rows into *cells*, here at `fill == 56`, and computes for each a convex *region* with all rows that can be reached.
 //! A *precision* chooses the variables that an analysis follows, and the *partitions* that make its cells. It is not known
-//! in advance which precision finds an invariant, so many are tried.
+//! in advance which precision finds an invariant, so the analysis tries several.
 //!
 //! | module | job |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! An ordered partition of the atoms into cells: a node of the search tree.
 //!
 //! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
-//! seats. A *cell* has the atoms that the labelling has not told apart yet. It is *open* if it has several.
+//! seats. A *cell* has the atoms that the labelling has not distinguished yet. It is *open* if it has several.
 //!
 //! The atoms form a list, and a cell is an interval of *positions* in that list. The *label* of an atom is the atom
 //! whose number is its position. Cells are only split, and an atom moves only within its cell. So in every node below

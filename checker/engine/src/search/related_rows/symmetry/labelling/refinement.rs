@@ -1,7 +1,7 @@
 //! Splits cells by the contents in which their atoms occur, like colour refinement for graphs.
 //!
 //! An *atom* is an interchangeable value, and a *content* is a row with the commands in flight to it. A *cell* has the
-//! atoms that are not told apart yet. It is *open* if it has several, and so are these atoms. A content *links* its
+//! atoms that are not distinguished yet. It is *open* if it has several, and so are these atoms. A content *links* its
 //! open atoms if it has at least two.
 //!
 //! Each round hashes the contents with every atom replaced by its cell, gives each atom a hash of its contents and its
