@@ -11,7 +11,9 @@ use super::term::{Operator, Term, Variable, VariableDomain, each_case};
 use crate::line::Window;
 use selvedge_instant::millis::{FIRST, LAST, add_months, next_in_cycle};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Arithmetic, Comparison};
+use selvedge_spec::ir::Arithmetic;
+use selvedge_spec::ir::Comparison::{self, Eq, Ge, Gt, Le, Lt, Ne};
+use std::cmp::Ordering;
 
 impl Window {
     /// The value of `now` in a step, in millis. Steps with different numbers have different variables.
@@ -69,6 +71,20 @@ impl Term {
             Self::Int(limit) if limit == FIRST.into() => Self::compute(Arithmetic::Max, millis.clone(), other.clone()),
             _ => millis.clone(),
         };
+        let (Self::Constant(exact), Self::Int(rounded)) = (timestamp, &other) else {
+            return clamped.compare(comparison, &other);
+        };
+
+        // No `Instant` equals a timestamp between two milliseconds, so `<=` means `<` there, and `>` means `>=`. Such a
+        // timestamp is rounded up, except within the last millisecond of all.
+        let comparison = match (Value::instant(*rounded).cmp(exact), comparison) {
+            (Ordering::Equal, _) => comparison,
+            (_, Eq | Ne) => return Self::Bool(comparison == Ne),
+            (Ordering::Greater, Lt | Le) => Lt,
+            (Ordering::Greater, Gt | Ge) => Ge,
+            (Ordering::Less, Lt | Le) => Le,
+            (Ordering::Less, Gt | Ge) => Gt,
+        };
         clamped.compare(comparison, &other)
     }
 
@@ -79,6 +95,37 @@ impl Term {
             // The limit is either before all timestamps, and negative, or at least the last one.
             return Self::Bool(limit > 0);
         }
-        timestamp.compare(Comparison::Le, &Self::Constant(Value::instant(limit)))
+        timestamp.compare(Le, &Self::Constant(Value::instant(limit)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_converted_number_compares_like_its_timestamp() {
+        let timestamps = [
+            "0000-01-01T00:00:00Z",
+            "0000-01-01T00:00:00.0005Z",
+            "1969-12-31T23:59:59.9995Z",
+            "2026-03-04T10:00:00Z",
+            "2026-03-04T10:00:00.000000001Z",
+            "9999-12-30T22:00:00.9985Z",
+            "9999-12-30T22:00:00.999Z",
+            "9999-12-30T22:00:00.9995Z",
+        ];
+        for text in timestamps {
+            let timestamp = Value::Timestamp(text.parse().unwrap());
+            let rounded = i128::from(timestamp.millis().unwrap());
+            for millis in rounded - 2..=rounded + 2 {
+                for comparison in [Eq, Ne, Lt, Le, Gt, Ge] {
+                    let expected = comparison.holds(Value::instant(millis).cmp(&timestamp));
+                    let found =
+                        Term::compare_converted(&Term::Int(millis), comparison, &Term::Constant(timestamp.clone()));
+                    assert!(found.is(expected), "{millis} {comparison:?} {text}");
+                }
+            }
+        }
     }
 }
