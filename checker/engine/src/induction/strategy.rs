@@ -55,13 +55,12 @@ impl<'a> Prover<'_, 'a> {
             return;
         }
 
-        // Every task first ends a postponed induction, so that induction can fail within any task.
-        let includes_postponed_induction = matches!(self.state.stage, InductionStage::Postponed(_));
-
         // The stage is moved out for the task, which borrows it and `self` at the same time.
         let mut stage = take(&mut self.state.stage);
-        if let Err(reason) = self.run_task(task, &mut stage) {
-            self.end_solver(task, includes_postponed_induction, &reason);
+        if let Err(reason) = self.end_postponed_induction(&mut stage) {
+            self.end_solver(SolverTask::Induction { may_be_postponed: false }, &reason);
+        } else if let Err(reason) = self.run_task(task, &mut stage) {
+            self.end_solver(task, &reason);
         }
         if let InductionStage::Done(state) = &stage
             && let Err(reason) = state.solver.check_time()
@@ -72,8 +71,6 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn run_task(&mut self, task: SolverTask, stage: &mut InductionStage<'a>) -> Result<(), String> {
-        self.end_postponed_induction(stage)?;
-
         let every_rule = &|_| true;
         match (task, stage) {
             (SolverTask::Induction { may_be_postponed: true }, stage) => *stage = self.induce_or_postpone()?,
@@ -121,7 +118,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Records that the solver has failed or reached a limit during a task, and adds a note that says what is lost.
-    fn end_solver(&mut self, task: SolverTask, includes_postponed_induction: bool, reason: &str) {
+    fn end_solver(&mut self, task: SolverTask, reason: &str) {
         self.state.has_ended = true;
         self.evidence.kept.is_cut_short = true;
 
@@ -135,7 +132,6 @@ impl<'a> Prover<'_, 'a> {
                 self.evidence.note_missing_solver(format!("No liveness rule was proved: {reason}."));
             }
             SolverTask::Ranks => self.evidence.note(format!("The proofs of liveness ended early: {reason}.")),
-            _ if includes_postponed_induction => self.evidence.note(format!("Induction proved nothing: {reason}.")),
             _ => self.evidence.note(format!("The search for invariants and paths ended early: {reason}.")),
         }
     }
