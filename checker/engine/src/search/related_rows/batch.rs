@@ -89,7 +89,8 @@ impl RelatedRows<'_> {
     /// Phase 1, for the pending worlds.
     fn look_up(&self, chunks: &mut [Chunk]) {
         let pending = chunks.iter().map(|chunk| chunk.pending.len()).sum();
-        share(self.threads_for(pending), chunks.iter_mut().filter(|chunk| !chunk.pending.is_empty()), |chunks| {
+        let threads = self.threads_for(pending);
+        share(threads, shrinking_portions(chunks, threads), |portions| {
             let mut expander = Expander::new(&self.cache, &self.worlds, self.stop.is_none(), self.keeps_edges);
             // Skipping is optional, and its table is not worth allocating for a few worlds.
             if pending >= CHUNK {
@@ -97,7 +98,9 @@ impl RelatedRows<'_> {
             }
             expander.reducer =
                 self.reduction.as_ref().map(|reduction| reduction.reducer(self.cache.identities(), &self.worlds));
-            chunks.for_each(|chunk| expander.expand_chunk(chunk));
+            for chunk in portions.flatten().filter(|chunk| !chunk.pending.is_empty()) {
+                expander.expand_chunk(chunk);
+            }
         });
     }
 
@@ -148,6 +151,19 @@ fn distribute(batch: &Range<WorldId>, chunks: &mut [Chunk]) {
     for (chunk, start) in chunks.iter_mut().zip(batch.clone().step_by(CHUNK)) {
         chunk.reset((start..batch.end).take(CHUNK));
     }
+}
+
+/// Divides chunks into the portions that threads take, as in guided self-scheduling. For two threads, 12 chunks form
+/// portions of 4, 3, 2, 1, 1 and 1.
+///
+/// Neighbouring worlds read the same parts of the cache, so long portions save each processor from loading all of them.
+/// The short portions at the end let the threads finish together.
+fn shrinking_portions(mut rest: &mut [Chunk], threads: usize) -> impl Iterator<Item = &mut [Chunk]> {
+    std::iter::from_fn(move || {
+        // Two thirds of an equal share leave work for the others if one thread is slow.
+        let length = (2 * rest.len()).div_ceil(3 * threads);
+        if length == 0 { None } else { rest.split_off_mut(..length) }
+    })
 }
 
 /// Runs `work` on several threads, of which this is one. Each item goes to the thread that asks first.
