@@ -9,3 +9,6 @@ measured_commit() {
     changes=$(git status --porcelain --untracked-files=no -- . ':!*.md')
     echo "$(git rev-parse --short HEAD)${changes:+ with changes}"
 }
+
+# Prints the name of the machine's processor.
+processor() { sed -n '/^model name/{s/^[^:]*: //p;q}' /proc/cpuinfo | grep . || uname -m; }

@@ -12,10 +12,9 @@ trap 'rm -rf "$place"' EXIT
 # Whole numbers in the cells of a table get commas.
 sed -E ':again; s/(\| [0-9]+)([0-9]{3})((,[0-9]{3})* \|)/\1,\2\3/; t again' | tee "$place/result"
 commit=$(measured_commit)
-processor=$(sed -n 's/^model name[[:space:]]*: //p' /proc/cpuinfo | head -1)
 memory=$(awk '/^MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo)
 printf '\n`%s`, %s, commit %s, %s, %s processors, %s, Rust %s.\n' "$command" "$(date -u +%F)" "$commit" \
-    "${processor:-$(uname -m)}" "$(nproc)" "$memory" "$(rustc -V | cut -d' ' -f2)" >>"$place/result"
+    "$(processor)" "$(nproc)" "$memory" "$(rustc -V | cut -d' ' -f2)" >>"$place/result"
 awk -v section="$section" -v result="$place/result" '
     $0 == "<!-- /" section " -->" { inside = 0 }
     !inside

@@ -32,7 +32,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Compare the tag with the version
         run: test "$GITHUB_REF_NAME" = "v$(cargo pkgid --package selvedge-checker | sed 's/.*@//')"
-      - run: .ci/release site wheel
+      - run: .ci/release --again site wheel
       - uses: actions/upload-artifact@v4
         with:
           name: wheel

@@ -2,7 +2,7 @@
 
 use crate::read;
 use selvedge_tests::{Ran, Scratch, command};
-use std::fs::{Permissions, create_dir_all, set_permissions};
+use std::fs::{Permissions, create_dir_all, remove_dir_all, set_permissions};
 use std::os::unix::fs::PermissionsExt;
 
 const PAGE: &str = "docs/internals/testing.md";
@@ -22,6 +22,7 @@ fn repository() -> Scratch {
     for (name, text) in [
         (".ci/release", read(".ci/release").as_str()),
         (".ci/steps.sh", &read(".ci/steps.sh")),
+        ("benches/figures.sh", &read("benches/figures.sh")),
         ("benches/long.sh", LONG_RUNS),
         (".gitignore", "target"),
         (PAGE, ""),
@@ -45,9 +46,19 @@ fn a_step_that_does_not_pass_is_named_and_records_nothing_and_the_next_run_goes_
         assert!(failed.exit != 0 && failed.err.contains("the step `long/second`"), "{}", failed.text());
         assert_eq!(scratch.read(PAGE), "first\n");
 
+        // Another machine has only the files of the repository.
+        remove_dir_all(scratch.path("target")).expect("the folder is there");
         assert_eq!(release(&scratch, &["long"], "true").exit, 0);
         assert_eq!(scratch.read(PAGE), "first\nsecond\n");
     }
+}
+
+#[test]
+fn a_step_that_fails_when_it_is_repeated_no_longer_counts_as_passed() {
+    let scratch = repository();
+    assert_eq!(release(&scratch, &["long/second"], "true").exit, 0);
+    assert_ne!(release(&scratch, &["--again", "long/second"], "false").exit, 0);
+    assert_ne!(release(&scratch, &["long/second"], "false").exit, 0);
 }
 
 #[test]
@@ -63,8 +74,10 @@ fn a_step_runs_again_on_request_at_another_size_and_after_a_change() {
         assert_eq!(scratch.read(PAGE).lines().count(), runs, "{arguments:?}");
     }
 
-    scratch.file("new.rs", "");
-    assert_eq!(release(&scratch, &["long/first"], "").exit, 0);
-    assert_eq!(scratch.read(PAGE).lines().count(), 4);
+    for (file, runs) in [("NOTES.md", 3), ("benches/other.sh", 3), ("new.rs", 4), ("new.life", 5)] {
+        scratch.file(file, "");
+        assert_eq!(release(&scratch, &["long/first"], "").exit, 0);
+        assert_eq!(scratch.read(PAGE).lines().count(), runs, "{file}");
+    }
     assert_eq!(release(&scratch, &["long/third"], "").exit, 2);
 }
