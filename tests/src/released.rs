@@ -5,7 +5,8 @@ use std::process::Command;
 const OPTIONS: &str = concat!(
     include_str!("../../released/30538c1/options.txt"),
     include_str!("../../released/e58821b2/options.txt"),
-    include_str!("../../released/e0a9e2f9/options.txt")
+    include_str!("../../released/e0a9e2f9/options.txt"),
+    include_str!("../../released/0.1.2/options.txt")
 );
 
 /// Asserts that the program at this path accepts every subcommand and option that was released under its name.

@@ -33,6 +33,19 @@ fn a_rank_is_kept_and_its_loss_fails_the_check() {
 }
 
 #[test]
+fn the_proof_file_of_release_0_1_2_is_read_whole() {
+    need!(Z3);
+    let declaration = include_str!("../../../released/0.1.2/copy.life");
+    let file = include_str!("../../../released/0.1.2/copy.proof");
+    let report = with_file(declaration, file, &options());
+    let notes = &report.unbounded.as_ref().expect("the declaration has no bound").notes;
+    assert!(is_proved(&report, "ends") && notes.is_empty(), "{}", shown(&report));
+
+    // Without a solver, the line `proved: ends;` makes the check fail.
+    assert_eq!(with_file(declaration, file, &without_solver()).verdict, Verdict::Incomplete);
+}
+
+#[test]
 fn a_false_rank_proves_nothing() {
     need!(Z3);
     for rank in ["state", "state, done", "state, size - done", "state, nonsense"] {
