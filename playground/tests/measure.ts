@@ -1,9 +1,16 @@
-// Prints the times of the page, and saves screenshots in the folder that the argument names.
+// Prints a table of the times of the page, and saves screenshots in the folder that the argument names.
 
 import type { Page } from "playwright-core";
 import { closeSite, editorText, newPage, PLAYGROUND, replaceText, status } from "./site";
 
 const ROUNDS = 7;
+
+/** The examples to choose, each with its row of the table. */
+const EXAMPLES = [
+  ["tcp", "choosing TCP, which loads Z3"],
+  ["loomAgent", "choosing LoomAgent"],
+  ["service", "choosing the service"],
+] as const;
 
 /** Runs in the page. It measures from the opening, an edit or a choice until the frame with the verdict. */
 function measureChecks(): void {
@@ -39,22 +46,21 @@ async function printTimes(): Promise<void> {
     const page = await newPage();
     await page.addInitScript(measureChecks);
     await page.goto(PLAYGROUND);
-    record("first counterexample", await secondsOf(page, 0));
+    record("opening the page, to the counterexample of the order", await secondsOf(page, 0));
     await replaceText(page, (await editorText(page)).replace("Paid -> Paid", "Paid -> Placed"));
-    record("proof after the repair", await secondsOf(page, 1));
+    record("repairing the order", await secondsOf(page, 1));
 
-    for (const [index, example] of (round === ROUNDS ? ["tcp", "loomAgent", "service"] : []).entries()) {
+    for (const [index, [example, row]] of (round === ROUNDS ? EXAMPLES : []).entries()) {
       await page.selectOption("#examples", example);
-      record(example, await secondsOf(page, 2 + index));
+      record(row, await secondsOf(page, 2 + index));
     }
     await page.close();
   }
 
+  console.log("| from | seconds |\n| --- | ---: |");
   for (const [name, seconds] of times) {
     seconds.sort((one, other) => one - other);
-    console.log(
-      `${name}: median ${seconds[seconds.length >> 1]?.toFixed(2)} s, at most ${seconds.at(-1)?.toFixed(2)} s`,
-    );
+    console.log(`| ${name} | ${seconds[seconds.length >> 1]?.toFixed(2)} |`);
   }
 }
 
