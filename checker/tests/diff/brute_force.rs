@@ -1,6 +1,7 @@
 //! Judges a declaration and its mutant by trying inputs in worlds, with the interpreter alone. Both have the same
 //! types and entities, so their values and worlds can be compared directly.
 
+use selvedge_spec::internal::values::different;
 use selvedge_spec::interpret::{self, Input, Value, World, wire};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Field, Literal, System, Type, TypeKind};
 use serde_json::Value as Json;
@@ -41,7 +42,7 @@ fn values_of(system: &System, ty: &Type) -> Vec<Value> {
             TypeKind::Record(fields) => {
                 product(system, fields).into_iter().map(|all| Value::Record(all.into())).collect()
             }
-            TypeKind::External(_) => unreachable!("no random declaration has an external type"),
+            TypeKind::External(_) => different(system, ty, 2).values,
         },
         Type::Json => vec![Value::json(&1.into())],
         Type::Timestamp => unreachable!("no random declaration has an instant as an input"),
