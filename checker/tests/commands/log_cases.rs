@@ -166,6 +166,24 @@ fn a_command_of_unknown_effect_was_executed_once_or_not_at_all() {
 }
 
 #[test]
+fn a_hazard_is_not_reported_if_an_unreadable_line_may_have_avoided_it() {
+    let lamp = "context min.lamp {
+        entity L { key l: Int; level: Int; states initial final There; }
+        command Make(l: Int, level: Int) on L[l] { made when absent => create, set { level }; again otherwise => keep; }
+        /// A lamp is bright.
+        hazard bright: some x in L: x.level == 1;
+    }";
+    let exists = r#"{"command":{"Make":{"l":1,"level":0}},"reply":{"command":"Make","outcome":"again"}}"#;
+    let sent = r#"{"command":{"Make":{"l":1,"level":1}},"effect":"unknown"}"#;
+    let shown = r#"{"row":{"l":1,"level":1,"state":"There"}}"#;
+    let is_met = |lines: &[&str], exit| assert_exit(lamp, lines, &["--reordered", "2"], exit).contains("`bright`");
+
+    assert!(is_met(&[exists, sent], 0));
+    assert!(!is_met(&[exists, "{\"a", sent], 4));
+    assert!(is_met(&[shown, "{\"a"], 4));
+}
+
+#[test]
 fn rules_are_judged_in_the_middle_of_a_log_and_among_many_rows() {
     let row = |key: usize, state: &str| format!(r#"{{"row":{{"o":{key},"state":"{state}"}}}}"#);
     let many: Vec<String> = (0..2_000).map(|key| row(key, "Pending")).collect();

@@ -5,6 +5,7 @@
 
 use super::Histories;
 use crate::follow::LogFinding;
+use crate::follow::judge::RuleSubject;
 use crate::follow::standing::Doubt;
 use crate::follow::track::Acceptance;
 use crate::line::LogLine;
@@ -64,7 +65,10 @@ impl Histories<'_> {
                 history.tracker.breaches.remove(&rule.id);
             }
 
-            let doubt_of_search = if rule.is_hazard { None } else { self.doubt_from_earlier_lines() };
+            // A hazard in doubt is not reported. But a line that shows a row meets a hazard about that row alone in any
+            // order of the lines, and whatever the other lines say.
+            let is_shown = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..)) && !self.setup.has_commands();
+            let doubt_of_search = if is_shown { None } else { self.doubt_from_earlier_lines() };
             let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
             let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
             match doubt {

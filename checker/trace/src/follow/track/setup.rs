@@ -103,6 +103,11 @@ impl<'a> TraceSetup<'a> {
         self.first_command.set(Some(first.min(line)));
     }
 
+    /// Returns true if some line so far has a command.
+    pub(crate) fn has_commands(&self) -> bool {
+        self.first_command.get().is_some()
+    }
+
     /// Returns true if an unreadable line with a readable key cannot have changed other rows.
     pub(crate) fn loses_only_its_row(&self) -> bool {
         !self.explainer.has_also
