@@ -5,6 +5,7 @@ use super::{Counts, verdict};
 use crate::support::declare;
 use fastrand::Rng;
 use selvedge_checker::engine::verdict::Verdict;
+use selvedge_spec::internal::RustType;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
 use selvedge_tests::generator::Drawn;
@@ -85,9 +86,10 @@ fn of_field(system: &System, owner: &str, field: &Field, value: Option<&Value>) 
     parts
 }
 
-/// Conditions that a path has a value. Of a list they give only the length.
+/// Conditions that a path has a value. Of a list they give only the length, and a Rust type has no constants.
 fn equalities(system: &System, path: &str, ty: &Type, value: &Value) -> Vec<String> {
     match (value, system.underlying_kind(ty)) {
+        _ if RustType::of(system, ty).is_some() => Vec::new(),
         (Value::Record(values), Some(TypeKind::Record(fields))) => {
             let fields = fields.iter().zip(values.iter());
             fields.flat_map(|(field, value)| of_field(system, path, field, value.as_ref())).collect()
