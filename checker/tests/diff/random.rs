@@ -5,7 +5,7 @@ use super::{compare, edits, parse};
 use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{System, View};
 use selvedge_tests::generator::{Drawn, Generator};
 use selvedge_tests::{need, scaled};
 use std::collections::BTreeMap;
@@ -55,10 +55,12 @@ fn assert_agreement(has_z3: bool) {
                 let expected = if change.breaking { Difference::Breaks } else { Difference::Accepts };
                 assert_eq!(replay(&old, &new, witness), expected, "{context}");
             } else {
-                // Replies with several events, facts, and the parameters of queries, are compared by their form.
+                // Replies with several events, facts, and the parameters of queries, are compared by their form. So
+                // are routes, which a view loses when it reads `now`.
                 let is_by_form = change.concern == Concern::Wire && new.has_more_events()
                     || change.what.starts_with("the parameter")
-                    || change.what.starts_with("a row of");
+                    || change.what.starts_with("a row of")
+                    || change.what.starts_with("the route") && new.views.iter().any(View::reads_clock);
                 assert!(!change.breaking || is_by_form, "{context}");
             }
         }
