@@ -151,9 +151,12 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
                 && drawn.has(Construct::Also)
                 && drawn.text.contains("step of")
                 && options != TraceOptions::default();
+            // If steps may be missing, the other rows are unknown, and so is a field that a command computes from them.
+            let may_lack_steps = options.gaps || options.coalesced.is_some_and(|most| most > 1);
+            let hides_values = !of_rows && may_lack_steps && stores_values_of_other_rows(system);
             // Those options leave out the delays.
             let has_delays = system.bounds[0].delay.iter().any(Option::is_some);
-            if options.reordered == 0 && !options.midway && !hides_also && !has_delays {
+            if options.reordered == 0 && !options.midway && !hides_also && !hides_values && !has_delays {
                 let plain = traced(system, &whole, TraceOptions::default()).0.verdict();
                 assert!(
                     plain == Verdict::Holds || needless.0.verdict() != Verdict::Holds,
@@ -172,6 +175,11 @@ fn no_combination_of_options_passes_or_accuses_wrongly() {
     println!("rules: {counts:?}");
     assert!([Verdict::Holds, Verdict::Violated].iter().all(|verdict| counts.verdicts[verdict] * 10 > counts.logs));
     assert!(counts.compared_with_brute_force * 10 > counts.logs && counts.whole_and_undecided * 500 <= counts.logs);
+}
+
+fn stores_values_of_other_rows(system: &System) -> bool {
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    outcomes.flat_map(|outcome| &outcome.sets).any(|set| set.value.relates_rows())
 }
 
 /// A declaration with one combination of options.
