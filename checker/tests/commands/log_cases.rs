@@ -184,6 +184,34 @@ fn a_hazard_is_not_reported_if_an_unreadable_line_may_have_avoided_it() {
 }
 
 #[test]
+fn only_a_line_that_is_certainly_earlier_limits_the_time_of_a_reordered_step() {
+    let lease = "context min.lease {
+        entity L {
+            key l: Int; until: Timestamp;
+            states initial Open, Held, final Freed; move hold: Open -> Held; move free: Held -> Freed;
+        }
+        command Next(l: Int) on L[l] {
+            made when absent => create, set { until = now };
+            held when in Open => move hold, set { until = now + 10s };
+            freed when in Held => move free;
+            stays otherwise => keep;
+        }
+    }";
+    let line = |at: u8, state: &str, until: u8| {
+        let [at, until] = [at, until].map(|second| format!("2026-03-04T10:00:{second:02}Z"));
+        format!(r#"{{"at":"{at}","row":{{"l":1,"until":"{until}","state":"{state}"}}}}"#)
+    };
+
+    // The row is open at second 10. So it can be held until 25, but not until 15.
+    for (freed_at, held_at, tolerance) in [(30, 30, "0s"), (31, 30, "0s"), (30, 31, "2s")] {
+        let options = ["--reordered", "1", "--tolerance", tolerance];
+        let log = |until| [line(10, "Open", 10), line(freed_at, "Freed", until), line(held_at, "Held", until)];
+        assert_exit(lease, &[&log(25).join("\n")], &options, 0);
+        assert_exit(lease, &[&log(15).join("\n")], &options, 1);
+    }
+}
+
+#[test]
 fn rules_are_judged_in_the_middle_of_a_log_and_among_many_rows() {
     let row = |key: usize, state: &str| format!(r#"{{"row":{{"o":{key},"state":"{state}"}}}}"#);
     let many: Vec<String> = (0..2_000).map(|key| row(key, "Pending")).collect();

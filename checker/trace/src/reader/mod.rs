@@ -101,7 +101,7 @@ pub(crate) fn trace_live(
     let search = Search::new(&main, for_tied_rows.as_ref());
 
     // If the lines of one row can say something about another, all lines must be in one order of time.
-    let timeline = Timeline::new(system, options.is_complete(), mapping.tolerance.unwrap_or(0));
+    let timeline = Timeline::new(system, options, mapping.tolerance.unwrap_or(0));
     let are_rows_related =
         search.relates_rows() || timeline.relates_rows() || system.commands.iter().any(has_own_event);
 

@@ -18,6 +18,7 @@ pub(crate) use instants::{LineInstant, Tolerance, instant};
 
 use super::knowledge::Knowledge;
 use crate::line::{LogLine, LogRecord, Window};
+use crate::options::TraceOptions;
 use selvedge_spec::interpret::{self, Value, wire};
 use selvedge_spec::ir::{CommandId, System};
 use selvedge_spec::print::duration;
@@ -48,13 +49,14 @@ pub(crate) struct Timeline<'a> {
 }
 
 impl<'a> Timeline<'a> {
-    /// Delays are watched only if `is_complete`, which says that the log has all steps in their order.
-    pub(crate) fn new(system: &'a System, is_complete: bool, lag: i64) -> Self {
+    /// Delays are watched only if the log has all steps in their order.
+    pub(crate) fn new(system: &'a System, options: TraceOptions, lag: i64) -> Self {
+        let is_complete = options.is_complete();
         let commands =
             (0..system.commands.len()).map(CommandId).filter(|id| is_complete && system.command(*id).due.is_some());
         Self {
             system,
-            windows: Windows::new(system, lag),
+            windows: Windows::new(system, lag, options.reordered > 0),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             timers: BTreeMap::new(),
             by_limit: BTreeSet::new(),

@@ -17,6 +17,15 @@ use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use selvedge_spec::ir::{Command, Rule, System};
 use std::collections::BTreeMap;
 
+/// The line that has shown a row last.
+#[derive(Clone, Copy)]
+struct LastLine {
+    /// Its instant. For a date, that is the start of the day.
+    start_of_span: i64,
+    /// The same instant of the line that is known to come before it.
+    predecessor: Option<i64>,
+}
+
 /// The timestamps so far, which limit the window of the next line.
 pub(super) struct Windows<'a> {
     system: &'a System,
@@ -25,22 +34,25 @@ pub(super) struct Windows<'a> {
     /// The greatest skew of any actor.
     greatest_skew: i64,
     tolerance: i64,
+    /// True if a line may stand before one whose steps came earlier.
+    may_be_reordered: bool,
     /// The longest span of a line so far.
     longest_span: i64,
     /// The greatest instant that a line has shown.
     greatest_shown: Option<i64>,
-    /// For each row that exists, the instant of its last line. For a date, that is the start of the day.
-    last_seen: BTreeMap<RowId, i64>,
+    /// The last line of each row that exists.
+    last_seen: BTreeMap<RowId, LastLine>,
 }
 
 impl<'a> Windows<'a> {
-    pub(super) fn new(system: &'a System, tolerance: i64) -> Self {
+    pub(super) fn new(system: &'a System, tolerance: i64, may_be_reordered: bool) -> Self {
         let greatest_skew = system.bounds.iter().flat_map(|bound| &bound.skew).copied().max().unwrap_or(0);
         Self {
             system,
             reads_clock: system.commands.iter().any(Command::reads_clock) || system.rules.iter().any(Rule::uses_time),
             greatest_skew,
             tolerance,
+            may_be_reordered,
             longest_span: 0,
             greatest_shown: None,
             last_seen: BTreeMap::new(),
@@ -90,16 +102,26 @@ impl<'a> Windows<'a> {
     fn next_window_of_row(&mut self, seen: &ObservedRow, timestamp: i64, span: i64) -> Window {
         let row = (seen.entity, seen.key.clone());
         let start_of_span = timestamp - span;
-        let previous =
-            if seen.row.is_some() { self.last_seen.insert(row, start_of_span) } else { self.last_seen.remove(&row) };
+        let previous = self.last_seen.remove(&row);
+        let predecessor = previous.and_then(|line| self.predecessor(line, start_of_span, timestamp));
+        if seen.row.is_some() {
+            self.last_seen.insert(row, LastLine { start_of_span, predecessor });
+        }
 
-        let first = match previous {
-            // The steps came after those of the row's previous line, which may have been written late too.
-            Some(previous) if previous <= timestamp => previous - self.tolerance,
-            // There is no previous line, or its timestamp is later than this one and so gives no start.
-            _ => Window::ALL.first,
-        };
+        // The steps came after those of that line, which may have been written late too.
+        let first = predecessor.map_or(Window::ALL.first, |instant| instant - self.tolerance);
         Window { first, last: timestamp }
+    }
+
+    /// Returns the instant of a line of the same row that is known to come before the current one.
+    fn predecessor(&self, previous: LastLine, start_of_span: i64, timestamp: i64) -> Option<i64> {
+        if !self.may_be_reordered {
+            return Some(previous.start_of_span).filter(|instant| *instant <= timestamp);
+        }
+
+        // Only the timestamps tell the order now, and only if they are further apart than their errors.
+        let mut candidates = std::iter::once(previous.start_of_span).chain(previous.predecessor);
+        candidates.find(|instant| instant + self.longest_span + self.tolerance < start_of_span)
     }
 
     /// The greatest error of any timestamp so far.
