@@ -5,7 +5,7 @@ use super::{compare, edits, parse};
 use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
 use selvedge_engine::verdict::Exit;
-use selvedge_spec::ir::{System, View};
+use selvedge_spec::ir::System;
 use selvedge_tests::generator::{Drawn, Generator};
 use selvedge_tests::{need, scaled};
 use std::collections::BTreeMap;
@@ -56,11 +56,11 @@ fn assert_agreement(has_z3: bool) {
                 assert_eq!(replay(&old, &new, witness), expected, "{context}");
             } else {
                 // Replies with several events, facts, and the parameters of queries, are compared by their form. So
-                // are routes, which a view loses when it reads `now`.
+                // are routes, which a changed view loses if it reads `now` or no longer keeps tenants apart.
                 let is_by_form = change.concern == Concern::Wire && new.has_more_events()
                     || change.what.starts_with("the parameter")
                     || change.what.starts_with("a row of")
-                    || change.what.starts_with("the route") && new.views.iter().any(View::reads_clock);
+                    || change.what.starts_with("the route") && name.is_none();
                 assert!(!change.breaking || is_by_form, "{context}");
             }
         }
