@@ -78,6 +78,29 @@ fn a_limit_of_the_zones_keeps_the_verdicts_without_clocks() {
     assert_eq!(report.verdict, Verdict::Incomplete);
 }
 
+/// No command is early, so none sends a message. Without clocks they can, and the messages pile up.
+#[test]
+fn zones_end_a_check_whose_worlds_without_clocks_exceed_the_memory() {
+    let declaration = parsed(
+        "context small.early {
+        entity Lamp { key id: Int; at: Timestamp; states initial On, Off; move on: Off -> On; move off: On -> Off; }
+        event Asked { id: Int, n: Int }
+        command Make(id: Int, n: Int) on Lamp[id] {
+            made when absent => create, set { at = now };
+            lit when in Off => move on, set { at = now };
+            early when now < self.at => move off, emit Asked { n = input.n };
+            kept otherwise => keep;
+        }
+        command Hear(id: Int, n: Int) on Lamp[id] from Asked { heard when absent || present => keep; }
+        bound one { Lamp: 1; n: 1..=20; }
+        always single: count(l in Lamp: l in On) <= 1;
+    }",
+    );
+    let options = Options { limits: Limits { bytes: Some(4 << 20), ..Limits::default() }, ..Options::default() };
+    let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+    assert!(rule(&report, "single").verdict == Verdict::Holds && report.incomplete.is_none(), "{}", shown(&report));
+}
+
 #[test]
 fn keys_that_only_time_tells_apart_are_not_swapped() {
     for stuck in 1..=4 {

@@ -101,6 +101,14 @@ fn take_turns(
         return Ok(Winner::Zones);
     };
 
+    // Zones may fit into the memory that was too small for the outline, so they get a last turn without a limit of work.
+    if outline.explored.stop == Some(Stop::Memory) {
+        check.search(input, first, usize::MAX, None)?;
+        if matches!(check.stop, None | Some(Stop::Violation)) {
+            return Ok(Winner::Zones);
+        }
+    }
+
     match outline.explored.stop {
         None => confirm_outline(check, input, first, outline, work),
         // An outline that has stopped may lack real runs, so it is not verified. The search that got further wins.
