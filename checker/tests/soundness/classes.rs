@@ -65,6 +65,7 @@ fn related() -> Generator {
         .without(Construct::Liveness, "it turns the reduction off")
         .without(Construct::Resettable, "it turns the reduction off")
         .without(Construct::Reads, "it turns the reduction off")
+        .without(Construct::Until, "it turns the reduction off")
 }
 
 /// The declaration with several lamps, if it has few worlds. The cached search tells that quickly.
