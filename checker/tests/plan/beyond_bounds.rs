@@ -294,3 +294,27 @@ fn no_path_mixes_tenants_of_any_type() {
         assert_rule(&text, "own", Incomplete);
     }
 }
+
+#[test]
+fn runs_go_on_when_all_rows_are_deleted_and_only_their_messages_are_left() {
+    for tenants in ["", "supplied tenant: Tenant isolates;"] {
+        for order in ["", "unordered"] {
+            let text = format!(
+                "context shop {{
+                    newtype Tenant(String);
+                    {tenants}
+                    record Key {{ tenant: Tenant, number: Int }}
+                    entity Cart {{ key id: Key; states initial Open, final Reminded; move remind: Open -> Reminded; }}
+                    event Dropped internal {order} {{ id: Key }}
+                    command Start(id: Key) on Cart[id] {{ started when absent => create; known otherwise => keep; }}
+                    command Abandon(id: Key) on Cart[id] {{
+                        unknown when absent => keep; abandoned otherwise => delete, emit Dropped; }}
+                    command Remind(id: Key) on Cart[id] from Dropped {{
+                        reminded when in Open => move remind; gone otherwise => keep; }}
+                    never many: count(c in Cart: c in Reminded) > 2;
+                }}"
+            );
+            assert_rule(&text, "many", Violated);
+        }
+    }
+}

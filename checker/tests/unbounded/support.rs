@@ -63,8 +63,20 @@ pub(crate) fn unbounded() -> Options {
     }
 }
 
+/// Prints a text if the thread panics, so that a panic within the engine shows which random declaration has caused it.
+struct ShownOnPanic<'a>(&'a str);
+
+impl Drop for ShownOnPanic<'_> {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            eprintln!("while checking:\n{}", self.0);
+        }
+    }
+}
+
 #[track_caller]
 pub(crate) fn checked(declaration: &Declaration, options: &Options) -> Report {
+    let _shown = ShownOnPanic(&declaration.text);
     check_interpreted(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 

@@ -3,7 +3,7 @@
 //! They are collected from runs. After `Pay(order 7, amount 30)`, the bound has the key 7 for `Order` and the value 30
 //! for `amount`. [`Domains::fill_gaps`] has to supply what no run has used before the bound is written.
 
-use crate::simulation::RunStep;
+use crate::simulation::{RunStep, declared_rows};
 use crate::support::random::Rng;
 use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::values::nth;
@@ -44,7 +44,7 @@ impl<'a> Domains<'a> {
     }
 
     pub(super) fn add_rows(&mut self, world: &World) {
-        for (entity, row) in world.all_rows().filter(|(entity, _)| entity.0 < self.system.entities.len()) {
+        for (entity, row) in declared_rows(self.system, world) {
             self.add_key(entity, Some(&row.key));
         }
     }

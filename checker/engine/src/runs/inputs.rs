@@ -11,7 +11,7 @@ use super::style::{RunStyle, SCALES, ScaledCommand};
 use super::text_lengths::TextLengths;
 use crate::random_values::DrawValues;
 use crate::simulation::tenants::edit_tenants;
-use crate::simulation::{RunStep, Simulation};
+use crate::simulation::{RunStep, Simulation, declared_rows};
 use crate::support::random::Rng;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
@@ -223,7 +223,7 @@ impl<'a> RandomInputs<'a> {
         let addressed = values[command.key_input].as_ref().filter(|key| world.row(command.entity, key).is_some());
         let model_row = match addressed {
             Some(key) => Some((command.entity, key)),
-            None => world.all_rows().next().map(|(entity, row)| (entity, &row.key)),
+            None => declared_rows(system, world).next().map(|(entity, row)| (entity, &row.key)),
         };
         let mut tenant = nth(system, &supplied.field.ty, 0);
         if addressed.is_none() && self.one_in(16) {

@@ -39,6 +39,15 @@ struct EmittedBy<'o> {
     key: Path,
 }
 
+/// Lists the rows of a world without those of the logs, whose entities are numbered after the declared ones.
+pub(crate) fn declared_rows<'w>(
+    declared: &System,
+    world: &'w World,
+) -> impl Iterator<Item = (EntityId, &'w Row)> + use<'w> {
+    let entities = declared.entities.len();
+    world.all_rows().filter(move |(entity, _)| entity.0 < entities)
+}
+
 impl MessageLogs {
     /// Returns the system about which proofs reason, and its logs. Declared ids stay as they are.
     pub(crate) fn add_to(declared: &Arc<System>) -> (Arc<System>, Self) {

@@ -11,7 +11,7 @@ mod message_log;
 mod run;
 pub(crate) mod tenants;
 
-pub(crate) use message_log::MessageLogs;
+pub(crate) use message_log::{MessageLogs, declared_rows};
 pub(crate) use run::{MAX_SHORTENED, Run};
 
 use crate::state_graph::Cell;
@@ -109,7 +109,7 @@ impl<'a> Simulation<'a> {
     }
 
     /// Returns the number of rows, without those in the logs of messages.
-    pub(crate) fn declared_rows(&self) -> usize {
+    pub(crate) fn row_count(&self) -> usize {
         (0..self.system.entities.len()).map(|entity| self.world.rows(EntityId(entity)).len()).sum()
     }
 

@@ -6,8 +6,9 @@
 //! If a key is a record, only one *part* of it is replaced: its last field that is no tenant. In the key
 //! `{ shop: "a", number: 3 }`, that is `number`.
 
+use crate::simulation::declared_rows;
 use selvedge_spec::internal::values::nth;
-use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
 
 /// The maximum number of values that are tried beyond the number of rows to find an unused key.
@@ -109,12 +110,6 @@ fn fresh_value(system: &System, key: &CreatedKey<'_>, earlier: &[CreatedKey<'_>]
     let mut candidates = indices.map(|index| nth(system, &key.part.ty, index));
     let unused = candidates.find(|value| !used.contains(&value) && earlier.iter().all(|it| it.current != *value));
     unused.unwrap_or_else(|| key.original.clone())
-}
-
-/// Lists the rows of a world, without those in which a simulation logs messages. The entities of these logs are
-/// numbered after those of the system.
-fn declared_rows<'w>(system: &System, world: &'w World) -> impl Iterator<Item = (EntityId, &'w Row)> {
-    world.all_rows().filter(|(entity, _)| entity.0 < system.entities.len())
 }
 
 /// Returns the last part of a key that is no tenant, with its field.

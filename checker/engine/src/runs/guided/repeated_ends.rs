@@ -94,7 +94,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         for (position, step) in run.steps.iter().enumerate() {
             let before = simulation.clone();
             simulation.take(step);
-            if simulation.declared_rows() > before.declared_rows() {
+            if simulation.row_count() > before.row_count() {
                 creations.push(Creation { position, before });
             }
         }
