@@ -66,7 +66,8 @@ fn the_tickets_are_proved_and_their_report_fits_a_screen() {
 
 fn assert_violated(faults: &[(&str, &[(&str, &str)])]) {
     for (name, edits) in faults {
-        let report = check(&edited(&without_bounds(TICKETS), edits));
+        let declaration = declared(&edited(&without_bounds(TICKETS), edits));
+        let report = CheckPlan::new().check_interpreted(&declaration, &Options::default()).expect("a report");
         let found = rule(&report, name);
         assert!(found.verdict == Verdict::Violated && found.path.is_some(), "{edits:?}: {}", shown(&report));
     }
