@@ -55,7 +55,7 @@ corpus() {
     designs=$(basename -s .life checker/tests/corpus/*/*.life | sort -u |
         awk -v percent="$percent" 'percent >= 100 || int(NR * percent / 100) > int((NR - 1) * percent / 100)')
 
-    passed=$target/long/designs/$(sha256sum <"$program" | cut -c1-16)
+    passed=$target/long/passed-designs/$(sha256sum <"$program" | cut -c1-16)
     export program passed
     export -f laws_of_design
     mkdir -p "$passed"
