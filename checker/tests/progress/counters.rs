@@ -13,6 +13,10 @@ const COUNT: &str = "set { touches = min(self.touches + 1, 4_000_000_000) }";
 
 /// Lets each row count its moves. Those outcomes change their row anyway, so fairness means what it did.
 fn with_counter(text: &str) -> String {
+    // The formatter gives each of many states its own line.
+    let text =
+        text.replace("states\n", "states ").split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+
     if text.lines().any(|line| line.starts_with("machine")) {
         let counting = |item: &str| match (item.contains(" -> "), item.contains("=>")) {
             (false, _) => item.to_owned(),
@@ -46,8 +50,11 @@ fn results(report: &Report, rules: &[String]) -> Vec<(Verdict, bool)> {
 #[test]
 fn a_counter_that_nothing_reads_changes_no_verdict() {
     need!(Z3);
-    for text in designs().into_iter().take(scaled(6)) {
-        let [plain, counting] = [declared(&text), declared(&with_counter(&text))];
+    // All designs are parsed, so that a short run too notices one to which `with_counter` does not fit.
+    let pairs: Vec<_> = designs().iter().map(|text| [declared(text), declared(&with_counter(text))]).collect();
+
+    for [plain, counting] in pairs.into_iter().take(scaled(6)) {
+        let text = plain.text.clone();
         let rules = plain.system.rules.iter().filter(|rule| rule.kind == RuleKind::Eventually);
         let rules: Vec<_> = rules.map(|rule| rule.name.text.clone()).collect();
 
