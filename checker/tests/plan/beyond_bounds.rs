@@ -318,3 +318,30 @@ fn runs_go_on_when_all_rows_are_deleted_and_only_their_messages_are_left() {
         }
     }
 }
+
+#[test]
+fn no_limit_makes_a_step_the_shortest_path_to_what_a_first_world_shows() {
+    let declaration = declared(
+        "context hall {
+            newtype Level(Int in 0..=3);
+            entity Lamp { key id: Int; level: Level; states initial final On; }
+            command Set(id: Int, level: Level) on Lamp[id] {
+                made when absent => create, set { level }; changed otherwise => set { level }; }
+            bound lit { Lamp: 1; level: {0}; start { each Lamp in On { level = 0..=3 } } }
+            always dim: all l in Lamp: l.level < 3;
+            reach bright: some l in Lamp: l.level == 3;
+        }",
+    );
+    for worlds in 1..20 {
+        let mut options = without_solver();
+        options.limits.worlds = Some(worlds);
+        options.unbounded.enabled = true;
+
+        let report = checked(&declaration, &options);
+        for name in ["dim", "bright"] {
+            let is_shortest = !report.scope(name).is_some_and(|scope| scope.reason.contains("a shorter one may exist"));
+            let steps = rule(&report, name).path.as_ref().map_or(0, Vec::len);
+            assert!(steps == 0 || !is_shortest, "{worlds}: {}", shown(&report));
+        }
+    }
+}

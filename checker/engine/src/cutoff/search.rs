@@ -100,6 +100,8 @@ pub(super) struct ArrangementSearch<'s, 'a> {
     pub(super) classes: &'s ValueClasses<'a>,
     /// The arrangements in order of depth. Those not yet expanded are the queue.
     pub(super) reached: Vec<ReachedArrangement>,
+    /// The number of expanded arrangements.
+    expanded: usize,
     /// The [identity](ValueClasses::identity) of each reached arrangement.
     known: Set<Vec<FlatRow>>,
     /// An estimate of the memory of `reached` and `known`.
@@ -114,7 +116,17 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         classes: &'s ValueClasses<'a>,
     ) -> Self {
         let Cutoffs { evidence, is_postponed, .. } = cutoffs;
-        Self { evidence, is_postponed, plan, system, classes, reached: Vec::new(), known: Set::default(), bytes: 0 }
+        Self {
+            evidence,
+            is_postponed,
+            plan,
+            system,
+            classes,
+            reached: Vec::new(),
+            expanded: 0,
+            known: Set::default(),
+            bytes: 0,
+        }
     }
 
     /// Searches until no arrangement is new, or every rule of the plan has its path.
@@ -123,10 +135,17 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             self.insert(self.classes.flat_rows(world), 0, || ReachedBy::Start { first_world: index });
         }
 
-        let steps_before = self.evidence.found.steps;
         let rules = self.plan.rule_ids();
-        let mut next = 0;
-        while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(next) {
+        let end = self.expand_all(&rules, limits);
+        if let Err(SearchBreak::Stopped(_)) = end {
+            self.evaluate_remaining_starts(&rules)?;
+        }
+        end
+    }
+
+    fn expand_all(&mut self, rules: &[PlannedRule], limits: StepLimits) -> Result<(), SearchBreak> {
+        let steps_before = self.evidence.found.steps;
+        while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(self.expanded) {
             // Deeper arrangements cannot give a shorter path. A rule without a path has an infinite length here.
             if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) <= depth as usize) {
                 break;
@@ -136,11 +155,28 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
 
             let steps = self.evidence.found.steps - steps_before;
-            self.check_step_limits(steps, next, limits)?;
+            self.check_step_limits(steps, self.expanded, limits)?;
 
-            self.expand(next, &rules)?;
+            self.expand(self.expanded, rules)?;
             self.evidence.setting.options.watch.expanded(1);
-            next += 1;
+            self.expanded += 1;
+        }
+        Ok(())
+    }
+
+    /// Evaluates the rules in the first worlds that a stopped search has not expanded. Every other world is evaluated by
+    /// the step that reaches it. Without this, a path of one step would pass for the shortest although a first world
+    /// breaks the rule.
+    fn evaluate_remaining_starts(&mut self, rules: &[PlannedRule]) -> Result<(), SearchBreak> {
+        let starts = self.reached.partition_point(|arrangement| arrangement.depth == 0);
+        for index in self.expanded..starts {
+            // Only a path of one step can have been found so far, or one without any.
+            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) != 1) {
+                break;
+            }
+            let rows = self.reached[index].rows.clone();
+            let (graph, _) = self.execute(&rows, None, &[]).map_err(SearchStop::Failed)?;
+            self.record(index, &graph, &[], rules)?;
         }
         Ok(())
     }
