@@ -52,7 +52,7 @@ impl<'a> BruteForce<'a> {
             return None;
         }
 
-        let lines = self.placed(lines);
+        let lines = self.placed(lines, options.reordered > 0);
         if is_whole {
             return Some(self.explains_from(World::empty(system), &lines, options, kept));
         }
@@ -74,18 +74,22 @@ impl<'a> BruteForce<'a> {
         }))
     }
 
-    /// The step of a `row` line comes after the previous line of that row.
-    fn placed<'l>(&self, lines: &'l [Line]) -> Vec<Placed<'l>> {
+    /// The step of a `row` line comes after the previous line of that row. If lines may be reordered, that needs a
+    /// smaller timestamp; without one, the limit of the previous line applies if it is smaller.
+    fn placed<'l>(&self, lines: &'l [Line], may_be_reordered: bool) -> Vec<Placed<'l>> {
         let long_ago = self.system.clock_start - LONG_AGO;
         let mut previous = BTreeMap::new();
         let mut placed = Vec::new();
         for (position, line) in lines.iter().enumerate() {
-            let before = match &line.record {
-                Record::Row(.., Some(_)) => previous.insert(line.row(self.system), line.at),
-                Record::Row(.., None) => previous.remove(&line.row(self.system)),
-                Record::Command(..) => Some(line.at),
+            let first = match (&line.record, previous.remove(&line.row(self.system))) {
+                (Record::Command(..), _) => line.at,
+                (_, Some((at, _))) if at < line.at || (at == line.at && !may_be_reordered) => at,
+                (_, Some((_, limit))) if may_be_reordered && limit < line.at => limit,
+                _ => long_ago,
             };
-            let first = before.filter(|before| *before <= line.at).unwrap_or(long_ago);
+            if let Record::Row(.., Some(_)) = line.record {
+                previous.insert(line.row(self.system), (line.at, first));
+            }
             placed.push((position, line, if self.system.uses_time() { first } else { line.at }));
         }
         placed
