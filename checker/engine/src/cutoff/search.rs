@@ -170,7 +170,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     fn evaluate_remaining_starts(&mut self, rules: &[PlannedRule]) -> Result<(), SearchBreak> {
         let starts = self.reached.partition_point(|arrangement| arrangement.depth == 0);
         for index in self.expanded..starts {
-            // Only a path of one step can have been found so far, or one without any.
+            // No path has two steps yet, and only one with a step can get shorter.
             if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) != 1) {
                 break;
             }
