@@ -271,6 +271,21 @@ fn a_repeated_stretch_of_a_path_is_printed_once() {
 }
 
 #[test]
+fn a_repeated_stretch_says_if_its_inputs_vary() {
+    let scratch = Scratch::new("varying");
+    for (guard, varies) in [("by == 1", false), ("by == self.n % 3", true)] {
+        let text = format!(
+            "machine Dial {{ n: u8 = 0; states initial final On;
+                turn(by: u8): On when {guard} && self.n < 40 => set {{ n += 1 }};
+                always low: self.n < 30; bound one {{ Dial: 1; by: 0..=2; }} }}"
+        );
+        scratch.file("a.life", text);
+        let out = run_in(scratch.directory(), &["check", "-q", "a.life", "--fail-fast", "--solver", "./no-solver"]).out;
+        assert!(out.contains("more times") && out.contains("times, with other inputs.") == varies, "{out}");
+    }
+}
+
+#[test]
 fn an_outer_loop_is_folded_too_and_a_path_without_a_period_is_abridged() {
     let scratch = Scratch::new("abridged");
     let check = |next: &str| {

@@ -65,10 +65,10 @@ fn folded_parts(path: &[StepReport]) -> Vec<FoldablePart<'_>> {
         let kind = if step.passes_ms.is_some() { String::new() } else { short_step(step) };
         FoldablePart { part: PathPart::Step(number, step), steps: StepNumbers { first: number, last: number }, kind }
     });
-    let mut parts = without_repeats(steps.collect(), MAX_PERIOD);
+    let mut parts = without_repeats(path, steps.collect(), MAX_PERIOD);
     for _ in 0..OUTER_LOOPS {
         if parts.len() > MAX_OUTER_PERIOD {
-            parts = without_repeats(parts, MAX_OUTER_PERIOD);
+            parts = without_repeats(path, parts, MAX_OUTER_PERIOD);
         }
     }
     parts
@@ -87,7 +87,7 @@ pub(super) fn abridged(path: &[StepReport]) -> Vec<PathPart<'_>> {
 }
 
 /// Replaces the further rounds of each repeated stretch by one part.
-fn without_repeats(parts: Vec<FoldablePart<'_>>, max_period: usize) -> Vec<FoldablePart<'_>> {
+fn without_repeats<'a>(path: &[StepReport], parts: Vec<FoldablePart<'a>>, max_period: usize) -> Vec<FoldablePart<'a>> {
     let kinds: Vec<_> = parts.iter().map(|part| part.kind.clone()).collect();
     let mut rest = parts.into_iter();
     let mut kept = Vec::new();
@@ -102,13 +102,24 @@ fn without_repeats(parts: Vec<FoldablePart<'_>>, max_period: usize) -> Vec<Folda
             let hidden = StepNumbers { first: last + 1, last: last_hidden.steps.last };
             let round = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
             let times = plural(repeats, "more time");
-            let text = format!("Steps {} to {}: like {round}, {times}.", hidden.first, hidden.last);
+            let inputs = if has_same_inputs(&path[first - 1..hidden.last], last + 1 - first) {
+                ""
+            } else {
+                ", with other inputs"
+            };
+            let text = format!("Steps {} to {}: like {round}, {times}{inputs}.", hidden.first, hidden.last);
             // The kind includes what is repeated, since an outer round may begin with this part.
             let kind = format!("{repeats} times {:?}", &candidates[..period]);
             kept.push(FoldablePart { part: PathPart::Repeats(text), steps: hidden, kind });
         }
     }
     kept
+}
+
+/// Returns true if each command has the inputs of the one that comes `period` steps before it. Waits may differ.
+fn has_same_inputs(rounds: &[StepReport], period: usize) -> bool {
+    let mut pairs = rounds.iter().zip(&rounds[period..]);
+    pairs.all(|(earlier, later)| later.passes_ms.is_some() || earlier.command == later.command)
 }
 
 /// Returns the steps that one part or more cover together.
