@@ -75,7 +75,9 @@ impl PhasedInduction<'_> {
     /// Makes the attempts 3 to 5, as far as they are needed.
     fn retry_with_invariants(&self, progress: &mut RetryProgress, new_invariants: Vec<Expr>) -> ControlFlow<()> {
         let mut inferred = InferredInvariants { old: Vec::new(), new: new_invariants };
-        self.retry(progress, &inferred, Inference::None)?;
+        if !inferred.new.is_empty() {
+            self.retry(progress, &inferred, Inference::None)?;
+        }
 
         inferred.old = prove_alone(self.engine, CodeVersion::Old, &progress.wanted).invariants;
         if !inferred.old.is_empty() {
