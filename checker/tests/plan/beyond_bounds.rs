@@ -332,16 +332,19 @@ fn no_limit_makes_a_step_the_shortest_path_to_what_a_first_world_shows() {
             reach bright: some l in Lamp: l.level == 3;
         }",
     );
-    for worlds in 1..20 {
-        let mut options = without_solver();
-        options.limits.worlds = Some(worlds);
-        options.unbounded.enabled = true;
+    for name in ["dim", "bright"] {
+        let mut shortest_paths = 0;
+        for worlds in 1..20 {
+            let mut options = without_solver();
+            options.limits.worlds = Some(worlds);
+            options.unbounded.enabled = true;
 
-        let report = checked(&declaration, &options);
-        for name in ["dim", "bright"] {
+            let report = checked(&declaration, &options);
+            let Some(path) = &rule(&report, name).path else { continue };
             let is_shortest = !report.scope(name).is_some_and(|scope| scope.reason.contains("a shorter one may exist"));
-            let steps = rule(&report, name).path.as_ref().map_or(0, Vec::len);
-            assert!(steps == 0 || !is_shortest, "{worlds}: {}", shown(&report));
+            assert!(path.is_empty() || !is_shortest, "{worlds}: {}", shown(&report));
+            shortest_paths += usize::from(is_shortest);
         }
+        assert!(shortest_paths > 0, "no limit lets the search find a shortest path for `{name}`");
     }
 }
