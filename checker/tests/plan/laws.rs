@@ -92,6 +92,37 @@ fn reverse(outline: &mut Outline) {
     outline.commands = receivers.into_iter().chain(others.into_iter().rev()).collect();
 }
 
+/// Lets each `reach` and each `hazard` with a condition claim only the bound.
+fn restrict_examples(outline: &mut Outline) {
+    for rule in outline.rules.iter_mut().filter(|rule| rule.starts_with("reach ") || rule.contains("hazard ")) {
+        *rule = rule.replacen(':', " within drawn:", 1);
+    }
+}
+
+/// Asserts that no method adds an example to a rule that a complete search of its bound has refuted. Returns the number
+/// of such rules.
+fn assert_examples_keep_to_their_bound(drawn: &Drawn) -> usize {
+    let Some(restricted) = drawn.edited(restrict_examples) else { return 0 };
+    let in_bound = planned(&restricted.text, &Options { bound: Some("drawn".to_owned()), ..options() });
+    let missed = |report: &Report| -> Vec<String> {
+        let is_restricted = |name: &str| restricted.text.contains(&format!(" {name} within drawn:"));
+        let rules = report.rules.iter().filter(|rule| is_restricted(&rule.name) && rule.verdict == Verdict::Violated);
+        rules.map(|rule| rule.name.clone()).collect()
+    };
+    let expected = missed(&in_bound);
+    if expected.is_empty() {
+        return 0;
+    }
+
+    let mut demanding = options();
+    demanding.unbounded.enabled = true;
+    for options in [options(), demanding] {
+        let report = planned(&restricted.text, &options);
+        assert_eq!(missed(&report), expected, "{restricted}\n{}\n{}", shown(&in_bound), shown(&report));
+    }
+    expected.len()
+}
+
 fn assert_laws(drawn: &Drawn, plain: &Report, proof_file: &str) {
     let require = |holds: bool, law: &str, one: &Report, other: &Report| {
         assert!(holds, "it is false that {law}: {drawn}\n{}\n{}", shown(one), shown(other));
@@ -152,4 +183,13 @@ fn no_method_no_bound_and_no_order_of_items_says_more_than_the_plain_check() {
 
     println!("plain checks: {proofs} proofs, {violations} violations");
     assert!(proofs > 0 && violations > 0);
+}
+
+#[test]
+#[ignore = "slow: checks each declaration three times"]
+fn no_method_finds_an_example_for_a_bound_that_has_none() {
+    let declarations = Generator::all().declarations_with_each(&[&[]]);
+    let missed: usize = declarations.take(scaled(8)).map(|drawn| assert_examples_keep_to_their_bound(&drawn)).sum();
+    println!("{missed} rules have no example in their bound");
+    assert!(missed > 0);
 }

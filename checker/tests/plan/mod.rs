@@ -9,6 +9,7 @@ mod every_step;
 mod impossible;
 pub(crate) mod laws;
 mod liveness;
+mod main_report;
 mod next_step;
 mod obligations;
 mod swarm;

@@ -87,6 +87,9 @@ impl Evidence<'_> {
         let names_bounds = !declared.within.is_empty();
         // One path is no example for a `reach` about coverage, which has no condition to search for.
         let has_example = searched_condition(declared).is_some() && self.has_path(id);
+        // A path may leave the bound, so only a search of that bound shows that it has an example. For a rule about
+        // other bounds the path is still worth reporting, and the plan judges the rule by their searches.
+        let needs_search = !has_example || self.setting.has_bound_named_by(declared);
         match declared.kind {
             RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
             RuleKind::Eventually => {
@@ -94,7 +97,7 @@ impl Evidence<'_> {
             }
             RuleKind::Always | RuleKind::Never if names_bounds => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
-            RuleKind::Reach | RuleKind::Hazard if names_bounds && !has_example => RuleForm::Bounded(NAMES_BOUNDS),
+            RuleKind::Reach | RuleKind::Hazard if names_bounds && needs_search => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,
         }
     }

@@ -161,6 +161,12 @@ impl<'a> Setting<'a> {
             })
     }
 
+    /// Returns true if the `within` of a rule names the bound of this check.
+    pub(crate) fn has_bound_named_by(&self, rule: &Rule) -> bool {
+        let mut named = rule.within.iter().map(|index| &self.system.bounds[*index]);
+        self.bound.is_some_and(|own| named.any(|bound| bound.name.text == own.name.text))
+    }
+
     /// Starts a simulation in the first world with this index.
     pub(crate) fn simulation(&self, first: usize) -> Simulation<'a> {
         let delays = self.bound.map_or(&[][..], |bound| &bound.delay);

@@ -16,7 +16,7 @@
 //! |---|---|---|
 //! | `always r: ...` | one, for all worlds | a counterexample from any method; else the main report |
 //! | `reach r: ...` | one, for all worlds | an example from any method; else the main report |
-//! | `always r within a, b: ...` | one for `a`, and one for `b` | the search of that bound |
+//! | either, `within a, b` | one for `a`, and one for `b` | the search of that bound |
 //!
 //! The worst obligation gives the answer. If that comes from the main report, a proof can then widen its *scope*, which
 //! says how far a verdict reaches. Here are some cases for the bounds `a` and `b`:
@@ -174,11 +174,12 @@ fn decide_for_bounds<'a, 'r>(
 /// Returns true if a result can decide the obligation for a bound.
 ///
 /// The scope of a result names a bound if its verdict is limited to that one. It names none if a method without a bound
-/// has given the verdict, with a proof for example. Such a result stands for every bound, but only in the main report.
+/// has given the verdict. Such a result stands for every bound, but only in the main report. An example stands for none,
+/// because its path may need keys or inputs that the bound lacks.
 fn is_for_bound(result: &MethodResult<'_>, bound: &str) -> bool {
     match &result.scope.bound {
         Some(name) => name == bound && result.source != Source::BeyondBounds,
-        None => result.source.is_main(),
+        None => result.source.is_main() && !result.is_example(),
     }
 }
 

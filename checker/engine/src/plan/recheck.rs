@@ -7,6 +7,7 @@
 use super::CheckPlan;
 use super::attempt::has_one_start;
 use super::budget::FOR_VIOLATIONS;
+use super::obligations::bounds_named_by;
 use super::run::{PlanRun, check, unless_refused};
 use super::sources::Recheck;
 use crate::declaration::CommandError;
@@ -68,7 +69,8 @@ fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool
     match rule.kind {
         Kind::Builtin if rule.name == Builtin::RowsComeBack.name() => is_resettable,
         Kind::Builtin => is_about_coverage(&rule.name) && extent == Some(Extent::Tried),
-        _ if extent == Some(Extent::Example) => false,
+        // The example may lie beyond the bounds that the rule names.
+        _ if extent == Some(Extent::Example) => !bounds_named_by(report, &rule.name).is_empty(),
         // A proved rule that does not hold lacks its premise.
         _ => extent != Some(Extent::Unbounded) || !has_one_start || !holds,
     }

@@ -15,7 +15,7 @@ use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, ProofFile};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::internal::{has_final_violation, with_rules};
+use crate::report::internal::{Omissions, has_final_violation, with_rules};
 use crate::report::{Extent, Report};
 use crate::rules::Kind;
 use crate::support::Instant;
@@ -142,9 +142,10 @@ pub(super) fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Optio
     }
 }
 
-/// Lists the declared rules that hold for every value and any number of rows.
+/// Lists the declared rules that hold for every value and any number of rows, from the first rows of every bound.
 fn proved_rules(report: &Report) -> impl Iterator<Item = &str> {
     let claims = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually));
-    let names = claims.map(|rule| rule.name.as_str());
+    let for_one_start = &Omissions::of(report).proved_for_one_start;
+    let names = claims.filter(|rule| !for_one_start.contains(&rule.name)).map(|rule| rule.name.as_str());
     names.filter(|name| report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded))
 }

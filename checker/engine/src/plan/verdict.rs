@@ -11,13 +11,15 @@
 //!
 //! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
 //! need no bound. The *recheck* is a check without `--unbounded`, for the rules about which the bounds may say more.
+//! In the first two modes, an attempt that holds is the main report if the chosen bound has too few slots for messages.
 
 use super::answers::note;
 use super::attempt::has_one_start;
 use super::coverage::take_coverage_of;
 use super::mode::Mode;
+use super::obligations::Source;
 use super::run::PlanRun;
-use super::sources::{Recheck, find};
+use super::sources::{ProofStatus, Recheck, find};
 use crate::evidence::ProofFile;
 use crate::memory::peak_bytes;
 use crate::report::internal::{Omissions, judged, open_rules, proof_path};
@@ -66,7 +68,16 @@ impl PlanRun<'_> {
 
     fn with_additions(&self, mut main: Report) -> Report {
         match self.mode {
-            Mode::BoundsThenProofs => self.with_answers(main),
+            Mode::BoundsThenProofs => {
+                let is_on_attempt = Source::of_main(&main) == Source::MainAttempt;
+                let mut report = self.with_answers(main);
+                if is_on_attempt {
+                    name_proofs_of_one_start(&mut report, |rule| {
+                        !matches!(self.reports.proof_status(rule), ProofStatus::Proved(_))
+                    });
+                }
+                report
+            }
             Mode::OneBound => {
                 self.name_violations_beyond_bound(&mut main);
                 main
@@ -75,7 +86,9 @@ impl PlanRun<'_> {
                 let mut report = self.with_answers(main);
                 if let Recheck::Done(recheck) = &self.reports.recheck {
                     take_coverage_of(recheck, &mut report);
-                    name_proofs_of_one_start(recheck, &mut report);
+                    name_proofs_of_one_start(&mut report, |rule| {
+                        find(recheck, &rule.name).is_some() && !is_proved(recheck, &rule.name)
+                    });
                 }
                 report
             }
@@ -145,19 +158,19 @@ impl PlanRun<'_> {
 
 /// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
 ///
-/// A proof covers only runs that begin with certain rows. The attempt behind `report` begins with those of the first
-/// bound, whereas `recheck` counts a rule as proved only if it has a proof from those of each bound. For example, the
-/// bound `a` begins without rows, and `b` with an administrator. A rule that only `report` proves may fail from `b`.
-fn name_proofs_of_one_start(recheck: &Report, report: &mut Report) {
+/// A proof covers only runs that begin with certain rows, and the attempt behind `report` begins with those of the first
+/// bound. For example, the bound `a` begins without rows, and `b` with an administrator. A rule that only `report`
+/// proves may fail from `b`. `lacks_other_proof` tells if a rule has no proof from the first rows of some bound.
+fn name_proofs_of_one_start(report: &mut Report, lacks_other_proof: impl Fn(&RuleReport) -> bool) {
     if has_one_start(report.declaration.system.as_declared()) {
         return;
     }
 
-    let declared = recheck.rules.iter().filter(|rule| rule.kind != Kind::Builtin).map(|rule| rule.name.as_str());
-    let names: Vec<_> = declared.filter(|name| is_proved(report, name) && !is_proved(recheck, name)).collect();
+    let proved = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && is_proved(report, &rule.name));
+    let names: Vec<_> = proved.filter(|rule| lacks_other_proof(rule)).map(|rule| rule.name.clone()).collect();
     if !names.is_empty() {
         note(report, format!("Not proved from the first rows of every bound: `{}`.", names.join("`, `")));
-        Omissions::of_mut(report).proved_for_one_start = names.len();
+        Omissions::of_mut(report).proved_for_one_start = names;
     }
 }
 

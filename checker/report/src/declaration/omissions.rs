@@ -9,8 +9,8 @@ pub struct Omissions {
     pub unselected_rules: Vec<String>,
     /// The further bounds whose search a limit has ended or prevented.
     pub unfinished_bounds: Vec<String>,
-    /// The number of rules whose proof covers the first rows of the first bound, but not those of every bound.
-    pub proved_for_one_start: usize,
+    /// The rules whose proof covers the first rows of the first bound, but not those of every bound.
+    pub proved_for_one_start: Vec<String>,
     /// The rules over steps that an outcome which they skip would break, each with that outcome.
     pub false_where_skipped: BTreeMap<String, String>,
     /// The safety rules that would be proved if their types had no more values than the search.

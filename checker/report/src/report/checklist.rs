@@ -67,8 +67,7 @@ impl Report {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
         // A missing proof that is needed counts as not examined already.
-        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count()
-            + self.declaration.omissions.proved_for_one_start;
+        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
@@ -95,7 +94,7 @@ impl Report {
             && self.declaration.omissions.with_overlong_runs.contains(&rule.name)
     }
 
-    /// Returns true for a rule without `within` that was only searched, although a proof is expected.
+    /// Returns true for a rule without `within` that has no proof from the first rows of some bound, although one is expected.
     ///
     /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if the
     /// proof file lists one.
@@ -105,18 +104,27 @@ impl Report {
             Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.is_in_proof_file(rule)),
             _ => false,
         };
+        let is_only_searched =
+            self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried));
         could_have_proof
             && self.declared(rule).is_some_and(|declared| declared.within.is_empty())
-            && self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried))
+            && (is_only_searched || self.is_proved_for_one_start(rule))
+    }
+
+    /// Returns true if the proof of a rule covers the first rows of the first bound, but not those of every bound.
+    fn is_proved_for_one_start(&self, rule: &RuleReport) -> bool {
+        self.declaration.omissions.proved_for_one_start.contains(&rule.name)
     }
 
     /// Returns true if a rule fails the check without a proof.
     ///
     /// A proof that the proof file lists is always required. A check without a bound also requires one for each safety
-    /// rule, unless the only obstacle is that a type has more values than the search.
+    /// rule, unless the only obstacle is that a type has more values than the search, or that a further bound has other
+    /// first rows.
     fn needs_proof(&self, rule: &RuleReport) -> bool {
-        let is_excused =
-            rule.kind == Kind::Eventually || self.declaration.omissions.with_too_few_values.contains(&rule.name);
+        let is_excused = rule.kind == Kind::Eventually
+            || self.declaration.omissions.with_too_few_values.contains(&rule.name)
+            || self.is_proved_for_one_start(rule);
         (self.has_no_bound() && !is_excused) || self.is_in_proof_file(rule)
     }
 
@@ -251,6 +259,9 @@ pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
             Finding::NotExamined { cause: with_grounds("neither proved nor refuted".to_owned()) }
         }
         Verdict::Incomplete => Finding::NotExamined { cause: reason(report, rule) },
+        _ if lacks_needed_proof && report.is_proved_for_one_start(rule) => {
+            Finding::NotExamined { cause: "not proved from the first rows of every bound".to_owned() }
+        }
         _ if lacks_needed_proof => Finding::NotExamined { cause: with_grounds(format!("examined only {extent}")) },
         Verdict::Vacuous => Finding::Vacuous { cause: reason(report, rule) },
         Verdict::Holds => Finding::Established { scope: with_grounds(extent) },

@@ -1,0 +1,99 @@
+//! A check owes the same, whether its report is made from the search of a bound or from the methods without one.
+
+use super::{planned, with_items, without_solver};
+use crate::unbounded::support::{declared, rule, shown};
+use selvedge_engine::check::{CheckPlan, Options};
+use selvedge_engine::internal::without_methods;
+use selvedge_engine::report::internal::with_proof_text;
+use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_tests::need;
+use std::cell::RefCell;
+
+/// A sender has two different messages, so a capacity of one is too small.
+const PINGS: &str = "context pings {
+    entity Sender { key id: Int; states initial final On; }
+    event Ping { id: Int, is_loud: Bool }
+    command Send(id: Int, is_loud: Bool) on Sender[id] { made when absent => create; sent otherwise => keep, emit Ping; }
+    outside far {
+        entity Peer { key id: Int; states initial final Seen; }
+        command Get(id: Int, is_loud: Bool) on Peer[id] from Ping { got when absent => create; again otherwise => keep; }
+    }
+    ITEMS
+}";
+
+const ONE: &str = "bound one { Sender: 1; Get.messages: 2; }";
+const TWO: &str = "bound two { Sender: 2; Get.messages: 4; }";
+const CRAMPED_ONE: &str = "bound one { Sender: 1; Get.messages: 1; }";
+const CRAMPED_TWO: &str = "bound two { Sender: 2; Get.messages: 1; }";
+
+fn options(bound: Option<&str>, demands_proofs: bool) -> Options {
+    let mut options = Options { bound: bound.map(str::to_owned), ..without_solver() };
+    options.unbounded.enabled = demands_proofs;
+    options.unbounded.after_full_room = true;
+    options
+}
+
+/// Asserts the verdict on a `reach` and on a `hazard` that need two senders, with and without the demand for proofs.
+#[track_caller]
+fn assert_pair(within: &str, bounds: [&str; 2], chosen: Option<&str>, verdict: Verdict) {
+    for kind in ["reach", "/// Two senders.\nhazard"] {
+        let pair = format!("{kind} pair within {within}: count(s in Sender) == 2;");
+        for demands_proofs in [false, true] {
+            let report = planned(&with_items(PINGS, &[&pair, &bounds.concat()]), &options(chosen, demands_proofs));
+            let verdicts = (rule(&report, "pair").verdict, report.verdict);
+            assert_eq!(verdicts, (verdict, verdict), "{pair} {bounds:?} {demands_proofs}\n{}", shown(&report));
+        }
+    }
+}
+
+#[test]
+fn an_example_must_lie_in_each_bound_that_its_rule_names() {
+    for bounds in [[ONE, TWO], [TWO, ONE], [CRAMPED_TWO, ONE]] {
+        assert_pair("two", bounds, None, Holds);
+        assert_pair("two", bounds, Some("two"), Holds);
+        assert_pair("one", bounds, None, Violated);
+        assert_pair("one", bounds, Some("one"), Violated);
+        assert_pair("one, two", bounds, None, Violated);
+    }
+}
+
+#[test]
+fn no_example_from_beyond_replaces_the_search_of_a_bound_without_room() {
+    assert_pair("one", [CRAMPED_ONE, TWO], None, Incomplete);
+    assert_pair("one", [CRAMPED_ONE, TWO], Some("one"), Incomplete);
+}
+
+/// No command arms a gate. From an armed one, the rule breaks after more steps than any method takes.
+const GATE: &str = "entity Gate { key id: Int; is_armed: Bool; n: Int; states initial final On; }
+    command Up(id: Int) on Gate[id] {
+        made when absent => create, set { is_armed = input.id < 0 && input.id * 2 > 0, n = 0 };
+        #[allow(every_outcome_reached, reason = \"it may need a first row\")]
+        up when self.is_armed && self.n < 90000000 => set { n = self.n + 1 };
+        idle otherwise => keep;
+    }
+    always low: all g in Gate: g.n <= 5000000;";
+
+#[test]
+fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
+    need!(Z3);
+    let slow = ["paths from Z3", "guided search", "swarm", "wide inference"].map(String::from);
+    let kept = RefCell::new(String::new());
+    let keeper = |text: &str| text.clone_into(&mut kept.borrow_mut());
+    let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist").keeping_proofs(&keeper);
+
+    for is_armed in [true, false] {
+        let start = format!("start {{ Gate[1] in On {{ is_armed = {is_armed}, n = 0 }} }}");
+        let further = format!("bound further {{ Gate: 1; without Send; {start} }}");
+        let declaration = declared(&with_items(PINGS, &[GATE, CRAMPED_ONE, &further]));
+
+        let report = plan.check_interpreted(&declaration, &Options::default()).expect("it can be checked");
+        let text = shown(&report);
+        assert!(report.verdict == Holds && text.contains("has no room"), "{text}");
+        assert_eq!(text.lines().next().is_some_and(|line| line.contains("1 not proved")), is_armed, "{text}");
+        assert_eq!(kept.borrow().contains("proved: low;"), !is_armed, "{}", kept.borrow());
+
+        let demanding = plan.check_interpreted(&with_proof_text(declaration, "proved: low;"), &Options::default());
+        let demanding = demanding.expect("it can be checked");
+        assert_eq!(demanding.verdict, if is_armed { Incomplete } else { Holds }, "{}", shown(&demanding));
+    }
+}
