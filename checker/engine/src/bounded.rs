@@ -105,8 +105,10 @@ pub(crate) fn check_with_engine(
 
 /// Returns true if a violation of `rows_come_back` may be due to the bound, which leaves out steps of the way back.
 ///
-/// An `until` can cut off any way back. A command after `without` matters only if it changes a row or emits an event,
-/// and addresses a resettable entity or one that is related to it.
+/// A *way back* is a path that leads a row of a resettable entity to an initial state. A bound removes steps by `until`
+/// and by `without`; too few keys or values are no excuse. An `until` can cut off any way back. A command after
+/// `without` matters only if it changes a row or emits an event, and addresses a resettable entity or one that is
+/// related to it.
 fn may_lack_way_back(system: &System, bound: usize) -> bool {
     let system = system.as_declared();
     let mut groups = related_groups(system);

@@ -10,6 +10,9 @@ use std::collections::BTreeSet;
 pub(crate) struct EntityReads(pub(crate) BTreeSet<EntityId>);
 
 impl EntityReads {
+    /// Adds the reads of an outcome. It has expressions in three places: its guard, the values that it writes, emits or
+    /// reports (`sources`), and the choice of rows after `also`. An entity that it only addresses or changes is not
+    /// added.
     pub(crate) fn outcome(&mut self, outcome: &Outcome) {
         outcome.guard.iter().for_each(|guard| self.expr(guard));
         outcome.sources().for_each(|value| self.value(value));
@@ -98,7 +101,10 @@ pub(crate) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<Entit
 }
 
 /// Divides the entities into the smallest groups such that no command reads, changes or sends a message to the rows of
-/// another group than its own.
+/// another group than its own. An entity that no command touches is in no group.
+///
+/// `changes` always includes the addressed row, even if the outcome keeps it. That covers a `due` clause and the inputs
+/// after `reads`, which use no other row.
 pub(crate) fn related_groups(system: &System) -> Vec<BTreeSet<EntityId>> {
     let mut groups: Vec<BTreeSet<EntityId>> = Vec::new();
     for command in &system.commands {

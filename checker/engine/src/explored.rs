@@ -84,6 +84,9 @@ pub enum Method {
 }
 
 /// The details of [`Method::Zones`], with everything that the method did not decide.
+///
+/// A large system is also searched *without clocks*: that search ignores instants, so it has every real run and some
+/// more. It can *settle* a rule, which then needs no zones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ZoneSummary {
     /// The number of rows that were explored one at a time; at most 1 if all were explored together.
@@ -98,7 +101,8 @@ pub struct ZoneSummary {
     pub method_without_clocks: Option<Method>,
     /// The number of worlds without clocks, if that search was complete but left something to zones.
     pub worlds_without_clocks: Option<u64>,
-    /// The rules that it has decided. Their verdicts do not need complete zones.
+    /// The rules that the search without clocks has settled; in `Method::Groups`, those that the search of their own
+    /// group has decided. Their verdicts stand even if the whole search is incomplete.
     pub settled: BTreeSet<RuleId>,
     /// True if zones have used symmetry reduction.
     pub has_symmetry: bool,

@@ -22,8 +22,9 @@ use crate::zones::{self, Shortcuts};
 use selvedge_spec::ir::System;
 use std::sync::Arc;
 
-/// Checks a declaration with time as if it had many zones, so that tests can compare the search without clocks with
-/// slower methods. The system under check is the interpreter of `executed`.
+/// Checks a declaration with time by the method for large systems, however small it is: a search that ignores clocks,
+/// and zones only for the rules that this leaves open. Tests compare that with slower methods. The system under check
+/// is the interpreter of `executed`.
 ///
 /// # Errors
 /// If the bound is unknown or too large, or the search contradicts itself.

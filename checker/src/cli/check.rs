@@ -1,4 +1,12 @@
 //! `selvedge check`.
+//!
+//! A target is a file or a compiled system. Three terms concern only the compiled examples:
+//!
+//! - The *main job* is a check that names no target and no bound. It checks each example within its `main_bounds`, and
+//!   its overview has *captions*: a title and a sentence on what holds.
+//! - A *loop* (`is_loop`) is a system together with a controller, which is code that reads rows and sends commands. It
+//!   has a search and rules of its own, and no proofs.
+//! - A *policy* is a variant of that controller. `Policy::Seed` is the default one, `published`.
 
 use super::output::{self, Output};
 use super::progress::ProgressReporter;

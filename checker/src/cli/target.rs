@@ -163,7 +163,8 @@ impl CliTarget {
         self.compiled.as_ref().map(main_engine).unwrap_or_default()
     }
 
-    /// Returns true if the target is a controller in the loop with its system.
+    /// Returns true if the target is a *loop*: a system that is checked together with its controller, which is code
+    /// that reads rows and sends commands.
     pub(super) fn is_loop(&self) -> bool {
         self.compiled.is_some_and(|system| system.is_loop)
     }

@@ -184,7 +184,8 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     })
 }
 
-/// Checks the log of the container agent, which has rules and a report of its own.
+/// Checks the log of the container agent, the example of a controller (`is_loop`). It has rules and a report of its
+/// own.
 fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
     let render = match (args.format, &args.report[..]) {
         (TraceFormat::Text, []) => reconcile::AgentTrace::text,

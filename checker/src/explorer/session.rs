@@ -274,7 +274,7 @@ fn fingerprint(declaration: &Declaration, bound: &str) -> String {
     format!("{:012x}", hash >> 16)
 }
 
-/// A step as a link names it.
+/// A step as a link names it. The update of a view is written too, as `7p`, but `step_named` does not read it.
 ///
 /// | name | step |
 /// | --- | --- |

@@ -22,6 +22,9 @@ impl Definition {
 }
 
 /// All declared items, and the rows and elements that conditions bind to names.
+///
+/// `uses` is the analysis's record of names. It supplies the names that `system` no longer has: those of constants, and
+/// of these rows and elements.
 pub(super) fn definitions(system: &System, uses: &References) -> BTreeMap<SpanId, Definition> {
     let mut found = DefinitionCollector { printer: Printer::new(system), definitions: BTreeMap::new() };
     let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));

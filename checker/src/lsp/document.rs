@@ -2,6 +2,9 @@
 //!
 //! A `.life` file has one declaration, and a Rust file one for each `lifecycle!`. Each is analysed by itself, so a
 //! `SpanId` has a meaning only together with its `Analysis`. The `Range` that is made of both holds for the document.
+//!
+//! `analysis.uses` is the record of names: `declared` pairs each use of a name with the place that declares it, and
+//! `candidates` has the valid names at the place of each unknown one.
 
 use super::definitions::{Definition, definitions};
 use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation, WARNING};

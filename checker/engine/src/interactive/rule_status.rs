@@ -64,6 +64,8 @@ pub(super) fn rule_statuses(system: &System, graph: &StateGraph, scope: RuleScop
     rules.iter().enumerate().map(|(index, rule)| rule_status(system, graph, scope, index, rule.kind)).collect()
 }
 
+/// The status of one rule. Its record has at most two witnesses: `meaningless`, where the rule cannot be evaluated, and
+/// `decided`, which is an example for a `reach` or a `hazard` (`is_search`) and a violation for any other rule.
 fn rule_status(system: &System, graph: &StateGraph, scope: RuleScope, index: usize, kind: Kind) -> RuleStatus {
     let record = graph.record(index);
     // The graph of a step also has the worlds before and after it, whose findings do not belong to the step.

@@ -1,7 +1,8 @@
 //! Executes and judges the steps of a model. Nothing here is compiled again for each store.
 //!
-//! stateright repeats steps, in any order and on several threads, and expects equal results. So each step gets a
-//! [`Lockstep`] of its own. Its properties see only states, so a state carries the violations of the step before it.
+//! A [`Lockstep`] executes steps and evaluates the rules, and remembers the worlds that it has seen. stateright repeats
+//! steps, in any order and on several threads, and expects equal results. So each step gets a `Lockstep` of its own.
+//! The properties of stateright see only states, so a state carries the violations of the step before it.
 
 use crate::declaration::{CommandError, Declaration};
 use crate::limits::{Limits, MAX_COMMANDS};
@@ -117,7 +118,7 @@ impl ModelSteps {
 
         let world = lockstep.step(before, action).unwrap_or_else(|| before.clone());
         let mut violations = self.take_violations(&lockstep);
-        // The evaluator looks only at worlds that are new to it.
+        // `Lockstep` evaluates a world only once, so it does not report the violations of an unchanged one again.
         if world == *before {
             violations.extend(violations_before);
         }

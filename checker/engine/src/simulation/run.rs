@@ -1,4 +1,7 @@
 //! A run as a list of steps, and how it is shortened.
+//!
+//! The caller supplies the test `is_enough`, which is true if a shorter run still shows what the caller needs, such as
+//! a violation. Any steps may be dropped, because a simulation skips those that are no longer possible.
 
 use super::RunStep;
 

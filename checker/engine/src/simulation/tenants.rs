@@ -1,4 +1,7 @@
 //! The tenants in the inputs of commands, and in rows.
+//!
+//! A *tenant* is a value in every key that keeps the rows of a server's customers apart. The server supplies it, so all
+//! inputs of a real command have the same one. Values that the checker makes up need not.
 
 use crate::random_values::list_of;
 use selvedge_spec::interpret::{Input, Value};

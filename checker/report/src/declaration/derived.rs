@@ -49,7 +49,8 @@ pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>
     let text = format!("{} {bound} {}", &declaration.text[..inside], &declaration.text[inside..]);
     let extended = Declaration::parse(&declaration.path, &text, false).ok()?;
 
-    // Reports quote the text that the user has, so only the bound is taken from the extended text.
+    // Reports quote the text that the user has. So the extended text supplies only the bound, and the start of the
+    // clock, which the instants in a bound can move.
     let mut system = declaration.system.as_declared().clone();
     let mut added = extended.system.as_declared().bounds.first()?.clone();
     added.name.at = system.name.at;

@@ -137,7 +137,8 @@ pub struct Report {
     pub seconds: f64,
     /// The peak memory use in bytes.
     pub peak_bytes: u64,
-    /// The scopes of the verdicts, if the check went beyond one bound. If it had none, `worlds` counts arrangements.
+    /// The scopes of the verdicts, if the check went beyond one bound. If it had none, `worlds` may count
+    /// *arrangements*: classes of worlds whose values are in the same order.
     pub unbounded: Option<UnboundedReport>,
 }
 

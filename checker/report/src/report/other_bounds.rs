@@ -84,6 +84,9 @@ fn has_met_premise(rule: &RuleReport) -> bool {
 }
 
 /// Returns true if an open rule, other than a rule of coverage, holds because another check has exercised it.
+///
+/// A vacuous rule has no counterexample within its own bound, and lacks only a world or step that meets its premise.
+/// Any other check can supply that. The two early returns are the open rules that lack more.
 fn is_settled_by(rule: &RuleReport, elsewhere: &Report) -> bool {
     // An unfinished search may hide a violation, so a premise does not settle such a rule.
     if rule.verdict == Verdict::Incomplete {
@@ -98,7 +101,11 @@ fn is_settled_by(rule: &RuleReport, elsewhere: &Report) -> bool {
     elsewhere.rules.iter().any(|namesake| namesake.name == rule.name && has_met_premise(namesake))
 }
 
-/// Counts what the check within another bound, or without one, has reached and exercised. Returns true if that adds something.
+/// Counts what the check within another bound, or without one, has reached and exercised. Returns true if that adds
+/// something.
+///
+/// Only a vacuous or incomplete rule can get another verdict, and only *holds*. The coverage and the verdict on the
+/// whole check follow. All else still describes the report's own search: a violation in `elsewhere` is not copied.
 pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
     let system = &report.declaration.system;
     let Some(bound) = report.declared_bound() else { return false };

@@ -123,8 +123,8 @@ impl Report {
         }
     }
 
-    /// `227 worlds`, or `154 arrangements`. Without a bound, time or senders, the search visits arrangements: classes of
-    /// worlds whose values are in the same order.
+    /// `227 worlds`, or `154 arrangements`: classes of worlds whose values are in the same order. A check without a
+    /// bound visits those, unless the system has time, or a command that is `outside` or has `from` or `reads`.
     pub(super) fn worlds_text(&self) -> String {
         let system = &self.declaration.system;
         let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();

@@ -1,4 +1,7 @@
 //! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
+//!
+//! `report.declaration.omissions` has facts about the check for which `Report` has no field, such as a missing solver
+//! or the advice on what to try next. `report.findings` are the hazards that were found.
 
 mod brief;
 mod causes;

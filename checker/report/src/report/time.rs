@@ -86,8 +86,12 @@ impl Report {
         skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)))
     }
 
-    /// Lists the assumptions for a short report: only those on which a verdict depends. An executed path depends on none,
-    /// and a proof only on the first rows and the skews of clocks.
+    /// Lists the assumptions for a short report: only those on which a verdict depends. An executed path depends on
+    /// none, and a proof only on the first rows and the skews of clocks.
+    ///
+    /// It lists all assumptions if the check stayed within one bound, or if some verdict depends on the bound and is
+    /// not that of an `eventually` rule that holds. Otherwise it has the skews, and for such `eventually` rules the
+    /// limits on delays.
     pub(super) fn needed_assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };

@@ -9,7 +9,8 @@
 //! 2. A state is *waived* if the author allows it to be unreachable, or a rule forbids it.
 //! 3. An outcome is *wanted* if it is not excused, and can answer outside the waived states. A state into which only
 //!    unwanted outcomes lead is waived too, so this step is repeated.
-//! 4. A wanted outcome is *required*, unless it is only a precaution ([`senders`]) or prevents an [`overflow`].
+//! 4. A wanted outcome is *required*, unless it prevents an [`overflow`] or is only a *precaution*: an answer to inputs
+//!    that the command's sender may never send ([`senders`]).
 //!
 //! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row.
 
@@ -99,6 +100,10 @@ impl<'a> Demands<'a> {
     }
 
     /// Returns true if an outcome has to answer in a state, or without a row.
+    ///
+    /// The outcome and the state must both be required, and the analysis must know the states of the command
+    /// (`requires_cells`). The last two conditions exempt outcomes whose states the author has not listed: a machine's
+    /// transition from `any` or from a group, its `refused`, and `otherwise => reject`.
     #[must_use]
     pub fn requires_cell(&self, (id, place, outcome): Cell) -> bool {
         let command = self.system.command(id);
