@@ -38,7 +38,7 @@ pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<Tim
     let found = with_runs(declaration, options, &interpreter, |mut runs| {
         runs.evidence.read_proof_file();
         runs.evidence.select(&is_about_coverage);
-        // No search follows, so the runs must not leave any outcome to a bound.
+        // While this flag is true, runs may leave goals to exhaustive searches. None follows here.
         runs.evidence.searches_arrangements = false;
 
         runs.follow_kept_paths();

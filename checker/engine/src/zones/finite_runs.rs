@@ -101,7 +101,8 @@ impl ZoneCheck<'_> {
                 continue;
             }
 
-            // Try the sites until one has a real run. `confirm` records all that the run shows in `self.confirmed`.
+            // A site is a place in the search that shows the observation; the nearest comes first. Try them until one
+            // has a real run. `confirm` records all that the run shows in `self.confirmed`.
             let mut first_real_site = None;
             for (index, site) in sightings.sites.iter().enumerate() {
                 let route = search.route(model, site);
@@ -125,13 +126,17 @@ impl ZoneCheck<'_> {
         Unconfirmed { doubts, may_be_shorter }
     }
 
-    /// Returns true if no verdict depends on whether an observation is real.
+    /// Returns true if a doubt is not worth a more precise search. `finish` decides what it leaves open.
     fn is_harmless(&self, observation: Observation) -> bool {
         // An observation without a rule matters only until real runs have reached all that coverage asks for.
         observation.rule().is_none() && self.is_covered()
     }
 
-    /// Adds the results of the most precise complete search of a model.
+    /// Adds the results of the most precise complete search of a model, or of the first if a limit has cut that off.
+    ///
+    /// Independent rows each have a model of their own. So counts add up, the depth is the greatest, and any stop,
+    /// doubt or undecided item counts for the whole check. Paths and coverage are not taken from the search: `confirm`
+    /// has put each observation either into `self.confirmed` or into `doubts`.
     fn adopt(&mut self, search: ZoneSearch, doubts: BTreeMap<Observation, String>) {
         self.zones += search.zones() as u64;
         self.steps += search.steps;

@@ -19,8 +19,17 @@ use std::collections::BTreeMap;
 
 /// Returns the commands of each row, if one row at a time decides every rule; else nothing.
 ///
-/// The steps of one row in a run of the system are a run of that row alone: other rows can only keep time from
-/// passing. So reading `now` relates no rows.
+/// The claim is that whatever a run of the system shows, a run of one row alone shows too. A run has a start and steps,
+/// and rules judge it, so there are three conditions:
+///
+/// - The start has no rows (`starts_without_rows`). So each search has only the row that its own commands create.
+/// - No command, view or rule over steps reads or changes a second row (`relates_rows`). So the steps of one row in a
+///   run of the system are a run of that row alone. Other rows can only keep time from passing, so reading `now`
+///   relates no rows.
+/// - One row decides each other rule of the bound, whatever the other rows are (`needs_one_row`). The rules about
+///   coverage need no test, because each outcome, move and state is reached by one row.
+///
+/// The converse can fail for fairness, which `recheck_unfair_violations` makes up for.
 pub(super) fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
     let system = &task.system;
     let needs_one_row = system.rules.iter().zip(&rules.premises).all(|(rule, premise)| match &rule.body {

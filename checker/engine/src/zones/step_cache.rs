@@ -212,6 +212,18 @@ impl Lifting {
 }
 
 /// Lists the entities in which a command or a rule over its steps may read or change a row that it does not address.
+///
+/// The list follows the parts of `SymbolicStep::execute`:
+///
+/// | the step | entities |
+/// |---|---|
+/// | chooses an outcome, and computes its values and targets | those that any outcome reads (`EntityReads`) |
+/// | changes rows | those of each `also` |
+/// | evaluates the rules over steps | those that any such rule reads |
+/// | decides which messages are owed | the hidden ones, whose rows are the messages |
+/// | computes the deadlines of the touched rows | none, because a `due` clause reads only its own row |
+///
+/// The `until` of the bound is not counted. So in a cached step, `unsent_timer` evaluates it on the footprint alone.
 fn related_entities(system: &System, command: &Command) -> BTreeSet<EntityId> {
     let mut related = EntityReads::default();
     for outcome in &command.outcomes {

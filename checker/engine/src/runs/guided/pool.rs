@@ -137,7 +137,8 @@ impl<'a> Pool<'a> {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
-        // The command of a plain `Guard` has no missing outcome, so only a quick approach is worth the work.
+        // A part of a guard has the kind `Goal` while its command has an outcome that no path has reached, and else
+        // `Guard`. Then only a quick approach is worth the work.
         let is_idle = sighting.feature.kind == FeatureKind::Guard;
         let max_approaches = if is_idle { MAX_IDLE_APPROACH } else { MAX_APPROACH };
         let may_be_slow = !is_idle && kept.approaches < SLOW_APPROACHES;

@@ -2,6 +2,9 @@
 //!
 //! Take `poll: any => set { polls = min(self.polls + 1, 4_294_967_295) }`, and no guard that reads `polls`. A run repeats no
 //! row for billions of steps. But once it repeats the state and the other fields, the same commands get the same answers again.
+//!
+//! A row *waits* while it has met the premise of a liveness rule, and not yet its *goal*, the condition that the rule
+//! promises.
 
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_spec::internal::{add_fields, operands};

@@ -30,6 +30,13 @@ impl RowWalk<'_> {
 
 /// Lists the commands that concern only the row that they address. Returns `None` if a run with one row and these
 /// commands need not be fair.
+///
+/// Fairness concerns every key, but the search judges only the row of its walk. That is enough if nothing else can be
+/// owed a step. The usable commands touch no second row and send no message, which leaves three cases:
+///
+/// - a row of the first world: there is none (`starts_empty`);
+/// - the row of the walk: the search can send all its timers and fair commands (`includes_fair_and_timers`);
+/// - a key without a row: no timer runs there, and no fair command does anything (`acts_without_row` is false).
 pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> Option<BTreeSet<CommandId>> {
     let system = rule.system;
     let own = system.commands_on(rule.entity).filter(|(_, command)| is_isolated(system, command));

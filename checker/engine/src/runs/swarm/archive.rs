@@ -3,6 +3,9 @@
 //! A *niche* is a state, a [margin](super::margins) and its sign, such as "in `Open` with `used < 100`". It keeps the row that is
 //! nearest to its boundary. A *pattern* is a state with the signs of all margins. A row with a new pattern goes to the emptiest
 //! of its niches, so the many patterns near the start do not crowd out the few beyond a far boundary.
+//!
+//! A *rollout* is a run of one row, and a *seed* is a reachable world that the swarm has got from a run or a leap. A
+//! margin is a number that is 0 at a boundary, such as `used - 100`. A *goal* is a path that the report still lacks.
 
 use super::margins::Margins;
 use super::program::{TimedRow, state_index};

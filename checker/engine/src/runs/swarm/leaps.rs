@@ -3,6 +3,9 @@
 //! A node renews its key after 8 million packets. A rollout that queues 32 packets and sends them has a period of 33 steps. So
 //! the swarm [computes](crate::runs::acceleration) the row just before the boundary, and puts it into the archive. What is
 //! reached from there counts only for the coverage.
+//!
+//! A *rollout* is a run of one row under a policy, and is *regular* if that policy leaves nothing to chance. A *margin*
+//! is a number that is 0 at a boundary. The *archive* keeps the rows from which later rollouts start.
 
 use super::archive::RowOrigin;
 use super::program::TimedRow;

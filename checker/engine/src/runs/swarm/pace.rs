@@ -3,6 +3,10 @@
 //! A rollout is judged after each *leg*, and its legs grow. Say that a leg of 32 steps has brought a [margin](super::margins) from
 //! 65,000 to 64,984. At that pace, the boundary is 130,000 steps away. The rollout goes on if the search can afford these, and
 //! if earlier rollouts towards the same boundary have not used up its share of the work.
+//!
+//! A *rollout* is a run of one row, and a leg is a batch of its steps. A *margin* is a number that is 0 at a boundary,
+//! such as `used - 100` for the guard `used <= 100`. Margins are named by their indices. The first `margins_of_goals`
+//! of them occur in a *goal*, which is an outcome or a rule for which the report still lacks a path.
 
 /// The rollouts towards a boundary get one in this many parts of the work, if it occurs in a goal or is not reached yet.
 const OPEN_SHARE: usize = 4;

@@ -17,7 +17,8 @@ const MAX_TRAILED_LENGTH: usize = 5_000;
 impl Swarm<'_, '_, '_> {
     /// Adds a world to the evidence for each of the rows at the boundaries.
     pub(super) fn keep_worlds(&mut self, effort: SwarmEffort) {
-        // Only the wide inference, which follows the usual search, looks at all rows.
+        // The wide inference, a costly attempt to guess invariants, follows the swarm with the `Usual` effort. Only it
+        // looks at all rows.
         let archived = if effort == SwarmEffort::Usual { self.archive.rows() } else { self.archive.nearest_rows() };
         let mut rows: Vec<_> = archived.iter().map(|row| row.timed.clone()).collect();
         if effort == SwarmEffort::Usual {

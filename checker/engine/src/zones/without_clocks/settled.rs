@@ -40,6 +40,10 @@ impl UntimedOutline {
     }
 
     /// Returns true if a rule that is not about coverage is settled.
+    ///
+    /// Its *ruling* has the best real paths so far: `meaningless` to a world in which it cannot be evaluated, and
+    /// `decided` to a violation or an example. `again` is set if that path ends in a cycle. Without such a path, the
+    /// rule is settled once real runs have shown all that is possible about it.
     fn settles(&self, check: &ZoneCheck<'_>, rule: RuleId) -> bool {
         let ruling = &check.confirmed.rulings[rule.0];
         // A real run on which the rule cannot be evaluated violates it for good.
@@ -101,7 +105,11 @@ impl UntimedOutline {
     }
 
     /// Returns the result of this search, for when it has settled all rules, or got at least as far as zones before a
-    /// limit. Only the real runs of the check are kept.
+    /// limit.
+    ///
+    /// Paths and coverage come from the real runs of the check, and the counts and the stop from this search. The
+    /// doubts of zones, which are their observations without a real run, can be dropped: either all rules are settled,
+    /// or `stop` marks the result as incomplete.
     pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
         // The counts of contents explain why a search is large. Those of zones serve if this search has none.
