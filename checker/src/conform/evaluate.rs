@@ -1,4 +1,7 @@
 //! Sends test vectors to an implementation and evaluates its answers.
+//!
+//! A *vector* is a command with the rows before it and the expected result. Its *cell* is its outcome in the state of
+//! its row, such as `Pay.paid in Placed`.
 
 use super::process::{NoAnswer, Process};
 use super::vectors::{Vector, Vectors};

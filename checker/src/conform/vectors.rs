@@ -210,7 +210,8 @@ impl VectorSet {
         }
     }
 
-    /// The declared cells without a vector.
+    /// The cells without a vector. Only those count that the static analysis has not excluded, which `answers` lists.
+    /// `oversized` has the commands with too many inputs to try.
     fn missing(&self, system: &System, oversized: &BTreeSet<CommandId>) -> Vec<Missing> {
         let covered: BTreeSet<_> = self.found.keys().map(|class| (class.command, class.place, class.outcome)).collect();
         let mut missing = Vec::new();

@@ -66,6 +66,7 @@ impl ChangeProofs {
     }
 }
 
+/// Fails with a `Gap` if the two commands cannot be written in the terms of the old declaration, which a proof needs.
 fn conditions_of_change(versions: Versions<'_>, before: &Command, after: &Command) -> Result<ChangeConditions, Gap> {
     let Differences { breaks, accepts, .. } = Differences::new(versions, before, after)?;
     // A timer or a delivery that accepts more acts in more cases, and no client has asked for that.

@@ -78,11 +78,11 @@ pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&Sys
     BoundExtent::new(versions, old, before).covers(&BoundExtent::new(versions, new, after))
 }
 
-/// Everything that a bound allows.
+/// What a bound allows. Its room for messages is not compared.
 pub(super) struct BoundExtent {
     starts: Vec<FirstWorlds>,
     /// The values of each dimension, under a name that is the same in both versions: `Order keys` for the keys of an
-    /// entity, or `Pay.amount` for an input.
+    /// entity, `Order late` for the number of commands in flight to one of its rows, or `Pay.amount` for an input.
     values: BTreeMap<String, BTreeSet<String>>,
     /// The greatest delay of each timer and the greatest skew of each actor.
     tolerances: BTreeMap<String, i64>,
@@ -116,6 +116,7 @@ impl BoundExtent {
 
         let delays = system.commands.iter().zip(delay);
         let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
+        // An actor list is the made-up actor of a command with several names after `by`. Only declared actors count.
         let skews = system.actors.iter().zip(skew).filter(|(actor, _)| !is_actor_list(&actor.name));
         let skews = skews.map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
 

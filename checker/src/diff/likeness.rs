@@ -36,6 +36,8 @@ fn likeness(prover: &mut ConditionProver<'_>, versions: Versions<'_>, command: &
         return CommandLikeness::Unknown;
     };
 
+    // `breaks` and `accepts` together cover every step with different results. `changes_success` covers those of them
+    // in which `versions.old`, the changed command, does not reject. Without such a step, it differs only by rejecting.
     if never_holds(prover, command, any([differences.breaks, differences.accepts])) {
         CommandLikeness::Equal
     } else if never_holds(prover, command, differences.changes_success) {

@@ -196,6 +196,7 @@ fn observe_step(
     let (breaking, what, old_part, new_part) = match in_new {
         Err(error) => (true, format!("{outcome} has become an error"), in_old.reply, error.to_string().into()),
         Ok(in_new) if *outcome != in_new.reply["outcome"] => {
+            // Accepting more is compatible, unless a timer or a message sends the command, for which no client asks.
             let accepts = in_old.rejects && !in_new.rejects && !runs_unasked(new.command(after));
             let end = if accepts { ", which accepts what was rejected" } else { "" };
             let what = format!("the outcome was {outcome} and is now {}{end}", in_new.reply["outcome"]);

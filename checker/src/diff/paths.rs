@@ -38,8 +38,8 @@ impl KnownPaths {
         let sought = command.with_only_guard(condition.clone()).outcomes;
         command.outcomes.splice(..0, sought);
 
-        // The sought outcome comes first, so the ids of the others have grown by one. The answers are renumbered. Rules
-        // and exemptions can have such ids too, but the search does not need them.
+        // The sought outcome comes first, so the ids of the others have grown by one. `answers` lists such ids for each
+        // state, and is renumbered. Rules and exemptions can have them too, but the search does not need those.
         for outcome in command.answers.states.iter_mut().flatten().chain(&mut command.answers.absent) {
             outcome.0 += 1;
         }

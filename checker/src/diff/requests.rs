@@ -1,6 +1,7 @@
 //! Compares what a request leaves to the server, and the parameters, the order and the actor of a view.
 //!
-//! A *supplied* value, such as the tenant, is filled in by the server and not sent by the client.
+//! A *supplied* value is filled in by the server and not sent by the client. The one that *isolates* is the tenant.
+//! A command *runs unasked* if a timer or a message sends it, so that it has no request.
 
 use super::notes::Notes;
 use super::promises::ActorChange;

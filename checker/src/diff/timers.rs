@@ -116,6 +116,7 @@ fn delay(system: &System, command: &Command) -> Option<i64> {
 /// timers and messages come earlier and later.
 pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
+    // An actor list is the made-up actor of a command with several names after `by`. Only declared actors count.
     for (actor, _) in actors.into_iter().filter_map(Paired::both).filter(|(it, _)| !is_actor_list(&it.name)) {
         let name = &actor.name;
         let before = skew(old, name);

@@ -6,6 +6,9 @@
 //! Suppose that a type of the numbers from 1 to 100 now ends at 50. The old samples are 1 and 100, and the new decoder
 //! refuses the second. That breaks clients if an input has the type. If only an event has it, the new system is the
 //! writer, and old clients decode both 1 and 50.
+//!
+//! The samples are chosen so that a decoder which refuses some value of a type refuses one of them; `samples` has the
+//! argument. `meaning_mismatch` finds the changes that samples cannot show, and these leave the comparison undecided.
 
 use super::meaning::meaning_mismatch;
 use super::notes::{Grounds, Notes};

@@ -16,6 +16,8 @@
 //!
 //! All results have the ids of the [`Union`], in which new ids are valid as they are. [`Renumber`] translates the
 //! conditions and values of a conversion, which have old ids.
+//!
+//! A `RowConversion` describes the conversion of one entity. Its `sources` have an entry for each new field.
 
 use super::conversion::StepBuilder;
 use super::influence::Cone;

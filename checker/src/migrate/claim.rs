@@ -4,6 +4,9 @@
 //!
 //! - The [phased system](super::phases) has old commands, the *step* that converts the rows, and new commands.
 //! - The [mixed system](super::mixed) has both versions at once, with their messages and outside systems.
+//!
+//! A search has a bound, which is either *declared* by the new version, or *small*, which means made up. A claim that
+//! the migration cannot affect is *inherited*: it is taken to hold if it did in the old version.
 
 use super::SETTLED;
 use super::bounds::BoundChoice;

@@ -14,6 +14,8 @@
 //!
 //! The changes have the ids of the union. A [`RowConversion`] has ids of both versions: its new ids are valid in the
 //! union as they are, and its old ones are translated.
+//! Its `sources` give for each new field the old field whose data it keeps, if any. Its `states` give for each old
+//! state the new one, which applies unless a split does.
 
 use super::legal::{all_rows, field_path};
 use super::phases::add_move;

@@ -34,7 +34,7 @@ pub(super) struct MigrationEngine<'a> {
     pub(super) with_outside: Option<&'a Union<'a>>,
     old: &'a Declaration,
     new: &'a Declaration,
-    /// The known paths of the old version, and those of the new one.
+    /// The paths on which a check reaches the outcomes of the old version, and those of the new one.
     pub(super) paths: [KnownPaths; 2],
     /// The text of a proof file for the new version. Each induction takes its first guesses from it.
     proof_file: String,
@@ -49,7 +49,7 @@ pub(super) struct SearchExtent<'a> {
     pub(super) bound: BoundChoice,
     /// The maximum number of worlds. The user's limits apply too.
     pub(super) worlds: Option<usize>,
-    /// Numbers for a small bound to try first.
+    /// Numbers to try first as inputs in a *small* bound, which is one that nobody has declared.
     pub(super) numbers: &'a [i64],
 }
 
@@ -127,7 +127,8 @@ impl<'a> MigrationEngine<'a> {
         }
     }
 
-    /// Builds a phased system with these rules, and with the bound of a search.
+    /// Builds a phased system with these rules, and with the bound of a search. `cone` has the columns and inputs on
+    /// which the rules depend. Where values are made up, only these inputs get several.
     pub(super) fn phased(
         &self,
         phases: &Phases<'_>,

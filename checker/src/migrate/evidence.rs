@@ -17,6 +17,8 @@ use selvedge_sql_schema::{Migration, ProblemKind};
 const PROVED: &str = "proved for every value and any number of rows";
 
 /// The result for a claim. Unlike a [`Finding`], it cannot be established by words alone.
+///
+/// `LeftOut` and `NotExamined` both leave the claim undecided, but only `NotExamined` changes the exit code.
 #[derive(Clone)]
 pub(super) enum Conclusion {
     Established(ClaimEvidence),
@@ -62,7 +64,8 @@ impl ClaimEvidence {
         is_unaffected.then_some(Self { scope: as_before(tolerated), bound: None, is_inherited: true })
     }
 
-    /// The proofs about single rows and messages have left no problem of this kind.
+    /// The proofs about single rows and messages, which `selvedge-sql-schema` makes as it writes the steps, have left
+    /// no problem of this kind.
     pub(super) fn of_steps(steps: &Migration, kind: ProblemKind) -> Option<Self> {
         Self::given(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
     }
@@ -76,7 +79,8 @@ impl ClaimEvidence {
         Self::given(*result == Induction::Proved, PROVED)
     }
 
-    /// A search is complete, and the rule holds in it with all its copies for old commands.
+    /// A search is complete, and the rule holds in it. A rule about one command is followed by copies with its name,
+    /// which judge the old command. Each of these must hold too, or never apply.
     pub(super) fn of_search(report: &Report, rule: &str, bound: BoundChoice, new: &System) -> Option<Self> {
         let mut verdicts = report.rules.iter().filter(|it| it.name == rule).map(|it| it.verdict);
         let holds = verdicts.next() == Some(Verdict::Holds)
@@ -86,21 +90,24 @@ impl ClaimEvidence {
         (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound), is_inherited: false })
     }
 
-    /// The rule asks only for some run.
+    /// The rule asks only for some run, and a migration keeps all runs of a new database.
     pub(super) fn of_kept_runs(rule: &Rule) -> Option<Self> {
         let scope = "as in a new database, because a migration takes no run away";
         Self::given(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)
     }
 
+    /// The old version has the rule too, and the migration changes nothing on which it depends, apart from the
+    /// differences that are `tolerated`.
     pub(super) fn of_untouched_rule(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> Option<Self> {
         Self::inherited(is_unaffected(union, rule, tolerated), tolerated)
     }
 
+    /// The same for the claim that the rows of `resettable` entities can return to their initial state.
     pub(super) fn of_untouched_resets(union: &Union<'_>) -> Option<Self> {
         Self::inherited(keeps_resettable(union), Tolerated::Nothing)
     }
 
-    /// Marks the success of a method in the mixed system.
+    /// Marks the success of a method in the *mixed system*, which has both versions at once with their messages.
     pub(super) fn with_messages(self) -> Self {
         Self { scope: format!("{}, with the messages of both versions", self.scope), ..self }
     }

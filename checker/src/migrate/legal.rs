@@ -15,7 +15,8 @@ use selvedge_spec::ir::{
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::is_constraint;
 
-/// The condition that all rows have their types, the facts of their states, and satisfy the rules that are constraints.
+/// The condition that all rows have their types and the facts of their states, and satisfy the rules that the schema
+/// enforces. A *fact* is what the static analysis knows about a field in a state.
 pub(super) fn legal_world(system: &System) -> Expr {
     let entities = (0..system.entities.len()).map(EntityId);
     let rows = entities.map(|entity| all_rows(entity, legal_row(system, entity, &Root::Bound(0))));

@@ -54,6 +54,11 @@ pub(super) struct MixedSystem<'a> {
 
 impl<'a> MixedSystem<'a> {
     /// Fails with the reason if this system may lack some run across the migration.
+    ///
+    /// Such a run consists of new commands, old commands and the step. The new commands are here as declared. An old
+    /// command either does the same as a new one, or is added, which needs messages that fit the new events and that
+    /// no outcome emits twice. The step is left out, so it may only fill new fields (`keeps_rows`), and may remove no
+    /// entity.
     pub(super) fn new(union: &'a Union<'a>) -> Result<Self, String> {
         let new = union.new;
         if let Some(conversion) = union.conversions.iter().find(|it| !keeps_rows(union, it)) {
@@ -63,6 +68,7 @@ impl<'a> MixedSystem<'a> {
             return Err("an entity is removed".to_owned());
         }
 
+        // The types, the entities and the actors are those of the union, because the old commands need them too.
         let mut system = System {
             commands: new.commands.clone(),
             events: new.events.clone(),
@@ -130,6 +136,7 @@ impl<'a> MixedSystem<'a> {
     /// The system for an induction. That lets each command get a message any number of times, or never, so it does not
     /// matter which version takes one.
     pub(super) fn for_induction(&self, rules: Vec<Rule>) -> Result<System, String> {
+        // Somebody enters such rows by hand. This system has no command for that, so a proof would overlook them.
         if let Some(entity) = self.union.entered_by_hand().next() {
             return Err(format!("no command creates the rows of `{}`", self.system.entity(entity).name));
         }
@@ -214,6 +221,9 @@ fn without_phase(union: &Union<'_>, mut starts: Vec<Start>) -> Vec<Start> {
 
 /// Returns true if an old row is a new one as it is, once its new fields are filled. That includes a row that old code
 /// has just created, which must be in the new initial state.
+///
+/// The step changes only states, and fields that have a default. So it suffices that every state stays, and that no
+/// field with old data has a default. The row then has the new form unless it lacks a required field.
 fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool {
     let filled = filled_fields(conversion);
     let new = union.new.entity(conversion.new);

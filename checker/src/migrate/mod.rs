@@ -285,6 +285,9 @@ fn undecided(options: &MigrateOptions, cause: String) -> Finding {
 
 /// Describes a column whose values would name the rows of another entity, have another external type, or no longer
 /// name the owner of their row after the step.
+///
+/// A field names the *owner* if it has the name of a value that the server supplies, such as `user`, other than the
+/// tenant. Only a caller with that value can read the row.
 fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> Option<String> {
     steps.conversions.iter().find_map(|conversion| {
         let before = old.system.entity(conversion.old);

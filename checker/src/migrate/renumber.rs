@@ -239,7 +239,8 @@ impl<'a> Renumber<'a> {
         emission.payload.iter_mut().for_each(|value| *value = self.value(value));
     }
 
-    /// Rewrites a command, except for its errors and the ids of its events.
+    /// Rewrites a command. Its errors, the ids of its events and the types of its `key_parts` stay those of the old
+    /// version. So do its `answers`, the outcomes that can answer in each state, which `forget_analysis` replaces.
     pub(super) fn command(&self, command: &'a Command) -> Command {
         let scope = Self { roots: PathRoots::new(Some(command.entity), None), inputs: &command.inputs, ..self.clone() };
         let mut renumbered = Command { entity: self.ids.entity_in_union(command.entity), ..command.clone() };

@@ -26,7 +26,8 @@ pub(crate) struct OwnRules {
 /// The check of one changed declaration.
 struct DesignCheck {
     plan: RefutationPlan,
-    /// The rules whose violation counts.
+    /// The rules whose violation counts: those that `plan` can refute, except the ones that the survey ignores
+    /// (`without`) or that the unchanged declaration breaks.
     rules: Vec<String>,
 }
 

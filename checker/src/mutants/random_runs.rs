@@ -5,9 +5,9 @@
 //! 1. [`MutantRunner::check_in_own_runs`] gives each mutant runs of its own.
 //! 2. [`MutantRunner::check_in_shared_runs`] gives many more to those that are left and that change a command.
 //!
-//! A mutant that no rule kills has `Survived` if it violates an ignored rule, which shows that it differs from the
-//! system. It is `Equivalent` if a proof says so, and otherwise `Unnoticed`, because runs cannot show that there is no
-//! difference.
+//! The rules in `without` are *ignored*: they kill nothing. A mutant that no rule kills has `Survived` if it violates
+//! an ignored rule, which shows that it differs from the system. It is `Equivalent` if a proof says so, and otherwise
+//! `Unnoticed`, because runs cannot show that there is no difference.
 
 use super::runner::MutantRunner;
 use super::subject::MutatedSystem;

@@ -1,4 +1,7 @@
 //! Checks every mutant of a system.
+//!
+//! A *mutant* is the system with a seeded fault, and a *survey* has the result for each. It uses the given bound, and
+//! up to two that are derived from it, with more values or more rows. Without a bound it uses random runs.
 
 use super::bounds::{Bounds, SurveyBound};
 use super::runner::{MAX_STEPS, MutantRunner, holds};

@@ -97,9 +97,11 @@ impl MutantRunner<'_> {
         })
     }
 
-    /// Checks a mutant of a system with time. Pairs of worlds would need every instant, so only a rule shows a difference.
+    /// Checks a mutant of a system with time, whose search groups instants into *zones*. A comparison with the system
+    /// would need every instant, so only a rule shows a difference.
     fn check_with_zones(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
-        // `Exact` explores independent rows one at a time, but these faults show only between two.
+        // `Exact` explores independent rows one at a time, but these faults show only between two. `Walk` visits whole
+        // worlds.
         let engine = if mutant.crosses_rows() { EngineChoice::Walk } else { EngineChoice::Exact };
         let mut bound = String::new();
         for within in bounds.for_mutant(mutant.crosses_rows()) {
@@ -116,6 +118,10 @@ impl MutantRunner<'_> {
 
     /// Returns true if a mutant is proved equivalent without a bound: it changes no view, and each of its commands has
     /// the declared results. A wrong `false` is harmless, because it only leaves the question open.
+    ///
+    /// That suffices, because rules see only rows, replies and views. Equal commands give equal rows and replies, and
+    /// only the operators named `view-*` change a view. A fault of the interpreter is in no declaration, and so gets no
+    /// proof.
     pub(super) fn is_proved_equivalent(&self, mutant: &Mutant) -> bool {
         let FaultKind::Declaration(change) = &mutant.seed else { return false };
         if mutant.operator.starts_with("view-") {

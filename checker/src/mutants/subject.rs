@@ -221,6 +221,7 @@ impl MutatedSystem {
     ) -> Result<EnvironmentStep, Fault> {
         let command = self.whole.command(id);
         let is_outside = self.whole.is_outside(command.entity);
+        // A system that has got rows for its messages keeps the written declaration in `declared`.
         let has_hidden_rows = self.whole.declared.is_some();
         if !has_hidden_rows && !is_outside {
             return Ok(EnvironmentStep::ServiceFollows);
@@ -228,6 +229,7 @@ impl MutatedSystem {
 
         let step = interpret::step_at(&self.whole, rows, id, input, now);
         let mut step = step.map_err(|error| Fault::NoAnswer(error.to_string()))?;
+        // `lacks_message` marks a step that stands for no real command, as when no message waits for it.
         if is_outside || command.lacks_message(step.outcome) {
             interpret::apply(rows, &step);
             return Ok(EnvironmentStep::Finished(Reply::from_step(id, &step)));

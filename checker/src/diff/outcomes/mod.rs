@@ -37,6 +37,11 @@ pub(super) struct Differences {
 }
 
 impl Differences {
+    /// Fails with a `Gap` if the old declaration cannot express a guard, or if the commands address different rows.
+    ///
+    /// In each step exactly one old outcome answers, so the conditions are built for one old outcome at a time. The
+    /// step is unchanged only if its *namesake*, the new outcome with the same name on the wire, answers and has the
+    /// same result. Every other step satisfies `accepts` or `breaks`.
     pub(super) fn new(versions: Versions<'_>, before: &Command, after: &Command) -> Result<Self, Gap> {
         let old_outcomes = normal_forms(versions, versions.old, before)?;
         let new_outcomes = normal_forms(versions, versions.new, after)?;

@@ -95,7 +95,8 @@ impl<'a> Translator<'a> {
         }
     }
 
-    /// Returns true if no client chooses a field, which is an input or a part of it. It then has a value for old clients too.
+    /// Returns true if no client chooses a field, which is an input or a part of it: a message brings it, the sender
+    /// reads it from the row, or the server supplies the input or the tenant. It then has a value for old clients too.
     fn is_filled_in(&self, command: &Command, input: usize, field: &Field) -> bool {
         command.from.is_some()
             || command.reads.iter().any(|(read, _)| *read == input)

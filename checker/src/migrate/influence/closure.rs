@@ -76,6 +76,9 @@ impl Cone<'_> {
     }
 
     /// Returns true if the old version has a column, and the step changes none of its values.
+    ///
+    /// The step changes a row in only two ways: it gives it another state, or fills a field with a default. A field is
+    /// old if `sources` names an old field whose data it keeps. The key is treated like the state.
     fn is_kept(&self, (entity, slot): (EntityId, Slot)) -> bool {
         let Some(conversion) = self.union.conversions.iter().find(|it| it.new == entity) else { return false };
         let Slot::Field(field) = slot else { return self.union.keeps_states(conversion) };

@@ -17,6 +17,9 @@
 //! Slices are only compared between the old and the new version. Equal texts must have equal meanings, so they use the
 //! names of the union of both versions, which are distinct. A needless difference only makes a command count as
 //! changed.
+//!
+//! So a slice has all that decides what a step does to the cone: when the command can come (`timing`), with which
+//! inputs (`describe_inputs`), which outcome answers (the guards), and what that writes and emits (`describe_change`).
 
 use super::reads::ExprReads;
 use super::{CommandInput, Cone};

@@ -168,8 +168,13 @@ fn loses_receiver(union: &Union<'_>, event: EventId) -> bool {
     receivers.any(|old| !union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some()))
 }
 
-/// Returns the union with the events of the new version, and its receivers. `None` if there is no message to deliver,
-/// or if the old messages do not fit the new events and receivers.
+/// Returns the union with the events of the new version, and its receivers. The result is `None` if:
+///
+/// - no command has `from` or `reads`,
+/// - an entity is removed, and the new version has outside items,
+/// - an old message does not fit the new events,
+/// - an outcome may emit one message several times, or
+/// - an old receiver of the outbox has no successor.
 fn with_shared_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
     let has_senders = union.system.command_with_sender().is_some();
     // The entities from the boundary on count as outside. The union appends a removed entity, which would then count as

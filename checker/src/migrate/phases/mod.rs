@@ -11,6 +11,9 @@
 //! | `New` | new | |
 //! | `Written` (backfill only) | none | the triggers, which convert what an old command has just written in `Both` |
 //!
+//! The first four follow each other. An *offline* migration stops the old code before the step, and so skips `Both`. A
+//! *backfill* converts rows while the old code runs, and adds the loop `Both -> Written -> Converted -> Both`.
+//!
 //! Each command gets *gates*: extra first outcomes, which answer while its code does not run. So the `Pay` of the old
 //! version becomes `old Pay`, which online changes nothing outside `Old` and `Both`, and else has its declared
 //! outcomes.
@@ -135,7 +138,7 @@ impl<'a> Phases<'a> {
         !self.union.offline && !self.union.options.hold_back
     }
 
-    /// The condition that the step has been committed, or is about to be.
+    /// The condition that the step has been committed, or is about to be: in `Converted`, with legal rows.
     pub(super) fn has_started(&self) -> Expr {
         // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only with
         // `--unproved`, by which the user accepts that the step fails on some of them.

@@ -5,16 +5,26 @@
 //! declared outcomes.
 //!
 //! ```text
-//! phases           Old  -step->  Converted  ->  Both  ->  New        Written
-//! has_started                    |--------------------------|                    rules about worlds apply
-//! new_code_runs                                 |-----------|                    rules about runs apply
-//!                                               |-----------|        |-----|     rules over steps apply
+//! Old --step--> Converted --commit--> Both --the old code stops--> New
+//!                   ^                  |
+//!                   +---- Written <----+
 //! ```
 //!
-//! So `always P` becomes `always (has_started implies P)`. In `Converted` that counts only if the step can commit.
+//! Old code runs in `Old` and `Both`, and new code in `Both` and `New`. Offline there is no `Both`, and the commit
+//! leads to `New`. The loop exists only with a *backfill*, which converts rows while the old code runs: an old command
+//! writes (`Written`), triggers convert its rows (`Converted`), and that commits.
 //!
-//! `Written` exists only with a backfill, which adds the loop `Both -> Written -> Converted -> Both`: an old command
-//! writes, the database converts its rows, and that commits.
+//! | rules | apply | condition |
+//! |---|---|---|
+//! | about worlds | in `Converted`, `Both` and `New` | `has_started` |
+//! | about runs | in `Both` and `New` | `new_code_runs` |
+//! | over steps | to a command that ends in `Both`, `New` or `Written` | `new_code_runs`, or in `Written` |
+//!
+//! So `always P` becomes `always (has_started implies P)`.
+//!
+//! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). Nobody ever sees a
+//! world in `Converted` with an illegal row, so `has_started` is false there. The exception is an induction without
+//! `--unproved`, which proves `P` for all worlds in `Converted`, because that stronger claim is simpler for the solver.
 
 use super::advance::{BOTH, CONVERTED, SWITCHED_OUTCOME, WRITTEN, advance_command};
 use super::{FALSE, Phases};
@@ -120,7 +130,8 @@ impl Phases<'_> {
         copies
     }
 
-    /// The old steps that a rule judges too. A rule that cannot be evaluated on them is undecided before it comes here.
+    /// The old steps that a rule judges too. A rule that cannot be evaluated on them never comes here, because
+    /// `RuleClaims::classify` has set it aside as not examined.
     fn namesake(&self, rule: &Rule) -> Option<Namesake> {
         let declared = self.union.new.rules.iter().find(|declared| declared.name.text == rule.name.text)?;
         namesake(self.union, declared).ok().flatten()

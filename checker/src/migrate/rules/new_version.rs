@@ -17,7 +17,7 @@ use selvedge_engine::verdict::Verdict;
 
 impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row. Returns the proof file that the check would
-    /// write.
+    /// write. `timers` says whether an induction has already proved the built-in rule `timers_advance`.
     pub(super) fn check_new_version(&mut self, engine: &MigrationEngine<'_>, timers: TimersProof) -> Option<String> {
         let to_check: Vec<_> =
             (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
@@ -61,6 +61,8 @@ impl RuleClaims<'_> {
         names
     }
 
+    /// Returns true for a claim that the check can judge, unless it is left out or refuted, or an induction has proved
+    /// it (`is_inductive`) and that proof replaces the check.
     fn needs_check(&self, claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
         let is_rule_of_check = match claim.subject {
             // With `--bound`, the check has only that bound, and the rules that apply in it.

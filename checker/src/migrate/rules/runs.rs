@@ -133,6 +133,9 @@ fn seek_with_unique_names(
 }
 
 /// Returns true if each run could happen in production, so that a violation in it is a real one.
+///
+/// The system for runs itself excludes late timers, and hands each message of the outbox to one version. It does not
+/// enforce the `delay` of a message, and knows only the new tenant, so these must not matter.
 fn has_real_runs(union: &Union<'_>) -> bool {
     // A run can deliver a message at any time, also later than its `delay` allows.
     !limits_delays(union) && knows_old_tenant(union)

@@ -44,6 +44,7 @@ impl SearchResult {
         let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, union.new) else {
             return Self::Undecided(format!("its premise never holds within {within}"));
         };
+        // A bound that leaves out a command counts only if the user has named it.
         claim.gap_in_bound(union, bound).map_or(Self::Passed(evidence), Self::Undecided)
     }
 
@@ -73,6 +74,8 @@ fn doubt_about_violation(
         return Some("an old row cannot return to its initial state, unless the step converts it".to_owned());
     }
 
+    // A rule with `within` speaks only of the runs of its bound, which `until` can end early. The phased system ignores
+    // `until`, so the violation may lie beyond that end.
     if claim.has_within() && matches!(bound, BoundChoice::Declared(it) if union.new.end_of_runs(it).is_some()) {
         let within = bound.describe(union.new);
         return Some(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));

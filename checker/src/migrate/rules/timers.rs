@@ -1,5 +1,7 @@
 //! Decides the built-in rule `timers_advance` for the rows of the old version.
 //!
+//! The rule says that after a timer has fired, its condition is false, or it is due at a later instant than before.
+//!
 //! Take a timer that sets `at = self.at + self.days * 1d`. The new commands may store only positive `days`, so the
 //! check of the new version passes. With `--default days=0`, the timer of each old row fires for ever.
 

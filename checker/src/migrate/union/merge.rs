@@ -1,7 +1,8 @@
 //! Builds the [`Union`]: the new version, extended so that it also holds the rows and commands of the old one.
 //!
-//! A [`RowConversion`] says which old entity, field and state becomes which new one. Such a pair shares one id in the
-//! union. All other old items are appended. A column that both versions store gets a type with the values of both:
+//! A [`RowConversion`] says which old entity becomes which new one. Its `sources` give the old field of each new field,
+//! and its `states` the new state of each old state. Such a pair shares one id in the union. All other old items are
+//! appended. A column that both versions store gets a type with the values of both:
 //!
 //! ```text
 //! old type                new type                 type in the union
@@ -54,6 +55,8 @@ struct Merger<'a> {
 
 impl<'a> Merger<'a> {
     fn new(old: &'a System, new: &'a System) -> Self {
+        // The union begins with the types, entities, actors and commands of the new version, and gets the old ones
+        // later. Its name, its supplied values and its `clock_start` are those of the new version alone.
         let mut system = System { declared: None, boundary: None, ..new.clone() };
         (system.events, system.errors, system.views, system.bounds, system.rules, system.exemptions) =
             Default::default();

@@ -37,7 +37,8 @@ pub(super) enum CodeVersion {
 pub(super) struct Union<'a> {
     pub(super) old: &'a System,
     pub(super) new: &'a System,
-    /// The conversion of the rows of each entity that both versions have.
+    /// The conversion of the rows of each entity that both versions have. Its `sources` give the old field of each new
+    /// one, its `states` the new state of each old one, and its `splits` the changes of state under a condition.
     pub(super) conversions: &'a [RowConversion],
     pub(super) options: &'a MigrateOptions,
     /// True if the old code stops before the step.
