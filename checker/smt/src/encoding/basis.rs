@@ -24,6 +24,14 @@ impl SmtScript<'_> {
     }
 
     /// States what is known of the basis of a command, in a step to which a rule about it applies.
+    ///
+    /// Each part must hold in every such step, and a missing one can only lose a proof:
+    ///
+    /// 1. The row existed when the command was issued.
+    /// 2. It is not gone, if no outcome deletes rows of its entity.
+    /// 3. Unless it is gone, moves lead from its state then to its state before the step.
+    /// 4. An input that the sender copies from the row (`command.reads`) has the value that the field had then. This is
+    ///    left out for records.
     pub(crate) fn known_basis(&mut self, scope: &TermScope) -> String {
         let places = self.places;
         let command = places.system.command(scope.roots.command);

@@ -121,7 +121,8 @@ impl SmtScript<'_> {
     pub(super) fn list_within(&mut self, path: &Path, offset: usize, scope: &TermScope) -> ListTerm {
         let place = self.places.of_path(path, &scope.roots).expect("a list is no state").plus(offset);
         if !self.has_lists {
-            // Only a lemma can get here.
+            // A command or a rule that looks into a list sets `has_lists`. So only a lemma, an invariant that the user
+            // states to help proofs, can get here.
             self.refuse("a list that no command and no rule looks into");
         }
         if path.root == Root::Input {

@@ -85,7 +85,11 @@ fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
 }
 
 impl<'a> SmtScript<'a> {
-    /// Lists the assignments of an outcome that have a stride; `None` if the script cannot skip rounds that have this outcome.
+    /// Lists the assignments of an outcome that have a stride; `None` if the script cannot skip rounds that have this
+    /// outcome.
+    ///
+    /// Skipping adds the strides to one existing row, and the last round redoes each overwrite. That misses a creation,
+    /// a deletion, an `also`, a timer's wait for its deadline, and any other recurrence, so these rule it out.
     fn strides(&self, command: CommandId, outcome: OutcomeId) -> Option<Vec<&'a Assignment>> {
         let command = self.places.system.command(command);
         let outcome = command.outcome(outcome);

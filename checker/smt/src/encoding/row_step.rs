@@ -106,8 +106,11 @@ impl SmtScript<'_> {
         answers
     }
 
-    /// States [`RowStep::has_effect`]: a change of the step selects the row, and either the outcome counts in any case
-    /// or some value of the row differs afterwards.
+    /// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true
+    /// of the outcome or some value of the row differs afterwards.
+    ///
+    /// That misses no change of the row. The world after the step differs only at the keys that a change selects, and
+    /// `functions` lists all that a row has besides its key.
     fn has_effect(&mut self, step: &RowStep) -> String {
         let system = self.places.system;
         let mut cases =

@@ -58,7 +58,7 @@ pub struct SmtScript<'a> {
 
     // The kind of script. These fields are set before any step or condition is encoded.
     pub places: &'a ValuePlaces<'a>,
-    /// True if only the `named` keys can have rows. Every formula is then exact and without quantifiers.
+    /// True if only the `named` keys can have rows. Formulas then need no quantifiers, but can still be `approximated`.
     pub is_finite: bool,
     /// True if the script encodes the contents of lists.
     pub has_lists: bool,

@@ -134,7 +134,7 @@ pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -
     all
 }
 
-/// Lists the values of a row that conditions can compare, and the lengths of its lists if the script encodes them.
+/// Lists the values of a row that conditions can compare, and with `has_lists` also the lengths of its lists.
 pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<RowValue> {
     let fields = fields_of(system, entity, root);
     let is_record_key = |field: &Field| {

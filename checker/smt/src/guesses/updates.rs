@@ -1,4 +1,7 @@
 //! The ways in which outcomes change the counters of a row.
+//!
+//! A *counter* here is any field with a number that is no reference, or the length of a list. It is written as an `Int`
+//! that reads the row of a guessed invariant, `ROW`.
 
 use super::templates::Vocabulary;
 use super::terms::{ROW, add_new, column};

@@ -3,6 +3,9 @@
 //!
 //! For example, the plan is "stop the container `a`, then start a new one", and the stop fails. These claims are
 //! evaluated when the start begins, while `a` still exists.
+//!
+//! A *claim* is a rule of one loop, and describes a bad case. A world *exercises* a claim that applies to it, and
+//! *decides* the claim if that case occurs.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -44,6 +47,8 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(())
     }
 
+    /// Returns true if the next command is the first of a step that makes a new row, which is a step without a `row`,
+    /// and a row that an earlier step should have ended exists.
     fn begins_after_failed_end(&self, world: &World, position: Position) -> bool {
         let begins_new_row = position.command == 0 && self.plans.step(position).row.is_none();
         let earlier = &self.plans.plan(position.plan).steps[..usize::from(position.step)];

@@ -73,8 +73,8 @@ impl<C: Controller> Explorer<'_, C> {
         }
     }
 
-    /// Evaluates the rules in a world between two rounds. The number of remaining faults does not influence the result,
-    /// so worlds that differ only in it share one.
+    /// Evaluates the rules in a world between two rounds. They read only the rows, the desired state and the memory. So
+    /// worlds that differ only in their number of faults or their previous listing share one result.
     fn judge_idle(&mut self, world_id: u32, idle: IdleState) -> Result<(), String> {
         if let Some(exercised) = self.judged_idle.get(&idle).copied() {
             self.count_exercised(exercised);

@@ -2,6 +2,9 @@
 //!
 //! For example, each workload of the container agent is a part. `Loop::wanted` lists the desired states part by part:
 //! with three parts and 15 states, the states 5 to 9 belong to the second part.
+//!
+//! An *input* of a decision is all that the controller reads in a round: the listed rows, the desired state and its
+//! memory.
 
 use super::Controller;
 use super::explore::Explorer;

@@ -1,4 +1,8 @@
 //! Builds the report of a loop's check.
+//!
+//! A *loop* is a controller with its environment. The search leaves a *tally* for each rule: the number of worlds to
+//! which it applied (`exercised`), and the first world with its bad case (`decided`). `stop` is the limit that cut the
+//! search short, if any. A bad case that was found counts all the same, but its absence then shows nothing.
 
 use super::explore::Explorer;
 use super::rules::{Common, RuleDefinition};

@@ -146,7 +146,7 @@ impl Common {
             Self::Unbounded => permits.unbounded.map(hazard).or_else(|| required(Kind::Never)),
             // `interrupted_same_end` checks the absence of this hazard.
             Self::AnotherEnd => permits.another_end.map(hazard),
-            // Without a permitted hazard, no world is excluded.
+            // `reaches_from` serves to exclude wedged worlds, so it is examined only if the loop permits these.
             Self::NoNeedlessExclusion if permits.wedged.is_none() => None,
             Self::EventuallyStable => required(Kind::Eventually),
             _ => required(Kind::Always),

@@ -1,9 +1,13 @@
 //! Convergence of a world after faults stop, on every schedule: rounds of the controller and the unfinished work of
-//! other actors interleave in any order, also between two commands of a plan. Listings are always fresh here, because a
-//! stale one counts as a fault.
+//! other actors interleave in any order, also between two commands of a plan. Stale listings and crashes of the
+//! controller stop with the faults.
 //!
 //! The search is depth-first, and its edges are *acts* ([`LoopStep`]). A schedule *diverges* if it ends in a world that
-//! misses the controller's goal, or returns to a world on the stack.
+//! misses the controller's goal, or returns to a world on the stack. There are finitely many worlds, so every other
+//! schedule ends at the goal.
+//!
+//! *Unfinished work* is a command of another actor that is no fault (`carries_on`), such as the end of a container's
+//! start. It is taken only where it is certain to come (`is_sure`), so the loop cannot rely on a lucky recovery.
 
 use super::Controller;
 use super::explore::Explorer;

@@ -137,8 +137,13 @@ impl<'a> Pending<'a> {
         Some(format!("waits longer than the `delay` of `{}`", self.system.command(late).name))
     }
 
-    /// Returns true if a command is certainly ready for delivery, so that its `delay` counts. There is no certainty among
-    /// equal messages, or behind a command to an outside system, because a path does not show when that system answers.
+    /// Returns true if a command is certainly ready for delivery, so that its `delay` counts. A wrong `false` only lets
+    /// a path pass. A command is ready if it is still due and waits for no other:
+    ///
+    /// 1. It is not accepted yet, and has no equal, with which a step could be confused.
+    /// 2. Each command ahead of it in its queue is accepted, and has no equal either.
+    /// 3. None of those, and no other command from its event, goes to an outside system. A path does not show when that
+    ///    system answers.
     fn is_certainly_ready(&self, own: &SentCommand) -> bool {
         let is_single = |sent: &SentCommand| self.equal_to(&sent.request).count() == 1;
         let is_for_service = |sent: &SentCommand| !self.system.is_outside(self.command_of(sent).entity);

@@ -3,6 +3,9 @@
 //! The replay decodes the commands, turns them into actions, executes those, and checks the order and the delays of
 //! messages. Each stage gets only the steps that the stage before has accepted. So a later stage that cuts the path
 //! short has found an earlier fault, and its reason replaces the previous one.
+//!
+//! A *session* is the engine's executor for steps that the caller chooses, and a *preview* is its result for one step.
+//! A command is *in flight* between the step that issues it and the step in which it *lands*, or is executed.
 
 mod assumptions;
 mod promote;
@@ -303,6 +306,8 @@ fn state_change(from: &str, to: &str) -> String {
     }
 }
 
+/// Names the rules that a step, or the world after it, violates. The `lights` of each have the status of every rule, in
+/// the order of `rules_of`.
 fn violated_rules(system: &System, preview: &StepPreview) -> Vec<String> {
     let rules = rules_of(system);
     let after = preview.after().map(|view| &view.lights);

@@ -53,6 +53,17 @@ impl WitnessCase {
 }
 
 /// Lists conditions on the row, each of which says that an outcome answers one input and changes the row.
+///
+/// An input enables the command if it has these four properties, so a true condition has to establish each:
+///
+/// 1. It addresses this row. The only witness for the key is the key of the row.
+/// 2. Its values have their types. `admits` tests the range of an integer. Any other witness is a variant or a Boolean,
+///    an element of a list of that type, or a text with which the outcome compares the input.
+/// 3. The outcome answers it. That is `guards_of`, in which every input must be replaced. The row alone has to decide
+///    the result, so the guards may read no other row, and the clock only in a way that settles.
+/// 4. The row changes. One of the conditions of `changes_of` holds, with the same witnesses.
+///
+/// A value without a witness is read by neither the guards nor the remaining changes, so any will do.
 pub(super) fn witnessed(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
     let guards = guards_of(command, id);
     let changes = changes_of(system, command, id);

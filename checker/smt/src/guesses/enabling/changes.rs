@@ -13,6 +13,10 @@ use selvedge_spec::ir::{
 };
 
 /// Lists conditions, each of which implies that an outcome changes its row.
+///
+/// One difference is enough, so each condition is about one part: the existence of the row, its state, or one field.
+/// Leaving one out is safe. That happens to those that read another row or the clock, since the row and the input alone
+/// must decide the result.
 pub(super) fn changes_of(system: &System, command: &Command, id: OutcomeId) -> Vec<Expr> {
     let entity = system.entity(command.entity);
     let outcome = command.outcome(id);

@@ -37,7 +37,8 @@ impl Enabling {
         let mut cases = Vec::new();
         for (id, named) in fair.commands() {
             let command = system.command(id);
-            // Only a client is free to choose the inputs.
+            // A witness counts only if the sender is free to choose it. With `from`, an event supplies the inputs, and
+            // with `reads`, the sender copies some from the row.
             if command.from.is_none() && command.reads.is_empty() {
                 let outcomes = command.outcome_ids().filter(|outcome| named.is_none_or(|named| named == *outcome));
                 cases.extend(outcomes.flat_map(|outcome| witnessed(system, command, outcome)));
@@ -55,6 +56,10 @@ impl Enabling {
     }
 
     /// Returns the condition under which a timer will be due; `None` for another command.
+    ///
+    /// A timer is due once its condition holds and its instant has passed. Time is sure to bring that about if both
+    /// keep their values. So the result is also `None` unless the row alone decides both, and the instant reads only
+    /// values that `deadlines` can list, which excludes the elements of a list.
     pub fn of_timer(command: &Command) -> Option<Self> {
         let due = command.due.as_ref()?;
         let is_of_row = |part: &Expr| !part.relates_rows() && !part.reads_clock() && !part.reads_input();

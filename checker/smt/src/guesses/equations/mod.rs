@@ -58,7 +58,8 @@ pub fn guess_for_rows(
 
 /// Guesses equations between the counts and sums over whole entities.
 pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
-    // A log may lack any message, so nothing follows from their number.
+    // A log is the hidden entity whose rows are the emitted messages. It may lack any of them, so nothing follows from
+    // their number.
     let aggregates: Vec<_> =
         all.iter().filter(|entity| !entity.is_log()).flat_map(|entity| entity.aggregates(0, None)).collect();
     guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));

@@ -1,4 +1,9 @@
-//! Lists the clauses for a goal: one for each way in which a row comes about, and one for each way in which the goal can break.
+//! Lists the clauses for a goal: one for each way in which a row comes about, and one for each way in which the goal
+//! can break.
+//!
+//! The *goal* is the statement to prove. A clause of the first kind says that a step leads to a reachable row, and one
+//! of the second that no reachable row breaks the goal in this way. A solution for "reachable" that satisfies all
+//! clauses is a guessed invariant, which the induction then proves.
 
 use super::builder::{GuardedStep, violation_of_condition};
 use super::{ElementLimit, HornClause, RowTuple};
@@ -47,7 +52,8 @@ impl RowTuple<'_> {
     }
 }
 
-/// Lists the clauses in which a step breaks a goal. A creation needs no invariant, so it has none.
+/// Lists the clauses in which a step breaks a goal. A creation gets none: it starts from no row, so no invariant of the
+/// row could help to satisfy such a clause.
 fn violations(
     goal: &RowGoal<'_>,
     step: &GuardedStep<'_>,

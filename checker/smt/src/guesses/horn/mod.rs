@@ -156,7 +156,8 @@ impl<'s> RowTuple<'s> {
         fields.into_iter().filter_map(|field| self.index_of(RowPart::Presence(field))).collect()
     }
 
-    /// States for each saturating counter in the goal of some clauses that it stays below its greatest value.
+    /// States for each saturating counter in the goal of some clauses that it stays below its greatest value. A counter
+    /// is taken to *saturate* if an assignment to it mentions that value, as `min(self.sent + 1, 255)` does.
     pub fn unsaturated_counters(&self, clauses: &[HornClause]) -> Vec<Expr> {
         let read: BTreeSet<_> = clauses.iter().flat_map(HornClause::goal_variables).collect();
         let mut conditions = Vec::new();

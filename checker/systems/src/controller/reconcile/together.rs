@@ -180,6 +180,15 @@ impl Host {
     }
 
     /// Describes a difference between the plan for all workloads and the plans for each of them.
+    ///
+    /// These comparisons cover both results of a planner, the plan and the memory, and also the goal. They leave free
+    /// only how the steps of different workloads interleave:
+    ///
+    /// 1. The steps of each desired workload are those of its own plan, in the same order.
+    /// 2. There is no further step.
+    /// 3. All ends come before all other steps.
+    /// 4. The memory is the separate memories, joined.
+    /// 5. The goal holds exactly if it holds for each workload.
     fn difference_from_separate_plans(&self, planner: &Planner) -> Option<String> {
         let (plan, next) = self.plan(planner);
         let policy = planner.policy;
