@@ -5,6 +5,10 @@
 //! coverage counts only if [`ConcretePath`] finds integers for its path, and a rule is decided only by a replay with
 //! real values.
 //!
+//! A graph has a record for each rule. Its `decided` is a world or a step that breaks the rule, or is the example that
+//! the rule seeks. Its `meaningless` is one in which the rule cannot be evaluated, which counts as a violation and goes
+//! first. A rule is *exercised* where its premise holds.
+//!
 //! An `index` is that of an arrangement in [`ArrangementSearch::reached`].
 
 use super::concrete::ConcretePath;

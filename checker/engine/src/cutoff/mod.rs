@@ -54,9 +54,9 @@ pub(crate) struct Cutoffs<'e, 'a> {
     setting: &'a Setting<'a>,
     evidence: &'e mut Evidence<'a>,
     records: &'e mut SearchRecords,
-    /// The obstacles of the running search.
+    /// The reasons why the running search is no proof. `proof.rs` lists them.
     obstacles: Vec<String>,
-    /// True if the running search has been put off.
+    /// True if the running search has been put off until the other methods have had their turn.
     is_postponed: bool,
 }
 

@@ -76,6 +76,9 @@ impl SearchPlan {
     }
 
     /// Returns true if this search can also decide the rules of another plan.
+    ///
+    /// A rule needs its rows, its command in flight, and the values that it distinguishes. The first two are compared
+    /// here. The values are chosen later, for all rules of the search together.
     fn covers(&self, other: &Self) -> bool {
         if self.has_cutoff != other.has_cutoff || self.basis != other.basis {
             return false;

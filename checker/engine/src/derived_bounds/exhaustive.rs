@@ -17,8 +17,21 @@ use selvedge_spec::ir::{
 use std::collections::BTreeSet;
 
 /// Returns true if the rows of a bound have every run that a row can have.
+///
+/// Take the commands to one row in a real run, and address them to a key of the bound. That has to be a run of the
+/// bound, with the same outcomes and values. A step depends on the rows before it, on its input and on its time, and
+/// the bound has to be able to send it. So these are the ways to fail:
+///
+/// | the two runs could differ, because | excluded by |
+/// |---|---|
+/// | the row exists from the start | `bound.start`; no bound is derived for a check with first rows |
+/// | a step reads or changes another row | `relates_rows` |
+/// | a step depends on the key | `reads_key` |
+/// | the bound lacks a value of another input | `has_all_inputs` |
+/// | a command has `from` or `reads`, or is outside, and so does not get every input | `has_senders` |
+/// | a timer is later than the bound allows, or a clock is skewed | `assumes_no_timing` |
 pub(super) fn has_every_run(system: &System, bound: &Bound) -> bool {
-    // A proof holds for all delays, and for the skews of all bounds.
+    // A proof has to hold for any delay, and for the skews of all bounds, not only for those of this one.
     let assumes_no_timing =
         bound.delay.iter().all(Option::is_none) && system.bounds.iter().flat_map(|it| &it.skew).all(|skew| *skew == 0);
     let has_senders = system.command_with_sender().is_some();

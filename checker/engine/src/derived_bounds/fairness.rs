@@ -14,6 +14,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 impl DerivedBound {
     /// Returns true if a run that breaks a liveness rule stays fair when clients can send every input.
+    ///
+    /// The run repeats a *cycle* forever, and is fair within the bound. It becomes unfair only if an input that the
+    /// bound lacks enables a fair command in that cycle. So for each fair command one of two things has to hold: no
+    /// input lets it act in the states of the cycle, or the bound lacks neither a value nor a key that could.
     pub(crate) fn is_fair_beyond(&self, rule: &RuleReport) -> bool {
         let system = self.declaration.system.as_declared();
         let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);

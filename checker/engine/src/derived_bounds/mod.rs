@@ -182,6 +182,9 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
 }
 
 /// Proves the open rules about single rows that have held in a complete search, if its bound has every run of a row.
+///
+/// A real violation of such a rule lies in the run of one row (`is_about_any_row`). The bound has that run too
+/// (`has_every_run`), provided that its clock starts at the same instant. So a complete search would have found it.
 pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
     let system = evidence.setting.system;
     let searched = &derived.declaration.system;

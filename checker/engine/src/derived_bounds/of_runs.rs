@@ -5,6 +5,9 @@
 //!
 //! Take `r in Paid leads to r in Shipped`, and the run `Place, Pay, Ship`. The smallest bound for that rule has only these
 //! commands, besides timers and messages. The next adds `Cancel`, which changes the same entity, and the next all others.
+//!
+//! The short runs come from the random ones. Of these, `runs_to_cells` lists some whose last steps together reach each
+//! *cell* that any has reached: an outcome for a row in one state, or for a key without a row.
 
 use super::counters::counter_beyond;
 use super::domains::Domains;

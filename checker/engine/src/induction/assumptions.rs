@@ -21,7 +21,8 @@ pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usiz
         script.text += &format!("(declare-const a{number} Bool)\n");
     }
 
-    // A claim about all rows of an entity that nothing reads cannot help: it is true if that entity has no rows.
+    // A claim about all rows of an entity (its `subject`) that nothing reads cannot help: it is true if that entity has
+    // no rows. Only a script in which just a few named keys can have rows (`is_finite`) gets every claim.
     let matters = |script: &SmtScript<'_>, claim: &InductiveClaim<'_>| {
         script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
     };

@@ -62,7 +62,7 @@ pub(crate) struct Prover<'e, 'a> {
     evidence: &'e mut Evidence<'a>,
     corpus: &'e mut RunCorpus,
     state: &'e mut ProverState<'a>,
-    /// See [`alone::ProofTask::is_forbidden`].
+    /// True for the conditions about worlds that the proofs must neither claim nor assume. A check forbids none.
     is_forbidden: &'e dyn Fn(&Expr) -> bool,
 }
 

@@ -20,7 +20,8 @@ use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
 pub(super) struct FailedClaim<'a> {
     pub(super) claim: InductiveClaim<'a>,
     pub(super) reason: String,
-    /// The step that may break the claim; `None` if waiting may, or the encoding does not cover the claim or a step.
+    /// The step that may break the claim; `None` if waiting may, if the encoding does not cover the claim or a step, or
+    /// if the question had the earlier world in which the command was issued (`basis`).
     pub(super) step: Option<StepId>,
     /// Guesses that hold in all runs, and do not exclude that step.
     pub(super) guesses: Vec<InductiveClaim<'a>>,

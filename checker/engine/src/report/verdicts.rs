@@ -1,7 +1,16 @@
 //! Turns the results of a search into the verdict of each rule. An `index` is the number in a [`RuleId`].
 //!
 //! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one. A rule
-//! is *open*, and so incomplete, if zones or inexact messages leave its result in doubt.
+//! is *open*, and so incomplete, if zones (the search with clocks) or inexact messages leave its result in doubt.
+//!
+//! A *ruling* is the result of the search for one rule:
+//!
+//! | field | meaning |
+//! |---|---|
+//! | `decided` | a path that breaks the rule, or the example if the rule seeks one (`Kind::is_search`) |
+//! | `again` | the step of that path at which its endless cycle starts, if it has one |
+//! | `meaningless` | a path to where the rule cannot be evaluated, which counts as a violation and goes first |
+//! | `exercised` | the number of worlds that have put the rule to the test; without any, it may be *vacuous* |
 
 use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
@@ -21,7 +30,7 @@ pub(super) struct RuleVerdicts<'a> {
     pub(super) run: &'a CheckRun<'a>,
     pub(super) explored: &'a Explored,
     pub(super) coverage: Coverage,
-    /// True if a message did not fit into the bound.
+    /// True if messages make the whole check incomplete: one was lost or rolled back, or merged despite a `delay`.
     pub(super) has_overflow: bool,
 }
 
@@ -120,6 +129,7 @@ impl RuleVerdicts<'_> {
 
         let has_stopped_early = match self.explored.stop {
             None => false,
+            // Zones have left something undecided. They have left out steps only if `declined` gives a reason.
             Some(Stop::Undecided) => self.zones().is_none_or(|zones| zones.declined.is_some()),
             Some(_) => true,
         };

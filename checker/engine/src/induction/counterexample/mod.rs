@@ -165,8 +165,9 @@ impl<'a> Prover<'_, 'a> {
 
 /// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
 ///
-/// The world has a row for each key that the script names, at least one row of each entity that is read or referred to,
-/// and `spare` further rows of each entity that is not a log of messages.
+/// The world has a row for each key that the script names, up to `MAX_NAMED`, and one more if the script counts or adds
+/// the rows of that entity. It has at least one row of each entity that is read or referred to, and `spare` further
+/// rows of each entity that is not a log of messages.
 pub(super) fn rows_for_step(script: &SmtScript<'_>, claim: &InductiveClaim<'_>, spare: usize) -> Vec<usize> {
     let places = script.places;
     let system = places.system;

@@ -15,6 +15,9 @@
 //! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
 //! | `reporting` | writes the proved invariants into the report |
 //!
+//! A *claim* is a statement that the induction tries to prove. A *goal* is a failed claim for which invariants are
+//! sought: a rule, or a *lemma* that the user has written into the proof file. A `Breadth` is a range of guesses.
+//!
 //! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
 //! premises also satisfy a conclusion. A *space* has the premises and conclusions for one list of entities. A guess
 //! *excludes* a world in which it is false. It is *costly* if it counts, adds or asks for rows.

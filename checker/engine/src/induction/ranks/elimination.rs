@@ -31,9 +31,12 @@ const MAX_STUCK: usize = 3;
 
 /// An assumption of fairness about the row. A timer is a weak one.
 pub(super) struct Assumption {
+    /// True if a command has to be executed when it is enabled again and again, and not only when it stays enabled.
     is_strong: bool,
     /// States that the step is one of its commands.
     executes: String,
+    /// A condition on the row that enables a command once time has passed its *deadlines*, which are stored values.
+    /// Time is sure to pass them only if no step changes them.
     enabling: Enabling,
 }
 
@@ -90,15 +93,15 @@ pub(super) struct Elimination<'p, 'a> {
 }
 
 impl<'p> Elimination<'p, '_> {
-    /// Returns some components to which neither rule applies. If there are none, the rule is proved.
+    /// Returns some components to which neither rank nor fairness applies. Without any, the liveness rule is proved.
     pub(super) fn run(&mut self) -> Result<Vec<Vec<Node>>, Abort> {
         let mut stuck = Vec::new();
         self.eliminate(&self.waiting.nodes(), &Eventually::default(), &mut stuck)?;
         Ok(stuck)
     }
 
-    /// Applies a rule to each component of some nodes, and starts again with what is left of that component. A
-    /// component to which no rule applies goes into `stuck`.
+    /// Applies fairness or a rank to each component of some nodes, and starts again with what is left of that
+    /// component. A component to which neither applies goes into `stuck`.
     fn eliminate(&mut self, nodes: &[Node], known: &Eventually, stuck: &mut Vec<Vec<Node>>) -> Result<(), Abort> {
         for component in self.components(nodes, known)? {
             let remainder = self.remainder(&component, known);

@@ -99,7 +99,8 @@ impl<'a> Prover<'_, 'a> {
         questions: &mut RowQuestions<'a>,
         effort: RankEffort,
     ) -> Result<RankSearch, String> {
-        // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang.
+        // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang,
+        // and there is no such search if the fair runs need more than this row.
         if !self.runs().can_seek_hang(rule)
             && self.observed_rows(rule).concat().into_iter().any(|row| waits_for_others(rule, row))
         {
@@ -133,7 +134,7 @@ impl<'a> Prover<'_, 'a> {
         stuck: Vec<Expr>,
         guesses: &[Expr],
     ) -> Result<(), String> {
-        // The search would end at once, so the paths are not worth the solver's work.
+        // If the fair runs need more than this row, the search ends at once, so the paths are not worth the work.
         if !self.runs().can_seek_hang(rule) {
             return Ok(());
         }

@@ -6,6 +6,9 @@
 //! A *precision* chooses the variables that an analysis follows, and the *partitions* that make its cells. It is not known
 //! in advance which precision finds an invariant, so the analysis tries several.
 //!
+//! A *tuple* lists the variables that stand for a row. A *clause* is a Horn clause over them, which describes an
+//! outcome of a command, or a violation of the *goal*, the rule to prove.
+//!
 //! | module | job |
 //! |---|---|
 //! | `vector`, `affine`, `cone`, `generators`, `polyhedron` | the geometry |
