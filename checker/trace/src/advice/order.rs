@@ -8,6 +8,8 @@
 //! 1,Paid,2026-01-02
 //! 1,Open,2026-01-01
 //! ```
+//!
+//! `layout.pairs` are the pairs of consecutive lines of each row. A *doubt* keeps the check from establishing anything.
 
 use super::hints::Hints;
 use super::instants::{self, Trend};

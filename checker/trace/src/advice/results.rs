@@ -31,6 +31,7 @@ pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hint
     }
 
     let exclusions = exclusions(log.reading.system, unassigned);
+    // `rejected` counts the commands without a reply that the check has explained as rejections.
     let is_needed = coverage.assumptions.rejected.count > 0 || !exclusions.is_empty();
     if is_needed && !log.reading.mapping.has_only_successes {
         hints.propose_flag("--succeeded");

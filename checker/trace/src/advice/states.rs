@@ -12,6 +12,9 @@
 //! 1,Open,Paid
 //! 1,Paid,Shipped
 //! ```
+//!
+//! To *ask* the user withdraws all proposed options. A *doubt* keeps the check from establishing anything, and an
+//! *overriding* one replaces any earlier doubt in the report.
 
 use super::hints::{Hints, column_option};
 use super::layout::Unassigned;

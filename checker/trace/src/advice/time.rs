@@ -3,6 +3,9 @@
 //! For example, `changed_at` has instants and a name that suggests a change, so the log gets `--column at=changed_at`.
 //!
 //! `pairs` are the pairs of consecutive lines of each row. A column *goes back* if its instant falls within a pair.
+//!
+//! To *ask* the user withdraws all proposed options. A *doubt* keeps the check from establishing anything. A row
+//! *deviates* if it is unexplained or breaks a rule.
 
 use super::hints::{Hints, column_option};
 use super::instants::{Trend, goes_back_in_some_date_order, is_date, may_be_instant};

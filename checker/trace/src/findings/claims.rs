@@ -30,6 +30,8 @@ pub(crate) struct LogCoverage {
     pub(crate) without_reply: u64,
     /// The number of commands whose reply is a rejection.
     pub(crate) error_replies: u64,
+    /// What the reported explanation assumes beyond the log: that commands without a reply were `rejected`, that lines
+    /// with one instant were `reordered`, or that a machine was new at its first command.
     pub(crate) assumptions: Assumptions,
     /// True if lines without a key were read as those of one machine.
     pub(crate) is_keyless: bool,
@@ -225,6 +227,9 @@ impl<'a> Claims<'a> {
     }
 
     /// The finding for a command none of whose timers or messages was found overdue.
+    ///
+    /// That establishes its delay only if an overdue one would have been found. So there must be a delay, each step
+    /// must have a readable line with its command, and the check must know since when each timer or message waits.
     fn finding_for_delay(
         &self,
         log: WholeLog,
@@ -248,6 +253,8 @@ impl<'a> Claims<'a> {
         let has_row_lines = coverage.commands < traced.read;
         let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
         let is_changed_by_also = outcomes.flat_map(|outcome| &outcome.also).any(|also| also.entity() == command.entity);
+        // A timer starts from a known row, at a line that addresses it. It may be missed if an `also` sets it, if its
+        // row is older than the log, or if a line has left its row unknown, which `timeline.unknown` records.
         let has_unknown_rows =
             self.options.midway || timeline.unknown.is_some() || has_first_rows(self.system, command.entity);
         // A command with `from` is sent by a message. Any other is a timer.

@@ -4,13 +4,21 @@ use super::Traced;
 use super::claims::LogCoverage;
 use selvedge_engine::checklist::Finding;
 
-/// A token that permits [`Finding::Established`]. It exists only if the log was read to its end, has a valid line that
-/// is no rejection, and has no column which suggests that it was misread.
+/// A token that permits [`Finding::Established`]. Finding no fault means something only if the check has seen the whole
+/// log, has read it as it is meant, and could have found one. So the token exists only if:
+///
+/// 1. the log was read to its end;
+/// 2. it has a valid line;
+/// 3. the advice has no *doubt*, which is a sign that the columns were misread;
+/// 4. some valid line is no rejection, or some line is *unexplained*: it fits no run of the declaration;
+/// 5. the check has not assumed both that a machine was new and that a command was rejected.
+///
+/// These conditions concern all entries of the checklist alike. `claims` checks those of each single entry.
 #[derive(Clone, Copy)]
 pub(crate) struct WholeLog(());
 
 impl WholeLog {
-    /// Checks these conditions. The error is the finding for every entry of the checklist that no line has refuted.
+    /// Checks these conditions in order. The error is the finding for each entry that no line has refuted.
     pub(crate) fn of(traced: &Traced, coverage: &LogCoverage) -> Result<Self, Finding> {
         if let Some(cause) = coverage.stop.clone() {
             return Err(Finding::NotExamined { cause });
@@ -23,6 +31,9 @@ impl WholeLog {
             return Err(Finding::NotExamined { cause });
         }
 
+        // `error_replies` counts the rejections that the log shows. `assumed.rejected` counts the commands that have no
+        // reply, and that the declaration rejects. No line is in both, and `traced.read` counts all valid lines.
+        // A log with an unexplained line shows a fault, so it is not vacuous.
         let assumed = coverage.assumptions;
         if assumed.rejected.count + coverage.error_replies == traced.read && traced.unexplained.is_none() {
             let help = if assumed.rejected.count > 0 { ": if the rows existed before it, add `--midway`" } else { "" };
@@ -30,8 +41,8 @@ impl WholeLog {
                 cause: format!("every command is rejected, so the log shows no step{help}"),
             });
         }
-        // The check has assumed that a machine was new, and that a command without a reply was rejected. Together these
-        // two assumptions explain any log.
+        // With `has_started_machine`, the check has assumed that a machine without a line for `New` was new at its
+        // first command. If commands that do not fit are then assumed to be rejected, that explains any log.
         match assumed.rejected.first {
             Some(line) if assumed.has_started_machine => Err(Finding::NotExamined {
                 cause: format!(

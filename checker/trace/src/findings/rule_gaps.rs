@@ -1,4 +1,11 @@
 //! The reasons why a log does not establish a rule, although no line breaks it.
+//!
+//! The *subject* of a rule is each row alone, a step, or the world of all rows. `standing.unknown` is the first line at
+//! which its value depended on something that the log does not show.
+//!
+//! A rule is evaluated only at lines. So there is a gap if a line lacks something that the rule reads (rows, or the
+//! command of a step), or if the rule may break between two lines (by a step without a line, or as time passes).
+//! Missing steps are no gap for a rule about each row alone, because it is established only for the rows shown.
 
 use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::has_first_rows;

@@ -157,6 +157,7 @@ pub(crate) struct AnsweredCommand<'a> {
 pub(crate) struct Judge<'a> {
     system: &'a System,
     pub(crate) rules: Vec<Watched<'a>>,
+    /// The result of each rule so far, for the whole log. A rule is broken there only if every explanation breaks it.
     pub(crate) standings: Standings<'a>,
     /// The instants of the step of the current line. The tracker sets this field and `span` before each line.
     pub(crate) window: Cell<Window>,

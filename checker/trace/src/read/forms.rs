@@ -9,6 +9,8 @@
 //! | `{"a": 1}{"b": 2}` | damaged: a line that begins with an object must have only that one |
 //! | `sent {"a": 1` | damaged: it ends inside an object |
 //! | `"state": "Paid"}} {"id": 2}` | damaged: it begins inside an object |
+//!
+//! The *remains* of a record are pieces of its JSON, such as `"state": "Paid"`, or zero bytes where output was lost.
 
 use super::mapping::Mapping;
 use super::members::{Member, Members};

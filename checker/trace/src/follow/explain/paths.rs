@@ -3,6 +3,8 @@
 //! The inputs of the steps are variables, so an intermediate row is a [`Possibility`]: a row with variables, and a
 //! condition on them. For example, two steps may lead from `Open` to `Shipped, paid: 5`. The first leaves
 //! `Paid, paid: x` with `x > 0`, the second leaves `Shipped, paid: x`, and the solver finds that `x` can be 5.
+//!
+//! Each step has a *cause*: an outcome with one of its changes, of the addressed row or of one that an `also` selects.
 
 use super::{ChangeCause, Explainer};
 use crate::follow::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};

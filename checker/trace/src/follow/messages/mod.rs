@@ -150,8 +150,8 @@ impl<'a> Messages<'a> {
         found
     }
 
-    /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line.
-    /// Returns the description of an overdue message, if the line shows one.
+    /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line, if all
+    /// explanations of the log agree on them. Returns the description of an overdue message, if the line shows one.
     pub(crate) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
         if !self.is_tracking {
             return None;
@@ -266,6 +266,8 @@ impl<'a> Messages<'a> {
             return;
         }
 
+        // The faults found so far stay. All else starts anew without tracking: the queues are empty, and no delay is
+        // watched. That drops the excuses too, but `gap` and `gap_in_order` now give a line as their reason.
         *self = Self {
             lost_at: Some(line),
             timeless_at: self.timeless_at,

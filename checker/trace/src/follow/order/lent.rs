@@ -57,7 +57,8 @@ impl<'a> LentRows<'a> {
         let Some(mut of_row) = self.by_row.remove(&row) else { return false };
 
         of_row.add_in_order(line, findings);
-        // The line shows the whole row, so the orders that were not tried no longer matter.
+        // Both flags say that the histories may lack the true content of the row, because an order was not tried or a
+        // history was dropped. A line that shows the whole row ends that doubt.
         if matches!(line.record, LogRecord::Row(_)) {
             of_row.has_untried_ties = false;
             of_row.is_cut = false;

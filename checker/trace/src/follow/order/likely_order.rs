@@ -57,8 +57,10 @@ impl<'a> Histories<'a> {
         self.doubt_breaches(&dependent, has_only_rows);
         self.report_common(findings);
 
-        // This comes last, because it puts only later lines in doubt. A step that still lacks lines counts too: another
-        // order may have completed it, or left another one open.
+        // `has_untried_ties` says that another order may have left other rows. It is set last, because it puts only
+        // later lines in doubt. A row needs no such doubt if its only line shows it, if no order fits it, or if all
+        // orders leave one content and none of its lines was accepted out of place. A step that still lacks lines needs
+        // it too: another order may have completed that step, or left another one open.
         let has_uncertain_row =
             dependent.values().any(|result| matches!(result, RowResult::UncertainContent | RowResult::NotSearched));
         self.has_untried_ties |= has_uncertain_row || has_misplaced_line || self.is_within_step();
@@ -160,7 +162,8 @@ impl<'a> Histories<'a> {
         lines
     }
 
-    /// Puts in doubt the breaches that another order may avoid.
+    /// Puts in doubt the breaches that another order may avoid. A *breach* is a rule that one explanation breaks, and
+    /// that is not reported yet. Its `rows` are those that break it beyond doubt.
     ///
     /// For example, a line that shows a negative price breaks a rule about each row in any order, so that breach stays.
     /// Two prices of one row break a rule that prices never fall only in one order, so that breach is doubted.

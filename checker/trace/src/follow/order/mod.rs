@@ -54,7 +54,7 @@ struct History<'a> {
 pub(crate) struct Histories<'a> {
     setup: &'a TraceSetup<'a>,
     all: Vec<History<'a>>,
-    /// True if not all possibilities were followed.
+    /// True if a limit on the histories or their rows has dropped or skipped a history, which may be the true one.
     is_cut: bool,
     /// True if lines with equal instants had an order that was not tried, and that may have left other rows.
     has_untried_ties: bool,

@@ -1,5 +1,9 @@
 //! Reports what is true of every history: a line that none explains, a line that is undecided, a rule that is broken.
 //!
+//! A *history* is one possible explanation of the log. Its `tracker` has the rows that it leaves, and its *breaches*:
+//! the rules that it breaks and that are not reported yet. A *doubt* is a reason why the system may be right all the
+//! same. The `standings` are the results of the rules, which all histories share.
+//!
 //! For example, one history breaks a rule at line 3 and the other at line 5. Either may be the true one, so nothing is
 //! reported at line 3. The breach stays with its history, and the rule is reported as broken at line 5.
 

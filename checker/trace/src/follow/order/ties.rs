@@ -1,12 +1,21 @@
 //! Explains a *tie*: lines with one instant, which may have happened in any order.
 //!
 //! All orders are searched if that is affordable, and each that fits becomes a *history*: a possible explanation of the
-//! log. Otherwise `likely_order` follows one. If an order that was not tried may have left other rows,
-//! `has_untried_ties` is set, which turns later accusations into "not decided".
+//! log, whose `tracker` has the rows that it leaves. Otherwise `likely_order` follows one. A history also has `waiting`
+//! lines, but only with `--reordered`, where there are no ties. So that list is always empty here.
 //!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
 //! sequence that fits, report the first line that is left over, and search the remaining lines again.
+//!
+//! Three flags say that the true order may be lost. The first is about one search, and the other two outlast the tie.
+//! Either of those turns later accusations into "not decided".
+//!
+//! | flag | meaning |
+//! |---|---|
+//! | `found.is_cut` | This search ran out of tries before it had tried all orders. |
+//! | `self.is_cut` | A history that fits was dropped, at this tie or earlier, because there were too many. |
+//! | `self.has_untried_ties` | An order of some tie was not followed. The report then names ties as the reason. |
 
 use super::permutations::{MAX_LINES, Permutation, Permutations};
 use super::{Histories, History};
@@ -21,7 +30,10 @@ const TRIES_PER_LINE: usize = 32;
 const MAX_ROWS: usize = 100;
 
 impl<'a> Histories<'a> {
-    /// Adds a tie. If rows are related, `row_setup` is the setup in which a row knows nothing of the others.
+    /// Adds a tie. A *setup* has the options of a search, and its budget of tries.
+    ///
+    /// `row_setup` is given if a command or a rule relates rows. With it, `likely_order` can search the lines of each
+    /// row as if all other rows were unknown. Without it, all lines of the tie are of one row.
     pub(crate) fn add_tie(
         &mut self,
         mut lines: Vec<&LogLine>,
@@ -73,16 +85,18 @@ impl<'a> Histories<'a> {
         for Permutation { tracker, .. } in orders {
             self.insert(History { tracker, waiting: Vec::new() });
         }
-        // `insert` sets `is_cut` if it has no room for an order. That alone puts later findings in doubt, but only
-        // `has_untried_ties` makes the report give ties as the reason.
+        // `insert` sets `self.is_cut` if it has no room for an order. With that flag alone, the report would blame
+        // `--reordered` instead of the ties.
         self.has_untried_ties |= self.is_cut;
     }
 }
 
-/// Returns true if a search that has not tried all orders is given up for the likely order.
+/// Returns true if a search that ran out of tries is given up for the likely order.
 ///
-/// If it has found no order, it proves nothing. If it has found some, it leaves all rows in doubt. The likely order can
-/// avoid that by searching each row alone, but only the tie of related rows has more than one row.
+/// - If it has found no order of all lines, there is nothing to keep. Nor may a line be accused, because an untried
+///   order may fit.
+/// - If it has found some, keeping them sets `has_untried_ties`. With related rows, the likely order may avoid that: it
+///   searches each row alone, which needs fewer tries. Otherwise the tie has only one row, so the orders are kept.
 fn prefers_likely_order(cut_search: &Permutations, are_rows_related: bool) -> bool {
     cut_search.complete.is_empty() || are_rows_related
 }

@@ -1,8 +1,8 @@
 //! Evaluates the conditions and effects of a declaration to terms.
 //!
 //! On known rows and inputs, the result must be that of the interpreter. Anything that cannot be read or expressed is
-//! [`Term::Unknown`], never a guess. Each read of another row is recorded in the meter, because an index computes a
-//! place again only if one of its recorded sources changes.
+//! [`Term::Unknown`], never a guess. Each read of another row must be recorded in the `meter`, if there is one: an
+//! index keeps results of this evaluator, and computes one again only if something changes that was recorded for it.
 //!
 //! For example, a guard says that the input `amount` is at most the field `balance`, which is 10. If the log shows the
 //! amount 3, the guard is `Bool(true)`. If the amount is the variable `x`, it is the term `x <= 10`. If the row is

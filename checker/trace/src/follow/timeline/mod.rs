@@ -1,5 +1,5 @@
 //! Follows the time of a log, and finds overdue timers. For each line, the reader calls `place`, then `before` with the
-//! old rows, and then `after` with the new rows.
+//! old rows, and then `after` with the new rows. The `rows` are `None` unless all explanations agree on them.
 //!
 //! `windows` does the work of `place`: it says when the steps of a line may have read the clock. `instants` says how
 //! far a timestamp may be from the truth, for example by the *skew* of an actor's clock.

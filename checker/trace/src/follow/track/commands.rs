@@ -44,8 +44,9 @@ impl<'a> Tracker<'a> {
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
         let certainty = if exchange.is_uncertain && !branches { Certainty::MaybeExecuted } else { Certainty::Executed };
 
-        // Breaches are recorded during the check, and depend on the transactions after this line. So the line is added
-        // first, and taken back if it is unexplained.
+        // The commands that one event sends share a transaction, and nobody sees the rows within it. So whether a
+        // broken rule counts depends on the transactions that are open after this line. `check_reply` evaluates the
+        // rules, so the line is added first, and taken back if it is unexplained.
         let old_transactions = self.transactions.clone();
         self.transactions.add(system, exchange);
         if !self.check_reply(exchange, certainty) {

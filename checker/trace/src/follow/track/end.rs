@@ -14,7 +14,8 @@ use selvedge_spec::ir::{Change, Outcome, System, Target};
 impl Tracker<'_> {
     /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
     pub(crate) fn finish(&mut self) {
-        // The deferred breaches are not needed: `finish_step` evaluates the rules on the same rows again.
+        // `leave` returns the rules that were broken within a transaction which still lacks lines. They are not needed,
+        // because `finish_step` evaluates the rules on the same rows again.
         self.transactions.leave();
 
         let system = self.setup.system;

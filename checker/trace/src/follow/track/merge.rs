@@ -1,5 +1,9 @@
 //! Compares and merges explanations that have taken the same lines, possibly in different orders.
 //!
+//! Besides its rows, an explanation has four *merits*: its `assumptions`, its `breaches` (the rules that it breaks and
+//! that are not reported yet), its `first_breach` (reported or not), and its `first_undecided_line`, which it has
+//! accepted although the solver could not decide it. `subsumes` and `merge` each have to treat all four.
+//!
 //! For example, two orders leave the same rows. One breaks the rules A and B, and the other breaks only B. Either may
 //! be the true one, so the merged explanation breaks only B.
 //!
@@ -36,6 +40,9 @@ impl Tracker<'_> {
     }
 
     /// Merges with an explanation that has the same rows. The result accuses the system of no more than either does.
+    ///
+    /// Only the merits carry an accusation or a doubt into the report, and each is merged below. The fields about the
+    /// current line, the current tie and the habits of the log stay those of `self`.
     pub(crate) fn merge(&mut self, other: &Self) {
         // The summary describes the better of the two, with the moves that it has counted.
         if other.rank() < self.rank() {

@@ -33,6 +33,9 @@ impl<'a> Tracker<'a> {
     }
 
     /// Takes over a row from its own tracker.
+    ///
+    /// The broken rules and undecided lines of that tracker are not copied, because `order` reports them from the row's
+    /// own trackers. Nor are its transactions, which matter only to rules over several rows.
     pub(crate) fn take_back(&mut self, (entity, key): &RowId, row_tracker: &Self) {
         self.catch_up_with(row_tracker);
         self.focus(*entity, key);

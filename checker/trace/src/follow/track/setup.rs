@@ -53,6 +53,9 @@ pub(crate) struct TraceSetup<'a> {
     /// other trackers follow them.
     pub(super) are_other_rows_unknown: bool,
     /// True if the lines are in order, and nothing reads another row than that of the line.
+    ///
+    /// Other rows are read by a command or a rule that relates rows, by a rule that reads `now` (on all rows, after the
+    /// last line), and by the watch for overdue timers (`due`) and messages (`from`). `new` excludes each of these.
     pub(super) reads_one_row: bool,
     pub(super) is_machine: bool,
     /// The budget for ordering lines with equal instants. Each such line adds to it, and each try of a line costs 1.

@@ -2,6 +2,9 @@
 //!
 //! A [`Problem`] names the addressed row if the line has a valid key, so that an invalid input leaves the other rows
 //! known. The key is therefore decoded alone, before the other inputs.
+//!
+//! The decoder's `parts` are the values under the keys of a line, such as `command` and `reply`. `parts.others` has all
+//! other members. `passed_over` converts other spellings to the wire format, and notes them for the report.
 
 use super::values::with_value;
 use super::{Decoder, Problem};

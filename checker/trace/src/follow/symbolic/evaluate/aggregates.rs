@@ -5,6 +5,10 @@
 //!
 //! For example, with three known bookings and perhaps further ones, their count is `AtLeast(3)`. So `count <= 2` is
 //! false, and `count <= 5` is unknown.
+//!
+//! An index sorts the rows that pass the *filters* of an aggregate into *groups*, by their side of its *joins*. In
+//! `count(b in Booking: b in Held && b.show == s.id)`, the filter is `b in Held`, and the join gives a group for each
+//! show. The *place* of a row is its group, or outside all groups, or unknown.
 
 use super::{QuantifiedRow, RowRef, Term, TermEvaluator};
 use crate::follow::index::{IndexGroup, IndexKey, IndexPlace, IndexPlan, IndexSource, Summary};

@@ -58,12 +58,14 @@ impl Tracker<'_> {
         let results: Vec<_> = results.collect();
         let mut others = Vec::new();
         for ((entity, key), after) in rows.into_iter().zip(results) {
+            // The old content may have broken a rule that reads `now` while it waited for this command.
             self.judge_idle_row(entity, &key);
             let before = self.knowledge.possibilities(system, entity, &key);
             self.knowledge.put_one_of(system, entity, &key, after);
             others.push(OtherRow { entity, key, before });
         }
 
+        // These entities may have got rows with unknown keys. To *open* one makes all its unlisted rows unknown.
         for entity in opened {
             self.knowledge.open(entity);
             let mut failures = Vec::new();
