@@ -1,5 +1,7 @@
 //! Liveness checking: rules about infinite runs (`eventually`).
 //!
+//! The rule `P leads to Q` starts an *obligation* in each world with `P`, which is *pending* until a world has `Q`.
+//!
 //! A fair run violates such a rule if an obligation stays pending on it forever. Such a run exists exactly if the state
 //! graph has a reachable, fair, strongly connected set of worlds in which the obligation is pending. The counterexample
 //! is a lasso: a stem that leads to that set, and a cycle in it.

@@ -29,7 +29,8 @@ pub(crate) struct CompiledRules {
     pub(crate) over_worlds: Vec<usize>,
     /// For each entity, the columns that views read; `None` if it has no view.
     pub(crate) view_columns: Vec<Option<BTreeSet<Slot>>>,
-    /// True if a liveness rule applies to the bound, for which the search has to keep the edges of the state graph.
+    /// True if the search has to keep the edges of the state graph: a liveness rule applies to the bound, or an entity
+    /// is `resettable`.
     pub(crate) needs_edges: bool,
     pub(crate) time: TimeAssumptions,
     /// The kind of each declared rule; `None` if the rule does not apply to the bound.

@@ -2,6 +2,10 @@
 //!
 //! The evaluator compares the system under check with the interpreter, and records exercised and decided rules in the
 //! state graph. It does not depend on the search.
+//!
+//! A world or a step *exercises* a rule if the premise of the rule holds there. It *decides* the rule if it violates
+//! it, or is the example that the rule asks for, and is then its *witness*. The *basis* of a command is the addressed
+//! row as it was when the command was issued.
 
 use crate::rules::compiled::CompiledRules;
 use crate::rules::facts::{contradiction, outside_type};
@@ -167,7 +171,8 @@ impl Evaluator<'_> {
         };
 
         self.builtin_step_rules(&step, *command, &expected);
-        // No real command corresponds to a step without a message, so the declared rules say nothing about it.
+        // The checker adds an outcome for a command that cannot happen now, such as a delivery without a message. No
+        // real step corresponds to it, so the declared rules say nothing about it.
         if !system.command(*command).lacks_message(expected.outcome) {
             self.declared_step_rules(&step);
         }

@@ -60,7 +60,8 @@ impl<'a> RowLiveness<'a> {
         commands.filter(|id| self.system.command(*id).entity == self.entity).collect()
     }
 
-    /// Returns true if the row has a fair command or a timer. Without one, no rank can show progress.
+    /// Returns true if the row has a fair command or a timer. A proof that the row cannot wait forever needs one, as
+    /// the step that is sure to bring it nearer to the goal.
     pub(crate) fn has_fairness(&self) -> bool {
         !self.fair_commands().is_empty() || self.timers().next().is_some()
     }

@@ -33,7 +33,8 @@ impl Observation {
         graph.cells.iter().copied().map(Self::Cell).chain(moves).chain(states)
     }
 
-    /// Returns true if it records that a message has found no slot of its own.
+    /// Returns true if it records that a message was lost or merged with an equal one, because the hidden rows that
+    /// hold waiting messages could not follow the real outbox.
     pub(crate) fn is_beyond_bound(self, system: &System) -> bool {
         let Self::State(entity, state) = self else { return false };
         is_overflow(system, entity, state) || is_merged(system, entity, state)

@@ -1,5 +1,8 @@
 //! Steps of asynchronous systems: issuing commands that execute later, and updating views that lag.
 //!
+//! A command is *in flight* from its issue to its execution. Its *basis* is the addressed row as it was at the issue,
+//! which rules over steps can read.
+//!
 //! A bound limits the commands in flight for each row. With one limit for all rows, a command to one row could block
 //! those to another, and rows could not be explored separately.
 

@@ -1,7 +1,8 @@
 //! The clock of a concrete run: time passing, and the assumptions of the bound about it.
 //!
 //! A timer with a `delay` is not due for longer than that without a break. Its own step starts the delay again. A
-//! message counts as a timer that is due while its delivery is owed.
+//! message counts as a timer that is due while its delivery is *owed*: it waits to be accepted, and no other message
+//! holds it back. A command *fires* if it is the step of a timer that is due, or delivers a message.
 //!
 //! For example, a timer with a delay of 5s is due at 12:00:00, so time cannot pass 12:00:05 until it fires. If a step
 //! at 12:00:03 moves its instant into the past, that limit stays. If it moves it to 12:01:00, the limit becomes

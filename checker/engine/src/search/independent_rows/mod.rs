@@ -4,8 +4,10 @@
 //! about one door is decided there. Only a rule that relates doors is evaluated in each combination. A world of one row
 //! is a *local world*, and an *orbit* is a set of combinations that differ only by swapped keys.
 //!
-//! This works if commands read and write only the row that they address. Otherwise the engine uses the search for
-//! [related rows](crate::search::related_rows), or breadth-first search if the system does not fit that one either.
+//! This works if commands, views and rules over steps use only their own row, and the only first world is empty: each
+//! row then starts absent and moves by itself, so the worlds are exactly the combinations. Otherwise the engine uses
+//! the search for [related rows](crate::search::related_rows), or breadth-first search if the system does not fit that
+//! one either. A system in which a command has `reads` always gets the latter.
 
 mod cross_row_rule;
 mod isolation;
@@ -166,6 +168,10 @@ impl ProductSearch<'_> {
     }
 
     /// Returns the orbits of the combinations if the search wants symmetry reduction, and it is possible and useful.
+    ///
+    /// Only the rules that relate rows are evaluated in combinations. So a swap of two rows changes no result if their
+    /// state spaces are equal except for the key, and none of these rules tells keys apart. Besides, orbits have
+    /// numbers of 64 bits, and do not come in the order of their depth, which a limit of depth or of worlds needs.
     fn orbits(&self) -> Option<Orbits> {
         let is_possible = !self.has_size_limit() && !self.exceeds_64_bits() && self.symmetry_obstacles().is_empty();
         if !self.wants_symmetry() || !is_possible {

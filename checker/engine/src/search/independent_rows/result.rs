@@ -2,7 +2,8 @@
 //!
 //! Each row was explored alone. Its worlds are *local worlds*, and a world of the system is a *combination* of one
 //! local world of each row. For example, if 2 of the 7 local worlds of each of two doors exercise a rule, then 7² - 5²
-//! = 24 combinations do. A [`Ruling`] is the result for one rule.
+//! = 24 combinations do. A [`Ruling`] is the result for one rule, and the *sweep* is the enumeration of the
+//! combinations. If they are many and nothing needs each of them, it only counts them.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
@@ -72,6 +73,9 @@ impl ProductSearch<'_> {
         inserted(self.rows.iter().flat_map(|row| part(row).iter().cloned()))
     }
 
+    /// Returns the result for a rule. Three kinds of rule have a check of their own: liveness rules, the rule about
+    /// resettable entities, and those that relate rows. One row decides any other, so that gets the nearest finding in
+    /// the search of any row, or in a repetition of it beside another row.
     fn ruling(&self, rule: RuleId, worlds: u64, liveness: &LivenessResult) -> Ruling {
         if let Some(ruling) = liveness.rulings.get(&rule) {
             return ruling.clone();

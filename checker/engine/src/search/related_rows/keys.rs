@@ -12,7 +12,18 @@
 //! ```
 //!
 //! A part too many only costs executions; a missing part makes the search unsound. A cached step is replayed by
-//! flipping bits, so a command's key must also have the whole content of each identity that the step changes.
+//! flipping bits, so a command's key must also have the whole content of each identity that the step changes. The key
+//! is complete if it decides each thing that the cache keeps of a step:
+//!
+//! | what is kept | the part of the key that decides it | added by |
+//! |---|---|---|
+//! | the outcome, and its coverage | the first guard that holds, and the state of the addressed row | `key_in_scope` |
+//! | the reply, and the new values of that row | the values that the outcome reads | `outcome_key` |
+//! | the flipped bits of that row | its old content, unless the step cannot change it | `key_in_scope` |
+//! | the changes and events of other rows | which rows change, their old contents and new values | `write_key` |
+//! | the results of the rules over steps | their values, unless the parts above decide them | `step_rules` |
+//!
+//! A declared rule over worlds is not evaluated with a step. It has a key of its own.
 //!
 //! The [`Grounder`] translates expressions to terms by `expr` and `value`. Their result depends on its scope:
 //! `with_command` sets the inputs and `self`, `with_row` sets `self`, `with_bound` and `each_row` bind the row of a

@@ -65,6 +65,9 @@ fn check_reduction(task: &Task) -> Result<(), Vec<String>> {
 }
 
 /// Names the part of a task that is about the real worlds, and not about their classes.
+///
+/// A rule about one world or one step has the same value throughout a class. That leaves the rules that follow one row
+/// over several steps, which are liveness rules and `resettable`, and the limits that refer to the plain search.
 fn need_for_all_worlds(task: &Task) -> Option<String> {
     // Fairness and obligations belong to single rows. A cycle through classes does not show which row has moved, so it
     // can look fair although no run is, and the other way round.

@@ -1,17 +1,23 @@
-//! The scope in which the uses of an expression are analysed.
+//! The scope in which the uses of values within an expression are analysed.
+//!
+//! A *use* is something that the declaration does with a value, such as copying, comparing or adding it. Some uses tell
+//! values apart, so that symmetry reduction must not swap them, and the report then quotes the expression. So the scope
+//! has two jobs: it says what `self`, `input` and the variables of quantifiers stand for, and it prints such a quote,
+//! for example "`a.owner < b.owner` in `oldest_first`".
 
 use crate::search::related_rows::symmetry::shapes::ValueShape;
 use selvedge_spec::ir::{CommandId, EntityId, Expr};
 use selvedge_spec::print::Printer;
 
-/// The meaning of the roots of paths, and the text that a report quotes.
+/// The meaning of the names with which a path can begin, and the means to quote an expression.
 #[derive(Clone)]
 pub(super) struct UseScope<'a> {
     /// The name of the command, the view or the rule.
     pub(super) item: &'a str,
     pub(super) printer: Printer<'a>,
-    /// The enclosing expression over elements, with its number of bound rows. It is quoted in place of its parts,
-    /// because the printer cannot name an element outside of it.
+    /// Within an expression over the elements of a list, such as `all e in self.items: e < 3`: the outermost such
+    /// expression, and the length that `bound` had there. The printer can name `e` only as a part of that expression,
+    /// so the whole is quoted in place of `e < 3`.
     pub(super) enclosing: Option<(&'a Expr, usize)>,
     /// The entity of the row that `self`, `before`, `after` and `basis` name.
     pub(super) entity: Option<EntityId>,
@@ -19,26 +25,45 @@ pub(super) struct UseScope<'a> {
     pub(super) command: Option<CommandId>,
     /// The entities of the rows that quantifiers bind, outermost first.
     pub(super) bound: Vec<EntityId>,
-    /// The bound elements of lists, outermost first.
+    /// For each element of a list that is bound, outermost first, the places at which its values occur.
     pub(super) elements: Vec<ValueShape>,
 }
 
 impl UseScope<'_> {
+    /// Returns the scope within a quantifier over the rows of an entity.
     pub(super) fn bind(&self, entity: EntityId) -> Self {
         let bound = [&self.bound[..], &[entity]].concat();
         Self { bound, ..self.clone() }
     }
 
+    /// Returns a text in backticks, with the name of the item that contains it.
     pub(super) fn quote(&self, text: &str) -> String {
         format!("`{text}` in `{}`", self.item)
     }
 
+    /// Quotes an expression of this scope, or the `enclosing` one if there is one.
     pub(super) fn quote_expr(&self, expr: &Expr) -> String {
-        let (expr, depth) = self.enclosing.unwrap_or((expr, self.bound.len()));
-        // The printer can name a bound row only within its quantifier. So print `all a in A: all b in B: expr`, and
-        // remove everything up to the colon of the last added quantifier.
+        match self.enclosing {
+            Some((enclosing, depth)) => self.quote(&self.print_with_rows(enclosing, &self.bound[..depth])),
+            None => self.quote(&self.print_with_rows(expr, &self.bound)),
+        }
+    }
+
+    /// Prints an expression that reads bound rows of these entities, outermost first.
+    ///
+    /// The printer names a row only when it prints its quantifier. So the expression gets a quantifier for each row,
+    /// and their text is cut off again:
+    ///
+    /// ```text
+    /// all a in A: all b in B: a.owner < b.owner
+    /// '- cut off  '- cut off  '- the result
+    /// ```
+    fn print_with_rows(&self, expr: &Expr, rows: &[EntityId]) -> String {
         let quantify = |body, entity: &EntityId| Expr::Quantified { all: true, entity: *entity, body: Box::new(body) };
-        let text = self.printer.expr(&self.bound[..depth].iter().rev().fold(expr.clone(), quantify));
-        self.quote(text.splitn(depth + 1, ": ").last().unwrap_or_default())
+        let text = self.printer.expr(&rows.iter().rev().fold(expr.clone(), quantify));
+
+        // Each added quantifier ends with one `: `. Any later one is part of the expression, the last piece.
+        let pieces = text.splitn(rows.len() + 1, ": ");
+        pieces.last().unwrap_or_default().to_owned()
     }
 }
