@@ -165,3 +165,22 @@ fn random_declarations_get_the_verdicts_of_plain_zones() {
     println!("without clocks: {without_zones} need no zones, {shortened} some, {paths} paths");
     assert!(without_zones + shortened >= count / 4 && paths > 0);
 }
+
+/// `Wind` reads no door, and without the open door the `until` would hold.
+#[test]
+fn a_cached_step_sees_the_rows_that_the_end_of_runs_reads() {
+    let declaration = parsed(
+        "context small.doors {
+            entity Door { key id: Int; states initial Open, final Shut; move shut: Open -> Shut; }
+            entity Bell { key id: Int; at: Timestamp; states initial Set, final Rung; move ring: Set -> Rung; }
+            command Close(id: Int) on Door[id] { closed when in Open => move shut; again otherwise => keep; }
+            command Wind(id: Int) on Bell[id] { wound when absent => create, set { at = now + 1s }; again otherwise => keep; }
+            command Ring(id: Int) on Bell[id] due self.at when in Set { rang otherwise => move ring; }
+            bound one { Door: 1; Bell: 2; Ring.id: {1}; start { Door[1] in Open } until all d in Door: d in Shut; }
+            never second_rings: some b in Bell: b.id == 2 && b in Rung;
+        }",
+    );
+    let report = clocks_last(&declaration);
+    assert_eq!(rule(&report, "second_rings").verdict, Verdict::Incomplete, "{}", shown(&report));
+    assert!(shown(&report).contains("`Bell[2]` has the timer `Ring`"), "{}", shown(&report));
+}

@@ -27,6 +27,7 @@ use super::shape::{PartId, Shape, ShapeId, ShapePart, Shapes, SlotId};
 use super::zone::{Constraint, FIRST_SLOT, Offset, ZoneVariable};
 use crate::entity_reads::EntityReads;
 use crate::support::fast_map::Map;
+use crate::task::Task;
 use selvedge_spec::ir::{Command, EntityId, RelatedChange, RuleBody, System};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -45,9 +46,9 @@ pub(super) struct StepCache {
 
 impl StepCache {
     pub(super) fn new(input: &ModelInput<'_>) -> Self {
-        let system = &input.task.system;
+        let task = input.task;
         Self {
-            entities: system.commands.iter().map(|command| related_entities(system, command)).collect(),
+            entities: task.system.commands.iter().map(|command| related_entities(task, command)).collect(),
             is_inside: vec![Vec::new(); input.task.commands.len()],
             branches: Map::default(),
             parts: Vec::new(),
@@ -222,9 +223,9 @@ impl Lifting {
 /// | evaluates the rules over steps | those that any such rule reads |
 /// | decides which messages are owed | the hidden ones, whose rows are the messages |
 /// | computes the deadlines of the touched rows | none, because a `due` clause reads only its own row |
-///
-/// The `until` of the bound is not counted. So in a cached step, `unsent_timer` evaluates it on the footprint alone.
-fn related_entities(system: &System, command: &Command) -> BTreeSet<EntityId> {
+/// | excuses a timer that the bound never sends, if the run ends | those that the `until` of the bound reads |
+fn related_entities(task: &Task, command: &Command) -> BTreeSet<EntityId> {
+    let system = &task.system;
     let mut related = EntityReads::default();
     for outcome in &command.outcomes {
         related.outcome(outcome);
@@ -235,6 +236,10 @@ fn related_entities(system: &System, command: &Command) -> BTreeSet<EntityId> {
         if let RuleBody::Step(body) = &rule.body {
             related.expr(&body.condition);
         }
+    }
+
+    if let Some(end) = system.end_of_runs(task.bound) {
+        related.expr(end);
     }
 
     related.0.extend((0..system.entities.len()).map(EntityId).filter(|entity| system.is_hidden(*entity)));
