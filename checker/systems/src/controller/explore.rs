@@ -17,7 +17,7 @@ use super::{CommandOf, Controller, Loop};
 use crate::check::Options;
 use selvedge_engine::limits::Stop;
 use selvedge_engine::support::fast_map::Map;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{Outcome, System};
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -101,6 +101,14 @@ impl<'a, C: Controller> Explorer<'a, C> {
             if !system.actors.iter().any(|declared| declared.name.text == **actor) {
                 return Err(format!("the declaration has no actor `{actor}`"));
             }
+        }
+
+        // `Rows` executes a command on its own row alone.
+        if let Some(command) = system.commands.iter().find(|it| it.outcomes.iter().any(Outcome::relates_rows)) {
+            return Err(format!(
+                "`{}` reads or changes a row that it does not address, and the check of a loop needs independent rows",
+                command.name
+            ));
         }
 
         let mut rows = Rows::new(Arc::clone(system));

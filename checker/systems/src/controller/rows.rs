@@ -1,8 +1,8 @@
 //! The transitions of each row. Each is executed once, by the generated dispatcher and by the interpreter, and then
 //! cached.
 //!
-//! This assumes, without checking it, that a command reads and writes only the row that it addresses. So it is executed
-//! on a store with that row alone, and a world is one number for each row.
+//! A command reads and writes only the row that it addresses; `Explorer::new` refuses other declarations. So it is
+//! executed on a store with that row alone, and a world is one number for each row.
 //!
 //! `row` is the index of an identity, such as the container `a`. A *code* numbers the contents that this row has had.
 //! A *kind* numbers contents without their key, so two containers that differ only in their ids have the same kind.

@@ -1,8 +1,9 @@
 //! Loops that do not fit their declaration. The check rejects each with a reason.
 
 use super::declaration;
+use selvedge_engine::declaration::Declaration;
 use selvedge_engine::rules::Kind;
-use selvedge_model::container::{Command, ContainerId, StopContainer};
+use selvedge_model::container::{Command, ContainerId, SOURCE, StopContainer};
 use selvedge_systems::check::Options;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_loop};
 use selvedge_systems::controller::{Claim, Loop, Moment};
@@ -38,4 +39,15 @@ fn an_unfit_loop_is_refused() {
         let refused = it.check(&declaration(), &Options::default()).expect_err(words);
         assert!(refused.message.contains(words), "{words:?} is not in {}", refused.message);
     }
+}
+
+#[test]
+fn a_declaration_whose_commands_read_other_rows_is_refused() {
+    let head = "command StopContainer(id: ContainerId) on Container[id] by agent {";
+    let text = SOURCE.replace(head, &format!("{head} last when present && count(c in Container) == 7 => keep;"));
+    let related = Declaration::parse("container.rs", &text, false).unwrap_or_else(|error| panic!("{}", error.message));
+
+    let it = reconcile_loop(Planner::of(Policy::Published.model()), Policy::Published, "full");
+    let refused = it.check(&related, &Options::default()).expect_err("a row alone would be counted as one");
+    assert!(refused.message.contains("`StopContainer` reads or changes a row"), "{}", refused.message);
 }
