@@ -28,16 +28,24 @@ const LONGEST_PAUSE: i64 = 100 * 365 * 86_400_000;
 /// The index of the first value that few bounds have as a key.
 const FIRST_SPARE_KEY: usize = 4;
 
+/// The greatest number of nested lists and sets that have elements. A record can contain itself through a list, so its
+/// values would not end otherwise.
+const MAX_NESTING: usize = 4;
+
 /// A seeded random generator: the same seed gives the same commands.
-pub(super) struct Draw(fastrand::Rng);
+pub(super) struct Draw {
+    random: fastrand::Rng,
+    /// The number of lists and sets around the value that is being drawn.
+    nesting: usize,
+}
 
 impl Draw {
     pub(super) fn new(seed: u64) -> Self {
-        Self(fastrand::Rng::with_seed(seed))
+        Self { random: fastrand::Rng::with_seed(seed), nesting: 0 }
     }
 
     fn below(&mut self, limit: usize) -> usize {
-        self.0.usize(..limit)
+        self.random.usize(..limit)
     }
 
     fn pick<T: Copy>(&mut self, from: &[T]) -> T {
@@ -103,6 +111,14 @@ impl Draw {
         }
     }
 
+    fn elements(&mut self, system: &System, item: &Type) -> Vec<Value> {
+        let length = if self.nesting < MAX_NESTING { self.below(3) } else { 0 };
+        self.nesting += 1;
+        let elements = (0..length).map(|_| self.value(system, item)).collect();
+        self.nesting -= 1;
+        elements
+    }
+
     fn value(&mut self, system: &System, ty: &Type) -> Value {
         match ty {
             Type::Bool => Value::Bool(self.below(2) > 0),
@@ -113,11 +129,10 @@ impl Draw {
             Type::Timestamp => Value::Timestamp(self.pick(&TIMES).parse().expect("an instant")),
             Type::Json => Value::json(&[json!(null), json!({"b": 1, "a": []}), json!(-0.5)][self.below(3)]),
             Type::Set(item) => {
-                let items: std::collections::BTreeSet<_> =
-                    (0..self.below(3)).map(|_| self.value(system, item)).collect();
+                let items = std::collections::BTreeSet::from_iter(self.elements(system, item));
                 Value::List(items.into_iter().collect())
             }
-            Type::List(item) => Value::List((0..self.below(3)).map(|_| self.value(system, item)).collect()),
+            Type::List(item) => Value::List(self.elements(system, item).into()),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(base, None) => fitted(system, ty, self.value(system, base)),
@@ -161,5 +176,18 @@ mod tests {
         let mut draw = Draw::new(1);
         let drawn: BTreeSet<_> = (0..2_000).map(|_| draw.command(&lamps, &[])).collect();
         assert_eq!(drawn.len(), 2 * 4 * 3 * 2);
+    }
+
+    #[test]
+    fn a_record_that_contains_itself_gets_finite_values() {
+        let text = "context small.trees {
+            record Node { left: List<Node>, right: List<Node> }
+            entity Tree { key id: Int; root: Node; states initial final Planted; }
+            command Plant(id: Int, root: Node) on Tree[id] { made when absent => create, set { root }; stays otherwise => keep; }
+        }";
+        let trees = Declaration::parse("trees.life", text, false).unwrap_or_else(|no| panic!("{}", no.message)).system;
+        let mut draw = Draw::new(1);
+        let drawn: BTreeSet<_> = (0..200).map(|_| draw.command(&trees, &[])).collect();
+        assert!(drawn.len() > 100, "only {} different commands", drawn.len());
     }
 }
