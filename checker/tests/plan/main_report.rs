@@ -22,7 +22,7 @@ const PINGS: &str = "context pings {
 }";
 
 const ONE: &str = "bound one { Sender: 1; Get.messages: 2; }";
-const TWO: &str = "bound two { Sender: 2; Get.messages: 4; }";
+const TWO: &str = "bound two { Sender: 2; Send.is_loud: {true}; Get.messages: 2; }";
 const CRAMPED_ONE: &str = "bound one { Sender: 1; Get.messages: 1; }";
 const CRAMPED_TWO: &str = "bound two { Sender: 2; Get.messages: 1; }";
 

@@ -112,7 +112,7 @@ impl Report {
     }
 
     /// Returns true if the proof of a rule covers the first rows of the first bound, but not those of every bound.
-    fn is_proved_for_one_start(&self, rule: &RuleReport) -> bool {
+    pub(super) fn is_proved_for_one_start(&self, rule: &RuleReport) -> bool {
         self.declaration.omissions.proved_for_one_start.contains(&rule.name)
     }
 

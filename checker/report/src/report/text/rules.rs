@@ -126,7 +126,9 @@ impl Page {
 
         // The obstacle to a proof is the next thing to work on, unless there is a violation to mend.
         // A verbose report has the obstacle in a footnote.
-        let is_open = report.lacks_proof(rule) || (rule.verdict == Verdict::Incomplete && rule.detail.is_empty());
+        // The grounds of a proof from some first rows name no obstacle. A note says what that proof lacks.
+        let has_obstacle = report.lacks_proof(rule) && !report.is_proved_for_one_start(rule);
+        let is_open = has_obstacle || (rule.verdict == Verdict::Incomplete && rule.detail.is_empty());
         if let Some(scope) = scope
             && is_open
             && !self.style.verbose
