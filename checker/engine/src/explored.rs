@@ -1,4 +1,7 @@
 //! The result of a search, in the same form for each engine.
+//!
+//! A *world* is one state of the whole system. An *identity* is an entity with a key, such as `Order[1]`, whether that
+//! row exists or not. A *cell* is a command, the state of its row, and the outcome that has answered there.
 
 use crate::limits::Stop;
 use crate::liveness;
@@ -142,6 +145,7 @@ impl Explored {
 
             let record = graph.record(rule);
             let path = |witness: Option<Witness>| witness.map(|witness| graph.path_steps(witness));
+            // `meaningless` is a place at which the rule cannot be evaluated. A report prefers the path to it.
             let shown = record.meaningless.or(record.decided);
             Ruling {
                 exercised: record.exercised,

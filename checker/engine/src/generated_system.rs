@@ -169,6 +169,7 @@ impl GeneratedSystem {
         let checked = self.declaration(false).and_then(|declaration| {
             let mut options = Options::default();
             options.unbounded.enabled = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
+            // If more messages wait than the bound has room for, try again without a bound.
             options.unbounded.after_full_room = true;
             options.bound = if options.unbounded.enabled { None } else { Some(bound.to_owned()) };
             let plan = if options.unbounded.enabled { CheckPlan::new() } else { CheckPlan::restricted() };
@@ -211,6 +212,7 @@ fn assert_passed(checked: Result<Report, CommandError>) {
     assert!(report.verdict == Verdict::Holds, "{}", text(report.verdict, std::slice::from_ref(&report), style));
 }
 
+/// Wraps the generated store for the engine. `Surrounded` adds what the store lacks, such as outside systems.
 fn make_subject<S: Store + 'static>(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
     if Surrounded::<S>::is_needed(system) {
         return Surrounded::<S>::new(system, commands).map(Opaque::new);

@@ -63,6 +63,8 @@ fn explore_bound(service: &System, bound: &Bound, max_steps: usize, kept: &mut V
     let mut commands: Vec<_> = interpret::commands(whole, bound).filter(needs_no_event).take(max_steps).collect();
     let mut delivered = BTreeSet::new();
     let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
+    // Each step can store a new instant. So `shape` replaces instants by their ranks, and equal shapes count as one
+    // world.
     let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
 
     let mut steps_left = max_steps;

@@ -1,4 +1,7 @@
-//! The claims of a comparison, and the function that examines each.
+//! Divides the comparison of two versions into *claims*, and passes each to the function that examines it.
+//!
+//! A claim says that one part breaks no client, such as "the behaviour of `Pay`". `Paired` is an item that one version
+//! or both have under a name. Where a variant has two items, they are the old one and the new one.
 
 use super::notes::{Grounds, Notes};
 use super::{
@@ -9,26 +12,33 @@ use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
 /// A part of the declarations of which it has to be shown that it breaks no client.
 pub(super) enum DiffClaim<'a> {
+    /// What concerns all commands: the name of the declaration, the keys of a reply, and the supplied values.
     Context,
+    /// The input of a command, and the names of its outcomes.
     Messages(Paired<'a, Command>),
     /// An event or an error, with the word for it.
     Payload(&'static str, Paired<'a, Payload>),
+    /// The wire format of an entity's rows.
     Rows(Paired<'a, Entity>),
     Behaviour(&'a Command, &'a Command),
     Actor(&'a Command, &'a Command),
     /// A command that a timer or a message sends.
     Unasked(Paired<'a, Command>),
+    /// The amount by which the clock of each actor may be wrong.
     Skews,
     Lifecycle(&'a Entity, &'a Entity),
     View(Paired<'a, View>),
     ViewRows(&'a View, &'a View),
     Rule(Paired<'a, Rule>),
+    /// An old rule about outside systems.
     OutsideRule(&'a Rule),
+    /// The outcomes to which the built-in rules apply.
     Exemptions,
+    /// The rows with which the bounds start.
     FirstRows,
 }
 
-/// Lists the claims.
+/// Lists the claims. The pattern names every field of `System`, so that a new one cannot be forgotten.
 pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     let System {
         entities,

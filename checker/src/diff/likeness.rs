@@ -1,4 +1,8 @@
 //! Proves that a command of one declaration can stand in for its namesake in another, for `migrate` and `mutants`.
+//!
+//! For example, a `Pay` that now also rejects amounts above 100 is `Stricter`: each step that it accepts is a step of
+//! the original. The proofs are those of `diff` with the roles swapped: `versions.old` is the *changed* declaration,
+//! and `versions.new` the original.
 
 use super::logic::any;
 use super::outcomes::Differences;

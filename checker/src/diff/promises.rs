@@ -1,4 +1,7 @@
 //! Compares actors, lifecycles, the columns and the freshness of views, and exemptions from built-in rules.
+//!
+//! Each difference between the old and the new declaration goes into `notes`: `breaks` records a breaking change,
+//! `fits` a compatible one, and `add` a change that is breaking if its first argument is true.
 
 use super::notes::Notes;
 use super::timers::runs_unasked;
@@ -42,7 +45,8 @@ fn actors_text(names: &[&str]) -> String {
 pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
     if let Some(change) = ActorChange::of(versions, before.actor, after.actor) {
         let what = format!("`{}` was issued by {} and is now issued by {}", before.name, change.before, change.after);
-        // One more actor can give a timer or a message a worse clock.
+        // More actors are harmless, unless a timer or a message sends the command. Each actor has its own clock, and
+        // that of a new one may be further from the true time.
         notes.add(change.excludes || (after.actor.is_some() && runs_unasked(after)), what, None);
     }
 
@@ -53,7 +57,7 @@ pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, n
     }
 }
 
-/// Compares a rule about outside items by its text and its bounds.
+/// Compares a rule about items of other systems (`outside`) by its text and its bounds.
 pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, notes: &mut Notes) {
     let [old, new] = [old, new].map(System::as_declared);
     match new.rules.iter().find(|after| after.name.text == before.name.text) {
@@ -102,7 +106,7 @@ fn sender(command: &Command) -> String {
 }
 
 pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
-    // `wire` compares key and fields, and `facts` the facts. Groups are only names.
+    // The module `wire` compares key and fields, and the module `facts` the facts. Groups are only names.
     // No client sees the table.
     let Entity {
         name,
@@ -174,7 +178,7 @@ fn transitions(entity: &Entity) -> BTreeSet<(&str, &str)> {
 }
 
 pub(super) fn view(view: &Paired<'_, View>, notes: &mut Notes) {
-    // `behaviour` compares the rows, and the source of each column. `requests` compares the actor and the query.
+    // Other modules compare the rest: `behaviour` the rows and each column's source, `requests` the actor and query.
     let View { name, fields, freshness, entity: _, filter: _, docs: _, actor: _, query: _ } = view.item();
     let after = match view {
         Paired::Removed(_) => return notes.breaks(format!("the view `{name}` is removed"), None),

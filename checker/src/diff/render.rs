@@ -33,6 +33,7 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
             let _ = writeln!(out, "  {:<23}{witness}", "");
         }
     }
+    // `concerns` has one item for each entry of the checklist, and `undecided` one for each that was not examined.
     let entries = checklist.entries().iter().zip(concerns);
     let open = entries.filter(|(entry, _)| matches!(entry.finding, Finding::NotExamined { .. }));
     for ((_, concern), claim) in open.zip(undecided) {

@@ -1,7 +1,8 @@
 //! Compares timers, deliveries of messages, and clocks. Nobody asks for the step of a timer or of a command with `from`,
 //! so clients notice it without sending anything new.
 //!
-//! The instant and the condition of a timer are the guard of `not_due`, which `behaviour` compares.
+//! The instant and the condition of a timer are the guard of its first outcome, `not_due`. So the module `behaviour`
+//! compares them, as it does any guard.
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};
@@ -42,6 +43,7 @@ pub(super) fn unasked(
             let [old_text, new_text] = [old_delay, new_delay].map(|it| it.map_or("unlimited".to_owned(), duration));
             if old_text != new_text {
                 let is_later = old_delay.unwrap_or(i64::MAX) < new_delay.unwrap_or(i64::MAX);
+                // The first argument says whether the change is breaking.
                 notes.add(is_later, format!("the delay of `{name}` was {old_text} and is now {new_text}"), None);
             }
         }
@@ -69,7 +71,7 @@ fn may_share_rows(first: &Command, second: &Command) -> bool {
     first.entity == second.entity || first.outcomes.iter().chain(&second.outcomes).any(Outcome::relates_rows)
 }
 
-/// Notes what clients can notice of a new timer or receiver.
+/// Notes what clients can notice of a new timer or receiver. `versions.share` tests that both versions have an entity.
 fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, notes: &mut Notes) {
     let subject = match &command.from {
         Some(from) => format!("the new command `{}` from `{}`", command.name, from.name),
@@ -125,7 +127,8 @@ pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
         let acts_unasked = unasked.any(|command| actor_names(new, command.actor).contains(&name.as_str()));
         if before != after {
             let what = format!("the skew of `{name}` was {} and is now {}", duration(before), duration(after));
-            notes.add(after < before || acts_unasked, what, None);
+            let is_breaking = after < before || acts_unasked;
+            notes.add(is_breaking, what, None);
         }
     }
 }

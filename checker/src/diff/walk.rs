@@ -58,6 +58,7 @@ pub(super) enum Sought {
 
 pub(super) struct DifferenceSearch<'a> {
     versions: Versions<'a>,
+    /// The paths that checks find: those of the old declaration, and those of the new one.
     paths: &'a [KnownPaths; 2],
     deadline: DiffDeadline<'a>,
     subject: ComparedItem<'a>,
@@ -110,7 +111,8 @@ impl<'a> DifferenceSearch<'a> {
         self.deadline.stop().map_or(exhausted, |stop| stop.reason().to_owned())
     }
 
-    /// Extends a run, and tries the subject in each of its worlds. `None` if the run ends early.
+    /// Extends a run, and tries the subject in each of its worlds. `habits` makes the random choices of this walk.
+    /// `None` if the run ends early.
     fn walk<'h>(
         &mut self,
         mut run: LeaderRun<'a>,
@@ -287,7 +289,7 @@ impl<'a> DifferenceSearch<'a> {
         run
     }
 
-    /// Notes a difference, and adds the run that leads to it to its witness.
+    /// Notes a difference. Its `witness`, the example in JSON that the user sees, gains the run that leads to it.
     fn note(&self, run: &LeaderRun<'_>, mut seen: ObservedResult, notes: &mut Notes) {
         // The witness has the addressed row already, so the rows are listed only if there are others.
         if let Some(Worlds { old, .. }) = self.replay(run)

@@ -33,8 +33,10 @@ impl WebSession {
         Some((rule, path))
     }
 
-    /// The action that continues a path with a reported step. A report has the command as JSON and not its index, so
-    /// the step is sought among those that are offered at the end of the path.
+    /// Converts a reported step to the action that continues a path. An action needs the index of its command, but a
+    /// report has only the JSON (`wire`). So the step is sought among the *offers*: the next steps that the explorer
+    /// lists at the end of the path. `late` must agree too, which says whether a step only issues the command, only
+    /// executes it, or does both.
     fn action(&self, path: &[Action], step: &StepReport) -> Option<Action> {
         if let Some(millis) = step.passes_ms {
             return Some(Action::wait(millis));
@@ -43,7 +45,7 @@ impl WebSession {
         let mut same_command =
             offered.iter().filter(|offer| offer.report.wire == step.wire && offer.report.late == step.late);
         match step.skew_ms {
-            // Not every skew is offered, so an offer supplies just the command.
+            // The sender's clock is off. The offers have only some such skews, so one supplies just the command.
             Some(ahead) => {
                 same_command.next().map(|offer| Action { way: Delivery::Skewed(ahead), ..offer.preview.act })
             }

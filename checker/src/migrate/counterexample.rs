@@ -2,6 +2,10 @@
 //!
 //! Such a command moves the extra row of a [phased system](super::phases) from one phase to the next. For example, the
 //! move from `Old` to `Converted` reads `before.sql changes Order[1] (paid = false)`.
+//!
+//! `MIGRATION` is the entity of that row, and its states are the phases. Old code runs in `Old`, both versions in
+//! `Both`, and only new code in `New`. The conversion of the rows leads to `Converted`. With a backfill, each write of
+//! old code in `Both` leads to `Written`, from where a trigger converts it.
 
 use super::backfill::ROW_COMMAND;
 use super::evidence::{Conclusion, RefutingRun};

@@ -70,7 +70,8 @@ impl ClaimEvidence {
         Self::given(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
     }
 
-    /// No trigger converts what new code can write.
+    /// Database triggers convert the rows that old code writes during a migration. This succeeds if they would change
+    /// no legal row of the new version, so that `settled` has no condition left to prove.
     pub(super) fn of_idle_triggers(union: &Union<'_>) -> Option<Self> {
         Self::given(backfill::settled(union).is_none(), PROVED)
     }
@@ -79,8 +80,8 @@ impl ClaimEvidence {
         Self::given(*result == Induction::Proved, PROVED)
     }
 
-    /// A search is complete, and the rule holds in it. A rule about one command is followed by copies with its name,
-    /// which judge the old command. Each of these must hold too, or never apply.
+    /// A search is complete, and the rule holds in it. The report may have the name several times: first for a rule
+    /// about the new `Pay`, and then for its copies about the old `Pay`. Each copy must hold too, or never apply.
     pub(super) fn of_search(report: &Report, rule: &str, bound: BoundChoice, new: &System) -> Option<Self> {
         let mut verdicts = report.rules.iter().filter(|it| it.name == rule).map(|it| it.verdict);
         let holds = verdicts.next() == Some(Verdict::Holds)
@@ -90,7 +91,8 @@ impl ClaimEvidence {
         (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound), is_inherited: false })
     }
 
-    /// The rule asks only for some run, and a migration keeps all runs of a new database.
+    /// A `reach` or `hazard` rule asks only that some run exists. A run of the new version in an empty database is
+    /// still possible with the migration, which then converts no row.
     pub(super) fn of_kept_runs(rule: &Rule) -> Option<Self> {
         let scope = "as in a new database, because a migration takes no run away";
         Self::given(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)

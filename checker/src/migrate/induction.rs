@@ -35,7 +35,8 @@ pub(super) struct PhasedInduction<'a> {
     pub(super) engine: &'a MigrationEngine<'a>,
     pub(super) phases: &'a Phases<'a>,
     pub(super) goals: &'a [Rule],
-    /// The names of the new version's rules from which the goals were made. These would be useless as lemmas.
+    /// The names of the new version's rules that are among the goals, where they apply only from the conversion of the
+    /// rows on. `lemmas` leaves these rules out, since such a lemma would only repeat its goal.
     pub(super) sources_of_goals: &'a [&'a str],
 }
 
@@ -128,8 +129,9 @@ impl PhasedInduction<'_> {
         };
         let mut proofs = prove_with_invariants(&declaration, &engine.remaining_options(None), task)?;
 
-        // The system has the goals, then the lemmas, and then copies of the goals that judge old commands too. A copy
-        // has the name of its goal, which is proved only with all its copies.
+        // The results follow the rules of the system: the goals and the lemmas as passed above, and then the copies
+        // that `Phases::system` appends. A goal about the new command `Pay` is copied, under the same name, for each
+        // outcome of the old `Pay`. Only the results of the goals are kept, and a goal fails if one of its copies does.
         let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
         for (rule, result) in others {
             if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {

@@ -22,6 +22,10 @@
 //! union          Pay   Ship   old Pay    old Ship
 //! mixed system   Pay   Ship   old Ship
 //! ```
+//!
+//! A `Cone` is the part of the union on which a rule depends. A *phased system* is the other model of a migration: it
+//! has the step, and an extra row for the *phase*, which says whose code runs. This file reuses its bounds, without
+//! that row.
 
 use super::analysis::forget_analysis;
 use super::bounds::{BoundBuilder, BoundChoice, empty_bound, first_worlds};
@@ -108,8 +112,8 @@ impl<'a> MixedSystem<'a> {
         conversions.any(|it| it.defaults.iter().any(|default| reads.has(it.new, Slot::Field(default.field))))
     }
 
-    /// Returns a safety rule, and its copies for the old command that it judges too; `None` if a proof in this system
-    /// would not establish it.
+    /// Returns what must be proved for a safety rule: the rule itself and, if it is about `Ship`, a copy for each
+    /// outcome of `old Ship` that it judges too. `None` if a proof in this system would not establish the rule.
     pub(super) fn goals(&self, rule: &Rule) -> Option<Vec<Rule>> {
         if self.reads_filled_field(&Cone::of_rule(self.union, rule)) {
             return None;
@@ -168,8 +172,8 @@ impl<'a> MixedSystem<'a> {
     /// The system for a search within a bound of the new version. A search delivers a message to all its receivers, so
     /// the versions must not differ in a receiver.
     pub(super) fn for_search(&self, rules: Vec<Rule>, bound: usize, cone: &Cone<'_>) -> Result<System, String> {
-        // `new` accepts filled fields for the sake of an induction, which allows each value in them. A search would
-        // have only the values that this system writes, and so miss those that the step fills in.
+        // `Self::new` accepts filled fields for the sake of an induction, which allows each value in them. A search
+        // would have only the values that this system writes, and so miss those that the step fills in.
         if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
             return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
         }

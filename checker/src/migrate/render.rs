@@ -1,4 +1,8 @@
 //! The verdict on a migration as text.
+//!
+//! The checklist has an entry for each rule, and for each general claim. A constant such as `ROWS` is the subject of
+//! such a claim, here "old rows are legal in the new version". The *steps* are SQL scripts: `before.sql`, the first,
+//! fails if the stored data breaks one of its *tests*, and `after.sql` completes the migration.
 
 use super::{DATA, JudgedMigration, MESSAGES, OVERLAP, PREMISES, ROWS, SETTLED, TENANTS, VALUES, WRITES, rules};
 use selvedge_engine::checklist::Finding;
@@ -70,7 +74,8 @@ impl JudgedMigration {
         for entry in self.checklist.entries() {
             let subject = &entry.subject;
             let detail = entry.finding.detail();
-            let lines = match (&entry.finding, STAGES.contains(&subject.as_str())) {
+            let is_stage = STAGES.contains(&subject.as_str());
+            let lines = match (&entry.finding, is_stage) {
                 (Finding::Established { .. }, true) => continue,
                 (Finding::NotExamined { cause }, _) if has_ended || cause == rules::REFUSED_ALREADY => continue,
                 (_, true) => detail.replace("\n    ", "\n  "),

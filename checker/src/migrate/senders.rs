@@ -1,13 +1,15 @@
 //! Commands that no client sends as it likes: a message brings them (`from`), or their sender copies inputs from the
 //! row (`reads`). Such a command *has a sender*.
 //!
-//! The [phased system](super::phases), which models the migration, has no messages, and treats the command as below.
-//! The rules that stay open go to the [mixed system](super::mixed), which has messages.
+//! The [phased system](super::phases) is the whole migration as one system: old commands, the conversion of the rows,
+//! and new commands. It has no messages, so it cannot tell when a `Ship` that comes from the event `Paid` arrives. Each
+//! method makes up for that as below. The rules that stay open go to the [mixed system](super::mixed), which has
+//! messages and the commands of both versions, but no conversion.
 //!
 //! | method | such a command | sound because |
 //! |---|---|---|
 //! | induction | comes at any time, as in [`with_any_inputs`] | that only adds runs, and covers each message that waits |
-//! | search | never comes | that only removes runs, and it establishes no rule for which [`sender_in`] finds one |
+//! | search | never comes | that only removes runs, and it establishes no rule that depends on such a command |
 //! | comparison of the versions | is compared with all that emits its messages | nothing is approximated |
 
 use super::influence::Cone;
@@ -18,8 +20,8 @@ pub(super) fn has_sender(command: &Command) -> bool {
     command.from.is_some() || !command.reads.is_empty()
 }
 
-/// A service whose commands all come with any inputs. It forgets the declaration that it is a part of, whose messages
-/// and outside systems the engine would follow otherwise.
+/// Copies a service so that clients can send each command with any inputs. The copy has no link to the whole
+/// declaration (`declared`, `boundary`), whose messages and outside systems the engine would follow otherwise.
 pub(super) fn with_any_inputs(service: &System) -> System {
     let mut system = System { declared: None, boundary: None, ..service.clone() };
     for command in &mut system.commands {

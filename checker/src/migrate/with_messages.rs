@@ -1,7 +1,11 @@
 //! Judges the rules that need messages or outside systems, in the [mixed system](super::mixed).
 //!
-//! That system runs the commands of both versions at once. Not all its runs are real, so a violation there only leaves
-//! a claim *open*, which means without a finding. The *step* is the SQL that converts the stored rows.
+//! For example, "each charge at the provider has an order" must survive a migration, although an old command may have
+//! sent the message that leads to a charge. Such a rule of the new version is a *claim*. The provider is an *outside*
+//! system: the declaration describes its rows, but the database does not have them.
+//!
+//! The mixed system runs the commands of both versions at once. Not all its runs are real, so a violation there only
+//! leaves a claim *open*, which means without a finding. The *step* is the SQL that converts the stored rows.
 //!
 //! A *premise* is an assumption about the stored data. Each invariant of a proof becomes one: the step tests it if it
 //! can, and one about messages or outside rows is only printed.

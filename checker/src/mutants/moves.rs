@@ -1,4 +1,8 @@
 //! Faults in moves, and in the effect of an outcome on the row as a whole.
+//!
+//! A *mutant* is the system with one fault. Its name has the kind of fault and a `place`. For example,
+//! `move-retargeted:Order.pay/Open` lets the move `pay` end in `Open`. Most faults edit the declaration, but
+//! `Mutant::planted` puts one into the interpreter.
 
 use super::subject::InterpreterFault;
 use super::{Mutant, OutcomeRef, outcomes_of};

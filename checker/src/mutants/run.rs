@@ -70,9 +70,11 @@ pub fn run_watched(
             format!("`{}` violates a rule within `{}` without any fault", declaration.path, bounds.given.name);
         return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
     }
+    // A derived bound in which the unchanged declaration violates a rule would kill every mutant, so it is dropped.
     bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
-    // Exploring in advance pays if a command reads the same data in many worlds, because it is compared in only one of
-    // them. With independent rows, most worlds may be those of a single row, and then few of them repeat that data.
+    // The worlds of the unchanged system can be listed once, in place of a search for each mutant. That pays if a
+    // command reads the same data in many worlds, because mutant and system are compared in only one of them. With
+    // independent rows, most worlds may be those of a single row, and then few of them repeat that data.
     if declaration.system.relates_rows() {
         bounds.explore(MAX_STEPS, threads, observer.watch);
     }
@@ -99,6 +101,8 @@ pub(crate) fn run_unbounded(
     survey(declaration, None, without, threads, observer)
 }
 
+/// Checks each mutant within the bounds. Without bounds, each gets random runs of its own, and those that these leave
+/// open then share further runs. The caller fills in the names of the bounds.
 fn survey(
     declaration: &Declaration,
     bounds: Option<&Bounds>,

@@ -1,4 +1,7 @@
 //! The results of the mutants of a system.
+//!
+//! A *mutant* is the system with one seeded fault, which some rule should find. It is *equivalent* if it behaves like
+//! the system nevertheless.
 
 use selvedge_engine::verdict::Exit;
 
@@ -15,7 +18,8 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
-    /// The mutant is equivalent to the system, so no rule can be violated. A proof that needs no bound has no entry.
+    /// The mutant is equivalent to the system, so no rule can be violated. The list has the proofs within bounds, and
+    /// leaves out one that needs no bound.
     Equivalent(Vec<Proof>),
     /// The mutant differs from the system, and no rule is violated.
     Survived {
@@ -29,8 +33,8 @@ pub enum MutantResult {
         /// The bound.
         bound: String,
     },
-    /// No rule is violated in random runs, or at the instants at which zones execute a system with time. That does not
-    /// prove the mutant equivalent.
+    /// No rule is violated, but only samples were executed: random runs, or some instants of a system with time. That
+    /// does not prove the mutant equivalent.
     Unnoticed {
         /// The last bound that was checked.
         bound: String,
@@ -51,9 +55,9 @@ pub struct Proof {
 /// A mutant with its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// The mutation operator.
+    /// The kind of the seeded fault.
     pub operator: &'static str,
-    /// Its name.
+    /// The name of the mutant.
     pub id: String,
     /// The result.
     pub fate: MutantResult,

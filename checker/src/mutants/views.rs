@@ -1,4 +1,7 @@
 //! Faults in views that a declaration can express: other rows, or other columns.
+//!
+//! A *mutant* is the system with one such fault, which some rule should detect. Its name has the kind of the fault and
+//! its place: in `view-hides-state:Orders/Paid`, the view `Orders` lacks the rows in the state `Paid`.
 
 use super::Mutant;
 use super::rewrite::{GuardRewrite, rewrites};
@@ -12,6 +15,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     views.flat_map(|(index, view)| view_mutants(system, index, view)).collect()
 }
 
+/// The faults of the view at `index`: it hides a state, its filter is dropped or changed, or a column is wrong.
 fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
     let entity = system.entity(view.entity);
     let mut mutants = hidden(index, view, entity);
@@ -31,6 +35,7 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
     mutants
 }
 
+/// For each state, the view leaves out the rows in that state.
 fn hidden(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     let mutants = entity.state_ids().map(|state| {
         let elsewhere = not(Expr::In(Root::Row, BTreeSet::from([state])));

@@ -1,6 +1,11 @@
-//! The causes of the example systems' hazards, each held against the document from which its system was declared.
+//! The causes of the example systems' hazards, in words for reports and the manual.
 //!
-//! A place is a heading of that document, and words in double quotes are the document's own.
+//! Each system was declared from a document that others wrote. `blame` says whether that document demands the behaviour
+//! (`Document`), leaves it open (`Gap`), or has no part in it (`Ours`). The first two name a heading of the document.
+//! Words in double quotes are the document's own.
+//!
+//! `names` lists the hazards that have the cause. Without `has_paths`, it names a defect of the document instead, which
+//! only reading finds.
 
 use selvedge_engine::report::internal::{Blame, Cause};
 

@@ -17,13 +17,13 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub struct NamedSystem {
     system: GeneratedSystem,
-    /// True if the system is checked in the loop with its controller.
+    /// True if the system is checked together with its controller, the code that reads the rows and sends commands.
     pub is_loop: bool,
-    /// The API group of the system's custom resources, if its rows are the status of any.
+    /// The Kubernetes API group, if the rows are the status of custom resources.
     pub group: Option<&'static str>,
     /// True if the system is one of [`SYSTEMS`], which are declared in the repository of Selvedge.
     pub(crate) is_example: bool,
-    /// Bounds that together leave out none of the rules, and have the system's main case.
+    /// The bounds in which an example is checked if the user names no target. Together they leave out no rule.
     pub(crate) main_bounds: &'static [&'static str],
 }
 

@@ -2,6 +2,9 @@
 //!
 //! A *place* is a key, a field or an input. Places form one [class](ValueClass) if the declaration compares them or
 //! copies between them. Values of different classes never meet, so a search chooses and renames them independently.
+//!
+//! For example, `set { owner = input.user }` and the guard `self.owner == input.caller` put `owner`, `user` and
+//! `caller` into one class. A search has a few rows of some entities, and `plan.rows` says how many of each.
 
 use super::plan::SearchPlan;
 use super::usage::PlaceUsage;
@@ -78,7 +81,7 @@ impl<'a> ValueClasses<'a> {
         Some(self.places.system.commands[command].entity.0)
     }
 
-    /// Returns true if a row of the search stores a computed number with many values.
+    /// Returns true if a row of the search stores a computed integer with a wide range, such as a counter.
     pub(super) fn stores_far_counts(&self, plan: &SearchPlan) -> bool {
         let mut stored = self.places.entities.iter().flat_map(|places| places.iter());
         stored.any(|place| self.of(place).counts_far() && self.takes_part(plan, place))

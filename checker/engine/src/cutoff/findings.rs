@@ -1,5 +1,8 @@
 //! Adds the results of a search of arrangements to the evidence.
 //!
+//! An *arrangement* stands for all worlds whose values are in the same order: the world with the price 3 and the limit
+//! 5 has the same arrangement as that with 10 and 99.
+//!
 //! After each step the search replaces the world by a *representative*, whose values are in the same order but evenly
 //! spaced. So its paths need not be real: it can raise a bid forever between the constants 0 and 100. Therefore new
 //! coverage counts only if [`ConcretePath`] finds integers for its path, and a rule is decided only by a replay with
@@ -50,11 +53,13 @@ impl<'s> ArrangementSearch<'s, '_> {
             found.cells.extend(&graph.cells);
             found.moves.extend(&graph.moves);
             found.states.extend(&graph.states);
+            // Faults of events concern a built-in rule, and not every search decides those.
             if self.plan.builtin {
                 found.event_faults.extend(graph.event_faults.iter().cloned());
             }
         }
 
+        // The search has only some of the rules, so a rule has one id in its graph and another in the evidence.
         for &PlannedRule { in_search, in_check: rule } in rules {
             let record = graph.record(in_search);
             self.evidence.found.rulings[rule.0].exercised += record.exercised.min(1);

@@ -26,9 +26,10 @@ impl ValueClasses<'_> {
     /// the constants; `None` if there are too many.
     pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
         let places = self.places.commands[command.0];
+        // For each class that is ordered or equated, the stored values that are no constants.
         let stored = self.symbolic_values(rows);
 
-        // Each round extends every partial input by each choice for one more place.
+        // Each pass extends every partial input by each choice for one more place.
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
         for place in places.iter() {
             if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs_per_command > MAX_ORDERED {
@@ -44,8 +45,8 @@ impl ValueClasses<'_> {
             }
         }
 
-        // `choices` never leaves out an optional value that nothing reads. Generated code must copy its absence too, so
-        // each input gets a twin that lacks all such values.
+        // If an optional value is only copied and never tested (`is_unread`), `choices` does not try its absence.
+        // Generated code must copy that absence too, so each input gets a twin that lacks all such values.
         for index in 0..inputs.len() {
             let mut sparse = inputs[index].clone();
             for place in places.iter() {
@@ -86,6 +87,7 @@ impl ValueClasses<'_> {
 
         match class.usage {
             ValueUse::Copied => values = vec![self.places.example(at, at.seed())],
+            // The `pool` has spare values that are no constants. One that is not in use stands for any other value.
             ValueUse::Equated => values.extend(class.pool.iter().find(|value| !values.contains(value)).cloned()),
             ValueUse::Ordered => class.add_midpoints(&mut values),
             ValueUse::Exact if class.sampled_inputs.contains(&at) => values.clone_from(&class.samples),

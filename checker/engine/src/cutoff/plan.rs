@@ -3,6 +3,10 @@
 //!
 //! A *cutoff* is a number of rows that is enough to decide a rule for any number. A rule without one is still searched
 //! for counterexamples, but `obstruct` records that this is no proof.
+//!
+//! For example, two bookings are enough to break "no two bookings have the same seat", so its search needs only two.
+//! A rule that reads the *basis*, the row as the sender of a command saw it, also needs a command *in flight*: one that
+//! is sent but not yet executed.
 
 use super::Cutoffs;
 use super::lists::depends_on_lists;
@@ -44,7 +48,7 @@ pub(super) struct SearchPlan {
     pub(super) rows: Vec<usize>,
     /// True if these rows are enough for any number.
     pub(super) has_cutoff: bool,
-    /// The entity to which one command can be in flight.
+    /// The entity whose basis the rules read. One command can be in flight to it.
     pub(super) basis: Option<EntityId>,
     /// True if the rules compute numbers.
     pub(super) computes: bool,
@@ -93,6 +97,7 @@ impl SearchPlan {
         }
 
         let has_enough_rows = self.rows.iter().zip(&other.rows).all(|(available, needed)| available >= needed);
+        // Only a search for the built-in rules takes on a rule that needs fewer rows than it has.
         self.rows == other.rows || (self.builtin && has_enough_rows)
     }
 }
@@ -101,8 +106,8 @@ impl Cutoffs<'_, '_> {
     /// Plans the searches, and records the reason for each rule without a cutoff.
     pub(super) fn plan(&mut self) -> Vec<SearchPlan> {
         let system = self.setting.places.system;
-        let first = self.setting.first_row_counts();
-        let cutoffs = RowCutoffs::new(self.setting.places, &first);
+        let first_row_counts = self.setting.first_row_counts();
+        let cutoffs = RowCutoffs::new(self.setting.places, &first_row_counts);
         let cutoffs = || cutoffs.as_ref().map_err(String::clone);
 
         let mut plans = self.plan_builtin_rules(&|entity| cutoffs()?.of_entity(entity));

@@ -1,5 +1,9 @@
 //! Keeps the results of each search apart, so that those of a postponed search can be withdrawn.
 //!
+//! A search adds to the evidence of each of its rules: its description as `grounds`, or else why it has ended early as
+//! `stop`, and the reasons why it is no proof as `obstacles`. A long search is *postponed*: it is repeated after the
+//! other methods, and the results of the repetition replace the first ones.
+//!
 //! The built-in rules have one search for each entity, and are proved only if none of these has an obstacle. For
 //! example, the search for `A` is postponed, and that for `B` tries only samples. Repeating the first withdraws "the
 //! search is not complete", but the obstacle of the second has to stay.
@@ -8,7 +12,8 @@ use super::plan::SearchPlan;
 use crate::evidence::RuleEvidence;
 use crate::rules::Builtin;
 
-/// The results of the search for one plan, including those of its stand-in with samples.
+/// The results of the search for one plan. If a smaller search that tries only some values (*samples*) has run in its
+/// place, they include the results of that one.
 pub(super) struct SearchRecord {
     pub(super) plan: SearchPlan,
     /// The reasons why the search is no proof.
@@ -20,6 +25,7 @@ pub(super) struct SearchRecord {
 }
 
 impl SearchRecord {
+    /// Adds all that keeps this search from proving a rule: its obstacles, and the reason for an early end.
     fn add_gaps_to(&self, rule: &mut RuleEvidence) {
         self.obstacles.iter().for_each(|reason| rule.add_obstacle(reason));
         if let Err(stop) = &self.end {
@@ -68,6 +74,7 @@ impl SearchRecords {
     /// Removes the results of the search with this index from the evidence of the rules for which it is repeated.
     pub(super) fn withdraw(&mut self, index: usize, repetition: &SearchPlan, evidence: &mut [RuleEvidence]) {
         let withdrawn = &mut self.0[index];
+        // The record keeps only the rules that are not searched again. `builtin` stands for all built-in rules.
         withdrawn.plan.builtin &= !repetition.builtin;
         withdrawn.plan.rules.retain(|rule| !repetition.rules.contains(rule));
         for rule in repetition.rules_in_check() {

@@ -6,6 +6,9 @@
 //!
 //! For example, a booking stores `seat` at its creation and never changes it. Then `Seat[self.seat]` is a reference, and
 //! each booking needs one seat. If a command could set `seat` again, one booking could depend on any number of seats.
+//!
+//! The *support* of an outcome is the rows that have to stay so that it has the same result. It has `lookups`, which
+//! know their rows by key, and *counted* rows, of which only the number is known.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -27,7 +30,7 @@ impl<'a> References<'a> {
         let mut by_entity = vec![Vec::new(); system.entities.len()];
         for (id, command) in system.commands.iter().enumerate() {
             for (index, outcome) in command.outcomes.iter().enumerate() {
-                // A step that changes nothing can be dropped from a run, so its guard needs no support.
+                // A step that changes nothing can be dropped from a run, so the rows that its guard reads need not stay.
                 if !outcome.changes_rows() {
                     continue;
                 }

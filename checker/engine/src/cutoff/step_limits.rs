@@ -1,5 +1,8 @@
 //! Decides when a search of arrangements gives up for its number of steps.
 //!
+//! An *arrangement* is one order of the stored values, such as `0 < price < limit`, and a search *expands* it by trying
+//! the commands in it. A search with *samples* tries only some values of a number, so it is smaller, but no proof.
+//!
 //! No search goes on beyond its `max_steps`. One that looks long is *postponed* before that, if its limits allow it: the
 //! other methods go first, and the search is repeated for the rules that they leave open.
 //!
@@ -65,7 +68,8 @@ impl StepLimits {
         match self.postponement {
             // Such a search is a proof, whose `max_steps` is at least `PROOF_STEPS`. So it passes this limit first.
             Postponement::IfCounting => COUNTING_SEARCH_STEPS,
-            // A search with samples replaces one that ends under `IfLong`, and the report describes only the former.
+            // A search postponed by `IfLong` has not reached this limit. But the report does not show its error: a
+            // search with samples runs in its place, and the report describes that one.
             Postponement::Never | Postponement::IfLong => self.max_steps,
         }
     }

@@ -1,7 +1,10 @@
 //! Withdraws the proofs of a search that has too few different values of a type.
 //!
-//! The maker of values may know only the examples of a Rust type. The search then lacks the arrangements in which more
-//! values differ. Its paths are real, but what it has not reached may still happen.
+//! Of a Rust type, the checker may know only the examples after `like`. If there are two, and a rule breaks only with
+//! three different values, the search misses that. Its paths are real, but what it has not reached may still happen.
+//!
+//! A *place* is a key, a field or an input. Places form a *class* if the declaration compares them or copies between
+//! them. A class *has run out* if it got fewer different values than the search needs, although its type may have more.
 
 use super::Cutoffs;
 use super::classes::ValueClasses;
@@ -11,14 +14,14 @@ use super::value_class::ValueClass;
 use crate::rules::{Builtin, RuleId};
 
 impl Cutoffs<'_, '_> {
-    /// Records an obstacle for each rule of a plan that depends on whether such values are equal.
+    /// Marks each rule of a search as unproved if it depends on a comparison within a class that has run out.
     pub(super) fn obstruct_for_too_few_values(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>) {
         if !classes.all.iter().any(|class| class.has_run_out) {
             return;
         }
 
-        // A search compares all that any of its rules compares. For a rule to which values are only copied, one value is
-        // as good as many, so it keeps its proof.
+        // `classes` was made for all rules of the search together, so the usage is analysed again for each alone. If
+        // neither that rule nor a command or view compares the values, one is as good as many, and the proof stands.
         for rule in plan.rules_in_check() {
             let usage = self.usage_for(rule);
             let names = classes.names(&|place| {
@@ -35,7 +38,7 @@ impl Cutoffs<'_, '_> {
     /// Analyses what the commands, the views and one rule do with values.
     fn usage_for(&self, rule: RuleId) -> PlaceUsage<'_> {
         let declared = self.setting.declared_rule(rule).map_or(&[][..], std::slice::from_ref);
-        // No other built-in rule compares two values of a world.
+        // `builtin` adds the comparisons of the built-in rules. Only this one compares two values of a world.
         let plan = SearchPlan { builtin: rule == Builtin::EventsRebuildRows.into(), ..SearchPlan::default() };
         PlaceUsage::new(self.setting.places, declared, &plan)
     }

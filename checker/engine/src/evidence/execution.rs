@@ -102,6 +102,7 @@ impl Evidence<'_> {
         let (lockstep, world) = self.start(system, uses_subject, &path.commands, &first).ok()?;
 
         let mut world = Arc::new(world);
+        // The number of each world of the path in the graph that `lockstep` builds as it executes and checks the steps.
         let mut worlds = vec![0];
         for (index, action) in path.actions.iter().enumerate() {
             let Some(after) = lockstep.step_from(worlds[index], &world, *action) else { break };
@@ -120,7 +121,8 @@ fn simulate(start: &Simulation<'_>, steps: &[RunStep], clock_start: i64) -> Plan
     let mut commands = Vec::new();
     let mut actions = Vec::new();
     let mut cells = Vec::new();
-    // No transaction is open between two steps of a run, although one step can execute several commands.
+    // The *settled* worlds are those in which no transaction is open, each under the number of actions before it.
+    // They lie between the steps of the run, and not between the several commands that one step can execute.
     let mut settled = BTreeMap::new();
 
     // The clock of an execution always begins at `clock_start`, so it has to catch up with that of the simulation.

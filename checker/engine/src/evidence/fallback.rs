@@ -4,7 +4,9 @@
 //! [`Evidence::fall_back_on`]. The bound is a declared one, or else one that the checker has derived for liveness.
 //!
 //! For example, a safety rule that is neither proved nor refuted is incomplete. If it holds in the bound `small`, it
-//! is reported as holding, with that bound as its *scope*, which says how far a verdict reaches.
+//! is reported as holding, with that bound as its *scope*, which says how far a verdict reaches. Its
+//! *extent* is then `Bound`. The others are `Unbounded` for a proof, `Example` for a path that decides the rule, and
+//! `Tried` for the few rows and values that a search without a bound has tried.
 
 use super::Evidence;
 use super::form::RuleForm;
@@ -30,8 +32,11 @@ impl Evidence<'_> {
         rules
     }
 
-    /// Returns true if a check within a bound would only test the built-in rules further. That is so if random runs have
-    /// taken the place of the exhaustive searches of a few rows, and have tested each rule that needs the bound.
+    /// Returns true if a check within a bound would only test the built-in rules further: each rule that needs the
+    /// bound is built in, and is tested already or has nothing to test.
+    ///
+    /// This applies only where random runs replace the exhaustive searches of a few rows, as with time or messages.
+    /// `searches_arrangements` is false there.
     pub(crate) fn needs_bound_only_as_test(&mut self) -> bool {
         !self.searches_arrangements
             && self.rules_for_bound().iter().all(|it| self.is_tested(*it) || self.is_needless_rows_come_back(*it))

@@ -87,9 +87,11 @@ impl Evidence<'_> {
         let names_bounds = !declared.within.is_empty();
         // One path is no example for a `reach` about coverage, which has no condition to search for.
         let has_example = searched_condition(declared).is_some() && self.has_path(id);
-        // A path may leave the bound, so only a search of that bound shows that it has an example. For a rule about
-        // other bounds the path is still worth reporting, and the plan judges the rule by their searches.
-        let needs_search = !has_example || self.setting.has_bound_named_by(declared);
+        // Take a `reach` with `within small`. A path that was found without a bound may leave `small`, so a check of
+        // `small` needs its search all the same. A check of another bound reports the path, and the plan judges the
+        // rule by the search of `small`.
+        let is_about_this_bound = self.setting.has_bound_named_by(declared);
+        let needs_search = !has_example || is_about_this_bound;
         match declared.kind {
             RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
             RuleKind::Eventually => {

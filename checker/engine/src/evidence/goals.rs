@@ -100,8 +100,9 @@ impl<'a> Evidence<'a> {
     /// Returns true if the examples are to come from a declared bound that is searched at the end of this check, as with
     /// `--unbounded`. Such examples have the user's own values.
     ///
-    /// A check that consists of runs and the solver alone finds them itself. That is the case with time or messages,
-    /// where the search of a bound can take far longer.
+    /// Without `searches_arrangements` there are no exhaustive searches of a few rows (`cutoff`), and runs and the
+    /// solver find the examples. That is the case with time or messages, where the search of a bound can take far
+    /// longer.
     fn leaves_examples_to_later_bound(&self) -> bool {
         self.setting.bound.is_some() && self.searches_arrangements
     }
@@ -202,6 +203,7 @@ impl<'a> Evidence<'a> {
     pub(crate) fn is_open_liveness(&self, index: usize) -> bool {
         let rule = &self.setting.system.rules[index];
         let id = RuleId::declared(index);
+        // A proof of liveness leaves a `rank`. It counts only once a path has reached the premise.
         let is_proved = self.rules[id.0].rank.is_some() && self.found.rulings[id.0].exercised > 0;
         rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(id) && !is_proved
     }

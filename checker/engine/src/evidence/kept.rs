@@ -127,7 +127,7 @@ impl Evidence<'_> {
                     file.problems.push((*line, problem));
                 }
             }
-            // The path may belong to the first rows of another bound.
+            // `run.first` is an index into the worlds in which runs start. A path from another bound may exceed them.
             if run.first < self.setting.first.len() {
                 self.kept.paths.push(run);
             }
@@ -235,6 +235,7 @@ impl Evidence<'_> {
         }
         for (rule, (line, measures)) in &self.kept.ranks {
             let evidence = &self.rules[RuleId::declared(*rule).0];
+            // The file's rank has not sufficed if the proof has needed a measure that it lacks, or has failed.
             let has_other_rank =
                 evidence.rank.as_ref().is_some_and(|rank| rank.iter().any(|it| !measures.contains(it)));
             if has_other_rank || evidence.failed_induction.is_some() {
@@ -247,6 +248,7 @@ impl Evidence<'_> {
     }
 
     fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
+        // Claims are about the system of the proofs. Unlike `setting.system`, that has the logs of the messages.
         let system = self.setting.places.system;
         let first = self.setting.first.iter().map(|world| (world, system.clock_start));
         let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));

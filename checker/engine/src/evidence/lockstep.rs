@@ -44,13 +44,15 @@ impl Evidence<'_> {
             first: [store.clone()].into(),
             limits: Limits::default(),
             bound: 0,
+            // No command is in flight.
             late: vec![0; system.entities.len()].into(),
+            // Symmetry reduction is neither requested, nor may a large search turn it on by itself.
             symmetry: false,
             no_symmetry: true,
             slicing: Slicing::default(),
             threads: 1,
             started: self.setting.started,
-            // The progress counts arrangements, not the worlds around each.
+            // The caller reports its own progress, so this execution gets a watch that nobody reads.
             watch: Arc::default(),
         });
 

@@ -1,14 +1,14 @@
 //! The record that all methods without a bound share. They only add to it, and the report follows from it.
 //!
 //! Take `always positive: all a in Account: a.balance >= 0`. At first the rule is *open*. Then either the induction adds
-//! its grounds, or a random run proposes a path. The path counts once [`Evidence::follow`] has executed it.
+//! a proof, or a random run proposes a path. The path counts once [`Evidence::follow`] has executed it.
 //!
 //! | term | meaning |
 //! |---|---|
 //! | place | a key, a field or an input, or a field of a record in one of them |
 //! | first world | a world in which runs start: the empty one, or one with the first rows of the bound |
 //! | cell | a command, the state of the row that it addresses (or none), and the outcome that answers |
-//! | basis | the addressed row as it was when a late command was issued |
+//! | basis | the addressed row as it was when a command was issued that is executed only later |
 //! | open rule | a safety rule that needs a verdict, and has neither a proof nor a counterexample |
 //! | search | here a search of arrangements (`cutoff`): a few rows, with one world for each order of their values |
 //!
@@ -98,7 +98,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) has_report: bool,
     /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
     pub(crate) searches_arrangements: bool,
-    /// The reason why random runs test the built-in rules, if no search does.
+    /// The reason, in words for the report, why no search of arrangements is complete or runs at all. If there is one,
+    /// random runs test the built-in rules.
     pub(crate) reason_for_runs: Option<&'static str>,
 
     /// The evidence for each rule, by [`RuleId`].

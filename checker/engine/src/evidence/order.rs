@@ -2,11 +2,17 @@
 //!
 //! The declared bounds come before all of these, because their paths are the shortest. The proofs for `migrate` and the
 //! refutation of mutants apply some of the methods, in the same order.
+//!
+//! A method can prove rules or seek paths. *Induction* asks the solver whether any step can break a rule. If the rule
+//! alone is too weak an assumption for that, an *inference* seeks further invariants. The worlds that runs have reached
+//! refute wrong guesses cheaply. The *whole* plan is that of a check which is restricted neither to one bound nor to
+//! the proofs.
 
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProofMethod {
-    /// Searches of arrangements, which prove a rule if it has a cutoff. The whole plan puts off one that is unlikely to finish.
+    /// Searches that visit one world for each order of the stored values. They prove a rule if it has a *cutoff*, a
+    /// number of rows that is enough for any number. The whole plan puts off a search that is unlikely to finish.
     Cutoffs,
     /// The searches that were put off.
     LongCutoffs,
@@ -15,18 +21,19 @@ pub(crate) enum ProofMethod {
     KeptPaths,
     RandomRuns,
     GuidedSearch,
-    /// Long runs of single rows under random policies.
+    /// Long runs of single rows, each with random priorities among the commands.
     Swarm,
     /// The swarm with ten times the work. If rows are related, it is another guided search, which goes on from the solver's
     /// paths. Its worlds refute guesses on which the wide inference would waste its budget.
     LongerSearch,
-    /// A rank or a hang for each liveness rule about one row.
+    /// Decides each liveness rule about one row, by a *rank* (numbers that fall while the row waits) or a *hang* (a
+    /// fair run in which it waits for ever).
     Progress,
     /// Searches with one row and more, and with the values that the analysis derives from the constants.
     SmallBounds,
     /// A longer search with one row, if that is a proof.
     OneRow,
-    /// Ends an induction that has let the runs go first, and asks for the worlds in which the induction fails.
+    /// Finishes an induction that was put off until after the runs, and asks for the worlds in which it fails.
     FailingSteps,
     /// Asks the solver for paths to the outcomes that no run has reached.
     PathsToOutcomes,
@@ -53,7 +60,7 @@ impl ProofMethod {
         Self::KeptPaths,
         Self::RandomRuns,
         Self::GuidedSearch,
-        // A limit that ends the inference then leaves something to act on.
+        // It precedes the inference, so that the report has a failing step even if a limit ends the inference.
         Self::FailingSteps,
         Self::Progress,
         Self::SmallBounds,
@@ -76,7 +83,8 @@ impl ProofMethod {
         Self::SkippedSteps,
     ];
 
-    /// Lists the methods of the whole plan, or those for a caller who has chosen between a bound and the proofs.
+    /// Lists the methods in their order, some of them only for the whole plan. `needs_one_row` is true if each command
+    /// and each rule concerns one row, and all rows begin alike.
     pub(crate) fn in_order(is_whole: bool, needs_one_row: bool) -> impl Iterator<Item = Self> {
         let mut all = Self::ALL;
         // The swarm leaves few false rules open, and one row has few guesses. So the wide inference goes first then.

@@ -32,7 +32,8 @@ impl Evidence<'_> {
     pub(crate) fn report(&mut self) -> Report {
         self.complete_evidence();
         let mut report = self.provisional_report();
-        let mut beyond = self.report.clone();
+        // The part that only a check without a bound has: notes, inferred invariants, and the scope of each rule.
+        let mut unbounded = self.report.clone();
         let provisional = std::mem::take(&mut report.rules);
 
         for (index, info) in rules_of(self.setting.system).iter().enumerate() {
@@ -47,7 +48,7 @@ impl Evidence<'_> {
             if rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id) {
                 Omissions::of_mut(&mut report).with_too_few_values.push(rule.name.clone());
             }
-            beyond.scopes.push((rule.name.clone(), scope));
+            unbounded.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
         }
 
@@ -66,8 +67,8 @@ impl Evidence<'_> {
         omissions.with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
         omissions.missing_solver.clone_from(&self.missing_solver);
 
-        beyond.notes.extend(self.notes_on_proofs());
-        report.unbounded = Some(beyond);
+        unbounded.notes.extend(self.notes_on_proofs());
+        report.unbounded = Some(unbounded);
         report.incomplete = self.incomplete(&report);
         report.bound_says = self.summary(&report);
         report.bound_says += &self.summary_of_liveness(&report);
@@ -135,6 +136,8 @@ impl Evidence<'_> {
         let subject = self.subject;
         let engine = self.setting.options.engine;
         let took = self.setting.started.elapsed();
+        // An *arrangement* is an order of the values, such as `price < limit`. `cutoff` searches one world for each,
+        // but not with time or messages. With lists or sets (`uses_elements`), runs replace most of its searches.
         let method = match (self.searches_arrangements, self.setting.uses_elements) {
             (false, _) => METHOD_WITH_RUNS,
             (_, true) => METHOD_WITH_LISTS,

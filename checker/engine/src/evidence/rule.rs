@@ -1,6 +1,8 @@
 //! The evidence for one rule.
 //!
-//! A rule is proved if it has grounds, no obstacle, no stop and enough values.
+//! A method that supports a rule adds a sentence on what it did to `grounds`. That is a proof unless something speaks
+//! against it: an entry in `obstacles`, a `stop`, or `too_few_values`. For example, a search that a limit has ended
+//! sets `stop`, and the rule stays unproved even if another search has left grounds.
 
 use crate::report::RuleReport;
 
@@ -19,13 +21,14 @@ pub(crate) struct RuleEvidence {
     pub(crate) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
     pub(crate) is_inductive: bool,
-    /// The measures of the rank that has proved a liveness rule, apart from the state.
+    /// For a liveness rule that is proved by a *rank*, which falls while a row waits: the numbers of which that rank
+    /// consists, apart from the state.
     pub(crate) rank: Option<Vec<String>>,
     /// The reason why induction did not prove the rule.
     pub(crate) failed_induction: Option<String>,
     /// True if the step in that reason, or a row before it, has several tenants.
     pub(crate) fails_with_mixed_tenants: bool,
-    /// True if the inference for the rule has reached a budget.
+    /// True if the search for invariants that would prove the rule has reached a budget.
     pub(crate) is_inference_cut: bool,
     /// The length of the shortest run that would decide the rule, but is too long to be executed.
     pub(crate) overlong_run: Option<u128>,

@@ -1,4 +1,7 @@
 //! The sentences of a report about the whole check: how many rules are proved, and why it is incomplete.
+//!
+//! `setting.system` is the system as declared. `setting.places.system` is the one about which proofs reason: the same,
+//! with logs of its messages. `setting.bound` is the bound whose first rows the check assumes.
 
 use super::Evidence;
 use crate::checklist::Finding;
@@ -102,8 +105,14 @@ impl Evidence<'_> {
         (declared, builtin)
     }
 
+    /// Chooses the rules to count. `searches_arrangements` is true if the check may use exhaustive searches of a few
+    /// rows (`cutoff`). It is false with time or messages, for example.
+    ///
+    /// | safety rules | with those searches | without them |
+    /// |---|---|---|
+    /// | some are declared | both kinds if a built-in rule is proved, else the declared ones | the declared ones |
+    /// | none is declared | both kinds | no rule |
     fn counted(&self, declared: &ProvedShare, builtin: &ProvedShare) -> Counted {
-        // The built-in rules are mentioned for their proofs only if the exhaustive searches of a few rows have run.
         let mentions_builtin = self.searches_arrangements && builtin.proved > 0;
         if declared.total > 0 && !mentions_builtin {
             return Counted::Declared;

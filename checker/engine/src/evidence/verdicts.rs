@@ -85,8 +85,9 @@ impl Evidence<'_> {
         }
 
         let holds = provisional.verdict == Verdict::Holds;
-        // A rule about coverage is met by many paths together, so its result has none.
-        if provisional.path.is_some() || form == RuleForm::Reachability && holds {
+        // A rule about coverage is met by many paths together, so its result has no `path`.
+        let is_met_by_paths = form == RuleForm::Reachability && holds;
+        if provisional.path.is_some() || is_met_by_paths {
             BestEvidence::Path
         } else if evidence.is_proof() {
             let lacks_premise = evidence.is_inductive && provisional.verdict == Verdict::Vacuous;
@@ -99,13 +100,15 @@ impl Evidence<'_> {
     }
 
     /// Returns true for a built-in safety rule that some method has tested, without being ended by a limit.
+    /// Each search or induction leaves its description in `grounds`.
     pub(super) fn is_tested(&self, id: RuleId) -> bool {
         let is_builtin = matches!(id.rule(), RuleRef::Builtin(_));
         let evidence = &self.rules[id.0];
         is_builtin && self.is_safety_rule(id) && evidence.stop.is_none() && !evidence.grounds.is_empty()
     }
 
-    /// Returns true if a safety rule lacks its proof only for want of values, and the user has not asked for proofs.
+    /// Returns true if a safety rule lacks its proof only because a search had too few values of some type, and the
+    /// user has not asked for proofs.
     ///
     /// Earlier releases pass such a rule, and only a counterexample may change their exit code of 0. So it holds for the
     /// values tried, and the headline counts it as not proved.

@@ -1,9 +1,12 @@
 //! All paths that follow a *pattern*, as one formula.
 //!
-//! The pattern lists the outcomes in the order in which runs first get to them: `Open, Apply, Offer, Accept`. In one *pass*,
-//! a path may take each of these for each row, or leave it out. So one pass with two rows has `Open(1), Apply(1), Apply(2),
-//! Offer(1), Offer(2), Accept(2)`, and only a step against that order needs another. The formula of a pass is about as large as
-//! that of one free step, and the solver need not try the orders of steps that do not matter.
+//! The pattern lists the outcomes in the order in which runs first get to them: `Open, Apply, Offer`. In one *pass*, a
+//! path may take each of these for each row, or leave it out. So `Open(1), Open(2), Apply(2), Offer(2)` fits one pass,
+//! but an `Apply(1)` after it needs a second. The formula of a pass is about as large as that of one step that may be
+//! any command, and the solver need not try the orders of steps that do not matter.
+//!
+//! A *loop* repeats a *round*, which is one outcome or a whole pass. If a path takes `Apply` 100 times to raise a
+//! counter, the formula has the first and the last round, and only counts the 98 *skipped* ones between them.
 
 use super::claims::StepId;
 use super::model::SolverModel;
@@ -61,7 +64,8 @@ impl<'a> SymbolicPath<'a> {
         Self { script, start, rounds: Vec::new(), skipped: Vec::new() }
     }
 
-    /// Returns the number of values that one pass computes for each field.
+    /// Estimates the size of one pass. Each outcome has a step for each key of its entity, and each step counts once
+    /// for each key, or for each list element of the script if those are more.
     pub(super) fn cost_of_pass(&self, pattern: &[StepId]) -> usize {
         let system = self.script.places.system;
         let keys = pattern.iter().map(|(command, _)| self.script.named[system.command(*command).entity.0].len());

@@ -13,8 +13,9 @@ use crate::rules::RuleId;
 use selvedge_smt::guesses::candidates::Breadth;
 use std::mem::take;
 
-/// The ranges of guesses of the plain inference, and of the wide one.
+/// The ranges of guesses of the plain inference: invariants with at most one premise, over one row or two.
 pub(super) const PLAIN: [Breadth; 2] = [Breadth::Plain, Breadth::Pairs];
+/// Those of the wide inference: more conditions, totals over entities, and several premises over up to three rows.
 const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
 
 /// Something that the plan can ask of the solver.
@@ -26,10 +27,15 @@ pub(crate) enum SolverTask {
     },
     /// Ends a postponed induction, and asks for the worlds in which the induction fails.
     FailingSteps,
+    /// Guesses and proves invariants from the ranges of `PLAIN`.
     PlainInference,
+    /// Derives linear inequalities between the numbers of one row, such as `padding - fill <= 8`.
     PolyhedralInference,
+    /// Guesses and proves invariants from the ranges of `WIDE`.
     WideInference,
+    /// Asks for the paths that the coverage still lacks.
     PathsToOutcomes,
+    /// Asks for the paths that rules still lack, such as a counterexample or a path to a premise.
     PathsForRules,
     /// Proves the liveness rules about one row, or seeks their hangs.
     Ranks,
@@ -48,7 +54,7 @@ pub(super) enum LastRankSearch {
 }
 
 impl<'a> Prover<'_, 'a> {
-    /// Carries out a task. A note tells if that fails.
+    /// Carries out a task. If that fails, the report gets a note with the reason.
     pub(crate) fn carry_out(&mut self, task: SolverTask) {
         // Failures get their reasons even after the solver has ended: `explain_failures` can do without it.
         if self.state.has_ended && task != SolverTask::FailingSteps {

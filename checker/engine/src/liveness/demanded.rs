@@ -1,8 +1,11 @@
 //! Checks a liveness rule on a graph whose caller says which infinite runs count, as the search over zones does.
 //!
-//! The caller's *demands* are Streett pairs: a cycle that visits a request must also visit a response. An *obligation*
-//! starts in a world in which the premise holds and the goal is still to come. A violation is a *lasso*: a stem, and a
-//! cycle that never fulfils the obligation.
+//! Each of the caller's *demands* marks some worlds as *requests* and some as *responses* (a Streett pair), with one
+//! `Recurrence` for each world. A cycle that visits a request counts only if it also visits a response. To demand that
+//! an enabled timer fires, the requests are where it is enabled, and the responses are where it fires.
+//!
+//! For `P leads to Q`, an *obligation* starts in a world in which `P` holds and `Q` is still to come. A violation is a
+//! *lasso*: a finite path (the *stem*), and then a cycle that never fulfils the obligation.
 
 use crate::limits::Stop;
 use crate::liveness::budget::{SearchBudget, USUAL_INTERVAL};
@@ -53,6 +56,7 @@ pub(crate) fn find_runs(
     let budget = SearchBudget::new(&reason_to_end, USUAL_INTERVAL);
     let parts = [graph];
     let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Err(RunSearchError::Stopped(Stop::Memory)) };
+    // A rule about each row of an entity is checked once for each key, and any other rule once.
     let keys = rule.entity.map_or_else(|| vec![None], |entity| graph.keys(entity).into_iter().map(Some).collect());
 
     let mut found = RunFindings::default();

@@ -1,4 +1,4 @@
-//! Executes and judges the steps of a model. Nothing here is compiled again for each store.
+//! Executes and judges the steps of a stateright model. It is not generic, so it is compiled once for all stores.
 //!
 //! A [`Lockstep`] executes steps and evaluates the rules, and remembers the worlds that it has seen. stateright repeats
 //! steps, in any order and on several threads, and expects equal results. So each step gets a `Lockstep` of its own.
@@ -132,6 +132,7 @@ impl ModelSteps {
     fn take_violations(&self, lockstep: &Lockstep) -> BTreeMap<String, String> {
         let mut violations = BTreeMap::new();
         for (index, record) in lockstep.take_records().into_iter().enumerate() {
+            // A safety rule is violated where it is `decided`, and where it cannot be evaluated (`meaningless`).
             if record.decided.or(record.meaningless).is_some() && self.decides(RuleId(index)) {
                 violations.insert(self.rule_names[index].clone(), record.detail);
             }

@@ -1,4 +1,8 @@
-//! Searches within bounds that the user has not declared. The choice of such a bound must never cause a violation.
+//! Searches within *derived* bounds, which the checker makes up, such as `bound derived { Seat: 2; }`.
+//!
+//! The choice of such a bound must never cause a violation. Each of its runs is real, so a finite path counts. An
+//! endless run may not: an order stays unpaid forever if the bound lacks the one amount that `Pay` accepts. With all
+//! amounts, a fair `Pay` would end that run, so the liveness rule is left undecided.
 
 use super::budget::{BoundBudget, FOR_PATHS, SHORT, caches_steps};
 use super::methods::Methods;
@@ -45,7 +49,7 @@ impl PlanRun<'_> {
         }
     }
 
-    /// Tries to visit all that one row can reach.
+    /// Tries to visit all that one row can reach, if the bound has every run of a row. That proves rules about one row.
     pub(super) fn visit_one_row(&self, evidence: &mut Evidence<'_>) {
         if let Some(derived) = small_bound(evidence, 1).filter(DerivedBound::has_every_run) {
             self.search_small_bound(evidence, &derived, FOR_PATHS);
@@ -98,8 +102,8 @@ impl PlanRun<'_> {
     }
 }
 
-/// Returns an engine that obeys a limit of worlds. Where `Exact` does not cache steps, it tests that the rows are
-/// independent, and that test ignores the limit.
+/// Returns an engine that obeys a limit of worlds. `Exact` does so with related rows or time (`caches_steps`). In any
+/// other system it tests that the rows are independent, and that test ignores the limit.
 pub(super) fn limited_engine(system: &System) -> EngineChoice {
     if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk }
 }

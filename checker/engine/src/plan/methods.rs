@@ -1,4 +1,13 @@
 //! The methods without a bound as the plan sees them: when each is needed, and how it is applied.
+//!
+//! `evidence/order.rs` lists the methods. These terms occur here:
+//!
+//! - A rule is *open* until it is proved or refuted.
+//! - An *arrangement* stands for all worlds whose values have the same order. `Cutoffs` proves a rule by searching the
+//!   arrangements of a few rows.
+//! - A *rank* proves a liveness rule, by numbers that fall while a row waits. A *hang* refutes one: it is a run on
+//!   which a row waits forever.
+//! - A *cell* is an outcome of a command in one state of its row.
 
 use super::ProofMethod;
 use crate::cutoff::{Cutoffs, SearchRecords};
@@ -16,6 +25,7 @@ pub(super) struct Methods<'e, 'a> {
     pub(super) is_one_row_visited: bool,
     /// The number of cells that runs had reached at the last search for hangs.
     cells_for_hangs: Option<usize>,
+    /// The runs that earlier methods have found, on which later ones build.
     corpus: RunCorpus,
     searches: SearchRecords,
     #[cfg(feature = "solver")]
@@ -75,8 +85,8 @@ impl<'e, 'a> Methods<'e, 'a> {
         }
     }
 
-    /// Applies a method that searches no bound; `attempt.rs` applies the others. Only the whole plan (`is_whole`) lets a
-    /// method put off its long work.
+    /// Applies a method that searches no bound; `attempt.rs` applies the others. `is_whole` is false if the
+    /// caller has chosen between a bound and the proofs. Only if it is true may a method put off its long work.
     pub(super) fn apply(&mut self, method: ProofMethod, is_whole: bool) {
         self.evidence.setting.options.watch.begin(Stage::Worlds, None);
         match method {
@@ -116,7 +126,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     fn search_arrangements(&mut self, may_be_postponed: bool) {
         self.cutoffs().search_arrangements(may_be_postponed);
 
-        // These runs take the place of the searches that lists rule out.
+        // No search of arrangements decides a rule that depends on a list or a set, so random runs test those.
         if self.evidence.setting.uses_elements {
             self.runs().run_randomly();
         }
@@ -124,7 +134,7 @@ impl<'e, 'a> Methods<'e, 'a> {
 
     #[cfg(feature = "solver")]
     fn use_solver(&mut self, method: ProofMethod, is_whole: bool) {
-        // A time limit that ends the runs must leave the proofs.
+        // With a time limit, the induction is not put off: the runs before it could use up all the time.
         let may_be_postponed = is_whole && self.evidence.setting.options.limits.time.is_none();
         let task = match method {
             ProofMethod::Induction => SolverTask::Induction { may_be_postponed },

@@ -64,10 +64,11 @@ use std::fmt;
 pub struct CheckPlan<'a> {
     rules: &'a [String],
     observer: Option<&'a dyn Fn(&PlanProgress<'_>)>,
-    /// Uses either a bound or the proofs, whatever the options say.
+    /// True if the check either searches one bound or tries the proofs, but not both, even without `Options::bound`.
     is_restricted: bool,
+    /// Gets the new text of the proof file.
     keeper: Option<&'a dyn Fn(&str)>,
-    /// The names of the methods that the scoreboard has switched off.
+    /// The methods that `without_methods` has switched off, by the ends of their names.
     omitted_methods: &'a [String],
 }
 

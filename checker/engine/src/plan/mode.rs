@@ -1,7 +1,7 @@
 //! The four modes of a check, which differ in the methods that they apply and in their order.
 //!
-//! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
-//! need no bound: proofs, random runs and searches of derived bounds.
+//! An *attempt* is one pass of all methods that need no declared bound: proofs, random runs, and searches of bounds
+//! that the checker derives itself.
 
 use super::CheckPlan;
 use crate::options::Options;
@@ -12,8 +12,8 @@ use selvedge_spec::ir::System;
 pub(super) enum Mode {
     /// The default if bounds are declared. It searches all of them, and makes attempts for what they leave open.
     BoundsThenProofs,
-    /// The mode of `--bound NAME`. It searches that bound. Further bounds only add the coverage that it lacks, and an
-    /// attempt only replaces a search that had too few slots for its messages.
+    /// The mode of `--bound NAME`. It searches that bound. Further bounds only add the coverage that it lacks. An
+    /// attempt is made only in place of a search that had too little room for the messages in flight.
     OneBound,
     /// The mode of `--unbounded`, and the default if no bound is declared. It makes one attempt. If bounds are declared,
     /// it then rechecks the rules about which they may say more.
@@ -23,7 +23,8 @@ pub(super) enum Mode {
 }
 
 impl Mode {
-    /// Chooses the mode. A restricted plan behaves as if the options named a bound.
+    /// Chooses the mode. The functions that take only `Options` have a *restricted* plan, which either searches one
+    /// bound or tries the proofs, as if the options named a bound.
     pub(super) fn of(plan: CheckPlan<'_>, system: &System, options: &Options) -> Self {
         let is_restricted = plan.is_restricted || options.bound.is_some();
         let begins_with_proofs = options.unbounded.enabled || system.bounds.is_empty();

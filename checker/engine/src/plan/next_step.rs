@@ -2,6 +2,8 @@
 //! if that does not apply. The first advice wins.
 //!
 //! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
+//! `Omissions` is the part of a report that says what the check could not do. For example, `with_kept_proofs` names
+//! the rules with a kept proof. A *derived* bound is one that the check has made up, and that a user can declare.
 
 use super::declared_bounds::command_with_full_inbox;
 use super::liveness::KEPT_GROWING;
@@ -38,7 +40,8 @@ fn raise_limit(report: &Report, options: &Options) -> Option<String> {
     let reasons: Vec<_> = report.incomplete.iter().chain(undecided.map(|rule| &rule.detail)).collect();
     let has = |stop: Stop| reasons.iter().any(|reason| reason.contains(stop.reason()));
 
-    // If these two end the solver, only a note says so, and a rule keeps the reason that it had before.
+    // An interruption or a timeout that ends the solver shows only in a note, and not in `reasons`. So these two are
+    // also tested directly.
     let is_interrupted = has(Stop::Interrupted) || options.watch.is_interrupted();
     let is_late = has(Stop::Time) || limits.time.is_some_and(|time| report.seconds >= time.as_secs_f64());
 
@@ -180,6 +183,7 @@ fn allow_outcome(report: &Report) -> Option<String> {
 /// Advises on a declared rule whose premise no path has reached, or that no bound has decided.
 fn decide_rule(report: &Report) -> Option<String> {
     let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
+    // Such a detail ends with ", since the fair commands keep changing " and the names of these fields.
     if let Some((_, counters)) = rule.detail.split_once(KEPT_GROWING) {
         return Some(format!(
             "give {counters} fewer values; or check only your other rules and the outcomes, with `{}`",

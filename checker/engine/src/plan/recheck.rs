@@ -68,10 +68,14 @@ fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool
     let is_resettable = report.declaration.system.entities.iter().any(|entity| entity.is_resettable);
     match rule.kind {
         Kind::Builtin if rule.name == Builtin::RowsComeBack.name() => is_resettable,
+        // `Tried` means that the verdict covers only the rows and values that were tried. A bound may reach more.
         Kind::Builtin => is_about_coverage(&rule.name) && extent == Some(Extent::Tried),
-        // The example may lie beyond the bounds that the rule names.
+        // A path has decided the rule, but it may lie outside the bounds that the rule names after `within`.
         _ if extent == Some(Extent::Example) => !bounds_named_by(report, &rule.name).is_empty(),
-        // A proved rule that does not hold lacks its premise.
-        _ => extent != Some(Extent::Unbounded) || !has_one_start || !holds,
+        _ => {
+            let is_proved_for_all_bounds = extent == Some(Extent::Unbounded) && has_one_start;
+            // A proved rule that does not hold is vacuous: no run has reached its premise, but a bound may.
+            !is_proved_for_all_bounds || !holds
+        }
     }
 }

@@ -38,7 +38,8 @@ pub struct RefutationPlan {
     chosen: Option<Bound>,
     /// The other declared bounds.
     others: Vec<Bound>,
-    /// They are derived only once, because that analyses the declaration again.
+    /// Small bounds that the checker derives itself. All mutants share them, because deriving a bound analyses the
+    /// declaration again.
     derived: Vec<Bound>,
     has_runs: bool,
 }
@@ -127,7 +128,8 @@ impl RefutationPlan {
                 found = self.refute_within(declaration, bound, share, &universal_rules)?;
             }
         }
-        for method in ProofMethod::in_order(true, false) {
+        let (is_whole_plan, needs_one_row) = (true, false);
+        for method in ProofMethod::in_order(is_whole_plan, needs_one_row) {
             if !found.is_empty() || bound_free_rules.is_empty() {
                 break;
             }
@@ -198,7 +200,9 @@ fn violated(report: Report, rules: &[String]) -> Vec<String> {
     violated.map(|rule| rule.name).filter(|name| rules.contains(name)).collect()
 }
 
-/// Returns true if a run can refute a rule. Runs are finite, keep no bound, and have no commands in flight.
+/// Returns true if a random run can refute a rule. A run is finite, so it refutes only `always` and `never`. It keeps
+/// to no bound, which rules out `within`. It has no commands in flight, so a rule must not read `basis`: the row as it
+/// was when such a command was issued.
 fn needs_no_bound(rule: &Rule) -> bool {
     let reads_basis = matches!(&rule.body, RuleBody::Step(body) if body.reads_basis());
     matches!(rule.kind, RuleKind::Always | RuleKind::Never) && rule.within.is_empty() && !reads_basis

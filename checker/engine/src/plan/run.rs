@@ -26,6 +26,7 @@ pub(super) struct PlanRun<'a> {
     pub(super) plan: CheckPlan<'a>,
     pub(super) declaration: &'a Declaration,
     pub(super) options: &'a Options,
+    /// Creates the system under check.
     pub(super) make: MakeSubject<'a>,
     pub(super) started: Instant,
     pub(super) mode: Mode,
@@ -34,6 +35,8 @@ pub(super) struct PlanRun<'a> {
     pub(super) proof_entries: Vec<String>,
 }
 
+/// Applies the methods of a plan, and returns the report. If the plan has a `keeper` and no rule is violated, that
+/// function gets the new text of the proof file.
 pub(super) fn check(
     plan: CheckPlan<'_>,
     declaration: &Declaration,
@@ -71,6 +74,7 @@ impl PlanRun<'_> {
                 self.search_other_bounds(Effort::Long)?;
                 self.attempt_beyond_each_bound()
             }
+            // `Short` spends a small part of the budget, which is enough for most bounds, and `Long` all of it.
             Mode::BoundsThenProofs => {
                 self.search_chosen_bound()?;
                 self.search_other_bounds(Effort::Short)?;

@@ -125,6 +125,8 @@ impl CheckRun<'_> {
     /// than it might. For zones that have used it, they name its assumption, which [`method_text`] does not.
     fn remark_on_symmetry(&self, explored: &Explored) -> String {
         let obstacles = explored.symmetry_obstacles.join("; ");
+        // `of_counts` is the method itself, or for zones the search without clocks if the report has its counts.
+        // `Classes` and `Symmetry` are the methods with symmetry reduction, and the obstacles say what has limited it.
         let reason = match explored.method.of_counts() {
             Method::Classes { .. } if !obstacles.is_empty() => {
                 return format!("; not all keys were swapped: {obstacles}");

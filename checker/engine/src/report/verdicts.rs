@@ -1,7 +1,9 @@
 //! Turns the results of a search into the verdict of each rule. An `index` is the number in a [`RuleId`].
 //!
-//! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one. A rule
-//! is *open*, and so incomplete, if zones (the search with clocks) or inexact messages leave its result in doubt.
+//! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one. A
+//! rule is *open*, and so incomplete, if zones (the search with clocks) or *inexact messages* leave its result in
+//! doubt. Messages are inexact if more of them wait than the bound has room for: the search then forgets their order
+//! and number, and may find a path that no real run takes.
 //!
 //! A *ruling* is the result of the search for one rule:
 //!
@@ -98,11 +100,13 @@ impl RuleVerdicts<'_> {
         body.premise.is_none() && body.nested.is_empty() && matches!(goal, Expr::Implies(..))
     }
 
-    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages, or its path
-    /// ends with steps that are undone.
+    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages, or its
+    /// path ends within a transaction that is then rolled back.
     pub(super) fn inexact_messages(&self, index: usize) -> Option<String> {
         let system = &self.run.declaration.system;
         let ruling = &self.explored.rulings[index];
+        // Merging equal messages can hide a run that waits forever. So for a rule about such runs, even the absence of
+        // a path proves nothing.
         let is_about_runs = match RuleId(index).rule() {
             RuleRef::Builtin(rule) => rule == Builtin::RowsComeBack && ruling.exercised > 0,
             RuleRef::Declared(declared) => system.rules.get(declared).is_some_and(|rule| {

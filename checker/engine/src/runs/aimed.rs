@@ -1,7 +1,9 @@
 //! Random runs that aim at one command.
 //!
-//! A fault of a command often shows only beside rows that need many steps of their own, and a plain run rarely has both.
-//! So an aimed run begins with a short run to any outcome, and goes on with just the commands that lead to its aim.
+//! A fault of a command often shows only if other rows exist that need many steps of their own. Suppose that `Refund`
+//! goes wrong only once another order is shipped: a plain random run rarely gets both orders that far. So an aimed run
+//! begins with a known short run to any outcome, such as that of `Ship`. It goes on at random, but with just the
+//! commands of a short run to its *aim*, such as `New`, `Pay` and `Refund`.
 
 use super::RandomRuns;
 use super::inputs::RandomInputs;
@@ -13,7 +15,7 @@ use selvedge_spec::ir::{CommandId, System};
 /// The random commands after the short run.
 const COMMANDS: usize = 24;
 
-/// The difference between a row and its twin.
+/// The difference between a row and its *twin*, the near copy that `with_twins` creates.
 #[derive(Clone, Copy, PartialEq)]
 enum TwinDifference {
     Tenant,

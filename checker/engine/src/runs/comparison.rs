@@ -37,11 +37,14 @@ pub(crate) struct Comparison {
 /// If the declaration is too large.
 pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Result<Comparison, CommandError> {
     let report = with_runs(declaration, &Options::default(), make, |mut runs| {
+        // The coverage is recorded for `unexecuted`, but only a fault of the code ends the runs early.
         runs.evidence.select(&|name| concerns_code(name) || name == Builtin::EveryOutcomeReached.name());
         runs.evidence.seek_only(&concerns_code);
         runs.evidence.prepare()?;
         runs.corpus.idle_share = Some(IDLE_SHARE);
 
+        // In turn: the paths of the proof file, random runs, paths to each value of each part of a guard, and
+        // variations of short runs.
         runs.follow_kept_paths();
         runs.run_up_to(RUNS);
         runs.cover_guards();
@@ -61,7 +64,7 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
     })
 }
 
-/// Names the written outcomes that have not answered. Unlike the coverage, it also has those that need no path.
+/// Names the written outcomes that have not answered, even those that the declaration exempts from coverage.
 fn unexecuted(report: &Report) -> Vec<String> {
     let system = report.declaration.system.as_declared();
     let answered: BTreeSet<_> = report.coverage.reached.cells.iter().map(|(id, _, outcome)| (*id, *outcome)).collect();

@@ -38,7 +38,8 @@ pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<Tim
     let found = with_runs(declaration, options, &interpreter, |mut runs| {
         runs.evidence.read_proof_file();
         runs.evidence.select(&is_about_coverage);
-        // While this flag is true, runs may leave goals to exhaustive searches. None follows here.
+        // In a check, runs may leave goals to the exhaustive searches of a few rows (`cutoff`). This says that no such
+        // search follows.
         runs.evidence.searches_arrangements = false;
 
         runs.follow_kept_paths();
@@ -49,8 +50,9 @@ pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<Tim
     found.unwrap_or_default()
 }
 
-/// Executes the possible steps of some runs, and varies them, until a declared safety rule breaks. Only the violations of
-/// the report have a meaning.
+/// Seeks a violation of a declared safety rule along `seeds`, which are runs of another system. Steps that are
+/// impossible in this one are skipped. With `RunEffort::Longest`, random runs and the guided search then go on from the
+/// seeds. Only the violations in the report have a meaning.
 ///
 /// # Errors
 /// If the declaration is too large.
@@ -71,6 +73,7 @@ pub fn seek_violation_from(
     })
 }
 
+/// Executes a run to learn the instant of each command.
 fn timed(setting: &Setting<'_>, run: &Run) -> TimedRun {
     let mut simulation = setting.simulation(run.first);
     let mut commands = Vec::new();
@@ -81,6 +84,7 @@ fn timed(setting: &Setting<'_>, run: &Run) -> TimedRun {
     TimedRun { first: run.first, commands }
 }
 
+/// Turns the instants of a run into waits between its commands.
 fn with_waits(setting: &Setting<'_>, run: &TimedRun) -> Run {
     let mut now = setting.system.clock_start;
     let mut steps = Vec::new();

@@ -46,8 +46,9 @@ impl Duty<'_> {
         }
     }
 
-    /// Returns a request if the duty is enabled in a node, and a response if the node excuses a run from it. Only weak
-    /// fairness is excused by being disabled.
+    /// Returns what a visit to a node means for the fairness of a cycle that never does the duty. Such a cycle is fair
+    /// if it visits no *request*, a node in which the duty is enabled, or some *response*, a node that excuses it. A
+    /// node in which the duty is disabled excuses weak fairness, but not strong fairness.
     pub(super) fn recurrence_in(&self, model: &TimedModel<'_>, node: &RunNode) -> Recurrence {
         let is_enabled = self.is_enabled(model, node);
         // An open transaction only lets other commands wait. It does not excuse them.

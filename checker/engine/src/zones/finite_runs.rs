@@ -1,13 +1,15 @@
 //! Checks the rules that a finite run decides: searches zones, and seeks a real run for each observation.
 //!
-//! An observation without a real run is a *doubt*. While a verdict depends on one, the search is repeated more
-//! precisely. Each complete search has every real run, so the last complete one gives the result. A repetition that a
-//! limit cuts off proves nothing, and does not replace the search before it.
+//! A *zone* stands for many values of the clock and the stored instants, such as all with `now <= expires`. *Widening*
+//! keeps the zones few: it forgets the distances between instants beyond a multiple of the largest constant, its
+//! *reach*. So a search has every *real run*, one with concrete instants, but may have impossible ones too.
 //!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. *Widening*
-//! forgets the distances between instants beyond a multiple of the largest constant, its *reach*. For example, zones
-//! that have forgotten which of two old deadlines is earlier may show a violation that no real instants allow. A
-//! greater reach can remove that doubt.
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. One without a
+//! real run is a *doubt*. For example, zones that have forgotten which of two old deadlines is earlier may show a
+//! violation that no real instants allow. A greater reach can remove that doubt.
+//!
+//! While a verdict depends on a doubt, the search is repeated more precisely, and the last complete one gives the
+//! result. A repetition that a limit cuts off proves nothing, and does not replace the search before it.
 
 use super::branch::DeclinedItem;
 use super::control::WorkLimit;
@@ -47,7 +49,8 @@ impl ZoneCheck<'_> {
         for (level, reach) in REACHES.into_iter().enumerate() {
             let is_first = level == 0;
             let precision = Precision { reach, doubted: &doubted, budget };
-            // The first search has every real run, so the later ones can add no drift.
+            // The first search has every real run, so it finds each *drift*: a command that may move an instant beyond
+            // the range of `Timestamp`.
             let search = if is_first {
                 search_until_drifts_are_known(model, prober, &precision, &mut self.work)?
             } else {

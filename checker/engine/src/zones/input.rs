@@ -1,7 +1,11 @@
 //! The commands, timers and rules from which a model is built, and their names in messages.
 //!
+//! A *model* describes the steps of a bound for the search with zones. A *branch* is one way in which a command or a
+//! rule can go: a command with the guard `now <= self.expires` has one before that instant and one after it.
+//!
 //! The *index* of a command is its position in [`Task::commands`], where a declared command appears once for each
-//! input of the bound. A model of one independent row executes only some of them, but keeps their indices.
+//! input of the bound: `Expire(1)` and `Expire(2)` have two indices and one `CommandId`. If rows do not affect each
+//! other, a model may have only the commands to one row. They keep their indices.
 
 use super::branch::{Branch, BranchOf, RuleParts};
 use crate::rules::compiled::CompiledRules;
@@ -22,7 +26,7 @@ pub(super) struct DelayedTimer<'a> {
     pub(super) command: CommandId,
     pub(super) entity: EntityId,
     pub(super) key: &'a Value,
-    /// The longest time for which it stays due.
+    /// The `delay`: the longest time for which it may be due without firing.
     pub(super) limit: i64,
 }
 

@@ -1,11 +1,13 @@
 //! Checks the rules about runs of a timed system. Only runs in which time passes without end count.
 //!
-//! Every real run follows a path of a complete [`RunGraph`], so a rule holds if no fair cycle there violates it. A
-//! finding in the graph counts only with a real run. Without one it is a *doubt*, and a finer graph is tried.
+//! A node of a [`RunGraph`] stands for many worlds, which differ only in values that depend on the clock. Every real
+//! run follows a path of the complete graph, so a rule holds if no fair cycle there violates it. The converse is false.
 //!
-//! The search for cycles numbers both the nodes and the edges of the graph as its *worlds*. It finds a violation as a
-//! *lasso*: a stem, and a cycle that repeats forever. A *route* is a path of the graph whose instants are yet to be
-//! chosen.
+//! Take `Held leads to Released`. The graph may have a *lasso*: a stem to a held seat, and a cycle that never releases
+//! it. That is only a *route*, a list of steps (*legs*) without instants. It is a counterexample once instants are
+//! found at which the steps really execute. Until then it is a *doubt*, and a finer graph is tried.
+//!
+//! The search for cycles numbers both the nodes and the edges of the graph, so a `WorldId` here can be either.
 
 use super::branch::DeclinedItem;
 use super::model::TimedModel;
@@ -21,7 +23,8 @@ use crate::search::Observation;
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RunBody;
 
-/// The precisions that are tried, until every finding is confirmed.
+/// The precisions that are tried, until every finding is confirmed. A graph forgets distances in time beyond `reach`
+/// times the largest constant, and has fewer nodes with `rounds_limits`.
 const PRECISIONS: [GraphPrecision; 3] = [
     GraphPrecision { reach: 2, rounds_limits: true },
     GraphPrecision { reach: 8, rounds_limits: true },
@@ -160,8 +163,8 @@ impl ZoneCheck<'_> {
         Ok(())
     }
 
-    /// Seeks a real run to one of the worlds in which an obligation of a rule starts. Without such worlds the rule is
-    /// vacuous, and there is nothing to confirm.
+    /// Seeks a real run to one of the `starts`, the worlds in which a rule begins to wait for its goal. Without such
+    /// worlds the rule is vacuous, and there is nothing to confirm.
     fn confirm_exercised(
         &mut self,
         model: &TimedModel<'_>,

@@ -1,10 +1,11 @@
-//! Locations: shapes, each with the facts that a search needs about all its zones.
+//! Computes and caches what the search over time needs to know about some rows, whatever their instants are.
 //!
-//! A *shape* is a world's rows with a *slot* for each value that depends on the clock. Each slot has a variable, and a
-//! *zone* is a set of values of these variables and of `now`.
+//! Take the row `Hold[1]` in `Open`, with `placed = 9:00`. Its *shape* is that row with a blank, a *slot*, in place of
+//! 9:00. A variable `x` stands for the slot, and a *zone* is a set of values of `x` and `now`, such as `now - x <= 3s`.
+//! A *location* is a shape with the facts that are true in all its zones.
 //!
-//! For example, a timer has a `delay` of 5s, and the variable `x` is the instant since which it is due. The location
-//! then has the limit `now - x <= 5s`, which timed automata call an invariant.
+//! The instant `y` since which a timer is due has a slot too. If the timer has a `delay` of 5s, the location has the
+//! limit `now - y <= 5s`, which timed automata call an invariant.
 
 use super::cases::all_cases;
 use super::input::ModelInput;
@@ -15,7 +16,8 @@ use crate::support::fast_map::Map;
 use selvedge_spec::ir::{CommandId, EntityId, StateId};
 use std::rc::Rc;
 
-/// The number of a *place*: a set of variables that widening treats alike. The start of the clock has the place 0.
+/// The number of a *place*: a set of variables with one meaning, such as `placed` in all holds that are `Open`. The
+/// search learns for each place the constants with which it is compared, and `widening` forgets limits beyond them.
 pub(super) type TimePlace = usize;
 
 /// The properties that the slots of a place share.
@@ -48,7 +50,8 @@ pub(super) struct Locations {
 }
 
 impl Locations {
-    /// Returns the location of a shape, which is computed at the first call.
+    /// Returns the location of a shape, which is computed at the first call. `is_first` says that runs can start in the
+    /// shape, and so is the same in each call with this `id`.
     pub(super) fn get(
         &mut self,
         input: &ModelInput<'_>,

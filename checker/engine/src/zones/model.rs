@@ -5,8 +5,12 @@
 //! stores `expires` as the variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome
 //! and, if it changes something, its *arrival*: the next shape with the values of its variables.
 //!
-//! The branches of a shape cover all values of its variables, so they are computed once and kept. No number of a branch
-//! is used twice, because searches keep tables by these numbers.
+//! The branches of a shape cover all values of its variables, so they are computed once and kept. A model never gives
+//! two branches the same `id`, because searches keep tables by it.
+//!
+//! Two options save work. *Sorting* is symmetry reduction: it renames the keys after each step, so that shapes which
+//! differ only in their keys become one. In a large model, shapes that agree in the rows of a step share that step
+//! through a cache.
 //!
 //! A command is named by its index among the commands of the bound, which lists it once for each input.
 
@@ -99,8 +103,9 @@ impl<'a> TimedModel<'a> {
         self.branch_count
     }
 
-    /// Returns true if at most [`ModelOptions::uncached_branches`] were created before this branch. It only decides how
-    /// thoroughly a branch is tested, so it need not agree exactly with the first use of the cache.
+    /// Returns true if the model was still small when it created this branch: it had at most
+    /// [`ModelOptions::uncached_branches`]. That only decides how thoroughly the branch is tested, so it need not agree
+    /// exactly with the first use of the cache.
     pub(super) fn was_small_at(&self, branch: &Branch) -> bool {
         branch.id <= self.options.uncached_branches
     }
@@ -267,7 +272,8 @@ impl<'a> TimedModel<'a> {
         }
     }
 
-    /// Turns cases into branches with new numbers. An error gives one unguarded branch that declines the item.
+    /// Turns cases into branches with new numbers. An error gives one branch without a guard, which
+    /// records that zones cannot decide this step or rule.
     fn new_branches(&mut self, of: BranchOf, way: Delivery, cases: Cases) -> Vec<Rc<Branch>> {
         let cases = cases.unwrap_or_else(|error| {
             let item = match of {

@@ -185,7 +185,7 @@ impl Zone {
         Self { size: values.len(), limits: limits.into() }
     }
 
-    /// Returns the zone of the first variables.
+    /// Returns the zone of the first `size` variables. It forgets the later ones, such as those that `extended` adds.
     pub(super) fn without_unknowns(&self, size: usize) -> Self {
         self.image(&(0..size).map(Offset::from).collect::<Vec<_>>())
     }

@@ -41,7 +41,7 @@ pub fn legible_proof_text(declaration: &Declaration) -> &str {
 #[must_use]
 pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Declaration {
     let path = declaring_file.with_extension(EXTENSION);
-    // A link to a missing file is reported.
+    // Having no proof file is fine. A link to a missing file passes this test, and is reported as unreadable below.
     if path.symlink_metadata().is_err() {
         return declaration;
     }

@@ -1,4 +1,7 @@
-//! The constants of a bound that a Rust type may refuse. A search uses them, so its verdicts rest on them.
+//! Lists the constants of a bound that a user's own Rust type may refuse, as assumptions for the report.
+//!
+//! Say that an input has the Rust type `Email`, and the bound gives it the value `"a"`. The checker may not know
+//! whether `Email` accepts that, but a search uses it all the same. So its verdicts assume that `Email` accepts `"a"`.
 
 use selvedge_spec::internal::Legality;
 use selvedge_spec::internal::values::{Doubt, doubts};
@@ -6,7 +9,8 @@ use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Bound, Literal, System, Type};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Says for each Rust type which values of a bound it is not known to accept.
+/// Returns one assumption for each Rust type with unknown values, and one for each with values that it is known to
+/// refuse. The `path` of a `Doubt` is the name of that type.
 pub(super) fn assumed_values(system: &System, bound: &Bound) -> Vec<String> {
     let mut by_type: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (ty, constant) in constants(system, bound) {

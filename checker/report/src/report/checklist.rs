@@ -1,7 +1,11 @@
 //! The checklist of a report, from which its verdict, its headline and the exit code follow.
 //!
-//! For example, an `always` rule holds in a declared bound, but has no proof. Its entry is established, and the headline
-//! adds `1 not proved`. If the proof file lists the rule as proved, its entry is not examined, and the check fails.
+//! The checklist has an entry for each claim, with a `Finding`. For example, an `always` rule holds in a declared
+//! bound, but has no proof. Its finding is `Established`, and the headline adds the *gap* `1 not proved`. If the *proof
+//! file*, which keeps the proofs of earlier checks, lists the rule, its finding is `NotExamined`, and the check fails.
+//!
+//! So `lacks_proof` says that a proof is missing, and `needs_proof` that this would fail the check. A proof starts from
+//! the *first rows*, those that a bound declares to exist before any command.
 
 use crate::checklist::{Checklist, Finding};
 use crate::numbers::plural;
@@ -94,7 +98,8 @@ impl Report {
             && self.declaration.omissions.with_overlong_runs.contains(&rule.name)
     }
 
-    /// Returns true for a rule without `within` that has no proof from the first rows of some bound, although one is expected.
+    /// Returns true if a proof of a rule is expected, but there is none, or none from the first rows of some bound.
+    /// None is expected of a rule with `within`, which speaks only of the bounds that it names.
     ///
     /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if the
     /// proof file lists one.

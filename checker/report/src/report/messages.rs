@@ -1,7 +1,8 @@
 //! Messages in reports: repeated deliveries, and what a check assumes about them.
 //!
-//! An *inbox* is the hidden rows (`slots`) in which the messages for a command wait. It is *routed* if the service's
-//! outbox executes the command itself, exactly once. A real outbox *sets aside* a message after its last failed attempt.
+//! An *inbox* is the hidden rows (`slots`) in which the messages for a command wait. It is *ordered* if they pass
+//! through the service's outbox, and *routed* if that outbox executes the command itself, exactly once. A real outbox
+//! *sets aside* a message after its last failed attempt.
 
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{Bound, Command, Inbox, System};
@@ -55,6 +56,8 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
         ));
     }
 
+    // A message of the outbox that is not routed goes to a function of the program. That must not report success before
+    // the outside commands have accepted the message.
     if ordered_inboxes(system).any(|inbox| !inbox.is_routed()) {
         assumptions.push("the outbox's function accepts a message only when its outside commands have".to_owned());
     }

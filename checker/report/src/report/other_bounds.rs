@@ -2,6 +2,10 @@
 //!
 //! For example, the bound `small` leaves out `Refund`, so `every_outcome_reached` is vacuous there. If the check within
 //! another bound reaches the missing outcomes, [`add_coverage`] makes that rule hold in the report on `small`.
+//!
+//! A rule is *vacuous* if nothing has *exercised* it: for `P implies Q`, no world or step has met the *premise* `P`. A
+//! bound leaves out steps by `without`, which names commands, or by `until`, which ends its runs early. Its *derived*
+//! entries are those that the analysis has added for entities and inputs that had none.
 
 use crate::report::bound_values::assumed_values;
 use crate::report::coverage::coverage_within;

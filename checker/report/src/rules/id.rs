@@ -2,7 +2,8 @@
 
 use crate::rules::Builtin;
 
-/// The index of a rule among all rules of a check. Built-in rules come first, then the declared ones.
+/// The index of a rule among all rules of a check. Built-in rules come first, then the declared ones, and last the
+/// built-in rules about timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RuleId(pub usize);
 
@@ -23,7 +24,8 @@ impl RuleId {
         Self(Builtin::ALL.len() + index)
     }
 
-    /// Returns the rule to which this ID refers, unless it is a [`TimerRule`](super::TimerRule).
+    /// Returns the rule to which this ID refers. For a [`TimerRule`](super::TimerRule), the result is `Declared` with
+    /// an index past the last declared rule.
     #[inline]
     #[must_use]
     pub fn rule(self) -> RuleRef {

@@ -81,7 +81,8 @@ impl SmtScript<'_> {
         if self.is_finite {
             let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
             let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
-            // With a crowd, a list can have further elements that show only in its length.
+            // A finite script may have a *crowd*: any number of further rows and elements without names. Such elements
+            // show only in the length of a list.
             let order = if self.crowd.is_some() { ">=" } else { "=" };
             parts.push(format!("({order} {} {})", list.length, apply("+", "0", &counts)));
             return and(&parts);
@@ -101,7 +102,11 @@ impl SmtScript<'_> {
 
     /// Asserts the pigeonhole principle for a sum over an entity, and each list of its keys in a named row:
     /// `length > sum implies some key: occurrences(key) > term(key)`. That is true because a length is the sum of all
-    /// occurrences. `sums.rs` declares `sum0` and `term0` for the sum with the index 0.
+    /// occurrences. For example, if a queue of tickets is longer than `count(t in Ticket: t in Waiting)`, it has some
+    /// ticket twice, or one that is not waiting.
+    ///
+    /// `sum` is the index of the sum. For the index 0, `sums.rs` declares its value `sum0`, and the function `term0`
+    /// for what the row with a key adds to it.
     pub(crate) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
         let places = self.places;
         if !self.has_lists || places.is_record(places.key(summed)) {

@@ -18,8 +18,10 @@ use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody};
 
 impl SmtScript<'_> {
-    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step. If the script
-    /// encodes the world in which the command was issued, this also asserts what is known of that world.
+    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step.
+    ///
+    /// A rule can read `basis`: the addressed row as it was when the command was sent, which may be many steps ago. If
+    /// the script encodes that earlier world (`has_basis`), this also asserts what is known of the row there.
     pub fn breaks(&mut self, rule: &Rule, outcome: OutcomeId, scope: &TermScope) -> Option<String> {
         let RuleBody::Step(body) = &rule.body else { return None };
         let is_changed = self.changed_rows_seen_by(body, scope.roots.command, outcome)?;

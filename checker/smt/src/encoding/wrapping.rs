@@ -3,8 +3,9 @@
 //! For two `u32`, `(a + b) % 4294967296` is either `a + b` or `a + b - 4294967296`. Z3 decides these cases at once, but often
 //! gives up on the quotient that `mod` brings with it.
 //!
-//! The types only tell when that is worth it. Beyond the cases the remainder is any function of its operands, of which the
-//! real one is a choice. So the encoding is sound for rows without their types too.
+//! For a modulus `m`, the encoding of `a % m` is exact if `-m <= a < 2 * m`. For any other `a`, it is the function
+//! `remainder`, which has no definition: the solver may choose any result, the real one included. So the ranges of the
+//! types only decide whether this encoding is worth using. It stays sound if a script does not assume these ranges.
 
 use super::formula::TermScope;
 use super::script::SmtScript;

@@ -22,9 +22,9 @@ pub struct ValueFlow<'a> {
     parents: PerPlace<PlaceId>,
     /// The classes with which the declaration computes, or whose order it tests.
     ordered: BTreeSet<PlaceId>,
-    /// The classes that meet a constant or a count.
+    /// The classes that are compared with a constant or a count, or get their value from one, as in `tries = 0`.
     pinned: BTreeSet<PlaceId>,
-    /// The constants with whose order the declaration compares a number, each with the type of that number.
+    /// The limits of numbers, each with the type of its number: `self.tries < 3` gives the type of `tries`, and 3.
     pub(crate) limits: Vec<(Type, i64)>,
 }
 
@@ -73,8 +73,8 @@ impl<'a> ValueFlow<'a> {
         place
     }
 
-    /// Returns true unless a condition compares two stored values in a way that the declaration never does: they are of
-    /// different classes, or it tests the order of a class that is not `ordered`.
+    /// Returns false for a comparison of two places that has no model in the declaration, and true for any other
+    /// condition. `a.x == a.y` needs both places in one class, and `a.x < a.y` also needs that class to be `ordered`.
     pub fn suggests(&self, condition: &Expr, roots: &PathRoots) -> bool {
         let Expr::Compare(order, left, right) = condition else { return true };
         let [Some(left), Some(right)] = [left, right].map(|side| self.place_of(side, roots)) else { return true };

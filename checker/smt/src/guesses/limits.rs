@@ -2,6 +2,10 @@
 //!
 //! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
 //! missing guess can only lose a proof.
+//!
+//! For example, a guard has `input.amount <= 100`, and the field `used` has the type of `amount`. Then `used` is
+//! compared with 100 in each of the `ORDERS`: `<=`, `>=`, `<` and `>`. The `Vocabulary` of an entity has such values of
+//! its row as `terms`, and such constants as `limits`. The `ty` of a term is `None` if it is a count.
 
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, RowValue, compare, int};
@@ -32,9 +36,11 @@ impl Vocabulary<'_> {
         orders
     }
 
-    /// Guesses that two numbers together are at most a third. They must have one type, unless one is a count.
+    /// Guesses `one + other <= limit`, for each further number `limit` of the type of `other`. `one` must have that
+    /// type too, unless either of the two is a count.
     pub(super) fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
-        if guesses.is_full() || one.ty.is_some() && other.ty.is_some() && one.ty != other.ty {
+        let have_different_types = one.ty.is_some() && other.ty.is_some() && one.ty != other.ty;
+        if guesses.is_full() || have_different_types {
             return;
         }
         let operand = |term: &RowValue| if one.ty == other.ty { term.expr.clone() } else { self.as_int(&term.expr) };

@@ -37,7 +37,7 @@ impl Linear {
         Some(self)
     }
 
-    /// Returns the sum of the terms that have a sign, without it.
+    /// Adds up the positive terms (`sign` is 1) or the negative ones (-1), each without its sign.
     fn side(&self, sign: i64) -> Expr {
         let terms = self.factors.iter().filter(|(_, factor)| factor.signum() == sign);
         let terms = terms.map(|(number, factor)| times(factor.saturating_abs(), number.clone()));
@@ -45,7 +45,7 @@ impl Linear {
         terms.chain(constant).reduce(|sum, term| compute(Arithmetic::Add, sum, term)).unwrap_or(int(0))
     }
 
-    /// States an order of the sum and 0, with positive terms on both sides.
+    /// Compares the sum with 0, with positive terms on both sides: `a - b - 3 <= 0` is written `a <= b + 3`.
     pub fn compared_with_zero(&self, order: Comparison) -> Expr {
         compare(order, &self.side(1), &self.side(-1))
     }

@@ -2,6 +2,9 @@
 //!
 //! A booking names the room `Room[a.room]`, and such a lookup is a *link*. Guessed invariants can speak about linked
 //! rows. The engine proves each guess, so a wrong or missing link can only lose a proof.
+//!
+//! The *target* is the entity of the linked row. `ValueFlow` knows which values the declaration copies, adds or
+//! compares with each other. `Restated` has its guards, assignments and rules, rewritten as conditions on the row `a`.
 
 use super::flow::{ValueFlow, roots_within};
 use super::restated::Restated;
@@ -11,7 +14,7 @@ use selvedge_spec::ir::{Comparison, EntityId, Expr, Lookup, Path, Root, Slot, St
 /// The maximum number of built keys of one entity in the guesses about another.
 const MAX_BUILT: usize = 2;
 
-/// The linked row, in a condition within `roots_within(&[entity, target])`.
+/// The linked row: the `b` of `all a in Booking: all b in Room: ...`, in which `ROW` is the `a`.
 const TARGET: Root = Root::Bound(1);
 
 /// Lists the links of an entity: by its fields, by the lookups in the declaration, and by built keys for the entities
@@ -58,7 +61,7 @@ fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
             let looks_like_key =
                 field.name.text == wanted.name.text || matches!(field.ty, Type::Named(_)) || system.is_hidden(entity);
             let is_own_key = target == entity && key == column(ROW, Slot::Key);
-            // One tenant stands in each key that a row has.
+            // The keys in a row repeat its tenant, so a tenant gives no second link to the same target.
             let is_repeated = system.is_tenant(&field.ty) && links.iter().any(|link: &Lookup| link.entity == target);
             let may_name = field.ty == wanted.ty && looks_like_key && !is_own_key && !is_repeated;
             if field.ty == Type::Ref(target) || may_name && meets_key(flow, entity, &key, target) {
@@ -70,7 +73,8 @@ fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
     links
 }
 
-/// Returns true if a value of a row has to do with the keys of a target. Unrelated entities often all have `id: Int`.
+/// Returns true if the declaration connects a value of a row with the keys of a target, by copying, adding or
+/// comparing. An equal type is not enough, since unrelated entities often all have `id: Int`.
 fn meets_key(flow: &ValueFlow<'_>, entity: EntityId, value: &Path, target: EntityId) -> bool {
     let [value, key] = [value.clone(), column(TARGET, Slot::Key)].map(Expr::Path);
     flow.suggests(&compare(Comparison::Eq, &value, &key), &roots_within(&[entity, target]))

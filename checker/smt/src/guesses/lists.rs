@@ -2,6 +2,10 @@
 //!
 //! An example is `all e in a.levels: e <= a.depth`. A *guess* is a condition that may be an invariant. The engine
 //! proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
+//!
+//! Guesses are built from the `Vocabulary` of one row, which is `a` in the example and `ROW` in the code. Its `terms`
+//! are the values that conditions can compare, such as `a.depth`. `over(ListQuery::All, list, condition)` builds
+//! `all e in list: condition`, in which `element(OUTER)` is `e`. `item` is always the type of a list's elements.
 
 use super::bound_row::BoundRow;
 use super::templates::{Guesses, Vocabulary};
@@ -127,7 +131,7 @@ impl Vocabulary<'_> {
         premises
     }
 
-    /// Lists the orders of an element and each limit or number of its type, such as `e <= a.depth`.
+    /// Lists comparisons of an element with 0, and with each limit or number of its type, such as `e <= a.depth`.
     fn orders_of_element(&self, each: &RowValue) -> Vec<Expr> {
         let mut orders = self.limits_of(each);
         orders.push(compare(Comparison::Gt, &each.expr, &int(0)));

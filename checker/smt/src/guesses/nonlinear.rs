@@ -1,8 +1,11 @@
 //! Guesses conditions on a row with a product or a remainder that the declaration does not state itself.
 //!
-//! Each `dispense` adds `dose` to `total`, and 1 to `count`. That suggests equations with the product `dose * count`.
-//! So does a `left` that starts at `dose`, and counts down between two steps of `count`.
-//! A rule says `sent % 188 == 0` between packets. That suggests `(sent + room) % 188 == 0` within one.
+//! Products: a pump adds `dose` to `total`, and 1 to `count`, in one outcome. `dose` is an *amount* and `count` is a
+//! *counter*, which suggests `total == dose * count`. A *wide* guess also pairs fields of different outcomes: one sets
+//! `left = dose`, another counts `left` down, and a third adds 1 to `count`.
+//!
+//! Remainders: a rule says `sent % 188 == 0` between packets, so `sent` is *aligned*. If `room` is what the current
+//! packet still lacks, that suggests `(sent + room) % 188 == 0` at all times.
 //!
 //! The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
@@ -46,7 +49,7 @@ impl Vocabulary<'_> {
         let mut equations = self.equations_between(&numbers, product, states);
 
         // Runs count furthest with the least amount. If that is 100, the rows seem to say `total == 100 * count` and
-        // `dose * count == 100 * count`. Without the counter, only `total == dose * count` is left.
+        // `dose * count == 100 * count`. A second search, without `count` alone, finds `total == dose * count`.
         if let Expr::Arithmetic(Arithmetic::Mul, _, counter) = product
             && !equations.is_empty()
         {
@@ -98,8 +101,9 @@ impl Vocabulary<'_> {
     }
 }
 
-/// Pairs each *amount* of some outcomes with each of their *counters*. A counter changes by constants. An amount flows
-/// into a field that changes by steps, and does not change by steps itself.
+/// Pairs each *amount* of some outcomes with each of their *counters*. A counter changes by constants. A field is
+/// *stepped* if its new value reads its old one, as in `total = self.total + self.dose`. An amount, here `dose`, is
+/// read by an assignment to a stepped field, and is not stepped itself.
 fn counted_amounts(outcomes: &[&Outcome]) -> Vec<(FieldId, FieldId)> {
     let mut stepped = BTreeSet::new();
     let mut counters = BTreeSet::new();

@@ -2,6 +2,9 @@
 //!
 //! The indices `head` and `tail` of a queue are in no order, and satisfy no linear equation. But their *distance*
 //! `(tail - head) % 65536` is an ordinary number: it is at most 256, and equal to `256 - free`.
+//!
+//! A *ring* is the counters of a row that wrap at one modulus, and these are its *indices*. A *guess* is a condition
+//! that may be an invariant. The engine proves each before relying on it, so a wrong guess can only lose a proof.
 
 use super::equations::equations_of;
 use super::linear::Linear;
@@ -42,7 +45,8 @@ impl RingGuesses<'_> {
             let others: Vec<_> = self.numbers.iter().filter(|it| !indices.contains(it)).cloned().collect();
             self.guess_distances(modulus, &indices, &others);
 
-            // The distance is 0 for a full buffer too, so only a congruence relates it to the length.
+            // If a buffer has as many slots as the modulus, its distance is 0 both when it is empty and when it is
+            // full. So only a remainder relates it to the length: `(tail - head - length) % modulus == 0`.
             for (position, index) in indices.iter().enumerate() {
                 self.guesses.add([compare(Comparison::Lt, index, &int(modulus))]);
                 let differences = indices[position + 1..].iter().map(|other| difference(index, other));
@@ -54,7 +58,8 @@ impl RingGuesses<'_> {
         }
     }
 
-    /// Lists the counters of each modulus: those that are stored after `%`, those that a guard reads before it, and their copies.
+    /// Lists the indices of each modulus. `set { tail = (self.tail + 1) % 8 }` makes `tail` an index of 8. Further ones
+    /// are the counters that a guard reads within a `(...) % 8`, and those into which an outcome copies an index.
     fn rings(&self) -> BTreeMap<i64, Vec<Expr>> {
         let mut fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for set in self.own.updates() {
@@ -86,6 +91,8 @@ impl RingGuesses<'_> {
         rings
     }
 
+    /// Limits the distance between each two indices, and compares it with the other distances from the same index and
+    /// with the `others`, the numbers outside the ring. Then seeks linear equations among distances and `others`.
     fn guess_distances(&mut self, modulus: i64, indices: &[Expr], others: &[Expr]) {
         let mut columns = others.to_vec();
         for start in indices {
@@ -117,7 +124,7 @@ impl RingGuesses<'_> {
         }
     }
 
-    /// Lists the sum and the difference of a combination and each number that is not in it.
+    /// Lists `base + n` and `base - n` for each number `n` of the row that is not in `base`.
     fn with_third_number(&self, base: &Linear) -> Vec<Linear> {
         let mut sums = Vec::new();
         for third in self.numbers.iter().filter(|number| !base.factors.contains_key(number)) {

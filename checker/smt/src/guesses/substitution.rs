@@ -1,4 +1,10 @@
 //! Replaces the rows and the values that an expression reads.
+//!
+//! A *path* such as `self.address.city` starts at a *root*, here `self`. A root can contain a path: the root of
+//! `Room[self.room].beds` is `Room[self.room]`, whose key has the root `self`.
+//!
+//! Substituting `input.to` for `self.address` turns `self.address.city` into `input.to.city`. Substituting
+//! `input.n + 1` for `self.room` works in `self.room > 0`, but fails in `Room[self.room]`, whose key must stay a path.
 
 use selvedge_spec::ir::{Expr, ListQuery, Path, Root};
 

@@ -1,4 +1,7 @@
-//! Gives the constants of an invariant their units, so that it is a valid rule. Guesses treat a duration as an integer.
+//! Gives the constants of an invariant their units, so that it is a valid rule.
+//!
+//! Guesses treat a duration as an integer, but a rule may compare it only with durations. So if `a.wait` is one, the
+//! 5000 in `a.wait <= 5000` becomes 5000 milliseconds, and a count in its place is multiplied by 1 millisecond.
 
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::{PathRoots, compute};

@@ -1,7 +1,10 @@
 //! The ways in which outcomes change the counters of a row.
 //!
 //! A *counter* here is any field with a number that is no reference, or the length of a list. It is written as an `Int`
-//! that reads the row of a guessed invariant, `ROW`.
+//! that reads `ROW`, the `a` of a guessed invariant `all a in Queue: ...`.
+//!
+//! For example, `set { seen = self.tail }` *copies* the counter `a.tail` into `a.seen`, and
+//! `set { tries = min(self.tries + 1, 5) }` makes `a.tries` *saturate*.
 
 use super::templates::Vocabulary;
 use super::terms::{ROW, add_new, column};

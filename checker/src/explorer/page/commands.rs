@@ -2,6 +2,10 @@
 //!
 //! A command is offered once for each of its inputs. If `Pay` has three inputs in the bound, two may form the group
 //! `paid`, and the third the group `too_little`. Groups that reject are collapsed together, below the others.
+//!
+//! The `Delivery` of a step, in `preview.act.way`, decides where it is shown. `AtOnce` executes a command, and `Skewed`
+//! does so with a wrong clock. `Issued` only sends it, so that it is *in flight* until a `Late` step executes it.
+//! `Start` chooses a first world.
 
 use super::super::html::Html;
 use super::super::session::{OfferedStep, PathPosition, WebSession};
@@ -179,7 +183,8 @@ fn state_changes_differ(offers: &[&OfferedStep]) -> bool {
         .any(|pair| (&pair[0].report.from, &pair[0].report.to) != (&pair[1].report.from, &pair[1].report.to))
 }
 
-/// The link that takes a step, with its changes and the rules that it violates or reaches.
+/// The link that takes a step, with its changes and the rules that it violates or reaches. `lights` has the
+/// status of each rule, once for the step and once for the world after it.
 fn step(session: &WebSession, position: &PathPosition, offer: &OfferedStep, show_change: bool) -> Html {
     let mut path = position.path.clone();
     path.push(offer.preview.act);

@@ -1,8 +1,12 @@
 //! Extends a cone by all that it depends on, and tests whether a migration changes any of that.
 //!
-//! A *cone* is a set of columns. The *slice* of a command is a text that describes what the command does to them.
-//! Writing a slice adds the columns that it mentions to the cone, and so further commands can get a slice. The cone is
-//! *closed* when a round over all commands adds nothing.
+//! A *cone* is a set of columns, and can also include the waiting messages (`has_messages`) and the clock (`has_time`).
+//! The *slice* of a command is a text that describes what the command does to them. Writing a slice adds the columns
+//! that it mentions to the cone, and so further commands can get a slice. The cone is *closed* when a round over all
+//! commands of both versions (the `union`) adds nothing.
+//!
+//! For example, the cone starts as `total`. The slice of `set { total = self.total + self.fee }` adds `fee`, and so the
+//! commands that write `fee` get a slice too.
 //!
 //! A migration leaves a closed cone as it is if both versions have the same slices, and the *step*, which converts the
 //! stored rows, changes none of its columns.
@@ -17,8 +21,8 @@ pub(in crate::migrate) enum Leniency<'a> {
     None,
     /// The instants at which timers are due, provided that nothing else in the cone depends on the time.
     Deadlines,
-    /// All differences in the commands with these names. Each old one is proved to have every step of the new one, so
-    /// it *stands in* for that.
+    /// All differences in the commands with these names. It is proved that the old version of each can take every step
+    /// of the new one, so the old command *stands in* for the new.
     StandIns(BTreeSet<&'a str>),
 }
 

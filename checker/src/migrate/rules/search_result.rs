@@ -1,7 +1,8 @@
 //! The result of one bounded search for one claim.
 //!
 //! A *claim* is a statement to be decided, mostly a rule. The search is one of the *phased system*, which executes old
-//! commands, then the *step* that converts the stored rows, and then new commands. It delivers no message.
+//! commands, then the *step* that converts the stored rows, and then new commands. It delivers no message. The `Union`
+//! has both versions of the declaration.
 
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, RuleClaim};
@@ -83,7 +84,8 @@ fn doubt_about_violation(
     None
 }
 
-/// Returns true if a counterexample gets past the conversion of the rows.
+/// Returns true if a counterexample gets past the conversion of the rows. The phased system keeps its phase as the
+/// state of a row of the entity `MIGRATION`, which enters `Converted` with the conversion.
 fn passes_conversion(rule: &RuleReport) -> bool {
     rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
 }

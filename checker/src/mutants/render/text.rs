@@ -1,4 +1,9 @@
 //! The results of all mutants as text for people.
+//!
+//! A *mutant* is the system with one fault, and an *operator* is a kind of fault. A `Survey` has a `Case` for each
+//! mutant. That is *killed* if it violates a rule, *equivalent* if it provably behaves as the system does, and has
+//! *survived* if it differs but violates no rule. The comparison with the unchanged declaration can kill a mutant too,
+//! so `OwnRules` says which faults the declared rules find without it.
 
 use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
 use super::{OperatorEntry, ResultCounts, by_operator, why};

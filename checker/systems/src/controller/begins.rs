@@ -4,8 +4,9 @@
 //! For example, the plan is "stop the container `a`, then start a new one", and the stop fails. These claims are
 //! evaluated when the start begins, while `a` still exists.
 //!
-//! A *claim* is a rule of one loop, and describes a bad case. A world *exercises* a claim that applies to it, and
-//! *decides* the claim if that case occurs.
+//! A *claim* is a rule of one controller, and describes a bad case, such as "two containers run at once". A world
+//! *exercises* a claim that applies to it, and the report counts these worlds. A `Position` names the next command: its
+//! plan, the step in that plan, and the command in that step.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -24,6 +25,7 @@ impl<C: Controller> Explorer<'_, C> {
             return Ok(());
         }
 
+        // This only tries the command, and leaves the world as it is.
         let (_, is_accepted) = self.issue(&world.rows, self.plans.command(position))?;
         // Build stores for the claims to read: the rows that a listing would show now, and, for `BeginsAsListed`, the
         // rows on which the plan was based.
@@ -31,13 +33,13 @@ impl<C: Controller> Explorer<'_, C> {
         let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
         let mut exercised = RuleSet::default();
         for index in 0..self.rules.len() {
-            let RuleDefinition::Claim(place) = self.rules[index].definition else { continue };
-            let claim = &self.config.claims[place];
+            let RuleDefinition::Claim(claim_index) = self.rules[index].definition else { continue };
+            let claim = &self.config.claims[claim_index];
             if matches!(claim.moment, Moment::Begins | Moment::BeginsAsListed) {
                 let observation = self.seen(world.wanted, &visible_rows, position.plan, Some(position));
                 let observation = Seen { planned_on: planned_on.as_ref(), ..observation };
-                // `weigh` tells if the situation that the claim describes occurs. True decides the claim (it violates a
-                // `Never`), and false only exercises it. A refused command starts nothing, so it counts as false.
+                // `weigh` says whether the bad case occurs, and is `None` if the claim does not apply. A refused
+                // command starts nothing, so it is no bad case.
                 let occurs = (claim.weigh)(&observation).map(|holds| holds && is_accepted);
                 let result = RuleResult::of(occurs, || vec![LoopStep::Issues]);
                 self.record_result(index, world_id, result, &mut exercised);

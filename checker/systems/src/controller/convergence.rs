@@ -5,6 +5,11 @@
 //! In a *round*, the controller lists the rows, makes a plan and issues its commands. *Pending work* is what other
 //! actors have begun, such as a container that is starting. An *act* is a [`LoopStep`]; lists of acts become the paths
 //! of the report.
+//!
+//! An `IdleState` is a world between two rounds. It has the `rows`, each as the number of its content (`Codes`), the
+//! number of the desired state (`wanted`), and what the controller remembers from earlier rounds (`memory`). The
+//! controller sees only the *listed* rows, those that the first view shows. The *goal* is a condition on them and the
+//! desired state, which the controller has to bring about.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -28,7 +33,7 @@ pub(super) struct Convergence {
     pub(super) end: End,
     /// The number of rounds until then.
     pub(super) rounds: u16,
-    /// The listed rows at the end, without their identities, sorted.
+    /// The contents of the listed rows at the end, without their keys, sorted. Two ends are compared by these.
     pub(super) kinds: [u16; MAX_ROWS],
 }
 
@@ -36,7 +41,8 @@ pub(super) struct Convergence {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Interruptions {
     All,
-    /// Only those that leave a world which `Permits::same_end_from` selects.
+    /// Only those that leave a world from which the controller promises the same end as without the interruption
+    /// (`Permits::same_end_from`).
     WithSameEndPromised,
 }
 
@@ -112,7 +118,8 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(IdleState { rows, ..idle })
     }
 
-    /// The commands by which the other actors finish their work, in order.
+    /// The commands by which the other actors finish their work, in order. A command counts if it continues begun work
+    /// (`carries_on`), changes a row, and is certain to be issued once faults stop (`is_sure`).
     pub(super) fn pending_work(&mut self, rows: &Codes) -> Result<Vec<u16>, String> {
         /// A loop with more commands than this does not terminate.
         const MAX_COMMANDS: usize = 1_000;

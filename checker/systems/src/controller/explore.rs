@@ -4,6 +4,11 @@
 //! In a *round*, the controller lists the rows, makes a plan for the desired (`wanted`) state, and issues its commands.
 //! An *act* is one edge of the search, a [`LoopStep`]. A *part* is a group of desired states that is explored by
 //! itself. Commands, plans and memories are interned, so a world holds only numbers.
+//!
+//! For example, `List` begins a round, and sets the world's `position` to the first command of the plan. `Issues`
+//! executes that command, or `Fails` loses it. Between any two acts, another actor's command `Happens`, or the user
+//! `Wants` another state. After the last command, `position` is `None` again, and the controller is between rounds.
+//! A *stale* listing is that of the previous round, and a *claim* is a rule that one loop adds to the built-in ones.
 
 use super::convergence::Convergences;
 use super::judge::RuleSet;

@@ -1,5 +1,8 @@
 //! The controller's decisions. Each is computed once and cached.
 //!
+//! A controller is code that reads rows and issues commands. In each *round* it lists the rows, and decides from them,
+//! the desired state, and its *memory* of earlier rounds.
+//!
 //! A decision is a plan and the controller's next memory. A plan is a list of steps, and a step a list of commands.
 //! Plans and memories are interned, so that a world holds only their numbers.
 
@@ -12,13 +15,14 @@ use selvedge_engine::support::fast_map::Map;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Plan {
     pub(super) steps: Vec<Planned>,
-    /// The controller's own rule that the plan breaks.
+    /// A controller can have rules of its own. This names the one that the plan breaks, if any.
     pub(super) breaks: Option<String>,
 }
 
 /// One step of a plan.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Planned {
+    /// A description for reports, such as `start w/0`.
     pub(super) says: String,
     /// The row that the step addresses.
     pub(super) row: Option<usize>,
@@ -37,7 +41,7 @@ pub(super) struct PlannedRound {
 /// Everything on which a decision depends.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct DecisionInput {
-    /// The rows that the controller sees.
+    /// The rows that the controller sees, each as the number of its content.
     pub(super) listed: Codes,
     /// The index of the desired state.
     pub(super) wanted: u8,
@@ -177,7 +181,8 @@ impl<C: Controller> Plans<C> {
 }
 
 impl World {
-    /// The same world with the controller at this position of its plan.
+    /// The same world with the controller at this position of its plan. `None` ends the plan, and so forgets
+    /// `planned_on`, the stale listing on which the plan was based.
     pub(super) fn at(self, position: Option<Position>) -> Self {
         Self { position, planned_on: self.planned_on.filter(|_| position.is_some()), ..self }
     }

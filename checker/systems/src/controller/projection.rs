@@ -1,5 +1,8 @@
 //! Projection of a loop's worlds to some of its rows. Tests compare the worlds of one part alone with those that it
 //! reaches together with other parts.
+//!
+//! A *loop* is a controller that lists the rows, makes a plan and issues its commands, again and again. A plan has
+//! steps, and a step has commands. A *part* is independent of the rest of the loop, such as one workload.
 
 use super::explore::Explorer;
 use super::world::{MAX_ROWS, World};
@@ -37,9 +40,10 @@ impl<C: Controller> Explorer<'_, C> {
         rows: &[&str],
         remembered: &dyn Fn(&C::Memory) -> String,
     ) -> Result<String, String> {
-        let is_of = |row: usize| rows.contains(&self.rows.text(row));
+        let is_selected = |row: usize| rows.contains(&self.rows.text(row));
+        // A world stores each row as a code. All other rows keep 0, which means absent.
         let mut codes = [0; MAX_ROWS];
-        for row in (0..self.rows.count()).filter(|row| is_of(*row)) {
+        for row in (0..self.rows.count()).filter(|row| is_selected(*row)) {
             codes[row] = world.rows[row];
         }
 
@@ -48,12 +52,13 @@ impl<C: Controller> Explorer<'_, C> {
             let _ = write!(text, ", {row}");
         }
 
+        // In the middle of a plan, `position` names the next command.
         let Some(position) = world.position else { return Ok(text) };
         let ahead = self.plans.plan(position.plan).steps.iter().enumerate().skip(position.step.into());
-        for (place, step) in ahead {
-            let done = if place == usize::from(position.step) { position.command.into() } else { 0 };
+        for (index, step) in ahead {
+            let done = if index == usize::from(position.step) { position.command.into() } else { 0 };
             let commands = step.commands[done..].iter().map(|number| self.rows.command(*number));
-            for command in commands.filter(|command| is_of(command.row)) {
+            for command in commands.filter(|command| is_selected(command.row)) {
                 let _ = write!(
                     text,
                     ", {} by {}",

@@ -1,4 +1,8 @@
-//! Renders a path of a controller's loop as steps of a report. An *act* is a [`LoopStep`].
+//! Renders a path of a controller's loop as steps of a report.
+//!
+//! In each round the controller lists the rows, plans some commands, and issues them one by one. An *act* is a
+//! [`LoopStep`]: one of these actions, a fault, a command of another actor, or a change of the desired state. An act
+//! that is no command of the declaration is shown as if it were one, such as `Look()` for the listing.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -13,7 +17,7 @@ use std::sync::Arc;
 pub(super) const FAILS: &str = "fails, and changes nothing";
 
 impl<C: Controller> Explorer<'_, C> {
-    /// Renders the path to a world and further acts from there.
+    /// Renders the path to the explored world with the index `world`, and further acts from there.
     ///
     /// # Errors
     /// If the generated code deviates from the declaration.
@@ -47,6 +51,7 @@ impl<C: Controller> Explorer<'_, C> {
         after: &World,
     ) -> Result<StepReport, String> {
         let agent = Some(self.config.agent);
+        // The command that the controller issues next; `None` between two rounds.
         let next = before.position.map(|position| self.plans.command(position));
 
         Ok(match act {

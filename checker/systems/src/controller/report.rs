@@ -3,6 +3,9 @@
 //! A *loop* is a controller with its environment. The search leaves a *tally* for each rule: the number of worlds to
 //! which it applied (`exercised`), and the first world with its bad case (`decided`). `stop` is the limit that cut the
 //! search short, if any. A bad case that was found counts all the same, but its absence then shows nothing.
+//!
+//! A *plan* is the list of steps that the controller decides on in one round. A large loop is explored in *parts*, and
+//! `together` then adds the rule that the controller treats these parts together as it treats each alone.
 
 use super::explore::Explorer;
 use super::rules::{Common, RuleDefinition};
@@ -98,7 +101,7 @@ impl<C: Controller> Explorer<'_, C> {
         })
     }
 
-    /// Returns whether a rule compares the steps of a plan although no plan within this bound has two.
+    /// Returns true for a rule that compares two steps of one plan, if every plan within this bound has at most one.
     fn is_not_applicable(&self, index: usize) -> bool {
         let compares = matches!(
             self.rules[index].definition,
@@ -143,7 +146,7 @@ impl<C: Controller> Explorer<'_, C> {
         })
     }
 
-    /// The number of different commands by command name.
+    /// For each declared command that the loop uses, its name and the number of its different inputs.
     fn factors(&self) -> Vec<(String, u128)> {
         let mut counts: BTreeMap<usize, u128> = BTreeMap::new();
         for number in 0..self.rows.commands() {
@@ -166,6 +169,7 @@ impl<C: Controller> Explorer<'_, C> {
     }
 }
 
+/// Returns true for a hazard to which a path was found.
 fn is_finding(rule: &RuleReport) -> bool {
     rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds
 }

@@ -1,6 +1,9 @@
-//! Convergence of a world after faults stop, on every schedule: rounds of the controller and the unfinished work of
-//! other actors interleave in any order, also between two commands of a plan. Stale listings and crashes of the
-//! controller stop with the faults.
+//! Checks that a controller reaches its goal once faults stop, on every schedule.
+//!
+//! In one *round*, the controller lists the rows and makes a *plan* (`LoopStep::List`), and then sends the commands of
+//! that plan one by one (`LoopStep::Issues`). A *schedule* interleaves rounds with the unfinished work of other actors
+//! (`LoopStep::Happens`) in any order, also between two commands of a plan. It has no faults: the controller neither
+//! crashes nor plans with an outdated listing.
 //!
 //! The search is depth-first, and its edges are *acts* ([`LoopStep`]). A schedule *diverges* if it ends in a world that
 //! misses the controller's goal, or returns to a world on the stack. There are finitely many worlds, so every other
@@ -99,7 +102,8 @@ impl<C: Controller> Explorer<'_, C> {
         }
         let carried_on =
             self.others.iter().filter(|other| other.carries_on).map(|other| LoopStep::Happens(other.command));
-        let own = if world.position.is_none() { LoopStep::List } else { LoopStep::Issues };
+        let is_between_rounds = world.position.is_none();
+        let own = if is_between_rounds { LoopStep::List } else { LoopStep::Issues };
         self.schedule_results.0.insert(world, ScheduleResult::Open);
         stack.push(OpenWorld { world, untried: carried_on.chain([own]).collect(), taken: None });
     }

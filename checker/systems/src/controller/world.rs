@@ -1,6 +1,10 @@
 //! The state of a controller's loop in compact form.
 //!
-//! In each *round*, the controller reads the rows (its *listing*), makes a plan, and issues the plan's commands.
+//! In each *round*, the controller reads the rows (its *listing*), makes a plan, and issues the plan's commands. A plan
+//! is a list of *steps*, each a list of commands. The *loop* is the controller together with the rows and other actors.
+//!
+//! Contents of rows, desired states, memories and plans are kept in tables elsewhere, and a world has only their
+//! numbers. So `rows: [2, 0, ...]` says that the first row has its content number 2, and the second does not exist.
 
 /// The maximum number of rows of a loop.
 pub(super) const MAX_ROWS: usize = 8;
@@ -28,7 +32,7 @@ pub(super) struct World {
     pub(super) position: Option<Position>,
     /// The listing of the previous round, if the bound allows stale listings.
     pub(super) previous_listing: Option<Codes>,
-    /// The stale listing on which the current plan is based, if a claim reads it.
+    /// The stale listing on which the current plan is based, if a rule about the controller reads it.
     pub(super) planned_on: Option<Codes>,
 }
 
@@ -37,11 +41,13 @@ pub(super) struct World {
 pub(super) struct Position {
     /// The number of the plan.
     pub(super) plan: u32,
+    /// The index of the step in the plan.
     pub(super) step: u16,
+    /// The index of the command in that step.
     pub(super) command: u16,
 }
 
-/// One step of a loop.
+/// One transition between worlds. A step of a plan takes up to one for each of its commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LoopStep {
     /// Another actor issues the command with this number.
@@ -54,13 +60,13 @@ pub(super) enum LoopStep {
     ListStale,
     /// The controller's next command is executed.
     Issues,
-    /// The controller's next command fails: nothing changes, and the rest of its step is skipped.
+    /// The controller's next command fails: nothing changes, and the rest of that step of the plan is skipped.
     Fails,
     /// The controller crashes and restarts without its memory.
     Crash,
 }
 
-/// The part of a world on which convergence depends.
+/// The part of a world between two rounds that decides *convergence*: whether the loop comes to rest once faults stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct IdleState {
     pub(super) rows: Codes,

@@ -1,7 +1,8 @@
 //! Guesses which commands of an event log took place. Without replies, a rejection would explain any line.
 //!
 //! A log with the columns `id,command` probably lists only what happened, so it gets `--succeeded`. In one with
-//! `id,command,result`, that option would accuse each line that says `refused`, so it also gets `--where result!=refused`.
+//! `id,command,result`, that option would accuse each line that says `refused`, so it also gets
+//! `--where result!=refused`. Only the `unassigned` columns are read, to which no earlier guess has given a meaning.
 
 use super::hints::Hints;
 use super::layout::Unassigned;
@@ -26,7 +27,9 @@ const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
 /// Proposes the options that tell the commands which took place from the others.
 pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hints) {
     let coverage = log.coverage;
-    if coverage.without_reply < coverage.commands || !coverage.has_exported_lines {
+    let has_replies = coverage.without_reply < coverage.commands;
+    let has_form_of_service_log = !coverage.has_exported_lines;
+    if has_replies || has_form_of_service_log {
         return;
     }
 

@@ -2,10 +2,11 @@
 //!
 //! For example, `changed_at` has instants and a name that suggests a change, so the log gets `--column at=changed_at`.
 //!
-//! `pairs` are the pairs of consecutive lines of each row. A column *goes back* if its instant falls within a pair.
+//! `pairs` are the pairs of consecutive lines of each row. A column *goes back* if the newer line of a pair has an
+//! earlier instant than the older one. A `Trend` counts these pairs as `falls`, and the opposite ones as `rises`.
 //!
-//! To *ask* the user withdraws all proposed options. A *doubt* keeps the check from establishing anything. A row
-//! *deviates* if it is unexplained or breaks a rule.
+//! The results go to `hints`. `ask` puts a question to the user, and withdraws all proposed options. `doubt` keeps the
+//! check from establishing anything.
 
 use super::hints::{Hints, column_option};
 use super::instants::{Trend, goes_back_in_some_date_order, is_date, may_be_instant};
@@ -119,7 +120,8 @@ fn likely_times<'a>(log: &Log, with_instants: &[&'a LogColumn], pairs: &[LinePai
     if likely.iter().any(|column| varies(column, pairs)) {
         likely.retain(|column| varies(column, pairs));
     } else {
-        // All changes of each row may have one instant, unless another column says otherwise.
+        // No likely column changes within a row. One named like `changed_at` can still be right, if all changes of each
+        // row had one instant. Any other column whose instants do change rules that out.
         likely
             .retain(|column| column.has_word(&CHANGE_WORDS) && !with_instants.iter().any(|other| varies(other, pairs)));
     }
@@ -169,7 +171,7 @@ fn doubt_unreadable_dates(log: &Log, layout: &Layout, hints: &mut Hints) {
         "the dates in `{}` cannot be read: write them as `2026-01-31`, or add `--column at=` to trust the order of the lines",
         column.name.escape_debug()
     );
-    // A report with a deviation shows no doubt.
+    // A report shows no doubts once some row is unexplained or breaks a rule, so a note has to say it then.
     if log.coverage.deviating_keys.is_empty() {
         hints.doubt(words);
     } else {

@@ -3,6 +3,10 @@
 //!
 //! For example, a log has order 1 at 10:00 and 12:00, and then order 2 at 11:00. If nothing relates the orders, no
 //! timestamp goes back. If a rule reads both, the third line is reported.
+//!
+//! A *tie* is a run of consecutive lines with one instant, which may have happened in any order. Take order 1 at 10:00,
+//! order 2 at 11:00, and order 1 at 10:00 again. The time of order 1 does not go back, but its lines are in two ties,
+//! so their other order is never tried. That is not reported, but the row counts as *unsorted*.
 
 use crate::line::{LogLine, RowId, RowScope};
 use jiff::Timestamp;
@@ -10,7 +14,7 @@ use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::ir::System;
 use std::collections::VecDeque;
 
-/// The instant of a line, with the number of its tie. A tie is a run of consecutive lines with one instant.
+/// The instant of a line, with the number of its tie.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct TiedInstant {
     at: Timestamp,
@@ -28,7 +32,7 @@ pub(crate) struct Chronology<'a> {
     system: &'a System,
     /// True if all lines have one order.
     are_rows_related: bool,
-    /// The number of lines by which a line may be too early.
+    /// The value of `--reordered`: the number of lines by which a line may be too early.
     reordered: u64,
     /// The lines whose step may still come after that of the next line.
     recent: VecDeque<RecentLine>,

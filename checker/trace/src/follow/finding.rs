@@ -16,8 +16,9 @@ pub struct Broken {
     pub is_hazard: bool,
 }
 
-/// A result for one line, with its number.
+/// A result for one line. Each `u64` is the number of that line.
 pub(crate) enum LogFinding {
+    /// No run of the declaration produces the line.
     Unexplained(u64, Box<Deviation>),
     /// The line is invalid or could not be decided.
     Unchecked(u64, String),
@@ -35,6 +36,6 @@ pub(crate) enum LogFinding {
     Misdelivered(String),
     /// The rule of this name is not decided, for this reason.
     Doubted(String, String),
-    /// Only missing lines explain the line.
+    /// The line fits the declaration only if the log lacks some lines before it, which `--gaps` permits.
     Gap,
 }

@@ -1,7 +1,9 @@
 //! Feeds the lines of a log to its possible explanations: to those of each row, or to those of all rows together.
 //!
-//! Rows are *independent* if nothing relates them. The lines are divided into *partitions*, each with its own
-//! [`Histories`], so that the orders of different rows do not multiply. A *tie* is a run of lines with one instant.
+//! An *explanation*, or *history*, is one way in which the lines can have come about. With `--reordered`, two lines
+//! about order 7 and two about order 8 have 24 possible orders. If nothing relates these rows, they are *independent*,
+//! and it is enough to try 2 orders for each. So the lines are divided into *partitions*, each with its own
+//! [`Histories`]. A *tie* is a run of lines with one instant, whose order is unknown even without `--reordered`.
 //!
 //! | log | rows | partitions | lines that may have another order |
 //! |---|---|---|---|
@@ -10,8 +12,9 @@
 //! | `--reordered` | related | [`RowScope::All`] | each line waits until `settle` explains it |
 //! | `--reordered` | independent | one for each row | likewise; a partition is dropped once its row is gone |
 //!
-//! With `--reordered`, rows that only rules relate get a search of each kind: one for the lines, and one for those
-//! rules.
+//! With `--reordered`, rows that only rules relate get two searches. One explains the lines row by row
+//! (`SearchPurpose::EachRow`). The other keeps all rows together, and judges only the rules over several rows
+//! (`SearchPurpose::ForRules`).
 
 use super::LogFinding;
 use super::knowledge::{Knowledge, Moves, add_moves};
@@ -98,7 +101,7 @@ impl<'a> Search<'a> {
         let partition = match (setup.purpose, line.record.row(setup.system)) {
             (SearchPurpose::EachRow, Some((entity, key))) => RowScope::Row((entity, key.clone())),
             (SearchPurpose::EachRow, None) => {
-                // The unreadable line fits no partition. The flag turns later accusations into doubts.
+                // An unreadable line may belong to any row. From now on, a broken rule is only reported as in doubt.
                 setup.has_lost_line.set(true);
                 return;
             }
@@ -156,7 +159,7 @@ impl<'a> Search<'a> {
         while let Some(WaitingLine { number, partition }) = self.waiting.pop_front_if(|line| line.number <= last) {
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
-            // With `--midway`, a row without a history would be unknown again instead of absent.
+            // With `--midway`, the log starts late, so a row without a history counts as unknown, and not as absent.
             if partition != RowScope::All && !self.setup.options.midway && histories.is_empty() {
                 add_moves(&mut self.dropped.moves, &histories.first().knowledge.moves);
                 self.dropped.assumptions.merge(histories.first().assumptions);

@@ -1,4 +1,8 @@
 //! The result for each declared rule so far: broken, in doubt, or dependent on something unknown.
+//!
+//! An *explanation* of a log is one way in which its lines can have come about. A command that may or may not have been
+//! executed gives two. If a line breaks a rule in both, the rule is *broken*. If the first breaks one rule and the
+//! second another, both rules are only *in doubt*.
 
 use super::{Broken, LogFinding};
 use selvedge_spec::ir::{RuleKind, System};
@@ -20,6 +24,7 @@ pub(crate) enum Doubt {
 }
 
 impl Doubt {
+    /// Returns the sentence for the report, in which "it" is the rule.
     pub(crate) fn words(self, line: u64) -> String {
         let rest = match self {
             Self::MissingLines => "breaks it, unless steps that the log leaves out have changed the rows",
@@ -47,6 +52,7 @@ impl Doubt {
 pub(crate) struct Standing {
     /// The first line that breaks it in every explanation.
     pub(crate) broken: Option<u64>,
+    /// The first line that has put it in doubt, and the reason.
     pub(crate) doubt: Option<(u64, Doubt)>,
     /// The first line at which its value depended on something that the log does not show.
     pub(crate) unknown: Option<u64>,

@@ -18,6 +18,7 @@ pub(crate) struct Reading<'a> {
     pub(crate) mapping: &'a Mapping,
     /// The time zone of instants that have none.
     zone: Option<&'a TimeZone>,
+    /// True if the declaration reads `now`.
     pub(crate) reads_clock: bool,
 }
 
@@ -35,7 +36,7 @@ impl<'a> Reading<'a> {
         spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
     }
 
-    /// Reads the `at` of a line, which may be a date.
+    /// Reads the `at` of a line. A date without a time stands for any instant of that day.
     pub(crate) fn moment(self, text: &str) -> Result<LineTime, String> {
         let order = self.mapping.date_order;
         let problem = |words: &str| format!("{} {words}", spelling::abridged(&Json::from(text).to_string(), 60));
@@ -50,8 +51,12 @@ impl<'a> Reading<'a> {
         dates::whole_day(date, self.zone.unwrap_or(&UTC)).ok_or_else(|| problem("is too far in the future"))
     }
 
-    /// The position of the declared name for which a text stands: by the user's word, exactly, as a table stores it,
-    /// or as the only one that differs just in its spelling.
+    /// The position among `names` of the one for which a text stands. The first of these that exists counts:
+    ///
+    /// 1. the name to which `--value` maps the text;
+    /// 2. the name that equals the text;
+    /// 3. the name that a table stores as this text, for which `stored` has the same order as `names`;
+    /// 4. the only name that differs from the text just in its spelling, as `Paid` does from `PAID`.
     pub(crate) fn position<'n>(
         self,
         text: &str,

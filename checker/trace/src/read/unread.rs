@@ -1,4 +1,9 @@
-//! Finds parts of a record under keys that are not read. To pass over them could hide a fault.
+//! Finds a reply or a state under a key that the check does not read. To ignore it could hide a fault.
+//!
+//! The *members* of a line are its keys with their values. The check normally ignores unknown ones, but not these:
+//!
+//! - A command has `"response": {"outcome": "paid"}`, where the check expects the key `reply`.
+//! - A row has `state=Open new_state=Paid`. So `state` is from before the change, and the check needs the one after.
 
 use super::members::{Member, Members};
 use super::spelling::{is_field, is_same_name};
@@ -50,7 +55,7 @@ fn leads_to_outcome(system: &System, key: &str, value: &Json) -> bool {
     }
 }
 
-/// Refuses members that have a later state than that of their row, under a key that is no field.
+/// Fails if a member such as `new_state` names a declared state other than `state`, which was read for the row.
 pub(crate) fn refuse_later_state(entity: &Entity, state: StateId, members: &Members) -> Result<(), String> {
     for (key, member) in members.0.iter().filter(|(key, _)| is_result(entity, key)) {
         let name = members.at_path(&format!("{key}.state")).unwrap_or_else(|| member.clone()).text();

@@ -1,7 +1,8 @@
 //! Does the work that needs the whole log: evaluates the rules on the last rows, and makes the result.
 //!
-//! To *settle* the lines is to explain those that still wait, and to report all findings so far. The *judge* evaluates
-//! the rules.
+//! A *search* seeks steps of the declaration that explain the lines. There is the main one, `search`. If that takes
+//! each row alone, a second one, `for_rules`, may serve the rules over several rows. The *judge* evaluates the rules
+//! for both. To *settle* the lines is to explain those that still wait, and to report all findings so far.
 
 use super::LogReader;
 use crate::advice::advise;
@@ -41,8 +42,8 @@ impl LogReader<'_> {
         let is_reordered = self.setup.options.reordered > 0;
         // Both searches share the judge, so it is prepared first. A rule that was too costly gets one more try.
         judge.grant_last_budget();
-        // The judge takes `now` from its window, which is that of the line that was tried last. With `--reordered`,
-        // that need not be the latest line.
+        // The judge takes `now` from its `window`: the instants at which the line that was tried last may have
+        // happened. With `--reordered`, that need not be the latest line.
         if is_reordered {
             judge.window.set(self.timeline.until_latest());
         }

@@ -1,8 +1,8 @@
 //! Holds all lines back for `--sort`, and passes them on in the order of their instants when the log has ended.
 //!
 //! A line is *unplaced* if it has no time that can be compared with the others. It may belong anywhere, so it may be
-//! the missing step before any line of its row. Such a line is reported itself, and keeps the others from being
-//! accused.
+//! the missing step before any line of its row. Such a line is reported itself, and the other lines of that row are
+//! then not held against the system.
 
 use super::LogReader;
 use crate::follow::LogFinding;
@@ -44,7 +44,7 @@ impl LogReader<'_> {
     /// Sorts the lines that are held back, and checks them. Those without any time come last.
     pub(super) fn take_sorted(&mut self, watch: &Watch, notify: &mut dyn FnMut(&LogFinding)) {
         let mut lines = std::mem::take(&mut self.sorting.held);
-        // Dates alone can be sorted, but not among times of day. Only a date has a `span`.
+        // Dates alone can be sorted, but not among times of day. Only a date has a `span` above 0.
         let has_times = lines.iter().any(|line| line.at.is_some() && line.span == 0);
         for line in lines.iter_mut().filter(|line| line.at.is_none() || (has_times && line.span > 0)) {
             self.mark_unplaced(line);
@@ -53,7 +53,8 @@ impl LogReader<'_> {
         sort_by_key(&mut lines, |line| (line.at.is_none(), line.at));
         for line in lines.into_iter().take_while(|_| !watch.is_interrupted()) {
             self.take_in_order(line);
-            // Sorted lines have their numbers in any order, so all that were taken are settled.
+            // `settle` finishes the lines up to a line number, and reports their findings. Sorted lines have their
+            // numbers in any order, so the greatest number is passed to cover all that were taken.
             self.settle(u64::MAX, notify);
         }
     }

@@ -13,7 +13,8 @@ use std::fmt::Write as _;
 
 const STYLE: &str = include_str!("style.css");
 
-/// The pixels of the widest drawing that a page shows at nine tenths of its size.
+/// A lifecycle is drawn twice, across and downwards. This is the greatest width in pixels at which the page shows the
+/// first. Beyond it, the class `listed` makes the style sheet show the second.
 const WIDEST: u64 = 1_290;
 
 /// A page with the lifecycles and their counts.
@@ -47,7 +48,8 @@ pub fn html(traced: &Traced, system: &System, log: &str) -> String {
     out + "</main>\n</body>\n</html>\n"
 }
 
-/// Draws the lifecycle of an entity with the counts of a log. An arrow that nobody declared links to its kind.
+/// Draws the lifecycle of an entity with the counts of a log. An arrow that nobody declared links to its *kind*:
+/// the item further down the page that sums up all such findings.
 fn lifecycle(out: &mut String, system: &System, id: EntityId, totals: &EntityTotals, summary: &LogSummary) {
     let mut diagram = Diagram::new(system, id, AnyState::Each);
     let mut marks = DiagramMarks::default();

@@ -19,20 +19,26 @@ struct TraceDocument<'a> {
     system: &'a str,
     log: &'a str,
     lines: u64,
+    /// The number of valid lines.
     read: u64,
+    /// The number of lines without a record.
     ordinary: u64,
+    /// The number of lines that only missing lines explain.
     gaps: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     unexplained: Option<Unexplained<'a>>,
+    /// The number of unexplained lines after the first. `further_unexplained` lists only the earliest of them.
     further: u64,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     further_unexplained: Vec<Unexplained<'a>>,
     unreadable: Vec<Unreadable<'a>>,
+    /// The number of lines that `unreadable` has no room for.
     further_unreadable: u64,
     #[serde(skip_serializing_if = "<[Broken]>::is_empty")]
     broken: &'a [Broken],
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     skipped_world_rules: bool,
+    /// The deviations from the wire format in valid lines, such as unknown keys.
     #[serde(skip_serializing_if = "PassedOver::is_empty")]
     passed_over: &'a PassedOver,
     checklist: &'a Checklist,

@@ -1,4 +1,8 @@
-//! The result of checking a log as text, and in the modules as JSON, CSV and HTML.
+//! Renders the result of checking a log as text. The submodules render it as JSON, CSV and HTML.
+//!
+//! A line is *unexplained* if no step of the declaration fits it, and a *gap* if only missing lines explain it. The
+//! text shows the first unexplained line in full, and `traced.further` counts the others. Similar findings are of one
+//! *kind*, which is listed once, with its first line. `traced.read` counts the valid lines.
 
 mod csv;
 mod html;

@@ -2,7 +2,14 @@
 //!
 //! The *inference* guesses auxiliary invariants for the rules that are not inductive by themselves. It takes its
 //! guesses from the worlds of random runs, so these runs are made here too. A *goal* is a rule whose proof the caller
-//! wants.
+//! wants. The caller chooses the effort by `task.inference`:
+//!
+//! | `Inference` | auxiliary invariants |
+//! |---|---|
+//! | `None` | none |
+//! | `Kept` | those of the proof file |
+//! | `Plain` | also guesses about one row |
+//! | `Wide` | also all other guesses of a check, such as those about several rows |
 
 use super::{Inference, ProofTask};
 use crate::evidence::ProofMethod;
@@ -23,12 +30,14 @@ impl<'a> Prover<'_, 'a> {
         }
         let state = &mut self.induce()?;
 
+        // `places.system` is the one that proofs reason about: the declared `setting.system` with logs of its messages.
         let rules = &self.setting.places.system.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
         let may_guess = matches!(task.inference, Inference::Plain | Inference::Wide);
         if may_guess && state.failures.iter().filter_map(|it| it.claim.rule()).any(is_goal) {
             // The methods come in the same order as in a check.
-            for method in ProofMethod::in_order(false, self.setting.needs_one_row()) {
+            let is_whole_plan = false;
+            for method in ProofMethod::in_order(is_whole_plan, self.setting.needs_one_row()) {
                 if task.inference == Inference::Wide {
                     self.apply_for_wide_inference(method, state, is_goal)?;
                 } else {

@@ -2,6 +2,8 @@
 //!
 //! Besides the rules, these are statements that hold in most systems, such as "each reference leads to a row". The
 //! induction takes none of them on trust. It proves each like a rule, or drops it.
+//!
+//! The claims are about `setting.places.system`: the declared system with the logs of its messages.
 
 use super::{ClaimBody, ClaimRole, InductiveClaim};
 use crate::induction::Prover;
@@ -43,8 +45,8 @@ impl<'a> Prover<'_, 'a> {
 
         let mut claims = Vec::new();
         for (index, field) in entity.fields.iter().enumerate() {
-            // A check without a report, such as that of a migration, omits this claim. A migration would have to test
-            // it on the stored rows.
+            // `has_report` is false if the induction runs outside a check, as for a migration. That omits this claim,
+            // because it would have to test it on the stored rows.
             if self.evidence.has_report
                 && let Some(is_whole) = whole_millisecond(system, id, FieldId(index))
             {

@@ -3,6 +3,9 @@
 //! The encoding approximates some constructs, such as the order of a list, by admitting more than is possible. The
 //! solver's step may then be impossible, and showing it would mislead. So it is shown only if the interpreter confirms
 //! it.
+//!
+//! `setting.system` is the system as declared, which the interpreter executes. `setting.places.system` adds hidden
+//! entities that log its messages. Claims and the solver's worlds are about that one.
 
 use super::ShownStep;
 use crate::induction::Prover;
@@ -129,6 +132,7 @@ impl Prover<'_, '_> {
         if system.is_hidden(id)
             && let Some(columns) = row.as_object_mut()
         {
+            // Of a row in a log of messages, only the fields are shown.
             columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
         }
         for value in row.as_object_mut().into_iter().flat_map(|columns| columns.values_mut()) {

@@ -1,8 +1,8 @@
 //! Makes the solver's counterexample to an induction plausible and easy to read.
 //!
-//! A *wish* is a formula that the counterexample should satisfy, such as "this balance is between 0 and 3". A wish is
-//! given up if it excludes the step, together with the more important wishes. Each wish has a number, by which a
-//! question switches it on.
+//! The counterexample is a world, and a step from it that breaks a claim. A *wish* is a formula that it should satisfy,
+//! such as "this balance is between 0 and 3". A wish is given up if no counterexample fulfils both it and the more
+//! important wishes that remain. Each wish has a number, by which a question switches it on.
 
 use super::QUESTION_WORK;
 use crate::induction::assumptions::{assert_if, assume_if};
@@ -19,7 +19,8 @@ use selvedge_spec::ir::EntityId;
 const NANOS_PER_MILLI: i128 = 1_000_000;
 
 /// Leaves the solver with a model that fulfils as many wishes as it can: the `likely` claims, and then simple values.
-/// The solver must have received the script, and found it satisfiable.
+/// Those claims have no proof, so they are only wishes. The solver must have received the script, and found it
+/// satisfiable.
 pub(super) fn simplify(
     session: &mut SmtSession<'_>,
     script: &mut SmtScript<'_>,
@@ -70,19 +71,20 @@ fn write_wishes(script: &mut SmtScript<'_>, step: StepId, likely: &[&InductiveCl
 fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     let places = script.places;
     let (command, _) = step;
-    let mut rows = Vec::new();
-    let mut lists = Vec::new();
+    let mut absent_rows = Vec::new();
+    let mut empty_lists = Vec::new();
     let mut values = script.input_values(command);
     let mut unmixed = Vec::from_iter(script.same_tenants(&values));
+    // `named` has the keys that the script mentions. Each gets the wish to have no row, and its lists to be empty.
     for (entity, keys) in script.named.clone().iter().enumerate() {
         for key in keys {
-            rows.push(has_value(script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before), false));
+            absent_rows.push(has_value(script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before), false));
             let start_of_row = values.len();
             for place in places.entities[entity].iter() {
                 values.push((place, script.read(EntityId(entity), RowFunction::At(place), key, Moment::Before)));
                 if script.is_list(place) {
                     let length = script.read(EntityId(entity), RowFunction::Length(place), key, Moment::Before);
-                    lists.push(between(&length, (0, 0)));
+                    empty_lists.push(between(&length, (0, 0)));
                 }
             }
             unmixed.extend(script.same_tenants(&values[start_of_row..]));
@@ -92,6 +94,7 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     let start = i128::from(places.system.clock_start);
     let tenant = script.constant();
     let mut tenants = Vec::new();
+    // A number gets two wishes, so that it can stay within 100 of zero if it cannot be between 0 and 3.
     let mut small = Vec::new();
     let mut smaller = Vec::new();
     if script.has_clock {
@@ -99,17 +102,17 @@ fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
     }
     for (place, term) in &values {
         let place = &places.all[*place];
-        let least = 0.clamp(place.range.0, place.range.1);
+        let nearest_zero = 0.clamp(place.range.0, place.range.1);
         match place.sort {
             ValueSort::Record => {}
             _ if places.system.is_tenant(&place.ty) => tenants.push(format!("(= {term} {tenant})")),
             ValueSort::Int => {
-                small.push(between(term, (least - 100, least + 100)));
-                smaller.push(between(term, (least, least + 3)));
+                small.push(between(term, (nearest_zero - 100, nearest_zero + 100)));
+                smaller.push(between(term, (nearest_zero, nearest_zero + 3)));
             }
             ValueSort::Instant => smaller.push(between(term, (start * NANOS_PER_MILLI, start * NANOS_PER_MILLI))),
             ValueSort::Bool | ValueSort::Enum | ValueSort::Unordered => {}
         }
     }
-    [unmixed, tenants, rows, small, smaller, lists].concat()
+    [unmixed, tenants, absent_rows, small, smaller, empty_lists].concat()
 }

@@ -1,11 +1,13 @@
 //! Asks the solver whether a step keeps a claim, and which assumptions that takes.
 //!
-//! Claims and guesses are indices into [`Selection::claims`]. A claim is *accepted* if it is proved or needed anyway.
-//! It is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question. Any other is
-//! *cheap*.
-//! A *core* is the set of assumptions that the solver has used to refute a question.
+//! For example, does `Ship` keep the *claim* "shipped orders are paid"? The solver seeks a world in which it does not,
+//! and finds a packed order that is unpaid. The *guess* "packed orders are paid" is false there, so it *excludes* that
+//! world. Once it is assumed, the solver finds no world, which is the proof. The *core* is the assumptions that it
+//! used.
 //!
-//! A *guess* is a claim that may be an invariant. It *excludes* a world in which it is false.
+//! A guess is a claim too, and both are indices into [`Selection::claims`]. A claim is *accepted* if it is proved or
+//! needed anyway. It is *costly* if it counts, adds or asks for rows, because assuming it brings further rows into a
+//! question. Any other is *cheap*.
 
 use super::pool::ClaimSet;
 use super::selection::Selection;
@@ -17,7 +19,7 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::places::PlaceId;
 use std::collections::BTreeSet;
 
-/// The work for one question.
+/// The work that Z3 may spend on one question, in its own units.
 pub(super) const WORK: u64 = 300_000;
 
 /// The question whether a step keeps a claim.
@@ -26,7 +28,7 @@ pub(super) struct Question<'a> {
     pub(super) step: StepId,
     /// Asks for the step among any number of rows.
     pub(super) script: SmtScript<'a>,
-    /// The places on which the answer depends.
+    /// The parts of rows, such as fields, on which the answer depends.
     pub(super) read: BTreeSet<PlaceId>,
     /// The accepted claims that are always assumed: the cheap ones, and `claim` itself.
     pub(super) always_assumed: Vec<usize>,
@@ -47,7 +49,7 @@ pub(super) struct RankedGuess {
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum SumLaws {
     Basic,
-    /// Also the further ones, if the basic ones give no proof.
+    /// Also those that few proofs need (`relate_sums_further`), if the basic ones give no proof.
     All,
 }
 

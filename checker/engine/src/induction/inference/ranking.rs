@@ -1,7 +1,11 @@
 //! Ranks the clauses that could help to prove that a step keeps a claim. The lowest rank is tried first.
 //!
-//! A *clause* is a guessed invariant: rows that satisfy its premises satisfy its conclusion. Its *support* is the number
-//! of observations that satisfy the premises. The weights are heuristics: they decide only which proofs are found in time.
+//! A *claim* is a statement to prove. A *clause* is a guessed invariant: rows that satisfy its premises satisfy its
+//! conclusion. Its *support* is the number of observations that satisfy the premises. For example, the clause
+//! `o in Shipped implies some p in Payment: p.order == o.id` has one premise, and its support counts the shipped orders
+//! that were seen. Its conclusion *asks for a row*: it can only be true if some row, the *witness*, exists.
+//!
+//! A rank is a sum of penalties. Their weights are heuristics: they decide only which proofs are found in time.
 
 use super::table::{Clause, ClauseTable};
 use crate::induction::claims::{asks_for_row, brings_rows};
@@ -65,7 +69,8 @@ impl ClauseRanking<'_, '_> {
     }
 }
 
-/// Short clauses with many observations are more often true, and those about the values of a question more often help.
+/// Short clauses with many observations are more often true, and those that read the same values as the step and the
+/// claim more often help. `of_question` has the keys, fields and inputs that these two read.
 fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_question: &BTreeSet<PlaceId>) -> usize {
     let roots = roots_within(&table.space.entities);
     let conclusion = &table.space.conclusions[clause.conclusion];
@@ -77,14 +82,18 @@ fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_
         read.difference(of_question).filter(|place| flow.places.all[**place].sort != ValueSort::Record).count();
 
     let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
+    // Pairs of a weight and the number of times that it applies.
     let penalties = [
         (3, premises.len()),
         (3, table.space.entities.len() - 1),
         (1, foreign),
+        // The conclusion is worth a try only if it excludes a world that the solver has shown.
         (3, usize::from(table.is_speculative(clause.conclusion))),
+        // It compares two stored values in a way that the declaration never does.
         (4, usize::from(!flow.suggests(conclusion, &roots))),
         (4, usize::from(clause.support < MIN_SUPPORT)),
         (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),
+        // It has a count or a sum, or asks for a row.
         (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
     ];
     penalties.iter().map(|(weight, count)| weight * count).sum()

@@ -4,6 +4,10 @@
 //! *conclusion*)". A *space* lists the possible premises and conclusions for some entities, and its *table* finds the
 //! clauses that hold in all observed rows.
 //!
+//! The first spaces come from *templates*, fixed patterns of guesses. Others come from a *weakest precondition*: what
+//! must hold before a step so that a claim holds after it. If `Ship` requires only `Packed`, the rule "a shipped order
+//! is paid" has the precondition "a packed order is paid".
+//!
 //! A table that is built late first observes the worlds that were added in the meantime. So no table misses a world
 //! that has refuted a guess.
 
@@ -116,7 +120,7 @@ impl<'a> ClauseSpaces<'a> {
     }
 
     /// Lists the clauses over one row of an entity that take their premises from a set, and have a wanted conclusion.
-    /// Speculative conclusions are left out, since only a world from the solver makes them worth a try.
+    /// It leaves out *speculative* conclusions: those that are tried only to exclude a world that the solver has shown.
     pub(super) fn clauses_of_entity(
         &mut self,
         entity: EntityId,

@@ -1,17 +1,17 @@
-//! Shows that no fair run keeps a row among the waiting ones.
+//! Proves a liveness rule, by showing that no fair run keeps a row waiting forever.
 //!
-//! Assume such a run. From some world on, its row stays in one strongly connected component of nodes. Each of two rules
-//! adds something that is true of the run from a still later world on, until no row is left that satisfies it all.
+//! A row *waits* from the premise of the rule until its goal. A *node* is the set of rows with one state and the same
+//! values of a few flags. A *measure* is a number that is computed from the row. Formulas are SMT-LIB text.
+//!
+//! Assume such a run. From some world on, its row stays in one strongly connected component of nodes. Two arguments
+//! each add something that is true of the run from a still later world on, until no row is left that satisfies it all.
 //!
 //! - **Rank.** If no step in the component raises a measure, and none lowers it without end, then it stays constant.
 //! - **Fairness.** If a fair command has no step in the component, it is no longer executed. So it is disabled, provided that
 //!   it is strongly fair, or that no step disables it again.
 //!
-//! Take `tick`, which counts `waited` up to 500 and then ends the wait. The first rule fixes `-waited`, which leaves no step of
-//! `tick`. The second says that `tick` is disabled, and there is no such row.
-//!
-//! A row *waits* from the premise of a liveness rule until its goal. A *node* is the set of rows with one state and the
-//! same values of a few flags. A *measure* is a number that is computed from the row. Formulas are SMT-LIB text.
+//! Take a fair `tick`, which counts `waited` up to 500 and then ends the wait. By rank, the measure `-waited` stays
+//! constant, which leaves no step of `tick`. By fairness, `tick` is then disabled. But every waiting row enables it.
 
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};

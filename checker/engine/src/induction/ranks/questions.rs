@@ -1,4 +1,8 @@
-//! Asks the solver about one row and one step.
+//! Asks the solver about one row and one step, for the proof of a liveness rule.
+//!
+//! A *question* is a list of formulas, such as "the row is `Copying` before the step" and "the step lowers `done`".
+//! Methods like `holds` and `number` build its parts as SMT-LIB text, and `example` asks it. The *certificate* is a
+//! script that repeats the questions whose answer was "impossible".
 //!
 //! All questions share one script, which admits every world that satisfies the proved claims about that row. Each question
 //! adds formulas that are true of the worlds and steps that it is about. So "impossible" is a proof, and an example is a hint.
@@ -28,12 +32,13 @@ pub(super) struct QuestionBudget {
     pub(super) questions: usize,
     /// The work for all of them together.
     work: u64,
-    /// True if a question that needs more work is asked again, case by case.
+    /// True if a question that needs more work is asked again in *cases*: for each outcome, and for no step at all.
     splits_hard_questions: bool,
 }
 
 impl QuestionBudget {
-    /// The budget of an attempt at a proof. The question that ends a loop is often far harder than those before it.
+    /// The budget of an attempt at a proof. It splits hard questions: a caller asks for examples until there is none,
+    /// and that last question is often far harder than those before it.
     pub(super) const FOR_PROOF: Self = Self { questions: 1_500, work: ATTEMPT_WORK, splits_hard_questions: true };
 
     /// The budget for questions that are not worth a second try.

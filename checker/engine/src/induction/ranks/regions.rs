@@ -1,8 +1,14 @@
 //! A set of rows that contains all those which some steps can reach (abstract reachability).
 //!
-//! The rows are divided into *nodes* by their state and a few *flags*: small fields, and comparisons that a guard makes. Each
-//! node that is reached has the guessed facts that no row of it has broken so far. While the solver finds a row that enters
-//! from outside, the set grows by that row.
+//! The rows are divided into *nodes* by their state and a few *flags*: small fields, and comparisons that a guard
+//! makes. The *facts* of a node are the guessed conditions that no row of it has broken so far. The set consists of the
+//! rows that lie in a reached node and satisfy its facts. It grows while the solver finds a step to a row outside it.
+//!
+//! With the flag `tries < 3`, one node is "in `Open`, with `tries < 3`". Its first row has `tries = 0`, so the guesses
+//! `tries == 0` and `tries >= 0` are both facts. Then the solver finds a step to `tries = 1`, and only the second
+//! remains.
+//!
+//! A function that "states" something returns a formula as SMT-LIB text.
 
 use super::questions::{Abort, RowQuestions};
 use crate::rules::row_liveness::RowLiveness;
@@ -101,7 +107,8 @@ impl<'a> Regions<'a> {
         questions.abbreviated(formula)
     }
 
-    /// Grows the set by one row after a step that satisfies some formulas. Returns false if it has all such rows.
+    /// Asks the solver for a step that satisfies the formulas `entering` and leads to a row outside the set, and adds
+    /// that row. Returns false if there is no such step.
     pub(super) fn grow(&mut self, questions: &mut RowQuestions<'_>, entering: &[String]) -> Result<bool, Abort> {
         let failures: Vec<_> = self.guesses.iter().map(|guess| questions.fails(guess, Moment::After)).collect();
         let mut parts = entering.to_vec();

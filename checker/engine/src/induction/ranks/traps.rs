@@ -1,10 +1,11 @@
-//! Answers the questions of the search for hangs.
+//! Uses Z3 to show that a row can wait forever, for the search for counterexamples to a liveness rule.
+//!
+//! A row *waits* from the premise of the rule until its goal. A *hang* is a fair run in which it waits forever, and a
+//! *trap* is a set of waiting rows that no fair command and no timer leaves. For example, if the goal needs
+//! `done == size` and the only fair command raises `done`, the waiting rows with `done > size` are a trap.
 //!
 //! A trap refutes a rule because some fair run executes only the fair commands and the timers: it takes them in turn,
 //! whenever they are enabled. If none of their steps leaves a set of waiting rows, that run waits forever.
-//!
-//! A row *waits* from the premise of a liveness rule until its goal. A *hang* is a fair run in which it waits forever,
-//! and a *trap* is a set of waiting rows that no fair command and no timer leaves.
 
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Regions, column};
@@ -45,6 +46,8 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         let Self { rule, questions, .. } = self;
         let read = rule.read_fields();
         let guesses = [facts_of_rows(rule.system, rule.entity, &read, rows), self.guesses.to_vec()].concat();
+        // The set has a part (*node*) for each state and each value of the *flags*, which are small fields and
+        // comparisons of guards. A part is described by the guesses that none of its rows has broken so far.
         let mut trap = Regions::new(*rule, flags(rule.system, rule.entity, &read, Vec::new()), guesses);
         rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| trap.add_row(row));
 
@@ -68,6 +71,8 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
 
 /// A solver that has failed answers no here. The next task of the plan reports that.
 impl HangSolver for TrapSolver<'_, '_> {
+    /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is like this one: it has the
+    /// same state, the same of `fields` are present, and it satisfies the facts that this row suggests about them.
     fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool {
         let Self { rule, questions, .. } = self;
         let mut alike = facts_of_rows(rule.system, rule.entity, fields, std::slice::from_ref(row));
@@ -81,6 +86,7 @@ impl HangSolver for TrapSolver<'_, '_> {
         matches!(questions.is_possible(&[is_alike, executes, questions.step.has_effect.clone()]), Ok(false))
     }
 
+    /// Returns the states of a trap that is grown from these rows, if the limits on questions suffice to find one.
     fn trap(&mut self, rows: &[Row]) -> Option<BTreeSet<StateId>> {
         if self.asked >= MAX_TRAP_QUESTIONS {
             return None;

@@ -33,7 +33,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let before = self.replayed(run.beginning, &run.steps[..position]);
             let mut after = before.end.clone();
             after.take(step);
-            // The later steps may repeat the changed number, so their inputs follow the fields that they matched.
+            // A later input that equalled a stored number (an *echo*) is adjusted to that field's new value. So if
+            // `Bill(30), Pay(30)` begins with `Bill(100)` instead, it goes on with `Pay(100)`.
             let mut rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
 
             for changed in self.inputs_at_boundaries(&before, *id, input) {
@@ -52,6 +53,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.observer.begin_step(&before.end, Some((id, input)));
 
         let mut inputs = BTreeSet::new();
+        // `begin_step` has measured the conditions in the guards of the command, and `sightings` lists the results.
         // The distance of a comparison is one more than the difference of its sides. Other conditions have 0.
         for difference in
             self.observer.sightings().iter().filter_map(|it| i64::try_from(it.distance.checked_sub(1)?).ok())

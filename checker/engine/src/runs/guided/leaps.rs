@@ -1,8 +1,12 @@
 //! Lets the search go on from worlds that lie very many equal rounds away.
 //!
-//! A key is renewed after 1,048,576 packets, and no run is that long. So the search *leaps*: it
-//! [computes](crate::runs::acceleration) the row after all these rounds, and begins new paths there. Their steps are executed on the
-//! loaded rows, and count for coverage. A counterexample counts only once all its rounds have been executed too.
+//! Say that a session renews its cipher after 1,048,576 packets. No run is that long. A *round* is one pass through a
+//! loop of steps, here one `Send`. The search *leaps*: it [computes](crate::runs::acceleration) the row after all these
+//! rounds, and begins new paths there. Their steps are executed from that row, and count for coverage. A counterexample
+//! counts only once it is *unfolded*: all the skipped rounds are written out, and executed too.
+//!
+//! A path is *closer* if it brings a comparison nearer to an answer that it has not had yet. In one *turn*, the search
+//! leaps from each of its closest paths, and then goes on as usual for a while.
 
 use super::GuidedSearch;
 use super::pool::{Gain, Path, PathBeginning};
@@ -12,10 +16,10 @@ use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::ir::CommandId;
 use std::collections::BTreeSet;
 
-/// The fewest steps of a leap. The search takes fewer one by one.
+/// The fewest steps that a leap skips. The search walks a shorter distance step by step.
 const MIN_STEPS: u128 = 200;
 
-/// The maximum number of steps of a round in which nothing repeats.
+/// The maximum number of steps of a round that is simply the end of a path, with no period detected.
 const MAX_ROUND_STEPS: usize = 8;
 
 /// The maximum number of steps of a round of an outer loop.
@@ -86,7 +90,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut leaps = Vec::new();
         for round in self.possible_rounds(path) {
             if let Some(alike) = accelerate(self.runs.setting.system, &path.end, &round, u64::MAX) {
-                // The last round is taken, since the rules see a world only after a step that changes it.
+                // The leap stops one round early, since the rules see a world only after a step that changes it.
                 leaps.push(Leap::new(path, round, &alike, alike.count - 1));
             }
         }
@@ -111,7 +115,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.empty_path(PathBeginning::AfterLeap(self.leaps.len() - 1))
     }
 
-    /// Guesses the *rounds*, or loop bodies, that could be repeated after a path.
+    /// Guesses the rounds that could be repeated after a path. The *period* of a step is the distance at which it has
+    /// last come back after other steps. The guesses are:
     ///
     /// - its last few steps;
     /// - one period of its last step, which may be the body of an outer loop, such as `drain, fill, fill, fill`;

@@ -6,7 +6,10 @@
 //! | the path has | its variations |
 //! |---|---|
 //! | shown a new outcome or number | other inputs for its last step; the same steps for a second row |
-//! | brought the sides of a comparison closer | its numbers at the boundaries of the guards; its last steps again; other settings in its early steps |
+//! | brought the sides of a comparison closer | numbers at the boundaries of guards; its last steps again |
+//!
+//! A short path that is still stuck at a guard is also tried with other *settings*, if one row is not enough: larger
+//! numbers in its early steps, such as the capacity of a room, and other variants of its enums.
 //!
 //! In both cases, each command is then tried as the next step. The varied paths are not returned, because taking a step
 //! also offers the result to the pool. All of this only guesses.
@@ -34,8 +37,8 @@ pub(super) struct Milestones {
 }
 
 impl Milestones {
-    /// Adds the feature of a sighting if it is a milestone. `gain` is the pool's rating of the sighting. A milestone
-    /// is:
+    /// Adds the feature of a sighting if it is a milestone. A *sighting* is a feature that one step has shown, and
+    /// `gain` compares it with the pool's best: from `Nothing` over `Shorter` and `Closer` to `New`. A milestone is:
     ///
     /// - a new outcome or number (`Cell`, `Number`) of a step with an effect;
     /// - a new or closer part of a guard, in a command with an outcome that no path has reached (`Goal`);

@@ -1,7 +1,10 @@
 //! The best path to each feature: the closest, and among those the shortest.
 //!
-//! A *feature* is something that a step can show, such as "`count < 10` is true". A *sighting* of it has a distance
-//! from the other value of the comparison. A *leap* skips many equal rounds of steps, and new paths begin at its end.
+//! A *feature* is something that a step can show, such as "`count < 10` is true". A step with a count of 7 gives a
+//! *sighting* of it with the *distance* 4, which is one more than the difference of the sides. A path with a count of 8
+//! is closer to making the comparison false, and replaces the kept one. That is an *approach* by 1.
+//!
+//! A *leap* skips many equal rounds of steps, and new paths begin at its end.
 //! The pool only steers the guided search, so no verdict depends on what it drops.
 
 use super::features::{Feature, FeatureKind, Sighting};
@@ -137,12 +140,13 @@ impl<'a> Pool<'a> {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
         let approach = kept.distance.saturating_sub(distance);
-        // A part of a guard has the kind `Goal` while its command has an outcome that no path has reached, and else
-        // `Guard`. Then only a quick approach is worth the work.
+        // A part of a guard has the kind `Goal` while its command has an outcome that no path has reached. The kind
+        // `Guard` thus means that no outcome is left to reach, so only a quick approach is worth the work.
         let is_idle = sighting.feature.kind == FeatureKind::Guard;
         let max_approaches = if is_idle { MAX_IDLE_APPROACH } else { MAX_APPROACH };
         let may_be_slow = !is_idle && kept.approaches < SLOW_APPROACHES;
-        if approach > 0 && distance > 0 && (may_be_slow || distance / approach <= max_approaches) {
+        let has_approached = approach > 0 && distance > 0;
+        if has_approached && (may_be_slow || distance / approach <= max_approaches) {
             Gain::Closer
         } else if distance <= kept.distance && length < kept.path.unfolded_length() {
             Gain::Shorter
@@ -185,8 +189,9 @@ impl<'a> Pool<'a> {
         features.filter(|it| matches!(it.kind, FeatureKind::Guard | FeatureKind::Goal(_))).map(|it| self.path_to(*it))
     }
 
-    /// Lists the paths that have brought a comparison closest to the value that it has not had yet. For a rule, which may
-    /// break at any limit and wherever a counter wraps around, it adds those of all guards and all outcomes.
+    /// Lists the paths that have brought a comparison closest to the value that it has not had yet, in an open rule or
+    /// in a command with an unreached outcome. `seeks_decision` means that a path is sought to decide a rule, which may
+    /// break at any limit and wherever a counter wraps around. It adds the paths of the other guards and all outcomes.
     pub(super) fn paths_to_leap_from(&self, seeks_decision: bool) -> Vec<Rc<Path<'a>>> {
         let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
         for feature in self.by_kind.iter().flatten() {

@@ -1,9 +1,12 @@
 //! Repeats a *round* of commands on one row, to find a *hang*: a fair run in which the row waits forever for its goal.
 //!
-//! The rounds follow a *stem*, a run after which the row waits, and the *tail* records their rows. They have found a
-//! cycle once the row's *cone* repeats: its state, and the fields that decide whether it keeps waiting. If the cycle
-//! neglects a fair command, it *owes* that command, which joins the round. So an empty round grows into one of fair
-//! commands.
+//! Take `j in Queued leads to j in Done`, with the fair command `Poll`, which only counts its calls:
+//!
+//! 1. The *stem* is a run after which the row waits, here one that creates the job. The *tail* records the row from
+//!    there on.
+//! 2. The empty round is a cycle at once, but an unfair one: it *owes* `Poll`, which therefore joins the round.
+//! 3. After the round `Poll`, only the counter differs. The row's *cone* repeats: its state, and the fields that decide
+//!    whether it keeps waiting. That is a cycle too, and it is fair, so it is a hang.
 //!
 //! If the row neither stops waiting nor repeats, it may be in a *trap*: a set of waiting rows that no fair command and
 //! no timer leaves. Only the solver can tell. Giving up is always safe, since it only loses a counterexample.

@@ -1,9 +1,12 @@
-//! Makes *stems*: runs of one row (*walks*) after which that row may wait forever for the goal of a liveness rule.
+//! Guesses runs of one row after which that row waits forever for the goal of a liveness rule.
 //!
-//! For example, `start(513)` is a stem for a copy loop that only moves whole blocks of 512 bytes. Stems come from the
-//! random runs, first with boundary values in place of their numbers, and then varied and extended at random. They are
-//! only guesses: `hang_after` repeats a *round* of commands after a stem, and tells whether that is a fair run (a
-//! *hang*). A walk *waits* while the goal is pending for its row. A step in which time passes is a *delay*.
+//! Take a loop that copies only whole blocks of 512 bytes, and the rule that it finishes. After `start(513)`, `copy`
+//! can repeat forever with one byte left. `start(513)` is the *stem*, the repeated commands are the *round*, and a fair
+//! run of this form is a *hang*. This file guesses stems and rounds, and `hang_after` tests them. Stems come from the
+//! random runs, first with boundary values in place of their numbers, and then varied and extended at random.
+//!
+//! A *walk* is any executed run of one row. It `waits` if the row has met the rule's premise and not yet its goal. Its
+//! `last_cell` says how its last command was answered. A step in which time passes is a *delay*.
 //!
 //! `self.work` is the budget spent so far. `take` tries a step, adds 1 to `work`, and returns true if the step changed
 //! anything. `walk` replays steps, and so is charged for each.
@@ -57,7 +60,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         stems
     }
 
-    /// Returns the walk of some steps, with an example in place of the solver's key unless the row then differs.
+    /// Returns the walk of some steps, with a simple key in place of theirs, if that gives the same state and fields.
     fn with_plain_key(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
         let system = self.rule.system;
         let mut renamed = steps.to_vec();
@@ -162,11 +165,11 @@ impl<'a> HangSearch<'_, '_, 'a> {
             }
 
             let round = self.random_round(&stem);
-            // Sometimes all fields count, and not only those that influence the goal: a step that changes any field can
-            // satisfy fairness.
-            let fields = if self.inputs.one_in(4) { system.entity(self.rule.entity).fields.len() } else { 0 };
+            // `hang_after` repeats the round until the fields that matter to the rule repeat. Sometimes all others must
+            // repeat too, since a step that changes any field can satisfy fairness.
+            let extra_fields = if self.inputs.one_in(4) { system.entity(self.rule.entity).fields.len() } else { 0 };
             if stem.waits
-                && let Some(hang) = self.hang_after(&stem, round, &(0..fields).map(FieldId).collect())
+                && let Some(hang) = self.hang_after(&stem, round, &(0..extra_fields).map(FieldId).collect())
             {
                 return Some(hang);
             }
@@ -174,7 +177,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         None
     }
 
-    /// Draws a few commands. Half of the time they fit together: each changes the row after those before it, and keeps it waiting.
+    /// Draws a few commands. Half of the time they fit together: each changes the row after those before it, and keeps
+    /// it waiting.
     fn random_round(&mut self, stem: &RowWalk<'a>) -> Vec<RunStep> {
         if !stem.waits || self.inputs.random.bool() {
             let count = self.inputs.random.usize(..=MAX_UNFAIR);
@@ -233,7 +237,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         exhausted
     }
 
-    /// Tries the runs after which the swarm's fair rollouts got stuck, each with a fresh budget.
+    /// Tries the runs after which `swarm` got stuck when it sent only fair commands, each with a fresh budget.
     pub(super) fn try_dead_ends(&mut self) -> Option<Hang> {
         self.runs.runs_to_dead_ends(self.rule).iter().find_map(|run| {
             let stem = self.walk(&steps_of_last_row(self.rule.system, run));

@@ -1,11 +1,16 @@
-//! The rows from which later rollouts start, as in Go-Explore (Ecoffet and others).
+//! The rows from which later *rollouts*, which are runs of one row, start. The idea is Go-Explore (Ecoffet and others).
 //!
-//! A *niche* is a state, a [margin](super::margins) and its sign, such as "in `Open` with `used < 100`". It keeps the row that is
-//! nearest to its boundary. A *pattern* is a state with the signs of all margins. A row with a new pattern goes to the emptiest
-//! of its niches, so the many patterns near the start do not crowd out the few beyond a far boundary.
+//! Take the guards `used < 100` and `credit > 0`. Each has a *boundary* at which its value changes, and a
+//! [margin](super::margins), a number that is 0 there: `used - 100` and `credit`. A row in `Open` with `used` 90 and
+//! `credit` 5 has the margins -10 and 5. It can be kept for two reasons:
 //!
-//! A *rollout* is a run of one row, and a *seed* is a reachable world that the swarm has got from a run or a leap. A
-//! margin is a number that is 0 at a boundary, such as `used - 100`. A *goal* is a path that the report still lacks.
+//! - A *niche* is a state with the sign of one margin, such as "in `Open` with `used < 100`". It keeps the row that is
+//!   nearest to its boundary. So this row replaces one with `used` 80 there.
+//! - A *pattern* is a state with the signs of all margins, here "`Open`, negative, positive". The first row with a
+//!   pattern goes to the emptiest of its niches, so the many patterns near the start do not crowd out the few beyond a
+//!   far boundary.
+//!
+//! A *goal* is a path that the report still lacks. Niches whose margin occurs in a goal are chosen more often.
 
 use super::margins::Margins;
 use super::program::{TimedRow, state_index};
@@ -30,7 +35,7 @@ pub(super) struct ArchivedRow {
 
 #[derive(Clone, Copy)]
 pub(super) enum RowOrigin {
-    /// The seed with this index.
+    /// The *seed* with this index: a reachable world from another run, or from skipping equal rounds (`leaps`).
     Seed(usize),
     /// The rollout with this index.
     Rollout(usize),

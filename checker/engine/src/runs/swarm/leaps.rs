@@ -1,11 +1,11 @@
-//! Takes a regular rollout to a boundary that is too far for it.
+//! Skips the many equal rounds that a run would need to reach a distant limit.
 //!
-//! A node renews its key after 8 million packets. A rollout that queues 32 packets and sends them has a period of 33 steps. So
-//! the swarm [computes](crate::runs::acceleration) the row just before the boundary, and puts it into the archive. What is
-//! reached from there counts only for the coverage.
+//! For example, a node renews its key after 8 million packets. A run that queues 32 packets and then sends them repeats
+//! a *round* of 33 steps. A *leap* [computes](crate::runs::acceleration) the row after the last round before the limit,
+//! and offers it to the *archive*, from whose rows later runs start. What they reach counts only for the coverage.
 //!
-//! A *rollout* is a run of one row under a policy, and is *regular* if that policy leaves nothing to chance. A *margin*
-//! is a number that is 0 at a boundary. The *archive* keeps the rows from which later rollouts start.
+//! Such a run of one row is a *rollout*. Its *policy* chooses the steps, and is *regular* if it leaves nothing to
+//! chance. A *margin* is a number that is 0 at the limit, here `sent - 8_000_000`; `margin` is the index of one.
 
 use super::archive::RowOrigin;
 use super::program::TimedRow;
@@ -38,7 +38,7 @@ impl Swarm<'_, '_, '_> {
         has_leapt
     }
 
-    /// Goes on with the current rollout, and leaps towards the boundary of a margin if its steps repeat.
+    /// Goes on with the current rollout, and leaps towards the point where a margin is 0, if its steps repeat.
     fn leap(&mut self, plan: &RolloutPlan, rollout: &mut Rollout<'_>, margin: usize) -> Option<()> {
         let mut steps = Vec::new();
         for _ in 0..SAMPLE_STEPS {
@@ -51,12 +51,13 @@ impl Swarm<'_, '_, '_> {
         // The leap must start from a row that the interpreter has reached.
         let origin = RowOrigin::Rollout(self.plans.len() - 1);
         let start = self.simulation_after(origin, rollout.length);
+        // The next `alike.count` rounds take the same branches, so the row after any of them can be computed.
         let alike = accelerate(self.program.system, &start, round, u64::MAX)?;
-        let side_after = |rounds: u64| {
+        let margin_sign_after = |rounds: u64| {
             let row = alike.after(rounds).world.row(self.program.entity, &rollout.row().row.key)?.clone();
             Some(self.margins.value(margin, &TimedRow { row, exists: true, now: start.now }).signum())
         };
-        let rounds = last_where(|rounds| rounds <= alike.count && side_after(rounds) == side_after(0));
+        let rounds = last_where(|rounds| rounds <= alike.count && margin_sign_after(rounds) == margin_sign_after(0));
         let skipped = self.skipped_steps(origin) + u128::from(rounds) * round.len() as u128;
         self.add_seed(SwarmSeed::AfterLeap { end: alike.after(rounds), skipped }, rollout.length);
         Some(())

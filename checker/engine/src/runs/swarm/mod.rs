@@ -1,8 +1,18 @@
 //! Seeks long paths of a single row by *swarm testing* (Groce and others): each of many runs keeps to a random policy.
 //!
-//! A postage meter loses count once it has been loaded with 2^32 tenths of a cent. That takes 43 refills, each of which echoes
-//! a nonce, and 43,000 letters. But it is only one policy: debit as much as possible, or else refill as much as possible. A run
-//! under a policy is a *rollout*. It goes on while it nears some boundary, and later rollouts start where it has got to.
+//! A postage meter loses count once it has been loaded with 2^32 tenths of a cent. That takes 43 refills and 43,000
+//! letters, but only one *policy*, or way to choose each step: debit as much as possible, or else refill as much as
+//! possible. The search repeats these stages:
+//!
+//! 1. It takes a row from the *archive*, a store of promising rows, or else begins with a new meter.
+//! 2. It draws a policy and runs it from that row. This run is a *rollout*.
+//! 3. It measures each row on the way. `loaded - 2^32` is a *margin*: a number that is 0 at a *boundary*, where a
+//!    comparison changes its value. The rollout goes on while it nears a boundary, and the archive keeps the rows with
+//!    the smallest margins.
+//! 4. If a step seems to reach a *goal*, such as breaking a rule, it executes the path. Only then does the path count.
+//!
+//! If a boundary is millions of steps away and the steps repeat, a *leap* computes the row just before it. That needs a
+//! *regular* policy, which leaves nothing to chance.
 //!
 //! | module | job |
 //! |---|---|
@@ -16,11 +26,7 @@
 //! | `samples` | hands rows to the inference of invariants |
 //! | `dead_ends` | suggests where a row may wait forever |
 //!
-//! A *margin* is a number that is 0 at a boundary. The *archive* keeps the rows with the smallest margins. A policy is
-//! *regular* if it leaves nothing to chance. A *leap* skips many equal rounds of steps by computing their result.
-//!
-//! A unit of *work* is about one evaluation of a guard or a number. The swarm only proposes paths: each counts after it has
-//! been executed.
+//! The budget is counted in *work*, of which a unit is about one evaluation of a guard or a number.
 
 mod archive;
 mod dead_ends;
@@ -95,7 +101,8 @@ enum SwarmPurpose {
     FillArchive { max_steps: usize },
 }
 
-/// The change from the rollout that has led to a chosen row to its next plan. A row of a seed always gets a new policy.
+/// The way to plan a rollout for a row of the archive, given the earlier rollout that has reached this row. A row that
+/// comes straight from a `SwarmSeed` has no such rollout, and always gets a new policy.
 #[derive(Clone, Copy)]
 enum PlanSource {
     /// Goes on from the row with a similar policy.
@@ -123,10 +130,13 @@ impl RolloutPlan {
     }
 }
 
-/// A reachable world from which chains of rollouts start.
+/// A reachable world whose rows are offered to the archive directly. The path to any row of the archive is a seed,
+/// followed by zero or more rollouts.
 enum SwarmSeed<'a> {
+    /// The end of a known run.
     AfterRun(Run),
-    /// The `skipped` steps of all leaps so far count in no length.
+    /// The world that a leap has computed. `skipped` is the number of steps that this leap and the earlier ones on its
+    /// path have left out. The `length` of a path does not include them.
     AfterLeap {
         end: Simulation<'a>,
         skipped: u128,
@@ -216,6 +226,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
     }
 
     /// Runs rollouts until the job is done, the work is used up, or the archive has gained nothing for too long.
+    /// `roll_out` adds to `self.work`, and returns true if the archive has gained a row.
     fn search(&mut self) {
         self.add_known_runs();
         let timed = TimedRow::uncreated(self.program.system, self.program.entity);

@@ -1,20 +1,22 @@
 //! Decides which rollouts go on.
 //!
-//! A rollout is judged after each *leg*, and its legs grow. Say that a leg of 32 steps has brought a [margin](super::margins) from
-//! 65,000 to 64,984. At that pace, the boundary is 130,000 steps away. The rollout goes on if the search can afford these, and
-//! if earlier rollouts towards the same boundary have not used up its share of the work.
+//! A *rollout* is a run of one row. It is judged after each *leg*, which is a batch of its steps, and its legs grow.
+//! The guard `used <= 65000` has a *boundary*, at which its [margin](super::margins) `used - 65000` is 0.
 //!
-//! A *rollout* is a run of one row, and a leg is a batch of its steps. A *margin* is a number that is 0 at a boundary,
-//! such as `used - 100` for the guard `used <= 100`. Margins are named by their indices. The first `margins_of_goals`
-//! of them occur in a *goal*, which is an outcome or a rule for which the report still lacks a path.
+//! Say that a leg of 32 steps has raised `used` from 0 to 16. At that pace, the boundary is 130,000 steps away. The
+//! rollout goes on if the search can afford these, and if earlier rollouts towards the same boundary have not used up
+//! its share of the work.
+//!
+//! Margins are named by their indices. The first `margins_of_goals` of them occur in a *goal*, which is an outcome or a
+//! rule for which the report still lacks a path.
 
-/// The rollouts towards a boundary get one in this many parts of the work, if it occurs in a goal or is not reached yet.
+/// The rollouts towards one boundary may use `work / OPEN_SHARE`, if it occurs in a goal or is not reached yet.
 const OPEN_SHARE: usize = 4;
 
-/// Those towards any other boundary get one in this many parts.
+/// The divisor for any other boundary.
 const REACHED_SHARE: usize = 10;
 
-/// Once rollouts towards boundaries have had two thirds of the work, each boundary gets only one in this many parts.
+/// The divisor for every boundary, once rollouts towards boundaries have had two thirds of the work.
 const LEAST_SHARE: usize = 100;
 
 /// The least distance of one rollout from each boundary.

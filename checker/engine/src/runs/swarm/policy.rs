@@ -4,7 +4,11 @@
 //! "Debit as much as possible, or else refill as much as possible, and never withdraw" is one. A run that chose each step
 //! anew would hardly do the same thing ten times.
 //!
-//! A policy is only a guess: a poor one wastes work. But moving a random draw changes the paths in reports.
+//! The *program* has the commands of one entity as *transitions*: one for each outcome in each state. A preferred input
+//! need not satisfy the guard, because the *repair* then changes it as little as possible. So a preference for the
+//! greatest `u32` means "as much as the guard allows".
+//!
+//! A policy is only a guess: a poor one wastes work. But reordering the random draws changes the paths in reports.
 
 use super::program::{InputRange, RowProgram, RowTransition, state_index};
 use super::terms::as_number;
@@ -39,6 +43,7 @@ enum PolicyMutation {
     PutFirst,
 }
 
+/// The number after each choice is its weight in a random draw, here and in the tables below.
 const MUTATIONS: [(PolicyMutation, u8); 4] = [
     (PolicyMutation::RedrawState, 1),
     (PolicyMutation::Omit, 1),
@@ -124,7 +129,7 @@ enum InputPreference {
     Counting(InputRange),
 }
 
-/// The chance in a run. Without a generator, as under a regular policy, each throw is 0.
+/// The random numbers of a run. If its policy `is_regular`, there is no generator, and each number is 0.
 pub(super) struct Dice(pub(super) Option<Rng>);
 
 impl Dice {

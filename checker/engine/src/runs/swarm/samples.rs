@@ -1,14 +1,16 @@
 //! Hands rows that the swarm has reached to the inference of invariants. They refute guesses that hold only near the
 //! start.
 //!
-//! The swarm's *archive* keeps the rows that are nearest to each boundary of a guard or a rule.
+//! The *swarm* makes many long random runs of one row. A *boundary* is where a comparison in a guard or a rule changes
+//! its answer, and the *archive* keeps the rows that came nearest to each. For `count < 1000`, that may be a row with
+//! 999. It refutes the guess `count <= 10`, which all short runs would support.
 
 use super::program::TimedRow;
 use super::{Swarm, SwarmEffort};
 use selvedge_spec::interpret::World;
 use std::sync::Arc;
 
-/// The inference gets the rows of this many last steps of each path that ends near a goal.
+/// The inference gets the rows of this many last steps of each path that comes nearest to breaking a rule.
 const TRAIL: usize = 48;
 
 /// The maximum length of a path that is repeated for the sake of these rows.
@@ -17,8 +19,8 @@ const MAX_TRAILED_LENGTH: usize = 5_000;
 impl Swarm<'_, '_, '_> {
     /// Adds a world to the evidence for each of the rows at the boundaries.
     pub(super) fn keep_worlds(&mut self, effort: SwarmEffort) {
-        // The wide inference, a costly attempt to guess invariants, follows the swarm with the `Usual` effort. Only it
-        // looks at all rows.
+        // After the `Usual` effort comes the costly attempt to guess invariants, which uses the whole archive and the
+        // ends of paths too. After any other effort, the rows that are nearest to the boundaries are enough.
         let archived = if effort == SwarmEffort::Usual { self.archive.rows() } else { self.archive.nearest_rows() };
         let mut rows: Vec<_> = archived.iter().map(|row| row.timed.clone()).collect();
         if effort == SwarmEffort::Usual {

@@ -2,8 +2,11 @@
 //!
 //! Each row was explored alone. Its worlds are *local worlds*, and a world of the system is a *combination* of one
 //! local world of each row. For example, if 2 of the 7 local worlds of each of two doors exercise a rule, then 7² - 5²
-//! = 24 combinations do. A [`Ruling`] is the result for one rule, and the *sweep* is the enumeration of the
-//! combinations. If they are many and nothing needs each of them, it only counts them.
+//! = 24 combinations do. The *sweep* enumerates the combinations, or only counts them if they are many and nothing
+//! needs each of them.
+//!
+//! A [`Ruling`] is the result for one rule. Its path `decided` leads to a world that decides the rule, and its path
+//! `meaningless` to one in which the rule cannot be evaluated.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
@@ -74,8 +77,9 @@ impl ProductSearch<'_> {
     }
 
     /// Returns the result for a rule. Three kinds of rule have a check of their own: liveness rules, the rule about
-    /// resettable entities, and those that relate rows. One row decides any other, so that gets the nearest finding in
-    /// the search of any row, or in a repetition of it beside another row.
+    /// resettable entities, and those that relate rows. Any other rule is decided within a single row, so it gets the
+    /// shortest path that the search of some row has found. That includes the searches that were repeated while another
+    /// row existed.
     fn ruling(&self, rule: RuleId, worlds: u64, liveness: &LivenessResult) -> Ruling {
         if let Some(ruling) = liveness.rulings.get(&rule) {
             return ruling.clone();

@@ -1,11 +1,14 @@
 //! The queries of a search, and one answer for each value of a query's key.
 //!
-//! A *query* is a command, a rule or a view's filter, and its *key* is the data on which its answer depends. A *probe*
-//! is further data that faulty code might read. An *identity* is an entity with a key, such as `Seat[1]`. Its *content*
-//! in a world is its row, if there is one, and the commands in flight to it.
+//! A *query* is a command, a rule or a view's filter. Take a command with the guard `Shelf[1].stock > 0`. Its *key* is
+//! the data on which its answer depends by the declaration, such as whether that guard holds. Worlds with the stocks 1
+//! and 2 can so share an answer. The stock itself is a *probe*: further data that faulty code might read.
 //!
 //! A query's *term* is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world, and
 //! asks for the answer to that *value*. Only a new value of the key creates an answer.
+//!
+//! An *identity* is an entity with the key of a row, such as `Shelf[1]`. Its *content* in a world is its row, if there
+//! is one, and the commands in flight to it.
 //!
 //! The key determines the interpreter's answer. Code under check could depend on more, so the search executes it again
 //! and compares the result with the cached answer:
@@ -151,8 +154,9 @@ impl<'a> CachedAnswers<'a> {
     fn term(&mut self, query: Query<'a>) -> GroundTerm {
         let Executor { task, rules, identities, examples, .. } = &self.executor;
         let mut grounder = Grounder::new(&task.system, identities, &mut self.terms);
-        // Code under check may read more than its declaration, and a search that keeps examples repeats its executions
-        // with clocks, which its terms lack. So both need a stuttering step for each content of the row.
+        // A stuttering step changes no row and emits no event, so its key could have just the values that it reads.
+        // But code under check may read more than its declaration. And `examples` keeps the world of each execution, to
+        // repeat it with clocks, which the terms lack. So both need the whole content of the addressed row in the key.
         let needs_each_content = self.checks_code || examples.is_some();
         let stuttering = if needs_each_content { StutteringKey::WholeRow } else { StutteringKey::UsedValues };
         let key = match query {
@@ -242,7 +246,8 @@ impl<'a> CachedAnswers<'a> {
         let store = self.executor.store(world)?;
         let (_, reply) = self.executor.task.subject.step(&store, command).map_err(|_| Unfit::System)?;
 
-        // The execution at once comes first, but has a transition only if it changes the world.
+        // `AtOnce` executes the command without leaving it in flight. Its transition comes first, but exists only if it
+        // changes the world.
         let flipped = match self.executor.transitions.get(start) {
             Some(Transition { action: LocalAction::AtOnce(_), flipped, .. }) => Some(flipped.clone()),
             _ => None,

@@ -1,21 +1,21 @@
 //! Finds the answers to all queries in a world.
 //!
-//! A *query* is a command, a rule or a view's filter. An *identity* is an entity with a key, such as `Seat[1]`. Its
-//! *content* in a world is its row, if there is one, and the commands in flight to it. A world is packed into words, so
-//! a cached step, a *transition*, is the bits that it flips. A *tally* counts steps and exercised rules.
+//! A *query* is a command, a rule or a view's filter. If `Pay(1)` reads only `Booking[1]`, it has the same *answer* in
+//! all worlds that agree on that booking, so the answer is cached. `Booking[1]` is an *identity*, and its *content* is
+//! its row, if there is one, and the commands in flight to it. The answer has the step as a *transition*: the bits that
+//! it flips in a world, which is packed into words. Its *tally* counts steps and exercised rules.
 //!
-//! Commands that address the same row read much the same rows, so they form a group with one decision diagram. A group
-//! whose diagram grows too large is split.
-//!
-//! For example, `Pay(1)` and `Cancel(1)` both address `Booking[1]`. If they read no other row, their diagram has one
-//! node, with an edge for each content of that booking. The leaf has the transitions of both commands.
+//! Commands that address the same row read much the same rows, so they form a group with one decision diagram. That of
+//! `Pay(1)` and `Cancel(1)` has one node, with an edge for each content of the booking, and each leaf has the answers
+//! of both commands. A group whose diagram grows too large is split.
 //!
 //! Generated code might read a row that its declaration does not name. So an answer counts only in worlds whose
 //! contents it was *tested* with: if `Pay(1)` has never answered `paid` while `Seat[2]` had its present content, the
 //! code is executed again, and must repeat the cached answer. The interpreter needs no such test.
 //!
 //! Threads share [`AnswerCache::look_up`], which only reads. Where it fails, one thread calls [`AnswerCache::fill`].
-//! After that the lookup must succeed in that world, until a group is split.
+//! After that the lookup must succeed in that world, until a group is split. The error `Unfit` ends this search: it
+//! starts again with other settings, or the engine searches without a cache.
 
 use crate::rules::Builtin;
 use crate::search::related_rows::answers::{AnswerIndex, CachedAnswers, GroundedQuery, Query};
@@ -48,7 +48,7 @@ struct QueryGroup {
 struct GroupAnswer {
     answers: Box<[AnswerIndex]>,
     tally: QueryTally,
-    /// The identities that all of the commands may change; `None` if none has an answer.
+    /// The identities that each one of the commands may change, as an intersection; `None` if none has an answer.
     touched: Option<IdentitySet>,
     transitions: Box<[LeafTransition]>,
     /// Contents with which all of the answers were tested.

@@ -1,16 +1,18 @@
 //! Answers a query in one world: executes a command in lock-step with the interpreter, or evaluates a rule.
 //!
-//! A *query* is a command of the bound, such as `Book(1)`, or a rule. A *witness* is a world or a step that decides a
-//! rule: a counterexample, or an example for a rule that asks for one.
+//! A *query* is a command of the bound, such as `Book(1)`, or a rule. The search caches each answer, and reuses it in
+//! all worlds that agree on the rows that the query reads. A *witness* is a world or a step that decides a rule: a
+//! counterexample, or an example for a rule that asks for one. A world *exercises* a rule if the rule's premise holds.
 //!
 //! Each execution builds a small state graph of its own, which has one world of the search, the [`ORIGIN`], and its
 //! successors. Its steps become [`Transition`]s, and its witnesses become [`RuleFinding`]s with the search's numbers of
 //! worlds.
 //!
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. A *packed* world has the numbers of these contents as bits, so a transition is cached
-//! as the bits that it flips. Wherever the code under check breaks an assumption of the cache, the result is
-//! [`Unfit::System`], and the engine starts again without a cache.
+//! the commands *in flight* to it: sent, but not yet executed. A *packed* world has the numbers of these contents as
+//! bits. If `Book(1)` changes the content of `Seat[1]` from number `01` to `10`, it is cached as "flip these two bits".
+//! Wherever the code under check breaks an assumption of the cache, the result is [`Unfit::System`], and the engine
+//! starts again without a cache.
 //!
 //! | form of a world | content | used by |
 //! |---|---|---|

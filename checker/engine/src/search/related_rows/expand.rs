@@ -1,8 +1,11 @@
 //! Finds the steps from some worlds. It only reads the cache and the visited worlds, so threads do it at once.
 //!
-//! A step's *target* is the packed world after it. Lists of targets are flat, with `width` words for each. An
+//! A world is packed into `width` words, and the cache keeps a step as a *transition*: the bits that it flips. A step's
+//! *target* is the world after it. Lists of targets are flat, with `width` words for each.
+//!
+//! The search expands a *batch* of consecutive worlds together, and a [`Chunk`] is a part of that for one thread. An
 //! [`Expander`] collects the steps of several worlds, seeks their targets together, and moves those that matter into
-//! a [`Chunk`]. This is the innermost loop of the search, so the buffers are reused.
+//! the chunk. This is the innermost loop of the search, so the buffers are reused.
 //!
 //! For example, the world `0b0101` has two cached transitions, which flip `0b0001` and `0b0010`. If the target `0b0100`
 //! was visited before, its step is dropped unless a rule needs the edges. If `0b0111` was not, its step goes into the
@@ -41,7 +44,7 @@ impl RecentTarget {
     const UNUSED: Self = Self { hash: WorldHash(0), from: WorldId::MAX };
 }
 
-/// The sums of the tallies of some worlds.
+/// The sums of the tallies of some worlds. The *tally* of a world counts its steps, and lists the rules it exercises.
 #[derive(Debug, Default)]
 pub(super) struct TallySums {
     pub(super) worlds: u128,
@@ -333,7 +336,7 @@ impl<'s> Expander<'s> {
             chunk.steps.push(*step);
         }
 
-        // The cache lists steps by group. New worlds get their numbers in the order of the actions.
+        // The cache lists the steps of a world in its own order, but new worlds are numbered in that of the actions.
         let transitions = &self.cache.answers.executor.transitions;
         for of_world in chunk.steps[first..].chunk_by_mut(|step, next| step.from == next.from) {
             of_world.sort_unstable_by_key(|step| transitions[step.transition as usize].action);

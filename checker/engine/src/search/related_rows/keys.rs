@@ -11,9 +11,10 @@
 //! (Content(booking), If(count > 0, (outcome 0, the values that it reads), (outcome 1, ...)))
 //! ```
 //!
-//! A part too many only costs executions; a missing part makes the search unsound. A cached step is replayed by
-//! flipping bits, so a command's key must also have the whole content of each identity that the step changes. The key
-//! is complete if it decides each thing that the cache keeps of a step:
+//! A part too many only costs executions; a missing part makes the search unsound. A world is packed into bits, and a
+//! cached step is replayed by flipping those in which the old and the new contents differ. So a command's key must also
+//! have the whole content of each identity that the step changes. The key is complete if it decides each thing that the
+//! cache keeps of a step:
 //!
 //! | what is kept | the part of the key that decides it | added by |
 //! |---|---|---|
@@ -121,6 +122,7 @@ impl<'a> Grounder<'a> {
     fn key_in_scope(&mut self, settings: KeySettings<'_>, id: CommandId, row: Identity) -> GroundTerm {
         let command = self.system.command(id);
         // Whatever its outcome, issuing a command changes the content of its row, which has the commands in flight.
+        // `late` is the number of commands that may be in flight to one row of an entity.
         let can_be_in_flight = settings.task.late[command.entity.0] > 0;
         let always_has_row = settings.stuttering == StutteringKey::WholeRow || can_be_in_flight;
 
@@ -258,6 +260,7 @@ impl<'a> Grounder<'a> {
             }
 
             // No command was issued on a related row, so a rule about a command or about its basis skips such rows.
+            // The *basis* is the addressed row as it was when the command was issued.
             let judges_related_rows = body.command.is_none() && !body.reads_basis();
             let related = if judges_related_rows { related_rows } else { &[] };
             for &(row, when) in [(addressed.row, GroundTerm::TRUE)].iter().chain(related) {

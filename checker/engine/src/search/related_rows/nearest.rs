@@ -41,6 +41,7 @@ pub(crate) enum Goal<'a> {
 
 /// Finds the same path as a search without a cache. Returns `None` if the system does not fit this search.
 pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
+    // The search has to know the keys of all rows in advance. If a step creates another, it starts again with that key.
     with_all_identities(task, |keys| {
         let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
         let mut result = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
@@ -84,8 +85,9 @@ impl RelatedRows<'_> {
         let mut terms = Terms::new();
         let key = Grounder::new(system, self.cache.identities(), &mut terms).conditions_key([condition]);
         let mut diagram = DecisionDiagram::new(&terms, key);
-        // Worlds with the same leaf of the diagram agree on the condition, so the interpreter evaluates it once for
-        // each leaf. Leaves are numbered in the order of their discovery.
+        // The diagram sorts worlds by the rows that the condition reads, and `insert` returns the *leaf* at which one
+        // ends. Worlds with the same leaf agree on the condition, so the interpreter evaluates it once for each leaf.
+        // Leaves are numbered in the order of their discovery, and `results` has the value for each.
         let mut results = Vec::new();
         let mut world = self.unpacked(0);
         let mut examined = 0;

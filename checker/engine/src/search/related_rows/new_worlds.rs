@@ -94,6 +94,7 @@ impl StepInChunk {
 /// Finds the first steps on one thread.
 pub(super) struct FirstStepFinder<'c> {
     chunks: &'c [Chunk],
+    /// The number of 64-bit words into which a world is packed.
     width: usize,
     keeps_edges: bool,
     /// The steps to the shard, in order.
@@ -129,7 +130,7 @@ impl<'c> FirstStepFinder<'c> {
         for (index, step) in (0..).zip(steps.iter().copied()) {
             let first = table.find(step.hash, |earlier| {
                 let earlier = steps[earlier as usize];
-                // Worlds of one word have different hashes.
+                // Different worlds of one word never share a hash, so their words need no comparison.
                 earlier.hash == step.hash
                     && (*width == 1 || is_same(earlier.target(chunks, *width), step.target(chunks, *width)))
             });

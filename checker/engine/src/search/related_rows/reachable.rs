@@ -1,7 +1,11 @@
-//! The worlds of a declaration, kept so that many changed forms of it can be compared with it.
+//! The worlds of a declaration, kept so that `selvedge mutants` can compare many changed forms of it with it.
 //!
 //! The declaration is explored once. For each changed form, [`ReachableRows::deciding_steps`] selects the steps worth
-//! comparing, by their [cache keys](super::keys), and [`ReachableRows::violated_rules`] evaluates the rules at some.
+//! comparing, and [`ReachableRows::violated_rules`] evaluates the rules at the worlds and steps that the caller picks.
+//!
+//! The [cache key](super::keys) of a command is a *term*, an expression over the rows, whose value decides the result.
+//! Say the key depends only on `count(...) > 0`, and in the changed form on `count(...) > 1`. Then three steps stand
+//! for all of that command: the first with a count of 0, of 1, and of more.
 //!
 //! Worlds are numbered breadth first, and steps are listed in ascending order of world and command. So the first
 //! listed step that differs is a nearest one. The lists are lazy, which saves the rest if a caller stops there.
@@ -118,7 +122,8 @@ impl ReachableRows {
         with_all_identities(&task, |keys| Self::search(&task, keys))
     }
 
-    /// Searches with these identities until all worlds are found or a limit is reached.
+    /// Searches with these *identities*, the rows that can exist, such as `Seat[1]`. It goes on until all worlds are
+    /// found or a limit is reached.
     fn search(task: &Task, keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
         let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
         let mut levels = vec![search.level.clone()];

@@ -1,7 +1,8 @@
-//! Derives the result for the whole system from the visited worlds and the findings of the queries.
+//! Makes the result of the search from the worlds that it has visited, and from what it has found about each rule.
 //!
-//! A *finding* is the nearest world or step that decides a rule, or at which the rule cannot be evaluated. It becomes a
-//! [`Ruling`] with a path, which is rebuilt from the parent of each world.
+//! A rule has up to two *findings*, each the nearest world or step of its kind. One *decides* the rule: it violates an
+//! `always`, say, or is the example for a `reach`. At the other, the rule is *meaningless*: it cannot be evaluated.
+//! The rule's [`Ruling`] has the path to each, which is rebuilt from the parent of each world.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
@@ -97,6 +98,7 @@ impl RelatedRows<'_> {
         let shown = meaningless.as_ref().or(decided.as_ref());
         Ok(Ruling {
             exercised,
+            // Only the path of a liveness rule ends in a cycle.
             again: None,
             first: shown.map(|path| Arc::clone(&path.first)),
             detail: shown.map(|path| path.detail.clone()).unwrap_or_default(),
@@ -109,7 +111,8 @@ impl RelatedRows<'_> {
     fn take_finding(&mut self, key: FindingKey) -> Result<Option<FindingPath>, String> {
         let Some(finding) = self.executor_mut().findings.remove(&key) else { return Ok(None) };
         let steps = match &mut self.reduction {
-            // The parents of representatives are no real path. `find_real_paths` has stored one for each finding.
+            // Symmetry reduction stores a world with swapped keys in place of the one that a step has reached, so the
+            // parents form no real path. `find_real_paths` has stored one for each finding.
             Some(reduction) => reduction.paths.remove(&key),
             None => self.path_to_finding(&finding),
         };

@@ -45,7 +45,8 @@ type ComparedRows = (usize, Vec<(EntityId, Arc<Row>)>);
 pub(super) struct PageCheck(RwLock<Set<ComparedRows>>);
 
 impl PageCheck {
-    /// Compares the queries of a store. If `lags`, an `eventual` view is compared only when it has caught up.
+    /// Compares the pages of each view that has a query. `lags` says that the store updates its `eventual` views in
+    /// later steps of their own. Such a view is then compared only when it has caught up with the rows.
     pub(super) fn compare(
         &self,
         system: &System,

@@ -1,14 +1,18 @@
 //! Limits the numbers that depend on the clock to the values that their fields can have.
 //!
-//! Such a number, for example a stored `now - placed`, has a variable (a *slot*). A zone may allow it values that its
-//! type excludes. No real run has them, so no step must be executed with them.
+//! Say that a row stores `now - placed` in a field with the range 0 to 60,000. The row then has only a placeholder
+//! there (a *slot*), and the zone has a variable for its value. A zone may be too large, and allow 70,000. No real run
+//! has that value, so no step may be executed with it.
+//!
+//! A *fact* can narrow the range further: it is what the static analysis knows of a field in one state.
 
 use crate::zones::location::TimedLocation;
 use crate::zones::shape::{Shapes, TimeSlot};
 use crate::zones::zone::{Constraint, FIRST_SLOT, ZERO, ZoneVariable};
 use selvedge_spec::ir::{Entity, Known, System, Type, TypeKind};
 
-/// Lists the constraints that types and facts put on the numbers in the slots of a location.
+/// Lists the constraints that types and facts put on the variables of a location, whose `shape` has the rows with
+/// their placeholders.
 pub(super) fn ranges(system: &System, shapes: &Shapes, location: &TimedLocation) -> Vec<Constraint> {
     let mut constraints = Vec::new();
     for (variable, slot) in (FIRST_SLOT..).zip(&location.shape.slots) {

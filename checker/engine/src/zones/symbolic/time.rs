@@ -2,6 +2,10 @@
 //!
 //! For example, `months(placed, 1)` becomes a new variable, of which zones know only that it lies 28 to 31 days after
 //! `placed`. That can only add runs.
+//!
+//! An evaluation runs once for each combination of answers to its comparisons of instants. `self.case` is the current
+//! combination: it answers `is_at_most`, and holds the new variables. Its `offset` writes a sum as one variable plus a
+//! constant (`by`), which is the only form that a zone can compare.
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::{NoValue, Unknown};
@@ -60,7 +64,8 @@ impl Symbolic<'_, '_> {
         Ok(LinearSum::variable(self.case.unknown(next)))
     }
 
-    /// Returns the variable that `now` reads on a clock with this skew.
+    /// Returns the variable that `now` reads on a clock that may be wrong by `skew`. Counts the reading, by which
+    /// `depends_on_clock` notices it.
     fn clock(&mut self, skew: i64) -> usize {
         self.timed_reads += 1;
         if skew == 0 { NOW } else { self.case.unknown(Unknown::Reading(skew)) }

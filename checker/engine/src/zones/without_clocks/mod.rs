@@ -1,9 +1,11 @@
 //! Checks a large system with time by a search without clocks, and leaves only the rest to zones.
 //!
-//! The [system without clocks](WithoutClocks) has every real run, and fits the search for related rows. So what it does
-//! not show is impossible. What it shows is only *possible*, and counts once a real run has shown it too. A rule is
-//! *settled* when that has happened for everything possible about it. The result of the search without clocks is an
-//! *outline*.
+//! A *zone* limits the distances between stored instants and `now`, and a large system has very many. The
+//! [system without clocks](WithoutClocks) fits the faster `search::related_rows`. It has every real run, so what it
+//! does not show is impossible.
+//!
+//! What it shows is only *possible*, and counts once a real run has shown it too. A rule is *settled* when that has
+//! happened for everything possible about it. The result of the search without clocks is an *outline*.
 //!
 //! For example, without clocks a hold may expire at any moment. If no seat is sold twice even then, that rule is
 //! proved. If one is, but only on a path where a hold of an hour expires before an older one of a minute, there may be
@@ -33,8 +35,8 @@ use outline::UntimedOutline;
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::World;
 
-/// The work of zones before the first search without clocks. A small check ends within it, and so rests on
-/// zones alone.
+/// The work of zones before the first search without clocks, roughly in computed cases of steps and rules. A small
+/// check ends within it, and so rests on zones alone.
 pub(super) const SMALL_CHECK: usize = 20_000;
 
 /// The factor by which the work of zones grows from one turn to the next.

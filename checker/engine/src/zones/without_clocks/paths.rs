@@ -4,6 +4,10 @@
 //! For example, the path `Place, Expire` becomes the *route* "wait, `Place`, wait, `Expire` where `now >= expires`",
 //! which also fixes the *branch* of each step: the results of its comparisons. If no route has real instants, zones
 //! search *near* the path, with only its commands and the timers. Each real run is added to the check.
+//!
+//! A path is *confirmed* once a real run shows its *observation*: that a rule is violated, say, or that an outcome is
+//! reached. A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set
+//! of values of these variables and of `now`.
 
 use super::task::{UntimedPath, UntimedTask};
 use crate::rules::{RuleId, RuleRef, Ruling};
@@ -82,7 +86,8 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         Self { check, task, model: TimedModel::new(input, first), first, failures: 0 }
     }
 
-    /// Seeks a real run for the path or the lasso of a ruling.
+    /// Seeks a real run for the path in a `Ruling`, the result for one rule without clocks. That path may be a *lasso*,
+    /// which ends in a cycle.
     pub(super) fn confirm_finding(&mut self, observation: Observation, ruling: &Ruling) -> Result<(), String> {
         let Some(path) = self.path_of(ruling) else { return Ok(()) };
         // A route is finite, so only `search_near` can confirm an endless run.
@@ -97,7 +102,8 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         self.search_near(&path, observation)
     }
 
-    /// Seeks a real run for a path to a world in which a liveness rule has an obligation.
+    /// Seeks a real run for a path to a world in which a liveness rule has an *obligation*: its premise holds, and
+    /// its goal is still to come.
     pub(super) fn confirm_obligation(&mut self, rule: RuleId, start: &Ruling) -> Result<(), String> {
         let Some(path) = self.path_of(start) else { return Ok(()) };
 

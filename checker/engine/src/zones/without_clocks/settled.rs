@@ -1,9 +1,13 @@
 //! Decides which rules need no further search over zones, and combines the results of both searches.
 //!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. The search
-//! without clocks gives an *outline*: the *possible* observations, which include those of all real runs. A rule is
-//! *settled* once zones could change neither its verdict nor its path. The rules about *coverage* ask that every
-//! outcome, move or state is reached, and are settled together.
+//! A system with time has two searches. That over *zones*, which are sets of values of the clock and the stored
+//! instants, keeps its results in `check`. These include the *real runs*: paths executed at concrete instants.
+//! The search *without clocks* lets a free choice decide what time would, and its result is the *outline*, here `self`.
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. The outline
+//! lists the *possible* ones, which include those of all real runs. A rule is *settled* once zones could change neither
+//! its verdict nor its path. The rules about *coverage* ask that every outcome, move or state is reached, and are
+//! settled together.
 //!
 //! For example, a rule is settled as proved if its violation is not possible and a real run has exercised it. It is
 //! settled as violated if a real run violates it in three commands, and no path without clocks is shorter.
@@ -24,7 +28,7 @@ impl UntimedOutline {
     /// Returns the rules whose verdict and path no further search can change.
     fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
         let system = &check.task.system;
-        // While it is open whether a message exceeds the bound, no verdict is final.
+        // No verdict is final while it is open whether the bound has too little room for the waiting messages.
         if self.possible.iter().any(|it| it.is_beyond_bound(system) && !check.has_shown(*it)) {
             return BTreeSet::new();
         }

@@ -6,7 +6,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `settings` | the spaces and the premises that each breadth of guessing includes |
+//! | `settings` | the spaces and premises of each `Breadth`, a stage of ever more costly guessing |
 //! | `one_row` | the space over one row of an entity |
 //! | `several_rows` | the spaces over two and three rows |
 
@@ -39,7 +39,8 @@ pub struct ClauseSpace {
 }
 
 impl ClauseSpace {
-    /// Lists the spaces of a breadth, those of fewer rows first. They lack the equations, which need observations.
+    /// Lists the spaces of a breadth, those of fewer rows first. They lack equations between numbers, which only
+    /// observed rows can suggest.
     pub fn all(flow: &ValueFlow<'_>, vocabularies: &[Vocabulary<'_>], breadth: Breadth) -> Vec<Self> {
         let mut spaces: Vec<_> =
             vocabularies.iter().map(|own| one_row::space(flow, own, vocabularies, breadth)).collect();
@@ -47,7 +48,7 @@ impl ClauseSpace {
         spaces
     }
 
-    /// Adds the tests under which a condition on the rows can be read.
+    /// Adds the tests under which a condition on the rows can be read, such as `a.fee is some` for `a.fee > 0`.
     fn require(&self, system: &System, condition: &Expr, tests: &mut Vec<Expr>) {
         for (depth, entity) in self.entities.iter().enumerate() {
             BoundRow { system, entity: *entity, depth }.require(condition, tests);
@@ -62,7 +63,7 @@ impl ClauseSpace {
         Expr::All(parts)
     }
 
-    /// Returns the body of the rule that states a clause.
+    /// Returns the body of the rule that states a clause. `states[i]` has the states of the row at index `i`.
     pub fn invariant(
         &self,
         system: &System,

@@ -1,6 +1,7 @@
-//! The space of the clauses over one row, which they read as `ROW`, and over the rows that it names.
+//! Lists the premises and conclusions from which invariants about one row, and the rows that it names, are guessed.
 //!
-//! A *clause* says that all rows in some states that satisfy a few premises satisfy a conclusion. A *space* lists the
+//! A *clause* says that all rows in some states that satisfy a few premises satisfy a conclusion: each `Held` booking
+//! `a` with the premise `a.paid` has the conclusion `a.price > 0`. In expressions, `a` is `ROW`. A *space* lists the
 //! possible premises and conclusions. The engine picks the combinations that hold in the observed rows, and proves them
 //! before relying on them.
 //!
@@ -15,7 +16,8 @@ use crate::guesses::templates::{Guesses, Vocabulary};
 use crate::guesses::terms::{ROW, add_new, compare, flags_of, is_aggregate, lookup};
 use selvedge_spec::ir::{Comparison, Expr, Path, Root, Slot, Step};
 
-/// Returns the space over one row of the entity of `own`. `all` has the vocabulary of each entity.
+/// Returns the space over one row of the entity of `own`. A *vocabulary* has the values and conditions from which the
+/// guesses about an entity are built, and `all` has that of each entity.
 pub(super) fn space(
     flow: &ValueFlow<'_>,
     own: &Vocabulary<'_>,
@@ -29,6 +31,7 @@ pub(super) fn space(
     let mut guesses = Guesses::default();
     guesses.add([NO_ROWS]);
     own.guess(all, breadth, &mut guesses);
+    // The list of guesses has a limit, so a full one may lack some.
     let is_cut = guesses.is_full();
     let mut conclusions = guesses.list;
     if settings.only_suggested_conclusions {

@@ -60,6 +60,8 @@ pub fn guess_for_rows(
 pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
     // A log is the hidden entity whose rows are the emitted messages. It may lack any of them, so nothing follows from
     // their number.
+    //
+    // The arguments of `aggregates` say that no quantifier encloses them, and that no condition selects their rows.
     let aggregates: Vec<_> =
         all.iter().filter(|entity| !entity.is_log()).flat_map(|entity| entity.aggregates(0, None)).collect();
     guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));
@@ -122,8 +124,8 @@ pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> 
     Some(compare(Comparison::Eq, &remainder, &int(first.rem_euclid(modulus))))
 }
 
-/// Returns the `<=` and the `>=` of an equation that computes. If one of its counters saturates, only one half is an invariant, and
-/// no run is long enough to show that.
+/// Returns the `<=` and the `>=` of an equation with arithmetic, a count or a sum. If one of its counters stops at a
+/// maximum, only one half is an invariant, and no run is long enough to show that.
 pub fn halves(equation: &Expr) -> Vec<Expr> {
     let Expr::Compare(Comparison::Eq, left, right) = equation else { return Vec::new() };
     let computes = equation.contains(|part| is_aggregate(part) || matches!(part, Expr::Arithmetic(..)));

@@ -1,7 +1,11 @@
 //! Collects the variables and the formulas of a Horn clause while it is written.
 //!
-//! The variables are numbered. Those of the row come first. An input, or anything without an encoding, becomes a
-//! further variable, an *unknown*.
+//! A clause says: if a reachable row satisfies the *body*, the row in the *head* is reachable too. For
+//! `when input.amount > 0 => set { total = self.total + input.amount }`, the body has `amount > 0`, and the head has
+//! `total + amount` in the place of `total`.
+//!
+//! The variables are numbered. Those of the row come first. An input such as `amount`, or anything without an encoding,
+//! becomes a further variable, an *unknown*.
 
 use super::{Formula, HornClause, Number};
 use selvedge_spec::ir::Expr;
@@ -14,6 +18,7 @@ pub(super) struct ClauseDraft {
     variable_count: usize,
     /// The unknown for each expression that has one.
     unknowns: BTreeMap<Expr, Number>,
+    /// The ranges and the proved invariants of the row.
     known: Vec<Formula>,
     body: Vec<Formula>,
 }
@@ -55,6 +60,7 @@ impl ClauseDraft {
         variable
     }
 
+    /// `has_row` is false if the outcome creates the row. `head` is `None` if the body describes a broken rule.
     pub(super) fn finish(self, has_row: bool, head: Option<Vec<Number>>) -> HornClause {
         let Self { variable_count, known, body, .. } = self;
         HornClause { has_row, variable_count, known, body: Formula::All(body), head }

@@ -2,6 +2,10 @@
 //!
 //! `throw(points: u8): Open => set { left = self.left - input.points }` is the clause
 //! `reached(v0, v1) && v0 == 0 && 0 <= v2 <= 255 => reached(v0, v1 - v2)`.
+//!
+//! The row consists of its state `v0`, in which `Open` is 0, and of `left`, which is `v1`. The input is `v2`. `reached`
+//! says that a row is reachable. The conditions before `=>` make up `known` and `body`, and `[v0, v1 - v2]` is the
+//! `head`. The *goal* is the rule to prove.
 
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::collections::BTreeSet;

@@ -28,8 +28,8 @@ impl RowChange {
         Self::new(change, key, &[])
     }
 
-    /// Describes a change of the row with a key. For an `also each`, `bound` has the free variable that replaces the
-    /// variable of the `each`. Otherwise it is empty.
+    /// Describes a change of the row with a key. For `also each c`, `bound` has one root, a free variable that stands
+    /// for any of the changed rows, and it replaces `c` in the assigned values. Otherwise `bound` is empty.
     pub(super) fn new(change: &Change<'_>, key: Path, bound: &[Root]) -> Self {
         let mut values = vec![(Slot::Key, Some(Expr::Path(key.clone())))];
         for set in change.sets {
@@ -52,7 +52,8 @@ impl RowChange {
     }
 }
 
-/// Returns a value as an expression that means the same inside any quantifier.
+/// Returns a value as an expression that means the same inside any quantifier. A count, a sum or a query on a list
+/// gives `None`, because it has variables of its own, which are numbered by their depth.
 pub(super) fn movable_value(value: &ValueExpr) -> Option<Expr> {
     let expr = match value {
         ValueExpr::Literal(literal) => Expr::Literal(literal.clone()),

@@ -65,9 +65,9 @@ struct NeededRounds {
 
 /// The loop of an agent with this planner, checked against the rules of this policy.
 ///
-/// The goal is that of the planner's own policy, because it plans for no other. `policy` gives the
-/// claims, the permitted hazards and the number of rounds. The two differ if one policy is tested against the other's
-/// rules.
+/// `planner.policy` is the policy that the agent follows, and gives the goal that it has to reach. `policy` is the one
+/// by which it is judged, and gives the claims, the permitted hazards and the number of rounds. They differ if, say, an
+/// agent that follows `Published` is tested against the rules of `Steady`.
 ///
 /// # Panics
 /// If there is no such bound.

@@ -1,8 +1,13 @@
 //! Claims about the agent in addition to the rules for every loop: its goal, known defects of its description, and the
 //! availability of a workload.
 //!
-//! The agent keeps one container in each *slot*, which is one desired replica of a workload. A claim describes a bad
-//! case, which its function `weigh` recognises. The case must not occur (`Never`), or is known to occur (`Hazard`).
+//! The agent keeps one container in each *slot*, which is one desired replica of a workload. In each *round* it lists
+//! the containers, makes a *plan* of steps, and executes it. Its `Policy` is `Published`, which follows the description
+//! as first published, or `Steady`, which keeps workloads available.
+//!
+//! A claim describes a bad case, such as a plan that stops the only healthy container of a slot. Its function `weigh`
+//! tests for that case at the claim's `moment` of a round, and returns `None` where the claim does not apply. The case
+//! must not occur (`Never`), or is known to occur (`Hazard`).
 
 use super::super::{Claim, Moment};
 use super::Policy;
@@ -17,7 +22,7 @@ use selvedge_engine::rules::Kind;
 use selvedge_model::container::Containers;
 use selvedge_model::reconcile::{self, Container, DesiredState};
 
-/// The claims about a policy that a bound can exercise.
+/// The claims about a policy that a bound can exercise. `bound` is one of the names in `bounds.rs`.
 pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {
     let mut claims = vec![of_plans(), beyond_wanted(policy), stacked(policy)];
     match bound {

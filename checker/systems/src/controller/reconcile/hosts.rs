@@ -1,4 +1,8 @@
-//! The desired states of the hosts in each bound.
+//! The desired states that the agent of Reconcile may be asked to reach, in each bound of its check.
+//!
+//! A *host* here is one desired state: the workloads that should run on a machine. For example, `("w", "a", 1)` asks
+//! for one replica of the workload `w` with the image `a`. The functions `small`, `stale`, `joint`, `exclusive`,
+//! `replicas`, `outage` and `full` list the hosts for the bound of their name, each with its name for reports.
 
 use selvedge_model::reconcile::{DesiredState, Volume, WorkloadSpec};
 
@@ -6,7 +10,7 @@ use selvedge_model::reconcile::{DesiredState, Volume, WorkloadSpec};
 type Workload = (&'static str, &'static str, i32);
 
 /// A name for reports, and the workloads of a host in order. A duplicate name is a user's error that the agent has to
-/// handle (RD-8).
+/// handle (RD-8 in `docs/reference/hazards.md`).
 type DesiredHost = (&'static str, &'static [Workload]);
 
 const ONE: DesiredHost = ("one replica", &[("w", "a", 1), ("u", "a", 0)]);

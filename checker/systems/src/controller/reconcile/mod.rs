@@ -1,4 +1,7 @@
 //! The container agent in its loop: its real plans, executed on the generated store of `Container`.
+//!
+//! In each *round* the agent lists the containers, makes a plan and carries it out. Its *goal* is that the `listed`
+//! containers are the `wanted` ones. A workload that wants two replicas has two *slots*, each for one container.
 
 mod agent;
 mod bounds;
@@ -57,11 +60,15 @@ impl Policy {
         self.model().name()
     }
 
-    /// The hazards that the policy permits, and the worlds to which the rules about its goal apply.
+    /// The known defects of the policy, and the worlds that are exempt from a rule.
     ///
-    /// `Published` never touches a paused container. A slot with such a container never reaches the goal, so the rules
-    /// exclude these worlds. For `Steady`, the rule about interrupted rounds excludes worlds with a paused container,
-    /// because the plan there depends on which containers are healthy at that moment.
+    /// - `wedged` admits that the loop can stop short of its goal for good. The check must then find such a case.
+    /// - `reaches_from` selects the worlds from which the goal must be reached.
+    /// - `same_end_from` selects those from which a crash or a failed command must not change the final state.
+    ///
+    /// `Published` leaves a paused container of the wanted version in its slot, so both rules skip such worlds. For
+    /// `Steady`, the second rule skips worlds with a paused container, because the plan there depends on which
+    /// containers are healthy at that moment.
     fn permits(self) -> Permits<Agent> {
         match self {
             Self::Steady => Permits { same_end_from: |_, listed| !conditions::has_paused(listed), ..Permits::NONE },

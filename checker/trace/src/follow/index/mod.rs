@@ -8,6 +8,10 @@
 //! any other booking is outside. When a booking of show 7 is cancelled, it alone becomes stale, and [`Indexes::put`]
 //! lowers the count of group 7.
 //!
+//! There, `b in Held` is a *filter*, and `b.show == s.id` a *join*: an equality with a value from outside the
+//! aggregate, by which the rows are grouped. An index's *plan* has both, and its *summary* says what is kept of each
+//! group, here the count.
+//!
 //! The index of an inner aggregate must precede those that enclose it: a change is passed on only to later indexes.
 //!
 //! Without an answer, or if a part of it is unknown, the evaluator reads all rows. So an index changes only the speed.
@@ -221,6 +225,7 @@ impl<'a> Indexes<'a> {
     pub(crate) fn of(&self, aggregate: &Expr) -> Option<(usize, &'a IndexPlan<'a>, &Index)> {
         let position = self.plans.position(aggregate)?;
         let plan = &self.plans.all[position];
+        // The indexes of the aggregates inside this one directly precede it, and must be up to date too.
         let is_fresh =
             self.all[plan.inner.start..=position].iter().all(|index| index.stale.is_empty() && !index.is_dropped);
         if is_fresh { Some((position, plan, &self.all[position])) } else { None }

@@ -3,6 +3,9 @@
 //! Orders that have taken the same lines and left the same rows are continued once, and equal lines keep their order.
 //!
 //! For example, if `a b` and `b a` leave the same rows and break no rule, `c` is tried only after `a b`.
+//!
+//! A `Tracker` is the *result* of an order: the rows that it leaves, and the rules that it has broken. A *try* checks
+//! one line against a copy of it.
 
 use crate::follow::track::{LineResult, TraceSetup, Tracker};
 use crate::line::LogLine;
@@ -21,6 +24,7 @@ const MAX_TRIES: usize = 5_000;
 #[derive(Clone)]
 pub(super) struct Permutation<'a> {
     pub(super) tracker: Tracker<'a>,
+    /// The indices of its lines in the tie, in the order in which they were taken.
     pub(super) positions: Vec<usize>,
 }
 
@@ -82,7 +86,9 @@ impl<'a> Permutations<'a> {
 
             let mut next = order.clone();
             next.positions.push(position);
-            let branch = match next.tracker.check_line(line, true) {
+            // A command of unknown effect has a second explanation, and the search continues from both.
+            let may_branch = true;
+            let branch = match next.tracker.check_line(line, may_branch) {
                 LineResult::Explained => None,
                 LineResult::Ambiguous(branch) => {
                     Some(Permutation { tracker: *branch, positions: next.positions.clone() })

@@ -19,6 +19,7 @@ impl Histories<'_> {
     /// Reports a line that no history explains, and applies it all the same to the one that came closest. The other
     /// histories are dropped. With a `doubt`, the line is reported as not decided instead of unexplained.
     pub(super) fn report_and_accept(&mut self, line: &LogLine, doubt: Option<Doubt>, findings: &mut Vec<LogFinding>) {
+        // The closest history is in no unfinished step, and has the fewest lines that still wait for an explanation.
         sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
         self.all.truncate(1);
         let tracker = &mut self.all[0].tracker;
@@ -69,10 +70,11 @@ impl Histories<'_> {
                 history.tracker.breaches.remove(&rule.id);
             }
 
-            // A hazard in doubt is not reported. But a line that shows a row meets a hazard about that row alone in any
-            // order of the lines, and whatever the other lines say.
-            let is_shown = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..)) && !self.setup.has_commands();
-            let doubt_of_search = if is_shown { None } else { self.doubt_from_earlier_lines() };
+            // An unreadable line or an untried order puts a breach in doubt, and a hazard in doubt is not reported. But
+            // in a log without commands, a hazard about one row can be seen in a single line, whatever the others say.
+            let is_hazard_of_one_row = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..));
+            let is_seen_in_one_line = is_hazard_of_one_row && !self.setup.has_commands();
+            let doubt_of_search = if is_seen_in_one_line { None } else { self.doubt_from_earlier_lines() };
             let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
             let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
             match doubt {
@@ -80,6 +82,7 @@ impl Histories<'_> {
                 None => judge.standings.mark_broken(rule.id, line),
             }
 
+            // Unless the rule is a hazard or reads several rows, the report counts each row that breaks it.
             if doubt.is_none() && rule.is_counted() {
                 let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
                 let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();

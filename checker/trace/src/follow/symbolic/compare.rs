@@ -26,6 +26,7 @@ impl Term {
             (Self::Bool(left), Self::Bool(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Constant(left), Self::Constant(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Unknown, _) | (_, Self::Unknown) => Self::Unknown,
+            // `Cases` lists pairs of a condition and the value that the term has under it.
             (Self::Node(Operator::Cases, cases), _) => Self::any(
                 each_case(cases).map(|[condition, value]| condition.clone().and(|| value.compare(comparison, other))),
             ),
@@ -63,6 +64,7 @@ impl Term {
         }
 
         let solved = match self {
+            // A count that includes unknown rows has only a lower limit, which has not decided the comparison.
             Self::AtLeast(_) => Some(Self::Unknown),
             Self::Node(Operator::Arithmetic(operator), sides) => match (operator, &sides[..]) {
                 // `x + c < n` is `x < n - c`, and likewise for the other comparisons.

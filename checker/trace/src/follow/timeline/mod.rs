@@ -1,5 +1,6 @@
 //! Follows the time of a log, and finds overdue timers. For each line, the reader calls `place`, then `before` with the
-//! old rows, and then `after` with the new rows. The `rows` are `None` unless all explanations agree on them.
+//! old rows, and then `after` with the new rows. A log may fit several runs, and the `rows` are `None` unless all of
+//! these agree on them.
 //!
 //! `windows` does the work of `place`: it says when the steps of a line may have read the clock. `instants` says how
 //! far a timestamp may be from the truth, for example by the *skew* of an actor's clock.
@@ -49,7 +50,8 @@ pub(crate) struct Timeline<'a> {
 }
 
 impl<'a> Timeline<'a> {
-    /// Delays are watched only if the log has all steps in their order.
+    /// Delays are watched only if the log has all steps in their order. `lag` is `--tolerance`: the time by which a
+    /// timestamp may be later than its step.
     pub(crate) fn new(system: &'a System, options: TraceOptions, lag: i64) -> Self {
         let is_complete = options.is_complete();
         let commands =
@@ -70,7 +72,9 @@ impl<'a> Timeline<'a> {
         !self.watched.is_empty()
     }
 
-    /// Sets the `window` and `waited_until` of a line. Returns false if it needs an instant and has none.
+    /// Sets the `window` of a line: the instants at which its steps may have read the clock. For a command it also sets
+    /// `waited_until`: the earliest instant of its step, if all earlier steps were certainly over by then. Returns
+    /// false if the line needs an instant and has none.
     pub(crate) fn place(&mut self, line: &mut LogLine) -> bool {
         self.windows.place(line)
     }

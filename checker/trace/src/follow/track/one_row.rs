@@ -1,9 +1,12 @@
 //! Follows one row apart from the others, so that the orders of its lines can be tried on cheap copies.
 //!
-//! `of_row` makes a tracker for the row. While several such trackers disagree, the shared tracker *lends* the row,
-//! which means that it treats the row as unknown. `take_back` copies the result into the shared tracker.
+//! A `Tracker` is one explanation of the log so far, and its `knowledge` has the rows. The *shared* tracker has all
+//! rows. If two lines of one row have the same instant, `of_row` makes a tracker with just that row, and each order of
+//! the lines gets a copy. While these disagree, the shared tracker *lends* the row, which means that it treats the row
+//! as unknown. `take_back` copies the result into the shared tracker.
 //!
-//! Only independent rows are lent. Their steps change one row each, so the shared tracker then has no pending lines.
+//! Only independent rows are lent. Their steps change one row each, so the shared tracker then has no *pending* lines,
+//! which wait for the end of a step of several rows.
 
 use super::{TraceSetup, Tracker};
 use crate::follow::knowledge::add_moves;
@@ -34,8 +37,8 @@ impl<'a> Tracker<'a> {
 
     /// Takes over a row from its own tracker.
     ///
-    /// The broken rules and undecided lines of that tracker are not copied, because `order` reports them from the row's
-    /// own trackers. Nor are its transactions, which matter only to rules over several rows.
+    /// The broken rules and undecided lines of that tracker are not copied, because the module `order` reports them
+    /// from the row's own trackers. Nor are its transactions, which matter only to rules over several rows.
     pub(crate) fn take_back(&mut self, (entity, key): &RowId, row_tracker: &Self) {
         self.catch_up_with(row_tracker);
         self.focus(*entity, key);

@@ -1,4 +1,8 @@
 //! Compares a logged reply with an outcome, where some rows are unknown.
+//!
+//! The result is a `Term`, a condition on the unknown values, and `step` evaluates expressions to such terms. If an
+//! outcome emits `Paid { total: self.total }` and the reply has `Paid { total: 5 }`, the condition is that the row's
+//! `total` is 5. If the reply has another event, it is false.
 
 use crate::follow::symbolic::{RowRef, Term, TermEvaluator};
 use selvedge_spec::interpret::wire::Reply;

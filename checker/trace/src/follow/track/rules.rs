@@ -1,9 +1,12 @@
 //! Evaluates the rules on the rows of one explanation, and decides how certain a breach is.
 //!
-//! A [`Breach`] stays with its tracker until `order` finds it in every explanation. It has a [`Doubt`] whenever the
-//! system may never have had the rows that break the rule. An *idle* row is one that stays as it is while time passes,
-//! which can break a rule that reads `now`. Such rules are evaluated at `waited_until`, the instant up to which the
-//! rows have certainly waited for the current command. It is `None` unless every step has a line.
+//! A log can have several *explanations*, such as two orders of lines with the same instant, and each has a `Tracker`.
+//! A [`Breach`] stays with its tracker until the module `order` finds it in every explanation. It has a [`Doubt`]
+//! whenever the system may never have had the rows that break the rule.
+//!
+//! An *idle* row is one that stays as it is while time passes, which can break a rule that reads `now`. Such rules are
+//! evaluated at `waited_until`, the instant up to which the rows have certainly waited for the current command. It is
+//! `None` unless every step has a line.
 //!
 //! The [subject](RuleSubject) of a rule is each row alone, a step, or the world of all rows. A rule *relates* rows if
 //! it reads several: every rule about the world does, and so does a rule about a step that also reads other rows.
@@ -122,6 +125,7 @@ impl<'a> Tracker<'a> {
         }
     }
 
+    /// Records each rule that is broken or whose value is unknown, with the doubt that this kind of line leaves.
     pub(super) fn record(&mut self, failures: Failures, line_kind: LineKind) {
         for failure in failures {
             let doubt = self.doubt(failure.rule, line_kind);

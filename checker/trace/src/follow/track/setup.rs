@@ -1,4 +1,8 @@
 //! The options and tools of one search for explanations of a log, and the facts that all its trackers share.
+//!
+//! An *explanation* is a sequence of steps that could have written the log. There can be several, as when two lines
+//! have the same instant and fit in either order. A *tracker* holds the rows according to one of them. The `explainer`
+//! finds the outcomes that could have caused a change, and the `judge` evaluates the rules.
 
 use crate::follow::explain::Explainer;
 use crate::follow::index::IndexPlans;
@@ -29,7 +33,7 @@ impl SearchPurpose {
         self != Self::EachRow
     }
 
-    /// Returns true if this search is the one that reports on a rule.
+    /// Returns true if this search is the one that reports on a rule. A rule `relates` if it reads several rows.
     pub(super) fn reports_on(self, rule: &Watched) -> bool {
         match self {
             Self::Everything => true,
@@ -44,8 +48,9 @@ pub(crate) struct TraceSetup<'a> {
     pub(crate) system: &'a System,
     pub(super) explainer: &'a Explainer<'a>,
     pub(crate) judge: &'a Judge<'a>,
+    /// The definitions of all indexes over rows.
     pub(super) plans: &'a IndexPlans<'a>,
-    /// The indexes that guards use.
+    /// The positions in `plans` of the indexes that guards use.
     pub(super) guard_indexes: Range<usize>,
     pub(crate) options: TraceOptions,
     pub(crate) purpose: SearchPurpose,

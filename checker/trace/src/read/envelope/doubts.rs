@@ -1,4 +1,4 @@
-//! Notes the columns that may be misread, so that a line which they could explain accuses nobody.
+//! Notes the columns that may be misread, so that a line which they could explain is not blamed on the program.
 //!
 //! For example, a CSV file has no column for the optional field `note`. A line that needs a `note` is then reported as
 //! not decided. A *bare row* has its fields as columns, and an *activity* has a command's name and inputs as columns.
@@ -36,8 +36,10 @@ impl LineReader<'_> {
             Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
         });
 
-        let is_settled = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
-        if doubts.other_key.is_none() && !is_settled {
+        // Unless `--column` or the declaration's `table` names the key's column, `order_id` is a rival of `id`: in
+        // `id=501 order_id=7`, the `id` may only number the lines. It is no rival if it is a declared field.
+        let is_key_column_named = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
+        if doubts.other_key.is_none() && !is_key_column_named {
             let name = format!("{}{}", entity.name, entity.key.name);
             let key = members.get(&entity.key.wire).map(Member::text);
             let rival =
@@ -51,6 +53,7 @@ impl LineReader<'_> {
         }
     }
 
+    /// Notes the first optional input of a line's command that has no column, although a guard tests its presence.
     pub(super) fn note_lacking_input(&mut self, members: &Members) {
         let Reading { system, mapping, .. } = self.reading;
         let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };

@@ -1,4 +1,12 @@
-//! Decodes the members of a line into its record: a command with its reply, an observed row, or a deletion.
+//! Decodes the *members* of a line, its keys with their values, into its *record*: a command with its reply, an
+//! observed row, or a deletion. The *shape* says where the line has that record:
+//!
+//! | `RecordShape` | example |
+//! |---|---|
+//! | `Labelled` | `{"row": {"id": 1, "state": "Paid"}}` |
+//! | `BareRow` | `id=1 state=Paid` |
+//! | `Activity` | `command=Pay id=1` |
+//! | `Deletion` | `op=D id=1`, where `--deletion` names the mark |
 //!
 //! | module | job |
 //! |---|---|
@@ -111,13 +119,14 @@ impl<'a> Decoder<'a> {
         }
     }
 
-    /// Fills `parts`. If the line has fields or inputs among its own keys, their names win over those of the parts.
+    /// Sets aside the members with a fixed meaning, such as `at`, as `parts`. Unless the line is labelled, a declared
+    /// field or input wins over that meaning: a field called `at` stays a field.
     fn fill_parts(&mut self, members: Members<'a>, shape: RecordShape) -> Result<(), String> {
         let Self { reading, parts, passed_over } = self;
         match shape {
             RecordShape::Labelled => parts.add(members, |_| false, passed_over),
             RecordShape::BareRow | RecordShape::Deletion => {
-                // If `entity` names none, it may be a field of the default entity.
+                // If the member `entity` names no declared entity, it may be a field of the default one.
                 let named = reading.entity(members.get("entity").map(Member::text).as_deref());
                 let entity = reading.system.entity(named.or_else(|problem| reading.entity(None).map_err(|_| problem))?);
                 let is_declared =

@@ -3,6 +3,11 @@
 //! A *facet* is one of the inequalities that bound a polyhedron, such as `score - 60 * darts <= 0`. Its left side is
 //! its *direction*. A convex hull of a few rows also has facets such as `17 * x + 23 * y - 41 * z <= 5`, which are
 //! accidents of these rows. They are costly, and the next step would break them.
+//!
+//! The *factors* of that first direction are 1 and 60. They are no accident if a command adds 60 to `score`. `Steps`
+//! has the commands as Horn *clauses*, one for each outcome, and a *precision*, which says how detailed the
+//! inequalities may be. `Generators` is a polyhedron, given by its corners and the rays and lines along which it is
+//! unbounded.
 
 use super::affine::Direction;
 use super::cone::Generators;
@@ -15,8 +20,8 @@ const MAX_WEIGHT: u64 = 1 << 24;
 /// The greatest weight of any other simple direction.
 const MAX_WEIGHT_OF_RATIO: u64 = 1 << 10;
 
-/// Lists the directions of the facets of some rows that are worth keeping: those with the factors of the clauses,
-/// simple ones if the precision allows any factors, and equations.
+/// Lists the directions of those facets of `rows` that are worth keeping. That is the case if the clauses suggest all
+/// its factors, if it is simple and the precision allows other factors too, or if it has one value in all rows.
 pub(super) fn simple_facets(steps: &Steps<'_>, rows: &Generators) -> BTreeSet<Direction> {
     let facets = rows.facets(&steps.precision.numbers, steps.work).into_iter();
     let is_equation = |sum: &Direction| matches!(rows.range(sum, steps.work), (low, high) if low == high);

@@ -3,6 +3,10 @@
 //! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
 //! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
 //! *limit*. The *goal* is the rule to prove.
+//!
+//! A cell has a value for each *flag* (the state, and some Booleans and enums) and an interval for each *partition* (a
+//! sum whose values are divided into intervals). In the example, the flag is the state and the partition is `fill`.
+//! `steps.precision` lists the flags and partitions, and `steps.tuple` says what each variable means in a row.
 
 use super::affine::Direction;
 use super::applied_clause::RowCell;
@@ -17,11 +21,12 @@ use selvedge_spec::internal::any;
 use selvedge_spec::ir::{Comparison, Expr, Root, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Drops the limits that neither the goal nor another limit needs, as long as the work lasts.
+/// Drops the limits that neither the goal nor another limit needs, until the budget `steps.work` is used up.
 pub(super) fn weaken(steps: &Steps<'_>, regions: &mut CellRegions) {
     let directions = regions.values().flat_map(Region::keys);
     let by_weight: BTreeSet<_> = directions.map(|direction| (weight(direction), direction.clone())).collect();
-    // A limit that only a lighter one needed goes in the second pass.
+    // The directions that are hardest to read, those of the greatest `weight`, are tried first. A limit that was only
+    // needed for one that is dropped later goes in the second pass.
     for (_, direction) in by_weight.iter().rev().chain(by_weight.iter().rev()) {
         drop_where_needless(steps, regions, direction);
     }
@@ -166,6 +171,7 @@ pub(super) fn comparisons(tuple: &RowTuple<'_>, sum: &Direction, (low, high): In
             factors.insert(number.clone(), factor);
         }
     }
+    // `sum <= limit` is written as `sum - limit <= 0`.
     let excess = |limit: i64| Linear { factors: factors.clone(), constant: limit.saturating_neg() };
     limits.into_iter().map(|(order, limit)| excess(limit).compared_with_zero(order)).collect()
 }

@@ -1,10 +1,13 @@
 //! Guesses an invariant for a rule about one row by abstract interpretation with convex polyhedra (Cousot and Halbwachs).
 //!
-//! A hash function pads its input until a block has 56 bytes, and a rule says that it adds at most 64. The reason is
-//! `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block. No template has that. The analysis divides
-//! the rows into *cells*, here at `fill == 56`, and computes for each a convex *region* with all rows that can be reached.
-//! A *precision* chooses the variables that an analysis follows, and the *partitions* that make its cells. It is not known
-//! in advance which precision finds an invariant, so the analysis tries several.
+//! For example, a hash function adds `padding` until the `fill` of a block is 56 bytes, and a rule says that it adds at
+//! most 64. The reason is `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block.
+//! Guesses of fixed forms miss that.
+//!
+//! The analysis divides the possible contents of a row into *cells*, here by comparing `fill` with 56. Such a division
+//! is a *partition*. For each cell it computes a *region*: linear inequalities that all reachable rows in it satisfy.
+//! A *precision* chooses the partitions, and the variables that the regions speak about. It is not known in advance
+//! which precision finds an invariant, so the analysis tries several.
 //!
 //! A *tuple* lists the variables that stand for a row. A *clause* is a Horn clause over them, which describes an
 //! outcome of a command, or a violation of the *goal*, the rule to prove.

@@ -5,6 +5,8 @@
 //! `darts <= 1`. After two, the first limit is the same, and the second has moved. *Widening* keeps what is stable, and
 //! lets the rest jump to the next likely value, a *threshold*. Here that is `darts <= 3`, which holds after any step
 //! with the guard `darts < 3`.
+//!
+//! The rows that a step adds come as `Generators`: the vertices of a polyhedron, and the ways in which it is unbounded.
 
 use super::cone::Generators;
 use super::region::Region;
@@ -18,8 +20,8 @@ const WIDENING_PERIOD: usize = 3;
 /// The number of enlargements after which a step always widens.
 const MAX_JOINS: usize = 12;
 
-/// The least limit of the utmost rows that is no threshold. It probably comes from the end of a type with 16 bits or
-/// more, and would only add vertices.
+/// `widened` may use the greatest value that a step can ever produce as a threshold, but only if it is below this. A
+/// larger one probably comes from the end of a type with 16 bits or more, and would only add vertices.
 const END_OF_TYPE: i64 = i16::MAX as i64;
 
 /// Returns true if a step should add some rows to a region by widening, and not by the convex hull. The step has
@@ -53,8 +55,8 @@ pub(super) fn widened(
         let (_, of_utmost) = utmost.range(direction, work);
         let needed = of_rows.max(*limit);
 
-        let last_resort = if of_utmost < END_OF_TYPE { Some(of_utmost) } else { None };
-        let candidates = thresholds.of(direction).chain([*limit, 0]).chain(last_resort);
+        let utmost_threshold = if of_utmost < END_OF_TYPE { Some(of_utmost) } else { None };
+        let candidates = thresholds.of(direction).chain([*limit, 0]).chain(utmost_threshold);
         if let Some(next) = candidates.filter(|candidate| *candidate >= needed).min() {
             widened.insert(direction.clone(), next);
         }

@@ -8,6 +8,9 @@
 //! For example, three seats that are each free or sold give eight worlds in four classes: those with 0, 1, 2 and 3 sold
 //! seats. The search visits four worlds, and counts them 1, 3, 3 and 1 times.
 //!
+//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* is its row, if any, and the commands in
+//! flight to it. A world is the number of each identity's content: as `[u32]`, or *packed* into the bits of `[u64]`.
+//!
 //! An *image* of a world is the result of a renaming. Its *first image* is a cheap guess at its representative, the
 //! *canonical image*. A *block* is a set of values that can be swapped with each other. Threads only read cached
 //! images; one thread *learns* those that they lack. So `learn_successor` must ask for every image that
@@ -51,12 +54,12 @@ use labelling::LabellingGap;
 use renamings::Renamings;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The symmetry reduction of one search. Worlds are given as the number of each identity's content.
+/// The symmetry reduction of one search.
 pub(super) struct Reduction<'a> {
     images: ContentImages<'a>,
     /// The number of times that a block was halved, because finding representatives took too long.
     splits: usize,
-    /// The number of renamed worlds that `code` has tested against its budget.
+    /// The number of renamed worlds on which the module `code` has tested the code under check. It has a budget.
     tested_neighbours: usize,
     /// The first images from which the representative was learnt in this batch.
     learnt: Set<Vec<u32>>,

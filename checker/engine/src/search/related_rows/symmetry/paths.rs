@@ -9,6 +9,9 @@
 //!
 //! For example, the representatives on a path have sold no seat, then seat 3, and then the seats 1 and 2. No step leads
 //! from the second to the third. The real path sells seat 1 and then seat 2, and so visits the same classes.
+//!
+//! A world is given as the numbers of its rows' contents, so a representative is a list of `u32`. The worlds of a real
+//! path need not be among the visited ones, and so all have the placeholder id `RENAMED`.
 
 use super::code::{RENAMED, fill_and_check};
 use super::{Reduction, SymmetryMode};
@@ -59,7 +62,9 @@ impl Reduction<'_> {
         world: &Unpacked,
         representative: &[u32],
     ) -> Result<(LocalAction, Unpacked), Unfit> {
-        fill_and_check(cache, RENAMED, world.contents(), true)?;
+        // The cache may lack the steps from this world, so they are executed first.
+        let takes_steps = true;
+        fill_and_check(cache, RENAMED, world.contents(), takes_steps)?;
         let mut successors = cache.successors(RENAMED, world)?;
         let executor = &mut cache.answers.executor;
         sort_by_key(&mut successors, |(_, transition)| executor.transitions[*transition as usize].action);

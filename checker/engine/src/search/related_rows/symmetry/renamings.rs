@@ -1,6 +1,7 @@
 //! The renamings under which a bounded system is symmetric.
 //!
-//! A *sort* is a set of keys, fields and inputs between which the declaration copies or compares values.
+//! A *sort* is a set of keys, fields and inputs between which the declaration copies or compares values. Its id
+//! is a `PlaceNumber`. A `ValueShape` gives the sort of each part of a value.
 //!
 //! Two values of a sort are *interchangeable* if no expression tells them apart, and swapping them maps the commands of
 //! the bound and its first worlds to themselves. That is an equivalence, because the swap of `a` and `c` is a product of
@@ -9,6 +10,8 @@
 //!
 //! For example, a bound has the seats 1 to 4, and a guard names `Seat[1]`. Then 2, 3 and 4 form a block, with 3! = 6
 //! renamings. If the only first world has sold seat 4 and no other, the block has just 2 and 3.
+//!
+//! A renaming is stored as `Labels`. The *label* of an atom is the atom that replaces it.
 
 use super::atoms::{Atom, Labels, MAX_ATOMS};
 use super::shapes::{PlaceNumber, SortLimits, ValueShape, record_to_row, row_to_record};

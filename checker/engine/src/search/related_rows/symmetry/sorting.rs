@@ -3,8 +3,8 @@
 //! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
 //! seats. Worlds that differ only by such swaps form a *class*, and a renamed world is an *image*.
 //!
-//! Most worlds of a class get the same image, but not all. That suffices for zones, which do not count the worlds of a
-//! class: any renaming keeps the verdicts.
+//! Most worlds of a class get the same image, but not all. That suffices for the search over time (`zones`), which does
+//! not count the worlds of a class: any renaming keeps the verdicts.
 //!
 //! The *rank* of an atom is a hash of the rows in which it occurs, with the names of all atoms erased. So a sold seat
 //! has the same rank whatever its key, and all worlds with one sold seat among free ones get the same image. Atoms of
@@ -21,7 +21,7 @@ use selvedge_spec::ir::{CommandId, EntityId};
 /// The symmetries of a bound.
 pub(crate) struct RowSorter {
     renamings: Renamings,
-    /// Gives all atoms of a block the same label.
+    /// The renaming that erases names: it maps all atoms of a block to the first.
     blurring: Labels,
     /// The index of each command of the bound.
     commands: Map<(CommandId, Value), usize>,
@@ -57,6 +57,7 @@ impl RowSorter {
             let shape = &self.renamings.rows[entity.0];
             let row = row_to_record(&row);
             let content = hash((entity, self.renamings.renamed(shape, &row, &self.blurring)));
+            // `role` is a hash of `content` and of the position of the value in the row.
             shape.visit(&row, content, &mut |sort, value, role| {
                 if let Some(atom) = self.renamings.atom(sort, value) {
                     ranks[atom.index()] = ranks[atom.index()].wrapping_add(role);

@@ -14,7 +14,8 @@ pub(super) enum Lane<'a> {
 }
 
 impl<'a> Lane<'a> {
-    /// The lane from which the command of a step comes, unless it is a message whose emission the path has.
+    /// The lane from which the command of a step comes. A message gets the lane `elsewhere`, so this is not for one
+    /// that an earlier step of the path has emitted: that comes from the lane of its row.
     pub(super) fn sender(step: &'a StepReport) -> Self {
         let is_outside = step.flow.row.as_ref().is_some_and(|row| row.is_outside);
         match step.flow.sender {
@@ -47,6 +48,7 @@ impl<'a> Lane<'a> {
 }
 
 /// Lists the lanes that a path needs, each once. Those of equal rank keep the order of their first use.
+/// `flights` has each message that the path emits, with the indices of the steps that deliver it.
 pub(super) fn lanes<'a>(path: &'a [StepReport], flights: &'a [Flight]) -> Vec<Lane<'a>> {
     let mut all = Vec::new();
     for (index, step) in path.iter().enumerate() {

@@ -1,7 +1,9 @@
 //! Applies the `also` clauses of a command that is executed symbolically.
 //!
-//! Each row gets its possibilities alone: those of every execution, selected or not. That forgets which contents of
-//! two rows belong together, so it allows more worlds than the command can leave, but never fewer.
+//! A log may leave open how a command was answered, and each way is an *execution*. A *possibility* is a content that
+//! a row may have. Each row collects its possibilities by itself: for every execution, what an `also` makes of it, and
+//! its old content where no `also` selects it. That forgets which contents of two rows belong together, so it allows
+//! more worlds than the command can leave, but never fewer.
 //!
 //! For example, one possible execution cancels the bookings 1 and 2, and another is a rejection. Afterwards each is
 //! held or cancelled, which makes four worlds, although the command has cancelled both or neither.
@@ -35,6 +37,7 @@ impl Tracker<'_> {
         let mut rows = BTreeSet::new();
         let mut opened = Vec::new();
         for execution in executions {
+            // The variables of the addressed row are its own, so `foreign` lets other rows read only its constants.
             let step = self.evaluator(input, execution.before.foreign());
             for also in &execution.outcome.also {
                 let entity = also.entity();

@@ -18,7 +18,9 @@ pub(super) struct AutomorphismCount {
 }
 
 impl AutomorphismCount {
-    /// Counts all permutations within the cells of a leaf of the search tree.
+    /// Counts the automorphisms at a leaf of the labelling's search. A *cell* has the values that the search has not
+    /// distinguished, and is *open* if it has several. Each permutation within cells counts, so cells of 3 and 2 values
+    /// give 3! × 2!.
     pub(super) fn of_leaf(cells: &AtomCells) -> Self {
         let mut factors = Vec::new();
         cells.open_cells().for_each(|cell| factors.extend(2..=cells.sizes()[cell]));
