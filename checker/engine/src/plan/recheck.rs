@@ -66,16 +66,17 @@ fn bounds_can_add(report: &Report, rule: &RuleInfo, has_one_start: bool) -> bool
     let extent = report.scope(&rule.name).map(|scope| scope.extent);
     let holds = report.rules.iter().any(|it| it.name == rule.name && it.verdict == Verdict::Holds);
     let is_resettable = report.declaration.system.entities.iter().any(|entity| entity.is_resettable);
+    let is_proved_for_all_bounds = extent == Some(Extent::Unbounded) && has_one_start;
+    let has_further_bounds = report.declaration.system.bounds.len() > 1;
     match rule.kind {
+        // A further bound can break a built-in rule with its first rows or inputs, or stop time with a delay of 0.
+        Kind::Builtin if has_further_bounds && !is_proved_for_all_bounds && !is_about_coverage(&rule.name) => true,
         Kind::Builtin if rule.name == Builtin::RowsComeBack.name() => is_resettable,
         // `Tried` means that the verdict covers only the rows and values that were tried. A bound may reach more.
         Kind::Builtin => is_about_coverage(&rule.name) && extent == Some(Extent::Tried),
         // A path has decided the rule, but it may lie outside the bounds that the rule names after `within`.
         _ if extent == Some(Extent::Example) => !bounds_named_by(report, &rule.name).is_empty(),
-        _ => {
-            let is_proved_for_all_bounds = extent == Some(Extent::Unbounded) && has_one_start;
-            // A proved rule that does not hold is vacuous: no run has reached its premise, but a bound may.
-            !is_proved_for_all_bounds || !holds
-        }
+        // A proved rule that does not hold is vacuous: no run has reached its premise, but a bound may.
+        _ => !is_proved_for_all_bounds || !holds,
     }
 }
