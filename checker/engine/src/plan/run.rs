@@ -5,6 +5,7 @@
 //!
 //! All steps share one time limit, so each after the first takes its options from [`PlanRun::remaining_options`].
 
+use super::attempt::has_one_start;
 use super::declared_bounds::Effort;
 use super::mode::Mode;
 use super::next_step::add_next_step;
@@ -100,9 +101,16 @@ impl PlanRun<'_> {
 
     /// Returns the new text of the proof file, given the final report.
     fn into_proof_file(mut self, report: &Report) -> Result<String, CommandError> {
+        // The plain check will demand a listed proof from the first rows of every bound.
+        let has_tried_every_start =
+            self.mode.uses_all_methods() || has_one_start(self.declaration.system.as_declared());
+        if has_tried_every_start {
+            self.proof_entries.extend(proved_rules(report).map(|name| format!("proved: {name};")));
+        }
+
         // A check that has left work undone does not know which of the old entries are needless.
-        let is_partial = self.stop().is_some() || !self.plan.rules.is_empty() || self.reports.attempts.is_empty();
-        self.proof_entries.extend(proved_rules(report).map(|name| format!("proved: {name};")));
+        let has_skipped_work = self.stop().is_some() || !self.plan.rules.is_empty() || self.reports.attempts.is_empty();
+        let is_partial = has_skipped_work || !has_tried_every_start;
 
         let old = ProofFile::of(self.declaration).map_err(CommandError::usage)?;
         Ok(old.rewritten(&self.proof_entries, is_partial))
