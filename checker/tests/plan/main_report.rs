@@ -58,9 +58,42 @@ fn an_example_must_lie_in_each_bound_that_its_rule_names() {
 }
 
 #[test]
-fn no_example_from_beyond_replaces_the_search_of_a_bound_without_room() {
-    assert_pair("one", [CRAMPED_ONE, TWO], None, Incomplete);
-    assert_pair("one", [CRAMPED_ONE, TWO], Some("one"), Incomplete);
+fn an_example_from_beyond_a_bound_without_room_counts_that_bound_as_not_finished() {
+    let declaration = declared(&with_items(PINGS, &["reach pair within one: count(s in Sender) == 2;", CRAMPED_ONE]));
+    for (chosen, demands_proofs) in [(None, false), (None, true), (Some("one"), false), (Some("one"), true)] {
+        let report = CheckPlan::new().check_interpreted(&declaration, &options(chosen, demands_proofs));
+        let text = shown(&report.expect("it can be checked"));
+        assert!(text.lines().next().is_some_and(|line| line.ends_with("holds (1 bound not finished)")), "{text}");
+    }
+
+    let named = ["pair".to_owned()];
+    let report = CheckPlan::new().only_rules(&named).check_interpreted(&declaration, &options(None, false));
+    assert_eq!(report.expect("it can be checked").verdict, Incomplete);
+}
+
+#[test]
+fn the_demand_for_proofs_loses_no_built_in_rule_that_a_further_bound_breaks() {
+    let flips = "context flips {
+        entity T { key id: Int; at: Timestamp; states initial A, B; move go: A -> B; move back: B -> A; }
+        command Make(id: Int) on T[id] { made when absent => create, set { at = now }; again otherwise => keep; }
+        command Go(id: Int) on T[id] due self.at when in A { went otherwise => move go; }
+        command Back(id: Int) on T[id] due self.at when in B { came otherwise => move back; }
+        bound late { T: 1; }
+        bound prompt { T: 1; Go.delay: 0s; Back.delay: 0s; }
+    }";
+    let ticks = "context ticks {
+        newtype Gap(Duration in 0s..=1s);
+        entity T { key id: Int; at: Timestamp; gap: Gap; states initial final On; }
+        command Tick(id: Int) on T[id] due self.at when in On { ticked otherwise => set { at = self.at + self.gap }; }
+        bound slow { T: 1; Tick.delay: 1s; start { T[1] in On { at = now, gap = 1s } } }
+        bound stuck { T: 1; Tick.delay: 1s; start { T[1] in On { at = now, gap = 0s } } }
+    }";
+    for (text, name) in [(flips, "time_passes"), (ticks, "timers_advance")] {
+        for demands_proofs in [false, true] {
+            let report = planned(text, &options(None, demands_proofs));
+            assert_eq!((rule(&report, name).verdict, report.verdict), (Violated, Violated), "{}", shown(&report));
+        }
+    }
 }
 
 /// No command arms a gate. From an armed one, the rule breaks after more steps than any method takes.
@@ -81,6 +114,9 @@ fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
     let keeper = |text: &str| text.clone_into(&mut kept.borrow_mut());
     let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist").keeping_proofs(&keeper);
 
+    let mut demand_for_proofs = Options::default();
+    demand_for_proofs.unbounded.enabled = true;
+
     for is_armed in [true, false] {
         let start = format!("start {{ Gate[1] in On {{ is_armed = {is_armed}, n = 0 }} }}");
         let further = format!("bound further {{ Gate: 1; without Send; {start} }}");
@@ -91,6 +127,10 @@ fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
         assert!(report.verdict == Holds && text.contains("has no room"), "{text}");
         assert_eq!(text.lines().next().is_some_and(|line| line.contains("1 not proved")), is_armed, "{text}");
         assert_eq!(kept.borrow().contains("proved: low;"), !is_armed, "{}", kept.borrow());
+
+        plan.check_interpreted(&declaration, &Options { bound: Some("one".to_owned()), ..demand_for_proofs.clone() })
+            .expect("it can be checked");
+        assert!(!kept.borrow().contains("proved: low;"), "one bound proves nothing of another: {}", kept.borrow());
 
         let demanding = plan.check_interpreted(&with_proof_text(declaration, "proved: low;"), &Options::default());
         let demanding = demanding.expect("it can be checked");

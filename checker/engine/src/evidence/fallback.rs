@@ -14,7 +14,7 @@ use super::verdicts::Judgement;
 use crate::report::{Extent, Report, RuleReport, VerdictScope};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, TimerRule, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::ir::RuleBody;
+use selvedge_spec::ir::{Rule, RuleBody};
 
 impl Evidence<'_> {
     /// Lists the rules about which a check within a bound can say more.
@@ -50,6 +50,26 @@ impl Evidence<'_> {
     /// Takes the verdicts of a search within a bound for the rules that no other method decides.
     pub(crate) fn fall_back_on(&mut self, bounded: Report) {
         self.fallback = Some(bounded);
+    }
+
+    /// Returns true if the search within a bound has ended before it decided a rule.
+    pub(super) fn is_left_open_by_bound(&self, rule: &Rule) -> bool {
+        let mut results = self.fallback.iter().flat_map(|report| &report.rules);
+        results.any(|result| result.name == rule.name.text && result.verdict == Verdict::Incomplete)
+    }
+
+    /// Names the bound of this check if a rule claims an example within it, and has only one that may lie beyond it.
+    ///
+    /// Earlier releases pass such a rule, and only a complete search may change their exit code of 0. So it holds, and
+    /// the headline counts the bound as not finished.
+    pub(super) fn bound_without_own_example(&self) -> Option<String> {
+        let lacks_own_example = |(index, rule): (usize, &Rule)| {
+            self.setting.has_bound_named_by(rule)
+                && self.is_left_open_by_bound(rule)
+                && self.form(RuleId::declared(index)) == RuleForm::Reachability
+        };
+        let is_needed = self.setting.system.rules.iter().enumerate().any(lacks_own_example);
+        self.setting.bound.filter(|_| is_needed).map(|bound| bound.name.text.clone())
     }
 
     /// Returns the result of the search within a bound if that says more about a rule than `own`, and else `own`.

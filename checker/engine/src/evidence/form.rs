@@ -89,9 +89,9 @@ impl Evidence<'_> {
         let has_example = searched_condition(declared).is_some() && self.has_path(id);
         // Take a `reach` with `within small`. A path that was found without a bound may leave `small`, so a check of
         // `small` needs its search all the same. A check of another bound reports the path, and the plan judges the
-        // rule by the search of `small`.
-        let is_about_this_bound = self.setting.has_bound_named_by(declared);
-        let needs_search = !has_example || is_about_this_bound;
+        // rule by the search of `small`. If that search does not finish, the path stands and the headline says so.
+        let awaits_this_bound = self.setting.has_bound_named_by(declared) && !self.is_left_open_by_bound(declared);
+        let needs_search = !has_example || awaits_this_bound;
         match declared.kind {
             RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
             RuleKind::Eventually => {

@@ -65,6 +65,7 @@ impl Evidence<'_> {
         omissions.false_where_skipped.clone_from(&self.false_where_skipped);
         omissions.with_overlong_runs = self.rules_with(|rule| rule.overlong_run.is_some());
         omissions.with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
+        omissions.unfinished_bounds.extend(self.bound_without_own_example());
         omissions.missing_solver.clone_from(&self.missing_solver);
 
         unbounded.notes.extend(self.notes_on_proofs());

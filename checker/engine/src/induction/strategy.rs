@@ -22,9 +22,7 @@ const WIDE: [Breadth; 2] = [Breadth::Wide, Breadth::Long];
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum SolverTask {
     /// Runs the induction. If it is long and a rule fails, it may be postponed until the next task.
-    Induction {
-        may_be_postponed: bool,
-    },
+    Induction { may_be_postponed: bool },
     /// Ends a postponed induction, and asks for the worlds in which the induction fails.
     FailingSteps,
     /// Guesses and proves invariants from the ranges of `PLAIN`.

@@ -100,6 +100,7 @@ impl PlanRun<'_> {
     fn omissions(&self) -> Omissions {
         let mut all = Omissions { unfinished_bounds: self.unfinished_bounds(), ..Omissions::default() };
         for own in self.reports.attempt_reports().map(Omissions::of) {
+            all.unfinished_bounds.extend(own.unfinished_bounds.clone());
             all.false_where_skipped.extend(own.false_where_skipped.clone());
             all.with_too_few_values.extend(own.with_too_few_values.clone());
             all.with_overlong_runs.extend(own.with_overlong_runs.clone());

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 pub struct Omissions {
     /// The rules that `--rule` has left out.
     pub unselected_rules: Vec<String>,
-    /// The further bounds whose search a limit has ended or prevented.
+    /// The further bounds whose search a limit has ended or prevented; also the first, if an example from beyond it stands
+    /// in for one that its search has not come to.
     pub unfinished_bounds: Vec<String>,
     /// The rules whose proof covers the first rows of the first bound, but not those of every bound.
     pub proved_for_one_start: Vec<String>,
@@ -15,7 +16,7 @@ pub struct Omissions {
     pub false_where_skipped: BTreeMap<String, String>,
     /// The safety rules that would be proved if their types had no more values than the search.
     pub with_too_few_values: Vec<String>,
-    /// The safety rules that the proof file lists as proved. Without a proof they count as not examined.
+    /// The rules that the proof file lists as proved. Without a proof they count as not examined.
     pub with_kept_proofs: Vec<String>,
     /// The rules that a run would decide which is too long to be executed.
     pub with_overlong_runs: Vec<String>,

@@ -25,11 +25,7 @@ pub(crate) enum LogFinding {
     /// The first line that breaks a rule or meets a hazard.
     Broken(Broken),
     /// Any line at which rows break a rule about each row alone.
-    OffendingRows {
-        line: u64,
-        rule: String,
-        rows: Vec<RowId>,
-    },
+    OffendingRows { line: u64, rule: String, rows: Vec<RowId> },
     /// A timer or a message is later than the bounds assume.
     Overdue(String),
     /// A message is delivered out of order, or twice.

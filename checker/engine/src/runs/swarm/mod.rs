@@ -137,10 +137,7 @@ enum SwarmSeed<'a> {
     AfterRun(Run),
     /// The world that a leap has computed. `skipped` is the number of steps that this leap and the earlier ones on its
     /// path have left out. The `length` of a path does not include them.
-    AfterLeap {
-        end: Simulation<'a>,
-        skipped: u128,
-    },
+    AfterLeap { end: Simulation<'a>, skipped: u128 },
 }
 
 /// The search for one entity.
