@@ -1,4 +1,4 @@
-//! Lints for unused declarations. `#[allow(code, reason = "...")]` suppresses them.
+//! Lints: for unused declarations, and for likely mistakes. `#[allow(code, reason = "...")]` suppresses them.
 
 use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
@@ -163,7 +163,10 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
                     let field = &system.entity(command.entity).field(set.field).name;
                     let message = format!("`{field}` drifts: after February, the 31st stays the 28th");
                     let problem = Problem::new(Code::MonthDrift, set.at, message);
-                    scope.lint(&decl.attributes, problem.help("count months from a field that does not change"));
+                    scope.lint(
+                        &decl.attributes,
+                        problem.help("let the outcome count months from a field that does not change"),
+                    );
                 }
             }
         }
