@@ -69,7 +69,7 @@ impl Evidence<'_> {
                 && self.form(RuleId::declared(index)) == RuleForm::Reachability
         };
         let is_needed = self.setting.system.rules.iter().enumerate().any(lacks_own_example);
-        self.setting.bound.filter(|_| is_needed).map(|bound| bound.name.text.clone())
+        if is_needed { Some(self.setting.bound?.name.text.clone()) } else { None }
     }
 
     /// Returns the result of the search within a bound if that says more about a rule than `own`, and else `own`.

@@ -128,7 +128,8 @@ impl RefutationPlan {
                 found = self.refute_within(declaration, bound, share, &universal_rules)?;
             }
         }
-        let (is_whole_plan, needs_one_row) = (true, false);
+        let is_whole_plan = true;
+        let needs_one_row = false;
         for method in ProofMethod::in_order(is_whole_plan, needs_one_row) {
             if !found.is_empty() || bound_free_rules.is_empty() {
                 break;
