@@ -78,7 +78,7 @@ pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&Sys
     BoundExtent::new(versions, old, before).covers(&BoundExtent::new(versions, new, after))
 }
 
-/// What a bound allows. Its room for messages is not compared.
+/// The first rows, values and tolerances that a bound allows. Its room for messages is not compared.
 pub(super) struct BoundExtent {
     starts: Vec<FirstWorlds>,
     /// The values of each dimension, under a name that is the same in both versions: `Order keys` for the keys of an

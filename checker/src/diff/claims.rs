@@ -12,7 +12,7 @@ use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
 /// A part of the declarations of which it has to be shown that it breaks no client.
 pub(super) enum DiffClaim<'a> {
-    /// What concerns all commands: the name of the declaration, the keys of a reply, and the supplied values.
+    /// The parts that all commands share: the name of the declaration, the keys of a reply, and the supplied values.
     Context,
     /// The input of a command, and the names of its outcomes.
     Messages(Paired<'a, Command>),

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// When a command comes, and with which inputs.
 #[derive(PartialEq, Eq)]
 pub(super) struct Sending<'a> {
-    /// Whether it is a timer, and the delays and the errors of clocks that the bounds assume for it.
+    /// The timing of the command as text: timer or not, and the delays and errors of clocks that the bounds assume.
     timing: String,
     inputs: Vec<SentInput<'a>>,
 }

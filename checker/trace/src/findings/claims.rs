@@ -30,7 +30,7 @@ pub(crate) struct LogCoverage {
     pub(crate) without_reply: u64,
     /// The number of commands whose reply is a rejection.
     pub(crate) error_replies: u64,
-    /// What the reported explanation assumes beyond the log: that commands without a reply were `rejected`, that lines
+    /// The reported explanation's assumptions beyond the log: that commands without a reply were `rejected`, that lines
     /// with one instant were `reordered`, or that a machine was new at its first command.
     pub(crate) assumptions: Assumptions,
     /// True if lines without a key were read as those of one machine.

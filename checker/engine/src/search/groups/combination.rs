@@ -17,7 +17,7 @@
 //! | counted | `worlds`, `steps`, `depth`, `exercised` | computed from the parts, by `Sizes` |
 //! | described | `method`, `contents`, `symmetry_obstacles`, `sliced` | they explain the search to the user |
 //!
-//! What the joint search has left open is dropped, because the parts search its worlds again. `Explored`, `Ruling` and
+//! The open questions of the joint search are dropped, as the parts search its worlds again. `Explored`, `Ruling` and
 //! `ZoneSummary` are built without `..`, so a new field does not compile until it has a rule here.
 
 use super::separation::Group;

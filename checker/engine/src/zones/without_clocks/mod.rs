@@ -4,7 +4,7 @@
 //! [system without clocks](WithoutClocks) fits the faster `search::related_rows`. It has every real run, so what it
 //! does not show is impossible.
 //!
-//! What it shows is only *possible*, and counts once a real run has shown it too. A rule is *settled* when that has
+//! Each finding is only *possible*, and counts once a real run has shown it too. A rule is *settled* when that has
 //! happened for everything possible about it. The result of the search without clocks is an *outline*.
 //!
 //! For example, without clocks a hold may expire at any moment. If no seat is sold twice even then, that rule is
