@@ -20,11 +20,10 @@
 use super::Evidence;
 use crate::limits::Stop;
 use crate::rules::row_liveness::RowLiveness;
-use crate::rules::{Builtin, Kind, RuleId};
+use crate::rules::{Builtin, Kind, RuleId, RuleRef};
 use crate::state_graph::Cell;
 use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId, Rule, RuleKind};
-use std::collections::BTreeSet;
 
 /// Something that a path can reach.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,6 +65,11 @@ impl<'a> Evidence<'a> {
     /// Returns true if a path from a run, from the solver or from a derived bound may decide a rule.
     pub(crate) fn accepts_path(&self, rule: RuleId) -> bool {
         !self.ignores(rule) && !self.has_path(rule) && !self.waits_for_exhaustive_search(rule)
+    }
+
+    /// Returns true if a path for a rule is of no interest. The built-in rules cost nothing, so they always get theirs.
+    pub(crate) fn ignores(&self, rule: RuleId) -> bool {
+        self.rules[rule.0].is_skipped && matches!(rule.rule(), RuleRef::Declared(_))
     }
 
     /// Returns true if a limit has ended a search that would have decided a rule with its shortest path. The rule then
@@ -118,46 +122,62 @@ impl<'a> Evidence<'a> {
 
     /// Lists what the coverage lacks.
     pub(crate) fn coverage_goals(&self) -> Vec<PathGoal> {
-        let system = self.setting.system;
-        let mut goals = Vec::new();
         // Even if the caller has selected no rule about coverage, the worlds on the way help to decide an open rule.
         let is_wanted = self.is_coverage_selected || self.has_open_rule();
         // All rules about coverage share the goals of `every_outcome_reached`.
         if !is_wanted || !self.seeks_examples() || !self.awaits_decision(Builtin::EveryOutcomeReached.into()) {
-            return goals;
+            return Vec::new();
         }
 
-        let demands = &self.setting.demands;
-        for (index, command) in system.commands.iter().enumerate() {
-            let id = CommandId(index);
-            let entity = system.entity(command.entity);
-            let mut with_cells = BTreeSet::new();
-            for place in entity.state_ids().map(Some).chain([None]) {
-                for outcome in command.answers.at(place) {
-                    let cell = (id, place, *outcome);
-                    if !self.found.cells.contains(&cell) && demands.requires_cell(cell) {
-                        goals.push(PathGoal::Cell(cell));
-                        with_cells.insert(*outcome);
-                    }
-                }
-            }
+        let mut goals = Vec::new();
+        for command in (0..self.setting.system.commands.len()).map(CommandId) {
+            let cells = self.missing_cells(command);
+            goals.extend(cells.iter().copied().map(PathGoal::Cell));
 
             // Some outcomes have to answer in no particular state, such as a transition from `any`.
-            let others = command.outcome_ids().filter(|outcome| !with_cells.contains(outcome));
-            let missed = others.filter(|it| !self.is_reached((id, *it)) && demands.requires_outcome(id, *it));
-            goals.extend(missed.map(|outcome| PathGoal::Outcome(id, outcome)));
+            for outcome in self.missing_outcomes(command) {
+                if cells.iter().all(|(_, _, of_cell)| *of_cell != outcome) {
+                    goals.push(PathGoal::Outcome(command, outcome));
+                }
+            }
 
-            for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
-                if let Effect::Move(taken) = also.effect
-                    && !self.found.moves.contains(&(also.entity().0, taken))
-                    && demands.requires_move(also.entity(), taken)
-                    && !goals.contains(&PathGoal::Move(also.entity(), taken))
-                {
-                    goals.push(PathGoal::Move(also.entity(), taken));
+            for goal in self.missing_moves_of_other_rows(command) {
+                if !goals.contains(&goal) {
+                    goals.push(goal);
                 }
             }
         }
+        goals
+    }
 
+    fn missing_cells(&self, id: CommandId) -> Vec<Cell> {
+        let command = self.setting.system.command(id);
+        let states_or_absent = self.setting.system.entity(command.entity).state_ids().map(Some).chain([None]);
+
+        let mut cells = Vec::new();
+        for state in states_or_absent {
+            cells.extend(command.answers.at(state).iter().map(|outcome| (id, state, *outcome)));
+        }
+        cells.retain(|cell| !self.found.cells.contains(cell) && self.setting.demands.requires_cell(*cell));
+        cells
+    }
+
+    fn missing_outcomes(&self, id: CommandId) -> Vec<OutcomeId> {
+        let outcomes = self.setting.system.command(id).outcome_ids();
+        outcomes.filter(|it| !self.is_reached((id, *it)) && self.setting.demands.requires_outcome(id, *it)).collect()
+    }
+
+    /// Lists the moves that an `also` of a command takes, and that no path has.
+    fn missing_moves_of_other_rows(&self, id: CommandId) -> Vec<PathGoal> {
+        let mut goals = Vec::new();
+        for also in self.setting.system.command(id).outcomes.iter().flat_map(|outcome| &outcome.also) {
+            if let Effect::Move(taken) = also.effect
+                && !self.found.moves.contains(&(also.entity().0, taken))
+                && self.setting.demands.requires_move(also.entity(), taken)
+            {
+                goals.push(PathGoal::Move(also.entity(), taken));
+            }
+        }
         goals
     }
 

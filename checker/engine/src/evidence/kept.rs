@@ -1,4 +1,4 @@
-//! Reads the entries of a proof file, and reports those that are of no use.
+//! Reads the entries of a proof file.
 //!
 //! The file has *lemmas* (invariants that the user has written), inferred invariants, *ranks* (the measures that fall
 //! until a liveness rule is met) and paths. Nothing in it is trusted. The induction proves its invariants and ranks
@@ -6,20 +6,14 @@
 
 use super::goals::PathGoal;
 use super::proof_file::{Numbered, ProofFile};
-use super::{Evidence, interpreter, with_evidence};
-use crate::declaration::Declaration;
-use crate::options::Options;
-use crate::report::internal::{lemma_parser, proof_path};
-use crate::rules::RuleId;
+use super::Evidence;
+use crate::report::internal::lemma_parser;
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};
 use selvedge_spec::internal::not;
-use selvedge_spec::interpret::{Scope, wire};
+use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Expr, Rule, RuleKind};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The maximum number of problems of the file that get a note each.
-const MAX_NOTES: usize = 5;
 
 /// The maximum number of steps of a path that is kept. A longer one repeats a command, and is soon found again.
 pub(super) const MAX_STEPS: usize = 1_000;
@@ -30,8 +24,9 @@ pub(crate) struct KeptProofs {
     pub(crate) invariants: Vec<KeptInvariant>,
     pub(crate) paths: Vec<Run>,
     /// The line and the measures of each rank, by the index of its rule.
-    ranks: BTreeMap<usize, Numbered<Vec<String>>>,
-    problems: Vec<Numbered<String>>,
+    pub(super) ranks: BTreeMap<usize, Numbered<Vec<String>>>,
+    /// The lines that cannot be read, each with the reason.
+    pub(super) problems: Vec<Numbered<String>>,
     /// True once the induction has tried the invariants.
     pub(crate) is_examined: bool,
     /// True if the solver has failed, so that the check cannot tell which entries are needless.
@@ -54,7 +49,7 @@ pub(super) struct FirstRun {
 
 /// A lemma or an inferred invariant of the proof file. Both are *claims* until the induction proves them.
 pub(crate) struct KeptInvariant {
-    line: usize,
+    pub(super) line: usize,
     /// A name that no other claim has.
     pub(crate) name: String,
     pub(crate) condition: Expr,
@@ -82,16 +77,6 @@ impl KeptProofs {
     pub(crate) fn rank(&self, rule: usize) -> &[String] {
         self.ranks.get(&rule).map_or(&[], |(_, measures)| measures)
     }
-}
-
-/// Describes each part of a declaration's proof file that cannot be read, for a caller that prints no report of a check.
-#[must_use]
-pub fn proof_file_problems(declaration: &Declaration) -> Vec<String> {
-    let read = |evidence: &mut Evidence<'_>| {
-        evidence.read_proof_file();
-        [evidence.report.notes.clone(), evidence.notes_on_proof_file()].concat()
-    };
-    with_evidence(declaration, &Options::default(), &interpreter, read).unwrap_or_default()
 }
 
 impl Evidence<'_> {
@@ -206,52 +191,5 @@ impl Evidence<'_> {
                 return name;
             }
         }
-    }
-
-    pub(super) fn notes_on_proof_file(&self) -> Vec<String> {
-        let path = proof_path(self.setting.declaration);
-        let path = path.display();
-        let problems = &self.kept.problems;
-        let mut notes: Vec<_> = problems
-            .iter()
-            .take(MAX_NOTES)
-            .map(|(line, problem)| format!("{path}:{line} is left out: {problem}."))
-            .collect();
-        if problems.len() > MAX_NOTES {
-            notes.push(format!("{path} has {} more such lines.", problems.len() - MAX_NOTES));
-        }
-
-        let unproved = self.kept.invariants.iter().filter(|kept| self.kept.is_examined && !kept.is_proved);
-        for KeptInvariant { line, name, condition, obstacle, .. } in unproved.clone().filter(|kept| kept.is_lemma) {
-            let is_false = self.is_false_in_reached_world(condition);
-            notes.push(match obstacle {
-                _ if is_false => format!("{path}:{line}: {name} is false in a world that a run reaches."),
-                Some(obstacle) => format!("{path}:{line}: {name} is not proved: {obstacle}."),
-                None => format!("{path}:{line}: {name} is not proved."),
-            });
-        }
-        if let Some(stale) = unproved.clone().find(|kept| !kept.is_lemma) {
-            notes.push(format!("{path}:{} is no longer proved: `--keep-proofs` renews the file.", stale.line));
-        }
-        for (rule, (line, measures)) in &self.kept.ranks {
-            let evidence = &self.rules[RuleId::declared(*rule).0];
-            // The file's rank has not sufficed if the proof has needed a measure that it lacks, or has failed.
-            let has_other_rank =
-                evidence.rank.as_ref().is_some_and(|rank| rank.iter().any(|it| !measures.contains(it)));
-            if has_other_rank || evidence.failed_induction.is_some() {
-                notes.push(format!(
-                    "{path}:{line}: this rank does not prove its rule: `--keep-proofs` renews the file."
-                ));
-            }
-        }
-        notes
-    }
-
-    fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
-        // Claims are about the system of the proofs. Unlike `setting.system`, that has the logs of the messages.
-        let system = self.setting.places.system;
-        let first = self.setting.first.iter().map(|world| (world, system.clock_start));
-        let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
-        worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
     }
 }

@@ -16,11 +16,11 @@
 //! |---|---|
 //! | `setting` | what is fixed for a check |
 //! | `order` | the methods that add to it, the cheapest first |
-//! | `selection`, `goals` | the rules that are asked for, and the paths that are still missing |
+//! | `purpose`, `supplement`, `goals` | the rules that are asked for, and the paths that are still missing |
 //! | `rule`, `form` | what is known about one rule, and the kind of evidence that decides it |
 //! | `execution`, `lockstep`, `executed_path` | execute a proposed path |
 //! | `shortening`, `recording`, `hang` | shorten an executed path, and record what it shows |
-//! | `proof_file`, `kept`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
+//! | `proof_file`, `kept`, `kept_notes`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
 //! | `verdicts`, `fallback` | the verdict of one rule with its scope, without a bound or else within one |
 //! | `reporting`, `summary`, `notes` | the report |
 //!
@@ -33,6 +33,7 @@ mod form;
 mod goals;
 mod hang;
 mod kept;
+mod kept_notes;
 mod lockstep;
 mod new_entries;
 mod notes;
@@ -41,7 +42,8 @@ mod proof_file;
 mod recording;
 mod reporting;
 mod rule;
-mod selection;
+mod purpose;
+mod supplement;
 mod setting;
 mod shortening;
 mod summary;
@@ -49,12 +51,13 @@ mod verdicts;
 
 pub(crate) use goals::PathGoal;
 pub(crate) use hang::{Hang, HangEnd};
-pub use kept::proof_file_problems;
+pub use kept_notes::proof_file_problems;
 pub(crate) use order::ProofMethod;
 pub(crate) use proof_file::ProofFile;
 pub use proof_file::with_kept_paths_only;
 pub(crate) use rule::RuleEvidence;
-pub use selection::is_about_coverage;
+pub use purpose::is_about_coverage;
+pub(crate) use purpose::Purpose;
 pub(crate) use setting::Setting;
 pub use setting::{MakeSubject, interpreter};
 
@@ -67,7 +70,6 @@ use crate::rules::{Kind, RuleId, Ruling, rules_of};
 use crate::simulation::Run;
 use goals::EarlierBounds;
 use kept::KeptProofs;
-use recording::NO_PATH;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,12 +90,12 @@ pub(crate) struct Evidence<'a> {
     /// The description of the system under check.
     subject: &'static str,
 
-    /// The result of the declared bounds, if they were searched before. [`Self::add_to`] sets it before any method runs.
+    /// The result of the declared bounds, if they were searched before.
     earlier_bounds: EarlierBounds,
-    /// False if [`Self::select`] has left out all rules about coverage.
+    /// False if the caller has selected no rule about coverage.
     is_coverage_selected: bool,
-    /// The rules whose violation ends the check; `None` unless [`Self::seek_only`] was called.
-    sought: Option<Vec<RuleId>>,
+    /// The rules whose violation ends the check.
+    sought: Vec<RuleId>,
     /// False if the caller takes only the results of the induction.
     pub(crate) has_report: bool,
     /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
@@ -134,13 +136,14 @@ pub(crate) fn with_evidence<T>(
     declaration: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
+    purpose: Purpose<'_>,
     work: impl FnOnce(&mut Evidence<'_>) -> T,
 ) -> Result<T, CommandError> {
-    setting::with_setting(declaration, options, make, |setting| work(&mut Evidence::new(setting)))
+    setting::with_setting(declaration, options, make, |setting| Ok(work(&mut Evidence::new(setting, purpose)?)))?
 }
 
 impl<'a> Evidence<'a> {
-    fn new(setting: &'a Setting<'a>) -> Self {
+    fn empty(setting: &'a Setting<'a>) -> Self {
         let rules = rules_of(setting.system).len();
         let searches_arrangements = !setting.uses_time && setting.system.command_with_sender().is_none();
         let reason_for_runs =
@@ -150,7 +153,7 @@ impl<'a> Evidence<'a> {
             subject: "nothing",
             earlier_bounds: EarlierBounds::NotSearched,
             is_coverage_selected: true,
-            sought: None,
+            sought: Vec::new(),
             has_report: true,
             searches_arrangements,
             reason_for_runs,
@@ -177,24 +180,23 @@ impl<'a> Evidence<'a> {
 
     /// Returns the reason not even to shorten a path, if there is one.
     fn stop_at_once(&self) -> Option<Stop> {
-        let is_found = self.sought.iter().flatten().any(|rule| self.has_path(*rule));
-        self.setting
-            .options
-            .limits
-            .over(self.setting.started, &self.setting.options.watch)
-            .or(is_found.then_some(Stop::Violation))
+        let options = self.setting.options;
+        if let Some(limit) = options.limits.over(self.setting.started, &options.watch) {
+            return Some(limit);
+        }
+        if self.sought.iter().any(|rule| self.has_path(*rule)) { Some(Stop::Violation) } else { None }
     }
 
     /// Returns true if the check is to end at the first violation, and has one.
     pub(crate) fn fails_fast(&self) -> bool {
-        self.fails_fast_within(NO_PATH - 1)
+        self.fails_fast_within(usize::MAX)
     }
 
     /// Returns true if the check is to end at the first violation, and has one of at most this many steps.
     pub(crate) fn fails_fast_within(&self, steps: usize) -> bool {
         let is_broken = |id: RuleId| {
             let seeks_example = self.setting.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());
-            !seeks_example && self.path_length(id) <= steps
+            !seeks_example && self.has_path_within(id, steps)
         };
         self.setting.options.limits.fail_fast && (0..self.rules.len()).map(RuleId).any(is_broken)
     }

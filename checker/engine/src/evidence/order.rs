@@ -1,7 +1,7 @@
 //! The methods of a check, in their order. Each runs only for what the earlier ones have left open.
 //!
-//! The declared bounds come before all of these, because their paths are the shortest. The proofs for `migrate` and the
-//! refutation of mutants apply some of the methods, in the same order.
+//! The declared bounds come before all of these, because their paths are the shortest. The proofs for `migrate` apply
+//! some of the methods, in the same order.
 //!
 //! A method can prove rules or seek paths. *Induction* asks the solver whether any step can break a rule. If the rule
 //! alone is too weak an assumption for that, an *inference* seeks further invariants. The worlds that runs have reached

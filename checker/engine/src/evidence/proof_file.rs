@@ -26,6 +26,8 @@ const ANY_HEADER: &str = "// `selvedge check --keep-proofs` rewrites the entries
 /// The marks of a merge that a label can follow.
 const MERGE_MARKS: [&str; 3] = ["<<<<<<<", "|||||||", ">>>>>>>"];
 
+const EXPECTED_ENTRY: &str = "expected `always`, `never`, `proved:`, `rank`, `inferred:` or `path:`";
+
 /// A piece of the file, with the number of its first line.
 pub(super) type Numbered<T> = (usize, T);
 
@@ -47,11 +49,75 @@ pub(crate) struct ProofFile {
 }
 
 /// The entry that the next line may continue.
-#[derive(PartialEq)]
+#[derive(Clone, Copy, PartialEq)]
 enum OpenEntry {
     None,
     Lemma,
     Path,
+}
+
+/// The role of a line in the file.
+#[derive(Clone, Copy)]
+enum Line<'t> {
+    Header,
+    MergeMark,
+    /// It is empty, or has only a comment.
+    Blank,
+    LemmaStart,
+    LemmaContinued,
+    Inferred,
+    /// It has the name of a rule.
+    Proved(&'t str),
+    /// It has the text after `rank`.
+    Rank(&'t str),
+    PathStart,
+    PathStep,
+    Unreadable,
+}
+
+impl<'t> Line<'t> {
+    /// Classifies a line. `code` is its text without the comment.
+    fn of(line: &str, code: &'t str, open: OpenEntry) -> Self {
+        let word = code.split([' ', '\t', ':']).next().unwrap_or_default();
+        let after_word = &code[word.len()..];
+        // `rank` can also be a name within a lemma, or the command of a step.
+        let is_rank = word == "rank" && open != OpenEntry::Lemma && code.contains(':') && !code.contains('{');
+
+        if line.trim_end() == "=======" || MERGE_MARKS.iter().any(|mark| line.starts_with(mark)) {
+            Self::MergeMark
+        } else if HEADER.contains(&line.trim()) || line.trim().starts_with(ANY_HEADER) {
+            Self::Header
+        } else if code.is_empty() {
+            Self::Blank
+        } else if code.starts_with("inferred:") {
+            Self::Inferred
+        } else if let Some(name) = code.strip_prefix("proved:") {
+            Self::Proved(name.trim_end_matches(';').trim())
+        } else if is_rank {
+            Self::Rank(after_word)
+        } else if code.starts_with("path:") {
+            Self::PathStart
+        } else if open == OpenEntry::Path && is_step(word, after_word.trim_start()) {
+            Self::PathStep
+        } else if matches!(word, "always" | "never") {
+            Self::LemmaStart
+        } else if open == OpenEntry::Lemma {
+            Self::LemmaContinued
+        } else {
+            Self::Unreadable
+        }
+    }
+
+    /// Returns the entry that is open after this line.
+    fn leaves_open(self, code: &str, before: OpenEntry) -> OpenEntry {
+        match self {
+            Self::Header | Self::MergeMark | Self::Blank | Self::Unreadable => before,
+            Self::LemmaStart | Self::LemmaContinued if code.ends_with(';') => OpenEntry::None,
+            Self::LemmaStart | Self::LemmaContinued => OpenEntry::Lemma,
+            Self::Inferred | Self::Proved(_) | Self::Rank(_) => OpenEntry::None,
+            Self::PathStart | Self::PathStep => OpenEntry::Path,
+        }
+    }
 }
 
 impl ProofFile {
@@ -74,53 +140,46 @@ impl ProofFile {
         let mut open = OpenEntry::None;
         for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
             let code = without_comment(line).trim();
-            let word = code.split([' ', '\t', ':']).next().unwrap_or_default();
-
-            if line.trim_end() == "=======" || MERGE_MARKS.iter().any(|mark| line.starts_with(mark)) {
-                file.problems.push((number, "this is a mark of an unfinished merge".to_owned()));
-                file.keep_comment(line, code);
-            } else if let Some(next) = file.add_to_written(number, code, word, &open) {
-                open = next;
-                file.keep_comment(line, code);
-            } else if !HEADER.contains(&line.trim()) && !line.trim().starts_with(ANY_HEADER) {
-                file.own.push(line.trim_end().to_owned());
-                if !code.is_empty() {
-                    open = file.add_to_lemmas(number, code, word, &open);
-                }
-            }
+            let role = Line::of(line, code, open);
+            file.read(role, number, code);
+            file.remember(role, line, code);
+            open = role.leaves_open(code, open);
         }
         file
     }
 
-    /// Adds a line that a check has written, and returns the entry that is open after it; `None` for any other line.
-    fn add_to_written(&mut self, number: usize, code: &str, word: &str, open: &OpenEntry) -> Option<OpenEntry> {
-        // `rank` can also be a name within a lemma, or the command of a step.
-        let is_rank = word == "rank" && *open != OpenEntry::Lemma && code.contains(':') && !code.contains('{');
+    /// Takes from a line what a check needs.
+    fn read(&mut self, role: Line<'_>, number: usize, code: &str) {
+        match role {
+            Line::Header | Line::Blank => {}
+            Line::MergeMark => self.problems.push((number, "this is a mark of an unfinished merge".to_owned())),
+            Line::Unreadable => self.problems.push((number, EXPECTED_ENTRY.to_owned())),
+            Line::LemmaStart | Line::Inferred => self.claims.push((number, code.to_owned())),
+            Line::LemmaContinued => self.claims.last_mut().expect("a lemma is open").1 += &format!(" {code}"),
+            Line::Proved(name) => self.proved.push(name.to_owned()),
+            Line::Rank(text) => self.ranks.push((number, text.to_owned())),
+            Line::PathStart => self.paths.push(Vec::new()),
+            Line::PathStep => self.paths.last_mut().expect("a path is open").push((number, code.to_owned())),
+        }
+    }
 
-        let next = if code.starts_with("inferred:") {
-            self.claims.push((number, code.to_owned()));
-            OpenEntry::None
-        } else if let Some(name) = code.strip_prefix("proved:") {
-            self.proved.push(name.trim_end_matches(';').trim().to_owned());
-            OpenEntry::None
-        } else if is_rank {
-            self.ranks.push((number, code[word.len()..].to_owned()));
-            OpenEntry::None
-        } else if code.starts_with("path:") {
-            self.paths.push(Vec::new());
-            OpenEntry::Path
-        } else if *open == OpenEntry::Path
-            && is_step(word, code)
-            && let (Some(path), Some(entry)) = (self.paths.last_mut(), self.written.last_mut())
-        {
-            path.push((number, code.to_owned()));
-            *entry += &format!("\n    {code}");
-            return Some(OpenEntry::Path);
-        } else {
-            return None;
-        };
-        self.written.push(code.to_owned());
-        Some(next)
+    /// Takes from a line what [`Self::rewritten`] needs.
+    fn remember(&mut self, role: Line<'_>, line: &str, code: &str) {
+        match role {
+            Line::Header => {}
+            Line::Blank | Line::LemmaStart | Line::LemmaContinued | Line::Unreadable => {
+                self.own.push(line.trim_end().to_owned());
+            }
+            Line::MergeMark => self.keep_comment(line, code),
+            Line::Inferred | Line::Proved(_) | Line::Rank(_) | Line::PathStart => {
+                self.written.push(code.to_owned());
+                self.keep_comment(line, code);
+            }
+            Line::PathStep => {
+                *self.written.last_mut().expect("a path is open") += &format!("\n    {code}");
+                self.keep_comment(line, code);
+            }
+        }
     }
 
     /// Moves the comment after an entry to the user's lines, because the entry may be gone after the next check.
@@ -129,20 +188,6 @@ impl ProofFile {
         if !code.is_empty() && !comment.is_empty() {
             self.own.push(format!("{} (on `{code}`)", comment.trim_end()));
         }
-    }
-
-    /// Begins or continues a lemma with a line of the user's, whose first word is `word`.
-    fn add_to_lemmas(&mut self, number: usize, code: &str, word: &str, open: &OpenEntry) -> OpenEntry {
-        match self.claims.last_mut() {
-            _ if matches!(word, "always" | "never") => self.claims.push((number, code.to_owned())),
-            Some((_, lemma)) if *open == OpenEntry::Lemma => *lemma += &format!(" {code}"),
-            _ => {
-                self.problems
-                    .push((number, "expected `always`, `never`, `proved:`, `rank`, `inferred:` or `path:`".to_owned()));
-                return if *open == OpenEntry::Path { OpenEntry::Path } else { OpenEntry::None };
-            }
-        }
-        if code.ends_with(';') { OpenEntry::None } else { OpenEntry::Lemma }
     }
 
     /// Returns the text with the user's lines and new entries. The old entries stay if the new ones are only a part.
@@ -183,11 +228,11 @@ pub fn with_kept_paths_only(declaration: Declaration) -> Declaration {
 }
 
 /// Returns true for `wait 5`, `from 1` and `Pay {...}`.
-fn is_step(word: &str, code: &str) -> bool {
-    let rest = code[word.len()..].trim_start();
+fn is_step(word: &str, rest: &str) -> bool {
     matches!(word, "wait" | "from") && rest.parse::<i64>().is_ok() || rest.starts_with('{')
 }
 
+/// Cuts a line at the first `//` that is not within a literal.
 fn without_comment(line: &str) -> &str {
     let mut rest = line;
     while let Some(letter) = rest.chars().next()

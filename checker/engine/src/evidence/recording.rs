@@ -19,9 +19,6 @@ use std::sync::Arc;
 /// The maximum number of worlds that are kept of one run.
 const MAX_WORLDS_PER_RUN: usize = 64;
 
-/// The length of the path of a rule that has none. Every path is shorter.
-pub(super) const NO_PATH: usize = usize::MAX;
-
 impl Evidence<'_> {
     /// Records a path as that of a rule, and returns true, if it decides the rule.
     pub(super) fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
@@ -64,17 +61,22 @@ impl Evidence<'_> {
     }
 
     pub(crate) fn has_path(&self, rule: RuleId) -> bool {
-        self.path_length(rule) < NO_PATH
+        self.path_length(rule).is_some()
     }
 
-    /// Returns the length of the path that decides a rule, or [`NO_PATH`].
-    pub(crate) fn path_length(&self, rule: RuleId) -> usize {
+    /// Returns true if a path of at most this many steps decides a rule.
+    pub(crate) fn has_path_within(&self, rule: RuleId, steps: usize) -> bool {
+        self.path_length(rule).is_some_and(|length| length <= steps)
+    }
+
+    /// Returns the length of the path that decides a rule, if there is one.
+    pub(crate) fn path_length(&self, rule: RuleId) -> Option<usize> {
         if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].from_derived_bound {
-            return path.len();
+            return Some(path.len());
         }
 
         let ruling = &self.found.rulings[rule.0];
-        ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map_or(NO_PATH, Vec::len)
+        ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map(Vec::len)
     }
 
     /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.

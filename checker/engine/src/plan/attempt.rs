@@ -11,8 +11,7 @@ use super::methods::Methods;
 use super::run::{PlanRun, unless_refused};
 use super::sources::{ProofAttempt, Start};
 use crate::declaration::CommandError;
-use crate::evidence::{Evidence, with_evidence};
-use crate::report::Report;
+use crate::evidence::{Evidence, Purpose, with_evidence};
 use selvedge_spec::interpret::first_worlds;
 use selvedge_spec::ir::System;
 
@@ -69,9 +68,14 @@ impl PlanRun<'_> {
         let options = self.remaining_options(task.bound);
         let report_so_far = self.report();
         let index = self.reports.attempts.len();
+        let plan = self.plan;
+        let purpose = Purpose::Check {
+            selected: &|name| plan.selects(name),
+            supplements: if task.is_supplement { report_so_far.as_ref() } else { None },
+            omits_searches: plan.omits(ProofMethod::Cutoffs),
+        };
 
-        with_evidence(self.declaration, &options, self.make, |evidence| {
-            self.prepare_evidence(evidence, task, report_so_far.as_ref())?;
+        with_evidence(self.declaration, &options, self.make, purpose, |evidence| {
             let mut methods = Methods::new(evidence);
             self.apply_in_order(&mut methods, task, index)?;
 
@@ -82,29 +86,6 @@ impl PlanRun<'_> {
             }
             Ok(())
         })?
-    }
-
-    /// Tells fresh evidence which methods and rules are wanted.
-    fn prepare_evidence(
-        &self,
-        evidence: &mut Evidence<'_>,
-        task: AttemptTask<'_>,
-        report_so_far: Option<&Report>,
-    ) -> Result<(), CommandError> {
-        // This comes first, because `prepare` notes for each rule if no search can prove it.
-        if self.plan.omits(ProofMethod::Cutoffs) {
-            evidence.forgo_searches();
-        }
-        evidence.prepare()?;
-
-        // Of the rules that the user has selected, a supplement then skips those that are settled.
-        evidence.select(&|name| self.plan.selects(name));
-        if task.is_supplement
-            && let Some(known) = report_so_far
-        {
-            evidence.add_to(known);
-        }
-        Ok(())
     }
 
     /// Applies each method that can still decide something. `index` is the position of this attempt among all.

@@ -7,7 +7,7 @@
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
-use crate::evidence::{ProofMethod, interpreter, with_evidence};
+use crate::evidence::{Purpose, interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
 use crate::report::internal::with_system;
@@ -67,7 +67,7 @@ impl RefutationPlan {
 
         plan.chosen = system.bounds.first().cloned();
         plan.others.extend(system.bounds.iter().skip(1).cloned());
-        with_evidence(declaration, &plan.options, &interpreter, |evidence| {
+        with_evidence(declaration, &plan.options, &interpreter, Purpose::Inspection, |evidence| {
             let bounds = (1..=MAX_SMALL_ROWS).filter_map(|rows| small_bound(evidence, rows));
             plan.derived.extend(bounds.map(|derived| derived.bound().clone()));
         })?;
@@ -108,15 +108,10 @@ impl RefutationPlan {
     /// # Errors
     /// If a bound or the declaration is too large.
     pub fn refuted(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
-        let named = || declaration.system.rules.iter().filter(|rule| rules.contains(&rule.name.text));
-        let names = |is_kept: fn(&Rule) -> bool| -> Vec<String> {
-            named().filter(|rule| is_kept(rule)).map(|rule| rule.name.text.clone()).collect()
-        };
         // The chosen bound judges all named rules. Runs and derived bounds judge those that need no bound.
-        let bound_free_rules = names(needs_no_bound);
+        let bound_free_rules = those_of(rules, declaration, needs_no_bound);
         // The other declared bounds judge no rule that asks for an example: one that they lack may lie in another.
-        let universal_rules =
-            names(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never | RuleKind::Eventually));
+        let universal_rules = those_of(rules, declaration, is_universal);
         let share = FURTHER_STEPS / self.further_bounds().max(1) as u128;
 
         let mut found = Vec::new();
@@ -128,17 +123,11 @@ impl RefutationPlan {
                 found = self.refute_within(declaration, bound, share, &universal_rules)?;
             }
         }
-        let is_whole_plan = true;
-        let needs_one_row = false;
-        for method in ProofMethod::in_order(is_whole_plan, needs_one_row) {
-            if !found.is_empty() || bound_free_rules.is_empty() {
-                break;
-            }
-            found = match method {
-                ProofMethod::GuidedSearch if self.has_runs => self.refute_by_runs(declaration, &bound_free_rules)?,
-                ProofMethod::SmallBounds => self.refute_within_derived(declaration, share, &bound_free_rules)?,
-                _ => continue,
-            };
+        if found.is_empty() && self.has_runs && !bound_free_rules.is_empty() {
+            found = self.refute_by_runs(declaration, &bound_free_rules)?;
+        }
+        if found.is_empty() && !bound_free_rules.is_empty() {
+            found = self.refute_within_derived(declaration, share, &bound_free_rules)?;
         }
         Ok(found)
     }
@@ -185,15 +174,24 @@ impl RefutationPlan {
 
     fn refute_by_runs(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {
         let is_sought = |name: &str| rules.iter().any(|rule| rule == name);
-        with_runs(declaration, &self.options, &interpreter, |mut runs| {
-            runs.evidence.select(&is_sought);
-            runs.evidence.seek_only(&is_sought);
-
+        let purpose = Purpose::Violation { selected: &is_sought, sought: &is_sought };
+        with_runs(declaration, &self.options, &interpreter, purpose, |mut runs| {
             runs.run_up_to(RUNS);
             runs.search_guided_within(GUIDED_WORK);
             violated(runs.evidence.report(), rules)
         })
     }
+}
+
+/// Returns the names of those among the named `rules` that pass a test, in declared order.
+fn those_of(rules: &[String], declaration: &Declaration, is_kept: fn(&Rule) -> bool) -> Vec<String> {
+    let kept = declaration.system.rules.iter().filter(|rule| rules.contains(&rule.name.text) && is_kept(rule));
+    kept.map(|rule| rule.name.text.clone()).collect()
+}
+
+/// Returns true for a rule that claims something of all runs.
+fn is_universal(rule: &Rule) -> bool {
+    matches!(rule.kind, RuleKind::Always | RuleKind::Never | RuleKind::Eventually)
 }
 
 fn violated(report: Report, rules: &[String]) -> Vec<String> {

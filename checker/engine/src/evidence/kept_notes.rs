@@ -1,0 +1,96 @@
+//! The notes on those entries of a proof file that are of no use: they cannot be read, are false, or are not proved.
+//!
+//! None of them fails a check. An example is "order.proof:7: the lemma `covered` is false in a world that a run reaches."
+
+use super::kept::KeptInvariant;
+use super::{Evidence, Purpose, interpreter, with_evidence};
+use crate::declaration::Declaration;
+use crate::options::Options;
+use crate::report::internal::proof_path;
+use crate::rules::RuleId;
+use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::Expr;
+
+/// The maximum number of unreadable lines that get a note each.
+const MAX_NOTES: usize = 5;
+
+const REMEDY: &str = "`--keep-proofs` renews the file";
+
+/// Describes each part of a declaration's proof file that cannot be read, for a caller that prints no report of a check.
+#[must_use]
+pub fn proof_file_problems(declaration: &Declaration) -> Vec<String> {
+    let read = |evidence: &mut Evidence<'_>| {
+        evidence.read_proof_file();
+        [evidence.report.notes.clone(), evidence.notes_on_proof_file()].concat()
+    };
+    with_evidence(declaration, &Options::default(), &interpreter, Purpose::Inspection, read).unwrap_or_default()
+}
+
+impl Evidence<'_> {
+    pub(super) fn notes_on_proof_file(&self) -> Vec<String> {
+        let path = proof_path(self.setting.declaration).display().to_string();
+
+        let mut notes = self.notes_on_unreadable_lines(&path);
+        if self.kept.is_examined {
+            notes.extend(self.notes_on_unproved_invariants(&path));
+        }
+        for (rule, (line, measures)) in &self.kept.ranks {
+            if self.has_rank_failed(RuleId::declared(*rule), measures) {
+                notes.push(format!("{path}:{line}: this rank does not prove its rule: {REMEDY}."));
+            }
+        }
+        notes
+    }
+
+    fn notes_on_unreadable_lines(&self, path: &str) -> Vec<String> {
+        let problems = &self.kept.problems;
+        let mut notes = Vec::new();
+        for (line, problem) in problems.iter().take(MAX_NOTES) {
+            notes.push(format!("{path}:{line} is left out: {problem}."));
+        }
+        if problems.len() > MAX_NOTES {
+            notes.push(format!("{path} has {} more such lines.", problems.len() - MAX_NOTES));
+        }
+        notes
+    }
+
+    /// Writes a note for each unproved lemma, and one for all unproved inferred invariants.
+    fn notes_on_unproved_invariants(&self, path: &str) -> Vec<String> {
+        let unproved = self.kept.invariants.iter().filter(|kept| !kept.is_proved);
+        let (lemmas, inferred): (Vec<_>, Vec<_>) = unproved.partition(|kept| kept.is_lemma);
+
+        let mut notes = Vec::new();
+        for lemma in lemmas {
+            notes.push(format!("{path}:{}: {} {}.", lemma.line, lemma.name, self.failure_of(lemma)));
+        }
+        if let Some(first) = inferred.first() {
+            notes.push(format!("{path}:{} is no longer proved: {REMEDY}.", first.line));
+        }
+        notes
+    }
+
+    fn failure_of(&self, lemma: &KeptInvariant) -> String {
+        if self.is_false_in_reached_world(&lemma.condition) {
+            return "is false in a world that a run reaches".to_owned();
+        }
+        match &lemma.obstacle {
+            Some(obstacle) => format!("is not proved: {obstacle}"),
+            None => "is not proved".to_owned(),
+        }
+    }
+
+    /// Returns true if the proof of a liveness rule has failed, or has needed a measure that the file lacks.
+    fn has_rank_failed(&self, rule: RuleId, kept_measures: &[String]) -> bool {
+        let evidence = &self.rules[rule.0];
+        let mut needed_measures = evidence.rank.iter().flatten();
+        evidence.failed_induction.is_some() || needed_measures.any(|measure| !kept_measures.contains(measure))
+    }
+
+    fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
+        // Claims are about the system of the proofs. Unlike `setting.system`, that has the logs of the messages.
+        let system = self.setting.places.system;
+        let first = self.setting.first.iter().map(|world| (world, system.clock_start));
+        let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
+        worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
+    }
+}
