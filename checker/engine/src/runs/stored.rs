@@ -1,7 +1,7 @@
 //! The values that rows hold. Inputs near them get past guards that no constant would.
 
 use crate::simulation::{RunStep, Simulation};
-use selvedge_spec::interpret::{Input, Value, World};
+use selvedge_spec::interpret::{Input, Row, Value, World};
 use selvedge_spec::ir::{Command, System, Type};
 
 fn field_values(world: &World) -> impl Iterator<Item = &Value> {
@@ -36,13 +36,18 @@ pub(super) fn collect_texts<'v>(value: &'v Value, texts: &mut Vec<&'v Value>) {
     }
 }
 
+/// Returns the row that a command addresses, if it exists.
+pub(super) fn addressed_row<'w>(command: &Command, input: &Input, world: &'w World) -> Option<&'w Row> {
+    world.row(command.entity, input.0[command.key_input].as_ref()?)
+}
+
 /// Lists the numbers of the row that a command addresses, each with the index of its field.
 pub(super) fn own_numbers<'w>(
     command: &Command,
     input: &Input,
     world: &'w World,
 ) -> impl Iterator<Item = (usize, i64)> + use<'w> {
-    let row = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key));
+    let row = addressed_row(command, input, world);
     let fields = row.into_iter().flat_map(|row| row.fields.iter().enumerate());
     fields.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
 }
@@ -62,7 +67,7 @@ pub(super) fn own_lists<'w>(
             && **item == wanted.ty
             && command.from.is_none()
             && system.supplier(wanted).is_none()
-            && let Some(row) = input.0[command.key_input].as_ref().and_then(|key| world.row(command.entity, key))
+            && let Some(row) = addressed_row(command, input, world)
             && let Some(Value::List(elements)) = &row.fields[position]
             && !elements.is_empty()
         {

@@ -28,6 +28,16 @@ pub(crate) enum RunStep {
     Wait(i64),
 }
 
+impl RunStep {
+    /// Returns the command; `None` for a wait.
+    pub(crate) fn command(&self) -> Option<CommandId> {
+        match self {
+            Self::Command(id, _) => Some(*id),
+            Self::Wait(_) => None,
+        }
+    }
+}
+
 /// A message that a command can receive now.
 pub(crate) struct PossibleDelivery {
     pub(crate) command: CommandId,

@@ -3,10 +3,9 @@
 //! Say that `Withdraw(amount: 30)` meets the guard `amount <= balance` with a balance of 100. The sides are 70 apart.
 //! It is not known on which side the input counts, so both `30 + 70` and `30 - 70` are tried, as far as its type
 //! allows.
-//!
-//! The new paths are not returned, because taking a step also offers the result to the pool of kept paths.
 
 use super::GuidedSearch;
+use super::features::Sighting;
 use super::pool::{ListedPath, Path};
 use super::stretch::Stretch;
 use crate::runs::boundaries::{number_inputs, set_number};
@@ -39,7 +38,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
             for changed in self.inputs_at_boundaries(&before, *id, input) {
                 let mut path = before.clone();
-                if self.take_exactly(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect) {
+                if self.take_and_offer(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect)
+                {
                     self.take_round(&mut path, &mut rest);
                 }
             }
@@ -47,17 +47,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Lists the inputs in which one number has moved so far that the sides of a comparison may be equal.
-    pub(super) fn inputs_at_boundaries(&mut self, before: &Path<'a>, id: CommandId, input: &Input) -> BTreeSet<Input> {
+    pub(super) fn inputs_at_boundaries(&self, before: &Path<'a>, id: CommandId, input: &Input) -> BTreeSet<Input> {
         let system = self.runs.setting.system;
         let command = system.command(id);
-        self.observer.begin_step(&before.end, Some((id, input)));
+        let mut in_guards = Vec::new();
+        self.observer.observe_command(&before.end, id, input, &mut in_guards);
 
         let mut inputs = BTreeSet::new();
-        // `begin_step` has measured the conditions in the guards of the command, and `sightings` lists the results.
-        // The distance of a comparison is one more than the difference of its sides. Other conditions have 0.
-        for difference in
-            self.observer.sightings().iter().filter_map(|it| i64::try_from(it.distance.checked_sub(1)?).ok())
-        {
+        for difference in in_guards.iter().filter_map(Sighting::difference_of_sides) {
             for (index, number) in number_inputs(command, input) {
                 for shift in [difference, -difference] {
                     let mut changed = input.clone();

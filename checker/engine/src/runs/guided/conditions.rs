@@ -6,7 +6,7 @@
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
 use crate::support::fast_map::hash;
-use selvedge_spec::interpret::{Row, Scope, World};
+use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{EntityId, Expr, Rows, StateId};
 
 /// The circumstances in which a condition is evaluated. A condition has separate features in each of them.
@@ -20,17 +20,21 @@ pub(super) enum ConditionContext {
     Rule,
 }
 
-/// Evaluates a condition as the interpreter does, and records each part that it gets to.
-pub(super) struct Walk<'w> {
+/// A hash of a [`ConditionContext`], and of whatever else keeps the features of one condition apart.
+#[derive(Clone, Copy, Hash)]
+struct ContextHash(u64);
+
+/// Evaluates conditions as the interpreter does, and records each part that it gets to.
+pub(super) struct ConditionRecorder<'w> {
     kind: FeatureKind,
-    /// A hash of the circumstances. It begins as that of a [`ConditionContext`], and changes during the evaluation.
-    context: u64,
+    /// The context of the next part. It changes within a quantifier of a rule, and in [`Self::record`].
+    context: ContextHash,
     world: &'w World,
     sightings: &'w mut Vec<Sighting>,
 }
 
-impl<'w> Walk<'w> {
-    /// Creates a walk that appends features of one kind to `sightings`.
+impl<'w> ConditionRecorder<'w> {
+    /// Creates a recorder that appends features of one kind to `sightings`.
     pub(super) fn new(
         kind: FeatureKind,
         context: ConditionContext,
@@ -42,96 +46,100 @@ impl<'w> Walk<'w> {
             ConditionContext::GuardAhead { actual, assumed } => hash(("ahead", actual, assumed)),
             ConditionContext::Rule => 0,
         };
-        Self { kind, context, world, sightings }
+        Self { kind, context: ContextHash(context), world, sightings }
     }
 
     /// Returns the value of a condition, or `None` if it has none. Adds a sighting for each part that is evaluated.
-    pub(super) fn evaluate_and_record(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
+    pub(super) fn evaluate(&mut self, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
         match condition {
-            Expr::Not(inner) => self.evaluate_and_record(inner, scope).map(|value| !value),
-            Expr::All(parts) => self.chain(parts, scope, true),
-            Expr::Any(parts) => self.chain(parts, scope, false),
+            Expr::Not(inner) => Some(!self.evaluate(inner, scope)?),
+            Expr::All(parts) => Some(!self.some_part_is(false, parts, scope)?),
+            Expr::Any(parts) => self.some_part_is(true, parts, scope),
             Expr::Implies(premise, conclusion) => {
-                Some(!self.evaluate_and_record(premise, scope)? || self.evaluate_and_record(conclusion, scope)?)
+                Some(!self.evaluate(premise, scope)? || self.evaluate(conclusion, scope)?)
             }
-            Expr::Quantified { all, entity, body } => {
-                for row in self.world.rows(*entity) {
-                    if self.of_row(*entity, row, body, scope)? != *all {
-                        return Some(!all);
-                    }
-                }
-                Some(*all)
-            }
+            Expr::Quantified { all: true, entity, body } => Some(!self.some_row_gives(false, *entity, body, scope)?),
+            Expr::Quantified { all: false, entity, body } => self.some_row_gives(true, *entity, body, scope),
             Expr::Compare(comparison, left, right)
                 if let (Ok(one), Ok(other)) = (scope.exact(left), scope.exact(right)) =>
             {
-                self.operand(left, scope);
-                self.operand(right, scope);
-                Some(self.record(condition, comparison.holds(one.cmp(&other)), one.abs_diff(other).saturating_add(1)))
+                self.record_aggregates(left, scope);
+                self.record_aggregates(right, scope);
+                let value = comparison.holds(one.cmp(&other));
+                self.record(condition, value, Sighting::distance_between(one, other));
+                Some(value)
             }
-            _ => {
-                self.operand(condition, scope);
-                Some(self.record(condition, scope.holds(condition).ok()?, 0))
+            atom => {
+                self.record_aggregates(atom, scope);
+                let value = scope.holds(atom).ok()?;
+                self.record(atom, value, Sighting::NO_DISTANCE);
+                Some(value)
             }
         }
     }
 
-    /// Evaluates the body of a quantifier for one row. In a rule, the row's state becomes the context, so the search
-    /// keeps a closest path for each state: a full buffer is nearer to a fault in a state that appends next.
-    fn of_row(&mut self, entity: EntityId, row: &'w Row, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
-        let outer = self.context;
-        if self.kind == FeatureKind::Rule {
-            self.context = hash(row.state);
+    /// Evaluates parts up to the first that has the `sought` value, and tells whether there is one.
+    fn some_part_is(&mut self, sought: bool, parts: &[Expr], scope: &Scope<'w>) -> Option<bool> {
+        for part in parts {
+            if self.evaluate(part, scope)? == sought {
+                return Some(true);
+            }
         }
-        let value = self.evaluate_and_record(body, &scope.clone().with_bound_row(entity, row));
+        Some(false)
+    }
+
+    /// Evaluates the body of a quantifier up to the first row that gives it the `sought` value, and tells whether there
+    /// is one.
+    fn some_row_gives(&mut self, sought: bool, entity: EntityId, body: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        for row in self.world.rows(entity) {
+            // In a rule, the search keeps a closest path for each state: a full buffer is nearer to a fault in a state
+            // that appends next.
+            let context = if self.kind == FeatureKind::Rule { ContextHash(hash(row.state)) } else { self.context };
+            if self.evaluate_in(context, body, &scope.clone().with_bound_row(entity, row))? == sought {
+                return Some(true);
+            }
+        }
+        Some(false)
+    }
+
+    /// Evaluates a condition in a context of its own, which does not carry over to later parts.
+    fn evaluate_in(&mut self, context: ContextHash, condition: &Expr, scope: &Scope<'w>) -> Option<bool> {
+        let outer = std::mem::replace(&mut self.context, context);
+        let value = self.evaluate(condition, scope);
         self.context = outer;
         value
     }
 
-    /// Evaluates `&&` if `neutral` is true, and else `||`.
-    fn chain(&mut self, parts: &[Expr], scope: &Scope<'w>, neutral: bool) -> Option<bool> {
-        for part in parts {
-            if self.evaluate_and_record(part, scope)? != neutral {
-                return Some(!neutral);
-            }
-        }
-        Some(neutral)
-    }
-
-    /// Records the number of rows of each aggregate. A sum often goes wrong only with its second term.
-    fn operand(&mut self, operand: &Expr, scope: &Scope<'w>) {
+    /// Records the number of rows of each aggregate in an operand. A sum often goes wrong only with its second term.
+    fn record_aggregates(&mut self, operand: &Expr, scope: &Scope<'w>) {
         match operand {
-            Expr::Count(Rows { entity, condition })
-            | Expr::Sum(_, Rows { entity, condition })
-            | Expr::Unique(_, Rows { entity, condition }) => {
-                let outer = self.context;
+            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => {
+                let Rows { entity, condition } = rows;
                 let mut count = 0;
                 for row in self.world.rows(*entity) {
-                    let value = self.evaluate_and_record(condition, &scope.clone().with_bound_row(*entity, row));
+                    let value = self.evaluate_in(self.context, condition, &scope.clone().with_bound_row(*entity, row));
                     count += usize::from(value == Some(true));
-                    // `record` may have changed the context, which must not carry over to the next row.
-                    self.context = outer;
                 }
                 self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
             }
             Expr::Arithmetic(_, left, right) => {
-                self.operand(left, scope);
-                self.operand(right, scope);
+                self.record_aggregates(left, scope);
+                self.record_aggregates(right, scope);
             }
-            Expr::Convert(_, inner) => self.operand(inner, scope),
+            Expr::Convert(_, inner) => self.record_aggregates(inner, scope),
             _ => {}
         }
     }
 
-    /// Adds the sighting of a condition that has a value, and returns that value.
-    fn record(&mut self, condition: &Expr, value: bool, distance: u128) -> bool {
+    /// Adds the sighting of a condition that has a value.
+    fn record(&mut self, condition: &Expr, value: bool, distance: u128) {
         let subject = hash((std::ptr::from_ref(condition), self.context));
         self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
+
         // If the command has a missing outcome, the values so far join the context of its later conditions. So each way
         // through the guards keeps its own closest path: the closest of all may be stuck at a limit that another avoids.
         if matches!(self.kind, FeatureKind::Goal(_)) {
-            self.context = hash((self.context, value));
+            self.context = ContextHash(hash((self.context, value)));
         }
-        value
     }
 }

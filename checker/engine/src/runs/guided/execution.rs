@@ -7,7 +7,7 @@
 use super::GuidedSearch;
 use super::pool::{Gain, Path};
 use super::trial::StepNews;
-use crate::runs::FOUND_BY_RUN;
+use crate::runs::{FOUND_BY_RUN, MAX_SHORT_PATH_STEPS};
 use crate::simulation::Simulation;
 
 /// The steps of a path that are executed. If a part decides a rule, the whole path is then needed as its evidence.
@@ -19,14 +19,26 @@ pub(super) enum PathExecution<'a> {
     SinceLeap,
 }
 
+/// The size of a path. Of a long one, it is often enough to execute the last step.
+pub(super) enum PathSize<'a> {
+    Short,
+    Long { before_last_step: Simulation<'a> },
+}
+
+impl<'a> PathSize<'a> {
+    /// Measures a path that is about to take another step.
+    pub(super) fn before_step(path: &Path<'a>) -> Self {
+        if path.length > MAX_SHORT_PATH_STEPS { Self::Long { before_last_step: path.end.clone() } } else { Self::Short }
+    }
+}
+
 impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Chooses the execution of a path whose last step has brought some news; `None` if it is not worth one.
-    /// `simulation_before_step` is there if the path is long, and `None` if it is short.
     pub(super) fn choose_execution(
         &self,
         path: &Path<'a>,
         news: StepNews,
-        simulation_before_step: Option<Simulation<'a>>,
+        size: PathSize<'a>,
     ) -> Option<PathExecution<'a>> {
         // Only the execution tells which moves between states an `also` has taken in other rows.
         let may_show_move = news.has_new_rows && self.observer.seeks_move();
@@ -36,10 +48,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return None;
         }
 
-        Some(match simulation_before_step {
-            _ if path.begins_after_leap() => PathExecution::SinceLeap,
-            Some(before_last_step) if !news.may_reach_goal => PathExecution::LastStepFrom(before_last_step),
-            _ => PathExecution::Whole,
+        if path.begins_after_leap() {
+            return Some(PathExecution::SinceLeap);
+        }
+        Some(match size {
+            PathSize::Long { before_last_step } if !news.may_reach_goal => {
+                PathExecution::LastStepFrom(before_last_step)
+            }
+            PathSize::Long { .. } | PathSize::Short => PathExecution::Whole,
         })
     }
 
@@ -55,7 +71,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             }
             PathExecution::SinceLeap => self.execute_after_leap(path),
         }
-        self.observer.update(self.runs.evidence);
+        self.observer.forget_reached_goals(self.runs.evidence);
         self.pool.drop_reached_goals(&self.observer);
     }
 }

@@ -69,6 +69,22 @@ pub(super) struct Sighting {
     pub(super) distance: u128,
 }
 
+impl Sighting {
+    /// The distance of a condition that is no comparison of numbers.
+    pub(super) const NO_DISTANCE: u128 = 0;
+
+    /// Returns the distance of a comparison of two numbers. It differs from [`Self::NO_DISTANCE`] even if they are equal.
+    pub(super) fn distance_between(left: i128, right: i128) -> u128 {
+        left.abs_diff(right).saturating_add(1)
+    }
+
+    /// Returns how far apart the sides of an observed condition were; `None` if it is no comparison of numbers, or if
+    /// the result is too large.
+    pub(super) fn difference_of_sides(&self) -> Option<i64> {
+        i64::try_from(self.distance.checked_sub(1)?).ok()
+    }
+}
+
 /// A fact about a step or about the rows after it. The parts of conditions have their features in `conditions`.
 #[derive(Clone, Copy)]
 pub(super) enum StepFact {
@@ -114,7 +130,7 @@ impl StepFact {
 
 /// Returns the sighting of a feature that has neither an opposite nor a distance.
 pub(super) fn plain(kind: FeatureKind, subject: impl Hash) -> Sighting {
-    Sighting { feature: Feature { kind, subject: hash(subject), value: true }, distance: 0 }
+    Sighting { feature: Feature { kind, subject: hash(subject), value: true }, distance: Sighting::NO_DISTANCE }
 }
 
 /// Rounds a large number of rows down to a power of two.

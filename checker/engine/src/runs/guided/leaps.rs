@@ -75,18 +75,23 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         for _ in 0..MAX_TURNS {
             let mut is_closer = false;
             for path in self.pool.paths_to_leap_from(self.observer.seeks_decision()) {
-                is_closer |= self.observer.has_goals() && self.runs.evidence.stop().is_none() && self.leap_from(&path);
+                if self.has_goals()
+                    && self.runs.evidence.stop().is_none()
+                    && let Some(leap) = self.longest_leap_from(&path)
+                {
+                    is_closer |= self.take_leap(leap).is_new_or_closer();
+                }
             }
             if !is_closer {
                 return;
             }
-            self.max_work = self.work + WORK_PER_TURN;
+            self.budget.set_remaining(WORK_PER_TURN);
             self.run();
         }
     }
 
-    /// Takes the longest leap from a path, and then the next round step by step. Returns true if that brings something closer.
-    fn leap_from(&mut self, path: &Path<'a>) -> bool {
+    /// Returns the leap that skips the most steps after a path, if that is worth a leap.
+    fn longest_leap_from(&self, path: &Path<'a>) -> Option<Leap<'a>> {
         let mut leaps = Vec::new();
         for round in self.possible_rounds(path) {
             if let Some(alike) = accelerate(self.runs.setting.system, &path.end, &round, u64::MAX) {
@@ -96,17 +101,22 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
         // `max_by_key` takes the last maximum. After `rev`, that is the leap with the shorter round.
         let longest = leaps.into_iter().rev().max_by_key(Leap::length);
-        let Some(leap) = longest.filter(|leap| leap.length() >= MIN_STEPS) else { return false };
+        longest.filter(|leap| leap.length() >= MIN_STEPS)
+    }
 
+    /// Begins a path at the end of a leap, and takes it across the limit step by step. Returns the best gain of a step.
+    fn take_leap(&mut self, leap: Leap<'a>) -> Gain {
         // Three rounds follow: the last equal one, one that may only meet the limit, and one that passes it.
         let steps = [&leap.round[..]; 3].concat();
         let mut after = self.path_after(leap);
 
         let mut gain = Gain::Nothing;
         for step in steps {
-            gain = gain.max(self.take_exactly(&mut after, step).map_or(Gain::Nothing, |taken| taken.gain));
+            if let Some(taken) = self.take_and_offer(&mut after, step) {
+                gain = gain.max(taken.gain);
+            }
         }
-        gain >= Gain::Closer
+        gain
     }
 
     /// Begins a path at the end of a leap.
@@ -115,26 +125,30 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.empty_path(PathBeginning::AfterLeap(self.leaps.len() - 1))
     }
 
-    /// Guesses the rounds that could be repeated after a path. The *period* of a step is the distance at which it has
-    /// last come back after other steps. The guesses are:
-    ///
-    /// - its last few steps;
-    /// - one period of its last step, which may be the body of an outer loop, such as `drain, fill, fill, fill`;
-    /// - the longest period of any command, for a loop around that one;
-    /// - copies of its last step, for a whole period of its outcomes.
+    /// Guesses the rounds that could be repeated after a path: some of its ends, and copies of its last step.
     fn possible_rounds(&self, path: &Path<'a>) -> Vec<Vec<RunStep>> {
         let steps = self.unfolded(path, 2 * MAX_OUTER_ROUND_STEPS).steps;
-        let is_outer = |period: &usize| (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(period);
-        let outer = steps.last().and_then(|last| last_period(&steps, |step| step == last)).filter(is_outer);
+        let Some(last) = steps.last() else { return Vec::new() };
 
+        let mut lengths: Vec<usize> = (1..=MAX_ROUND_STEPS.min(steps.len())).collect();
+        // One period of the last step may be the body of an outer loop, such as `drain, fill, fill, fill`.
+        let outer = last_period(&steps, |step| step == last).filter(is_length_of_outer_round);
+        lengths.extend(outer);
+        // Another loop may enclose that one.
+        let outermost = self.longest_period_of_a_command(&steps);
+        if outermost != outer {
+            lengths.extend(outermost);
+        }
+
+        let mut rounds: Vec<_> = lengths.into_iter().map(|length| steps[steps.len() - length..].to_vec()).collect();
+        rounds.extend(self.round_of_one_command(path, last));
+        rounds
+    }
+
+    fn longest_period_of_a_command(&self, steps: &[RunStep]) -> Option<usize> {
         let commands = (0..self.runs.setting.system.commands.len()).map(CommandId);
-        let periods = commands
-            .filter_map(|id| last_period(&steps, |step| matches!(step, RunStep::Command(own, _) if *own == id)));
-        let outermost = periods.filter(is_outer).max().filter(|period| Some(*period) != outer);
-
-        let lengths = (1..=MAX_ROUND_STEPS.min(steps.len())).chain(outer).chain(outermost);
-        let ends = lengths.map(|length| steps[steps.len() - length..].to_vec());
-        ends.chain(steps.last().and_then(|last| self.round_of_one_command(path, last))).collect()
+        let periods = commands.filter_map(|id| last_period(steps, |step| step.command() == Some(id)));
+        periods.filter(is_length_of_outer_round).max()
     }
 
     /// Returns as many copies of a step as its outcomes need to repeat, if its command has an outcome left to reach. A
@@ -145,9 +159,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
 
         let mut simulation = path.end.clone();
-        let repeats =
-            std::iter::from_fn(|| simulation.take(step).filter(|taken| taken.has_effect)?.cells.first().copied());
-        let cells: Vec<_> = repeats.take(MAX_OUTER_ROUND_STEPS).collect();
+        let mut cells = Vec::new();
+        while cells.len() < MAX_OUTER_ROUND_STEPS
+            && let Some(taken) = simulation.take(step)
+            && taken.has_effect
+            && let Some(cell) = taken.cells.first()
+        {
+            cells.push(*cell);
+        }
+
         let periods = BTreeSet::from_iter(&cells).into_iter().filter_map(|cell| last_period(&cells, |it| it == cell));
         Some(vec![step.clone(); periods.max()?])
     }
@@ -155,14 +175,15 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Executes the steps after the last leap of a run. If they decide a rule, it executes the whole run, or notes that this
     /// is too long.
     pub(super) fn execute_after_leap(&mut self, path: &Path<'a>) {
-        let decided =
-            self.runs.evidence.follow_after(&self.empty_path(path.beginning).end, &self.pool.listed(path).steps);
+        let after_leap = self.empty_path(path.beginning).end;
+        let decided = self.runs.evidence.follow_after(&after_leap, &self.pool.listed(path).steps);
+
         let length = path.unfolded_length();
         if length <= MAX_COUNTEREXAMPLE_STEPS as u128 && !decided.is_empty() {
-            return self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
+            self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
+        } else {
+            self.runs.evidence.note_overlong_run(&decided, length);
         }
-
-        self.runs.evidence.note_overlong_run(&decided, length);
     }
 
     /// Returns the last steps of a path, at most `count`, with the rounds of its leaps.
@@ -183,10 +204,16 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 }
 
-/// Returns the distance between the starts of the last two blocks of some kind of step. For `a` in `a a b a a`, it is
-/// 3.
+fn is_length_of_outer_round(length: &usize) -> bool {
+    (MAX_ROUND_STEPS + 1..=MAX_OUTER_ROUND_STEPS).contains(length)
+}
+
+/// Returns the *period* of some kind of step: the distance between the starts of its last two blocks. For `a` in
+/// `a a b a a`, it is 3.
 fn last_period<T>(steps: &[T], is_of_kind: impl Fn(&T) -> bool) -> Option<usize> {
-    let begins = |index: &usize| is_of_kind(&steps[*index]) && (*index == 0 || !is_of_kind(&steps[index - 1]));
-    let mut beginnings = (0..steps.len()).rev().filter(begins);
-    Some(beginnings.next()? - beginnings.next()?)
+    let starts_block = |index: &usize| is_of_kind(&steps[*index]) && (*index == 0 || !is_of_kind(&steps[index - 1]));
+    let mut starts = (0..steps.len()).rev().filter(starts_block);
+    let last = starts.next()?;
+    let second_last = starts.next()?;
+    Some(last - second_last)
 }

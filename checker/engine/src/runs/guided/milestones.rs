@@ -1,126 +1,87 @@
-//! Chooses the paths that get systematic variations, since chance seldom picks the likeliest ones.
+//! The queue of *milestones*: paths that have got somewhere new, and so get one turn of systematic variations.
 //!
 //! A *feature* is something that a step can show, such as an outcome or the value of a comparison. The *pool* keeps the
-//! best path to each feature. A *milestone* is a feature whose path has got somewhere new, and so gets one turn:
-//!
-//! | the path has | its variations |
-//! |---|---|
-//! | shown a new outcome or number | other inputs for its last step; the same steps for a second row |
-//! | brought the sides of a comparison closer | numbers at the boundaries of guards; its last steps again |
-//!
-//! A short path that is still stuck at a guard is also tried with other *settings*, if one row is not enough: larger
-//! numbers in its early steps, such as the capacity of a room, and other variants of its enums.
-//!
-//! In both cases, each command is then tried as the next step. The varied paths are not returned, because taking a step
-//! also offers the result to the pool. All of this only guesses.
+//! best path to each feature. A milestone holds only its feature, so its turn goes to the path that is best by then.
 
-use super::GuidedSearch;
 use super::features::{Feature, FeatureKind, Sighting};
-use super::pool::{Gain, ListedPath, Path, Pool};
+use super::pool::{Gain, Path, Pool};
 use std::rc::Rc;
 
-/// The maximum number of steps of a path that is executed again from its start.
-const MAX_STEPS: usize = 40;
-
-/// The maximum number of steps of a path whose last steps are repeated.
-const MAX_STEPS_BEFORE_REPEATS: usize = 4_000;
-
-/// The number of other inputs for the last step.
-const OTHER_INPUTS: usize = 8;
-
-/// The features whose paths have not had their turn.
-#[derive(Default)]
-pub(super) struct Milestones {
-    waiting: Vec<Feature>,
-    /// The work that these turns have taken.
-    pub(super) work: usize,
+/// The progress that makes a path a milestone.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Progress {
+    /// An outcome has answered in a new state, or after another outcome than before.
+    NewOutcome,
+    /// A stored number is positive for the first time, or in a new order with another.
+    NewNumber,
+    /// A part of a guard has a new value or is closer to one, and its command has an outcome that no path has reached.
+    CloserToOutcome,
+    /// A comparison of numbers in a rule has a new value, or is closer to one.
+    CloserInRule,
 }
 
-impl Milestones {
-    /// Adds the feature of a sighting if it is a milestone. A *sighting* is a feature that one step has shown, and
-    /// `gain` compares it with the pool's best: from `Nothing` over `Shorter` and `Closer` to `New`. A milestone is:
-    ///
-    /// - a new outcome or number (`Cell`, `Number`) of a step with an effect;
-    /// - a new or closer part of a guard, in a command with an outcome that no path has reached (`Goal`);
-    /// - a new or closer comparison of numbers in a rule (`Rule`). Only comparisons have a positive distance.
-    pub(super) fn add(&mut self, Sighting { feature, distance }: Sighting, gain: Gain, has_effect: bool) {
-        let is_milestone = match feature.kind {
-            FeatureKind::Cell | FeatureKind::Number => gain == Gain::New && has_effect,
-            FeatureKind::Goal(_) => gain >= Gain::Closer,
-            FeatureKind::Rule => gain >= Gain::Closer && distance > 0,
-            FeatureKind::Guard | FeatureKind::Rows => false,
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Milestone {
+    pub(super) feature: Feature,
+    pub(super) progress: Progress,
+}
+
+impl Milestone {
+    /// Returns the milestone that a step has reached by showing a feature, if any. `gain` compares the step's path with
+    /// the one that the pool had for this feature.
+    pub(super) fn reached_by(sighting: Sighting, gain: Gain, step_has_effect: bool) -> Option<Self> {
+        let is_new_effect = gain == Gain::New && step_has_effect;
+        let is_comparison_of_numbers = sighting.distance != Sighting::NO_DISTANCE;
+
+        let (progress, is_reached) = match sighting.feature.kind {
+            FeatureKind::Cell => (Progress::NewOutcome, is_new_effect),
+            FeatureKind::Number => (Progress::NewNumber, is_new_effect),
+            FeatureKind::Goal(_) => (Progress::CloserToOutcome, gain.is_new_or_closer()),
+            FeatureKind::Rule => (Progress::CloserInRule, gain.is_new_or_closer() && is_comparison_of_numbers),
+            FeatureKind::Guard | FeatureKind::Rows => return None,
         };
-        if is_milestone && !self.waiting.contains(&feature) {
-            self.waiting.push(feature);
-        }
+        if is_reached { Some(Self { feature: sighting.feature, progress }) } else { None }
     }
 
-    /// Removes the next milestone, and those of its kind with the same path. Outcomes come first, and then long paths,
-    /// which random runs are the least likely to have taken.
-    fn pop<'a>(&mut self, pool: &Pool<'a>) -> Option<(Feature, Rc<Path<'a>>)> {
-        let priority = |feature: &&Feature| (feature.kind == FeatureKind::Cell, pool.path_to(**feature).length);
-        let next = *self.waiting.iter().max_by_key(priority)?;
-        let path = pool.path_to(next);
-        self.waiting.retain(|feature| feature.kind != next.kind || !Rc::ptr_eq(pool.path_to(*feature), path));
-        Some((next, Rc::clone(path)))
+    /// Returns the path that the pool currently keeps for the milestone.
+    pub(super) fn best_path<'p, 'a>(self, pool: &'p Pool<'a>) -> &'p Rc<Path<'a>> {
+        pool.path_to(self.feature)
+    }
+
+    fn priority(self, pool: &Pool<'_>) -> TurnPriority {
+        TurnPriority { is_outcome: self.progress == Progress::NewOutcome, path_length: self.best_path(pool).length }
+    }
+
+    /// Returns true if the turns of two milestones would vary the same path in the same way.
+    fn has_same_turn(self, other: Self, pool: &Pool<'_>) -> bool {
+        self.feature.kind == other.feature.kind && Rc::ptr_eq(self.best_path(pool), other.best_path(pool))
     }
 }
 
-impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Gives one milestone its turn. Returns false if there is none left.
-    pub(super) fn vary_milestone(&mut self) -> bool {
-        let Some((feature, kept)) = self.milestones.pop(&self.pool) else { return false };
-        let work_before = self.work;
-        if matches!(feature.kind, FeatureKind::Cell | FeatureKind::Number) {
-            self.vary_path_to_news(&kept);
-        } else {
-            self.vary_path_to_condition(feature, &kept);
-        }
-        self.try_next_steps(&kept, feature.kind);
+/// Outcomes come first, and then long paths, which random runs are the least likely to have taken.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct TurnPriority {
+    is_outcome: bool,
+    path_length: usize,
+}
 
-        self.milestones.work += self.work - work_before;
-        self.last_progress = self.work;
-        true
-    }
+/// The milestones that wait for their turn.
+#[derive(Default)]
+pub(super) struct MilestoneQueue {
+    waiting: Vec<Milestone>,
+}
 
-    /// Varies a path that has shown a new outcome or number: with other inputs, and for a second row.
-    fn vary_path_to_news(&mut self, kept: &Path<'a>) {
-        if kept.length > MAX_STEPS {
-            return;
-        }
-        let run = self.pool.listed(kept);
-        self.try_other_inputs(&run);
-        if !self.needs_one_row {
-            self.try_second_rows(&run, kept);
+impl MilestoneQueue {
+    pub(super) fn push(&mut self, milestone: Milestone) {
+        if !self.waiting.contains(&milestone) {
+            self.waiting.push(milestone);
         }
     }
 
-    /// Varies the closest path to a part of a guard or a rule, in order to give that part its other value.
-    fn vary_path_to_condition(&mut self, feature: Feature, kept: &Rc<Path<'a>>) {
-        if kept.length > MAX_STEPS_BEFORE_REPEATS {
-            return;
-        }
-        let is_short = kept.length <= MAX_STEPS;
-        let run = self.pool.listed(kept);
-        if is_short {
-            self.try_boundaries(&run);
-        }
-        self.try_last_steps_again(&run, feature, kept);
-
-        let is_stuck_at_guard = matches!(feature.kind, FeatureKind::Goal(_)) && self.pool.can_come_closer(feature);
-        if is_short && !self.needs_one_row && is_stuck_at_guard {
-            self.try_other_settings(&run);
-        }
-    }
-
-    /// Gives the last step of a path other inputs.
-    fn try_other_inputs(&mut self, run: &ListedPath) {
-        let (earlier, last) = run.steps.split_at(run.steps.len() - 1);
-        let before = self.replayed(run.beginning, earlier);
-        for _ in 0..OTHER_INPUTS {
-            if let Some(step) = self.inputs.varied(last, &before.end) {
-                self.take_exactly(&mut before.clone(), step);
-            }
-        }
+    /// Removes the milestone with the highest priority, and all whose turns would be the same.
+    pub(super) fn pop(&mut self, pool: &Pool<'_>) -> Option<Milestone> {
+        let next = *self.waiting.iter().max_by_key(|milestone| milestone.priority(pool))?;
+        self.waiting.retain(|milestone| !milestone.has_same_turn(next, pool));
+        Some(next)
     }
 }

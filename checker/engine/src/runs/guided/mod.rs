@@ -12,7 +12,7 @@
 //! | `trial`, `work` | take the steps of a new path on the interpreter, offer it to the pool, and count the effort |
 //! | `execution` | executes the paths that may add to the report |
 //! | `variations`, `random_repeats` | make a new path from kept ones, at random |
-//! | `milestones` | chooses the paths that have got somewhere new |
+//! | `milestones`, `milestone_turn` | queue the paths that have got somewhere new, and choose their variations |
 //! | `next_steps`, `boundary_inputs`, `repeated_ends`, `settings` | try the likeliest variations of these paths |
 //! | `stretch`, `rounds` | repeat some consecutive steps |
 //! | `fresh_keys`, `rewriting`, `echoes` | adapt the inputs of repeated steps |
@@ -29,6 +29,7 @@ mod execution;
 mod features;
 mod fresh_keys;
 mod leaps;
+mod milestone_turn;
 mod milestones;
 mod next_steps;
 mod observer;
@@ -48,11 +49,12 @@ use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns, SwarmEffort};
 use crate::simulation::Run;
-use features::FeatureKind;
+use features::{FeatureKind, Sighting};
 use leaps::Leap;
-use milestones::Milestones;
+use milestones::MilestoneQueue;
 use observer::Observer;
 use pool::Pool;
+use work::WorkBudget;
 
 /// The work of a search, in steps on a small world.
 const BASE_WORK: usize = 100_000;
@@ -63,11 +65,13 @@ const WORK_PER_CELL: usize = 4_000;
 /// The work of a search that is one of many.
 const BRIEF_WORK: usize = 20_000;
 
-/// A search gives up after one in this many parts of its work without progress.
-const PATIENCE_SHARE: usize = 8;
-
-/// The further work without progress that a search allows for each reached cell.
-const PATIENCE_PER_CELL: usize = 300;
+#[derive(Clone, Copy)]
+enum SearchPurpose {
+    /// It ends once the report lacks no path.
+    ReachGoals,
+    /// It also seeks each value of each part of a guard, and so only its budget ends it.
+    CoverGuards,
+}
 
 struct GuidedSearch<'s, 'e, 'a> {
     runs: &'s mut RandomRuns<'e, 'a>,
@@ -76,18 +80,16 @@ struct GuidedSearch<'s, 'e, 'a> {
     guard_numbers: Vec<Vec<i128>>,
     observer: Observer<'a>,
     pool: Pool<'a>,
-    milestones: Milestones,
+    milestones: MilestoneQueue,
+    purpose: SearchPurpose,
     leaps: Vec<Leap<'a>>,
     /// True if a second row of an entity would show nothing that the first cannot.
-    needs_one_row: bool,
-    /// The work so far, in all phases.
-    work: usize,
-    /// The value of `work` at which `run` ends. The phase with leaps sets it anew before each call.
-    max_work: usize,
-    /// The deepest nesting of quantifiers in a step.
-    nesting: u32,
-    /// The work at the last new or closer feature.
-    last_progress: usize,
+    is_one_row_enough: bool,
+    budget: WorkBudget,
+    /// The part of the spent work that went into the turns of milestones.
+    work_of_milestones: usize,
+    /// An empty list, whose allocation each step reuses.
+    spare_sightings: Vec<Sighting>,
     /// The number of steps that have changed something.
     effective_steps: usize,
 }
@@ -109,7 +111,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             return;
         }
 
-        let mut search = self.begin_search(max_work);
+        let mut search = self.begin_search(SearchPurpose::ReachGoals, max_work);
         search.run();
         search.keep_shortest_paths();
         search.go_on_by_leaps();
@@ -126,32 +128,31 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     /// Returns a run to each value of each part of a guard that a brief search reaches.
     pub(super) fn runs_to_guards(&mut self) -> Vec<Run> {
-        let mut search = self.begin_search(BRIEF_WORK);
-        search.observer.seeks_guards = true;
+        let mut search = self.begin_search(SearchPurpose::CoverGuards, BRIEF_WORK);
         search.run();
         search.pool.paths_to_guards().map(|path| search.pool.run(path)).collect()
     }
 
     /// Returns a search that has tried the runs to all known cells.
-    fn begin_search(&mut self, max_work: usize) -> GuidedSearch<'_, 'e, 'a> {
+    fn begin_search(&mut self, purpose: SearchPurpose, max_work: usize) -> GuidedSearch<'_, 'e, 'a> {
         let seeds = self.short_runs();
         let inputs = self.random_inputs();
         self.corpus.searches += 1;
         let observer = Observer::new(self.evidence, &inputs.constants);
-        let nesting = work::nesting_of(self.setting.system);
+        let budget = WorkBudget::new(self.setting.system, max_work);
         let mut search = GuidedSearch {
             guard_numbers: numbers_in_guards(self.setting.system),
-            needs_one_row: self.setting.needs_one_row(),
+            is_one_row_enough: self.setting.needs_one_row(),
             runs: self,
             inputs,
             observer,
             pool: Pool::default(),
-            milestones: Milestones::default(),
+            milestones: MilestoneQueue::default(),
+            purpose,
             leaps: Vec::new(),
-            work: 0,
-            max_work,
-            nesting,
-            last_progress: 0,
+            budget,
+            work_of_milestones: 0,
+            spare_sightings: Vec::new(),
             effective_steps: 0,
         };
         search.inputs.change_style();
@@ -162,16 +163,21 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
 impl GuidedSearch<'_, '_, '_> {
     fn run(&mut self) {
-        while self.has_budget() && self.observer.has_goals() {
+        while self.has_budget() && self.has_goals() {
             // Milestones get up to half of the work, and random variations the rest.
-            if self.milestones.work < self.work / 2 && self.vary_milestone() {
-                continue;
+            let work_before = self.budget.spent();
+            if self.work_of_milestones < work_before / 2
+                && let Some(milestone) = self.milestones.pop(&self.pool)
+            {
+                self.take_turn(milestone);
+                self.work_of_milestones += self.budget.spent() - work_before;
+                self.budget.note_progress();
+            } else {
+                let Some(kept) = self.pool.choose(&mut self.inputs.random) else { return };
+                self.inputs.change_style();
+                self.vary(&kept);
+                self.budget.charge_variation();
             }
-            let Some(kept) = self.pool.choose(&mut self.inputs.random) else { return };
-            self.inputs.change_style();
-            self.vary(&kept);
-            // A variation without a possible step must not be free.
-            self.work += 1;
         }
     }
 
@@ -183,7 +189,13 @@ impl GuidedSearch<'_, '_, '_> {
     }
 
     fn has_budget(&self) -> bool {
-        let patience = self.max_work / PATIENCE_SHARE + PATIENCE_PER_CELL * self.runs.corpus.cells.len();
-        self.work < self.max_work.min(self.last_progress + patience) && self.runs.evidence.stop().is_none()
+        self.budget.allows_more(self.runs.corpus.cells.len()) && self.runs.evidence.stop().is_none()
+    }
+
+    fn has_goals(&self) -> bool {
+        match self.purpose {
+            SearchPurpose::ReachGoals => self.observer.lacks_path(),
+            SearchPurpose::CoverGuards => true,
+        }
     }
 }

@@ -9,18 +9,28 @@
 //! A *goal* is a path that the report still lacks, such as one to a *cell* (an outcome in a state) or to a violation of an
 //! *open* (undecided) rule. Features only steer the search, so leaving one out cannot make a verdict wrong.
 
-use super::conditions::{ConditionContext, Walk};
+use super::conditions::{ConditionContext, ConditionRecorder};
 use super::features::{FeatureKind, Sighting, StepFact};
 use super::row_observer::RowObserver;
 use crate::evidence::{Evidence, PathGoal};
+use crate::runs::stored::addressed_row;
 use crate::runs::targets::{MAX_HITS, RuleTarget};
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, StateId, StepBody, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, StateId, StepBody, System};
 use std::collections::BTreeSet;
 
-/// Collects the sightings of one step at a time.
+/// A step that a simulation has just taken.
+pub(super) struct ObservedStep<'s, 'a> {
+    pub(super) before: &'s World,
+    pub(super) taken: &'s TakenStep,
+    pub(super) after: &'s Simulation<'a>,
+    /// The answer to the last earlier command that had an effect, if it is known.
+    pub(super) previous_cell: Option<Cell>,
+}
+
+/// The goals of the search, which decide the features that are worth recording.
 pub(super) struct Observer<'a> {
     system: &'a System,
     /// The conditions of the rules and premises for which a path was sought when the search began. Features name their
@@ -29,11 +39,7 @@ pub(super) struct Observer<'a> {
     goals: Vec<PathGoal>,
     /// The commands and states of the missing outcomes that only a stored number holds back; see [`Self::look_ahead`].
     behind_limits: BTreeSet<(CommandId, StateId)>,
-    /// True if the values of the parts of guards are worth a search by themselves.
-    pub(super) seeks_guards: bool,
     rows: RowObserver<'a>,
-    /// The sightings since the last call of [`Self::begin_step`].
-    sightings: Vec<Sighting>,
 }
 
 impl<'a> Observer<'a> {
@@ -45,26 +51,24 @@ impl<'a> Observer<'a> {
             targets,
             goals: Vec::new(),
             behind_limits: BTreeSet::new(),
-            seeks_guards: false,
             rows: RowObserver::new(system, constants),
-            sightings: Vec::new(),
         };
-        observer.update(evidence);
+        observer.forget_reached_goals(evidence);
         observer
     }
 
-    /// Forgets the goals that executed paths have reached.
-    pub(super) fn update(&mut self, evidence: &Evidence<'_>) {
+    pub(super) fn forget_reached_goals(&mut self, evidence: &Evidence<'_>) {
         self.goals = evidence.path_goals();
         self.behind_limits = self.goals.iter().filter_map(|goal| behind_limit(self.system, *goal)).collect();
 
-        let open =
-            self.targets.iter().filter(|it| matches!(it.goal, PathGoal::Decision(_)) && self.goals.contains(&it.goal));
-        self.rows.watch(open.map(|target| &target.condition));
+        let is_open_rule = |goal| matches!(goal, PathGoal::Decision(_)) && self.goals.contains(&goal);
+        let open_rules = self.targets.iter().filter(|target| is_open_rule(target.goal));
+        self.rows.watch(open_rules.map(|target| &target.condition));
     }
 
-    pub(super) fn has_goals(&self) -> bool {
-        self.seeks_guards || !self.goals.is_empty()
+    /// Returns true if any goal is left.
+    pub(super) fn lacks_path(&self) -> bool {
+        !self.goals.is_empty()
     }
 
     pub(super) fn seeks_outcome_of(&self, id: CommandId) -> bool {
@@ -81,123 +85,140 @@ impl<'a> Observer<'a> {
         self.goals.iter().any(|goal| matches!(goal, PathGoal::Move(..)))
     }
 
-    /// Returns the sightings of the current step so far.
-    pub(super) fn sightings(&self) -> &[Sighting] {
-        &self.sightings
+    /// Appends the sightings in the guards of a command that is about to be sent.
+    pub(super) fn observe_command(
+        &self,
+        before: &Simulation<'_>,
+        id: CommandId,
+        input: &Input,
+        sightings: &mut Vec<Sighting>,
+    ) {
+        let row = addressed_row(self.system.command(id), input, &before.world);
+        let context = ConditionContext::Guard(row.map(|row| row.state));
+        self.observe_guards(before, GuardCall { id, input, row, context }, sightings);
     }
 
-    /// Forgets the sightings of the previous step. If the next one is a command, observes its guards in the simulation
-    /// before it.
-    pub(super) fn begin_step(&mut self, before: &Simulation<'_>, command: Option<(CommandId, &Input)>) {
-        self.sightings.clear();
-        let Some((id, input)) = command else { return };
-
-        let command = self.system.command(id);
-        let row = input.0[command.key_input].as_ref().and_then(|key| before.world.row(command.entity, key));
-        self.observe_guards(before, id, input, row, ConditionContext::Guard(row.map(|row| row.state)));
-    }
-
-    /// Observes the outcomes of a step that has been taken, and the rows after it if it has had an effect.
-    pub(super) fn observe_result(&mut self, taken: &TakenStep, after: &World) {
-        for cell in &taken.cells {
-            self.sightings.push(StepFact::Outcome(*cell).sighting());
+    /// Appends the sightings of a step that has been taken. Returns true if it raises an *alarm*: it seems to decide an
+    /// open rule, or to reach a missing premise. Each target counts its alarms, and raises at most [`MAX_HITS`].
+    pub(super) fn observe_step(&mut self, step: &ObservedStep<'_, '_>, sightings: &mut Vec<Sighting>) -> bool {
+        sightings.extend(step.taken.cells.iter().map(|cell| StepFact::Outcome(*cell).sighting()));
+        if step.taken.has_effect {
+            self.rows.observe_world(&step.after.world, sightings);
         }
-        if taken.has_effect {
-            self.rows.observe_world(after, &mut self.sightings);
-        }
-    }
 
-    /// Observes the conditions of the targets after a step. Returns true if the step seems to decide an open rule, or
-    /// to reach a missing premise. Each target gives at most [`MAX_HITS`] such alarms.
-    pub(super) fn observe_rules(&mut self, before: &World, taken: &TakenStep, after: &Simulation<'_>) -> bool {
-        let mut is_hit = false;
-        for target in self.targets.iter_mut().filter(|it| self.goals.contains(&it.goal)) {
-            let scopes = match target.steps {
-                None if taken.has_effect => vec![Scope::world(self.system, &after.world)],
-                None => Vec::new(),
-                Some(body) => step_scopes(self.system, body, before, taken, &after.world),
-            };
-
-            // The scopes after the first one with the sought value are not evaluated, and so give no sightings.
-            let mut walk = Walk::new(FeatureKind::Rule, ConditionContext::Rule, &after.world, &mut self.sightings);
-            let has_sought_value = scopes
-                .into_iter()
-                .any(|scope| walk.evaluate_and_record(&target.condition, &scope.at(after.now)) == Some(target.sought));
+        let mut raises_alarm = false;
+        for target in self.targets.iter_mut().filter(|target| self.goals.contains(&target.goal)) {
+            let has_sought_value = observe_target(self.system, target, step, sightings);
             if has_sought_value && target.hits < MAX_HITS {
                 target.hits += 1;
-                is_hit = true;
+                raises_alarm = true;
             }
         }
-        is_hit
-    }
 
-    /// Observes two consecutive outcomes of one command. A parser has one command, and its depth shows only in their
-    /// order.
-    pub(super) fn observe_outcome_pair(&mut self, earlier: Cell, later: Cell) {
-        let (command, _, earlier) = earlier;
-        let (later_command, _, later) = later;
-        if command == later_command {
-            self.sightings.push(StepFact::OutcomePair { command, earlier, later }.sighting());
+        if step.taken.has_effect {
+            sightings.extend(outcome_pair(step).map(StepFact::sighting));
+            self.observe_addressed_row(step, sightings);
         }
+        raises_alarm
     }
 
-    /// Observes the row that a step with an effect has addressed.
-    pub(super) fn observe_addressed_row(&mut self, after: &Simulation<'_>, entity: EntityId, row: &Row) {
-        self.look_ahead(after, entity, row);
-        self.rows.observe_number_orders(entity, row, &mut self.sightings);
+    fn observe_addressed_row(&self, step: &ObservedStep<'_, '_>, sightings: &mut Vec<Sighting>) {
+        let Some((id, input)) = step.taken.commands.first() else { return };
+        let command = self.system.command(*id);
+        let Some(row) = addressed_row(command, input, &step.after.world) else { return };
+
+        self.look_ahead(step.after, command.entity, row, sightings);
+        self.rows.observe_number_orders(command.entity, row, sightings);
     }
 
     /// Observes the guards that would keep a row from the missing outcomes, if it were in their states.
     ///
     /// Take `collect: Full when self.stale >= 64`. Each `overwrite` then shows that it brings this outcome closer, also while the
     /// row is not yet `Full`, and nobody tries `collect`.
-    fn look_ahead(&mut self, simulation: &Simulation<'_>, entity: EntityId, row: &Row) {
-        for (id, state) in self.behind_limits.clone() {
+    fn look_ahead(&self, simulation: &Simulation<'_>, entity: EntityId, row: &Row, sightings: &mut Vec<Sighting>) {
+        for &(id, state) in &self.behind_limits {
             let command = self.system.command(id);
             if command.entity == entity {
                 let mut input = Input(vec![None; command.inputs.len()]);
                 input.0[command.key_input] = Some(row.key.clone());
                 let moved = Row { state, ..row.clone() };
                 let context = ConditionContext::GuardAhead { actual: row.state, assumed: state };
-                self.observe_guards(simulation, id, &input, Some(&moved), context);
+                self.observe_guards(simulation, GuardCall { id, input: &input, row: Some(&moved), context }, sightings);
             }
         }
     }
 
     /// Observes the guards of a command for a row, up to the first that holds.
-    fn observe_guards(
-        &mut self,
-        simulation: &Simulation<'_>,
-        id: CommandId,
-        input: &Input,
-        row: Option<&Row>,
-        context: ConditionContext,
-    ) {
+    fn observe_guards(&self, simulation: &Simulation<'_>, call: GuardCall<'_>, sightings: &mut Vec<Sighting>) {
+        let GuardCall { id, input, row, context } = call;
         let command = self.system.command(id);
         let world = &simulation.world;
         let state = row.map(|row| row.state);
 
         let scope = Scope::guard(self.system, world, command, input, row).at(simulation.now);
         let kind = if self.seeks_outcome_of(id) { FeatureKind::Goal(id) } else { FeatureKind::Guard };
-        let mut walk = Walk::new(kind, context, world, &mut self.sightings);
-        let guards = command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
-        for guard in guards {
-            if walk.evaluate_and_record(guard, &scope) != Some(false) {
+        let mut recorder = ConditionRecorder::new(kind, context, world, sightings);
+        for guard in guards_in(command, state) {
+            if recorder.evaluate(guard, &scope) != Some(false) {
                 break;
             }
         }
     }
 }
 
+/// A command whose guards are evaluated, and the row that they see.
+#[derive(Clone, Copy)]
+struct GuardCall<'c> {
+    id: CommandId,
+    input: &'c Input,
+    row: Option<&'c Row>,
+    context: ConditionContext,
+}
+
+/// Lists the guards that a command tries for a row in a state, in their order.
+fn guards_in(command: &Command, state: Option<StateId>) -> impl Iterator<Item = &Expr> {
+    command.answers.at(state).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref())
+}
+
+/// Appends the sightings in the condition of a target. Returns true if the step gives it the sought value.
+fn observe_target(
+    system: &System,
+    target: &RuleTarget<'_>,
+    step: &ObservedStep<'_, '_>,
+    sightings: &mut Vec<Sighting>,
+) -> bool {
+    let world = &step.after.world;
+    let scopes = match target.steps {
+        Some(body) => step_scopes(system, body, step.before, step.taken, world),
+        None if step.taken.has_effect => vec![Scope::world(system, world)],
+        None => Vec::new(),
+    };
+
+    let mut recorder = ConditionRecorder::new(FeatureKind::Rule, ConditionContext::Rule, world, sightings);
+    for scope in scopes {
+        if recorder.evaluate(&target.condition, &scope.at(step.after.now)) == Some(target.sought) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Returns the outcomes of a step and of the one before it, if both are of one command. A parser has one command, and
+/// its depth shows only in the order of its outcomes.
+fn outcome_pair(step: &ObservedStep<'_, '_>) -> Option<StepFact> {
+    let (command, _, earlier) = step.previous_cell?;
+    let (later_command, _, later) = *step.taken.cells.first()?;
+    if command == later_command { Some(StepFact::OutcomePair { command, earlier, later }) } else { None }
+}
+
 /// Returns the command and the state of a missing cell, if only the numbers of the row decide what that command answers there.
 fn behind_limit(system: &System, goal: PathGoal) -> Option<(CommandId, StateId)> {
     let PathGoal::Cell((id, Some(state), _)) = goal else { return None };
-    let command = system.command(id);
-    let mut guards =
-        command.answers.at(Some(state)).iter().filter_map(|outcome| command.outcome(*outcome).guard.as_ref());
-    let reads_only_row = guards.clone().all(|guard| !guard.reads_input() && !guard.reads_clock());
-    let compares = guards.any(|guard| guard.contains(|part| matches!(part, Expr::Compare(..))));
-    (reads_only_row && compares).then_some((id, state))
+    let guards = || guards_in(system.command(id), Some(state));
+
+    let reads_only_row = guards().all(|guard| !guard.reads_input() && !guard.reads_clock());
+    let compares = guards().any(|guard| guard.contains(|part| matches!(part, Expr::Compare(..))));
+    if reads_only_row && compares { Some((id, state)) } else { None }
 }
 
 /// Returns the scope of a rule over steps for each row that a step addresses or changes.
@@ -225,7 +246,8 @@ fn step_scopes<'s>(
         let old = before.row(body.entity, &row.key);
         let new = after.row(body.entity, &row.key);
         let is_concerned = is_addressed(row) || (body.command.is_none() && old != new);
-        if is_concerned && ((old.is_some() && new.is_some()) || body.covers_absent_rows()) {
+        let exists_throughout = old.is_some() && new.is_some();
+        if is_concerned && (exists_throughout || body.covers_absent_rows()) {
             scopes.push(Scope::step(system, after, body.entity, old, new).with_command(command, input));
         }
     }

@@ -84,13 +84,41 @@ pub(super) struct KeptPath<'a> {
     approaches: usize,
 }
 
-/// The value of a sighting for the pool. A later variant is worth more.
+impl KeptPath<'_> {
+    /// Returns true if a distance is smaller than the kept one, and falls fast enough to be worth following.
+    fn is_approached_by(&self, kind: FeatureKind, distance: u128) -> bool {
+        let approach = self.distance.saturating_sub(distance);
+        if approach == 0 || distance == 0 {
+            return false;
+        }
+
+        let approaches_left = distance / approach;
+        match kind {
+            // The command has no outcome left to reach, or else the kind would be `Goal`.
+            FeatureKind::Guard => approaches_left <= MAX_IDLE_APPROACH,
+            FeatureKind::Goal(_) | FeatureKind::Rule | FeatureKind::Cell | FeatureKind::Rows | FeatureKind::Number => {
+                approaches_left <= MAX_APPROACH || self.approaches < SLOW_APPROACHES
+            }
+        }
+    }
+}
+
+/// The value of a sighting, compared with the kept path to its feature. A later variant is worth more.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gain {
     Nothing,
+    /// It is at least as close, and its path is shorter.
     Shorter,
+    /// Its distance is smaller, by enough to be worth following.
     Closer,
+    /// No path has shown the feature.
     New,
+}
+
+impl Gain {
+    pub(super) fn is_new_or_closer(self) -> bool {
+        matches!(self, Self::New | Self::Closer)
+    }
 }
 
 /// A step in the tree of all paths.
@@ -105,7 +133,7 @@ pub(super) struct Pool<'a> {
     /// The steps of all paths.
     steps: Vec<LinkedStep>,
     kept: Map<Feature, KeptPath<'a>>,
-    /// The features of each kind, in the order of their first sighting.
+    /// The features that can be chosen, by [`FeatureKind::index`], in the order of their first sighting.
     by_kind: [Vec<Feature>; FeatureKind::COUNT],
 }
 
@@ -139,14 +167,7 @@ impl<'a> Pool<'a> {
     pub(super) fn gain(&self, sighting: Sighting, length: u128) -> Gain {
         let Some(kept) = self.kept.get(&sighting.feature) else { return Gain::New };
         let distance = self.distance(sighting);
-        let approach = kept.distance.saturating_sub(distance);
-        // A part of a guard has the kind `Goal` while its command has an outcome that no path has reached. The kind
-        // `Guard` thus means that no outcome is left to reach, so only a quick approach is worth the work.
-        let is_idle = sighting.feature.kind == FeatureKind::Guard;
-        let max_approaches = if is_idle { MAX_IDLE_APPROACH } else { MAX_APPROACH };
-        let may_be_slow = !is_idle && kept.approaches < SLOW_APPROACHES;
-        let has_approached = approach > 0 && distance > 0;
-        if has_approached && (may_be_slow || distance / approach <= max_approaches) {
+        if kept.is_approached_by(sighting.feature.kind, distance) {
             Gain::Closer
         } else if distance <= kept.distance && length < kept.path.unfolded_length() {
             Gain::Shorter
@@ -155,18 +176,31 @@ impl<'a> Pool<'a> {
         }
     }
 
+    /// Returns the greatest gain among the sightings of one step.
+    pub(super) fn best_gain(&self, sightings: &[Sighting], length: u128) -> Gain {
+        sightings.iter().map(|sighting| self.gain(*sighting, length)).max().unwrap_or(Gain::Nothing)
+    }
+
     /// Returns the distance of a sighting, or 0 once its comparison has had both values.
     fn distance(&self, sighting: Sighting) -> u128 {
-        if self.kept.contains_key(&sighting.feature.opposite()) { 0 } else { sighting.distance }
+        if self.has_path_to(sighting.feature.opposite()) { 0 } else { sighting.distance }
     }
 
     /// Stores a path as the best for the feature of a sighting.
     pub(super) fn keep(&mut self, sighting: Sighting, gain: Gain, path: &Rc<Path<'a>>) {
-        let Sighting { feature, .. } = sighting;
-        let earlier = self.kept.get(&feature);
-        let uses = if gain == Gain::Shorter { earlier.map_or(0, |kept| kept.uses) } else { 0 };
-        let approaches = earlier.map_or(0, |kept| kept.approaches) + usize::from(gain == Gain::Closer);
-        let kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses, approaches };
+        let feature = sighting.feature;
+        let mut kept = KeptPath { path: Rc::clone(path), distance: self.distance(sighting), uses: 0, approaches: 0 };
+        if let Some(replaced) = self.kept.get(&feature) {
+            kept.approaches = replaced.approaches;
+            // A path that is only shorter has nothing new to offer, so it is chosen no sooner than the replaced one.
+            if gain == Gain::Shorter {
+                kept.uses = replaced.uses;
+            }
+        }
+        if gain == Gain::Closer {
+            kept.approaches += 1;
+        }
+
         if self.kept.insert(feature, kept).is_none() {
             self.by_kind[feature.kind.index()].push(feature);
         }
@@ -212,9 +246,14 @@ impl<'a> Pool<'a> {
 
     /// Returns true for a comparison of numbers that has had only this value so far.
     pub(super) fn can_come_closer(&self, feature: Feature) -> bool {
-        self.kept[&feature].distance > 0 && !self.kept.contains_key(&feature.opposite())
+        self.kept[&feature].distance > 0 && !self.has_path_to(feature.opposite())
     }
 
+    pub(super) fn has_path_to(&self, feature: Feature) -> bool {
+        self.kept.contains_key(&feature)
+    }
+
+    /// Returns the path to a feature that has been kept. The pool replaces such paths, but never removes one.
     pub(super) fn path_to(&self, feature: Feature) -> &Rc<Path<'a>> {
         &self.kept[&feature].path
     }

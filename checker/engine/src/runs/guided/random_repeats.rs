@@ -4,8 +4,7 @@
 //! From `Found(1), Invite(7), Accept(7), Close(1)`, repeating the two steps in the middle may give
 //! `Found(1), Invite(7), Accept(7), Invite(8), Accept(8), Close(1)`.
 //!
-//! The methods here return no path, because taking a step also offers the result to the pool of kept paths.
-//! `take_adapted` takes a step of another path, and adjusts it to the timers and messages of this one.
+//! Each step offers its path to the pool of kept paths.
 
 use super::GuidedSearch;
 use super::pool::Path;
@@ -33,7 +32,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut stretch = self.random_stretch(&before, &run.steps[from..to], &path.end);
         self.repeat_often(&mut path, &mut stretch);
         for step in &run.steps[to..] {
-            self.take_adapted(&mut path, step.clone());
+            self.adapt_and_offer(&mut path, step.clone());
         }
     }
 
@@ -49,7 +48,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         let mut path = kept.clone();
         for step in &run.steps[..from] {
-            self.take_adapted(&mut path, step.clone());
+            self.adapt_and_offer(&mut path, step.clone());
         }
         self.repeat_often(&mut path, &mut stretch);
     }
@@ -63,7 +62,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             stretch = stretch.with_echoes(before);
         }
         // Most stretches create new rows in each round, unless a second row would show nothing.
-        if self.inputs.one_in(4) || self.needs_one_row {
+        if self.inputs.one_in(4) || self.is_one_row_enough {
             stretch
         } else {
             stretch.with_fresh_keys(&before.world, &after.world)

@@ -51,7 +51,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         // First, inputs follow the stored numbers that they matched, as in `Ack(4), Ack(5)`, and rows get new keys.
         let mut stretch = Stretch::new(system, before, steps).with_echoes(before);
-        if !self.needs_one_row {
+        if !self.is_one_row_enough {
             stretch = stretch.with_fresh_keys(&before.world, &kept.end.world);
         }
         self.repeat_while_closer(&mut kept.clone(), &mut stretch, IDLE_ROUNDS);
@@ -80,7 +80,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let mut later = kept.clone();
             if self.runs.setting.uses_time
                 && let Some(wait) = wait_for_last_instant(&later.end)
-                && self.take_exactly(&mut later, wait).is_some()
+                && self.take_and_offer(&mut later, wait).is_some()
             {
                 self.take_round(&mut later, &mut stretch);
             }

@@ -9,11 +9,11 @@
 //!    `Receive(seq: 6)` once the row has `last_seq = 5`.
 //! 2. A step that went to the same row as the step before it does so again. In `Deliver(7), Accept(7)`, the delivery may
 //!    go to row 8 in this round. Then `Accept` goes to row 8 too.
-//! 3. `take_adapted` waits until a timer is due. If a delivery changes nothing, it delivers another message to the same
+//! 3. `adapt_and_offer` waits until a timer is due. If a delivery changes nothing, it delivers another message to the same
 //!    command, which is how a delivery gets to another row.
 
 use super::GuidedSearch;
-use super::pool::{Gain, Path};
+use super::pool::Path;
 use super::stretch::Stretch;
 use super::trial::StepGain;
 use crate::simulation::RunStep;
@@ -29,12 +29,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         max_idle_rounds: usize,
     ) {
         let mut idle_rounds = 0;
-        while idle_rounds < max_idle_rounds && self.has_budget() && self.observer.has_goals() {
+        while idle_rounds < max_idle_rounds && self.has_budget() && self.has_goals() {
             let taken = self.take_round(path, stretch);
             if !taken.iter().any(|step| step.has_effect) {
                 return;
             }
-            idle_rounds = if taken.iter().any(|step| step.gain >= Gain::Closer) { 0 } else { idle_rounds + 1 };
+            idle_rounds = if taken.iter().any(|step| step.gain.is_new_or_closer()) { 0 } else { idle_rounds + 1 };
         }
     }
 
@@ -48,7 +48,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             if stretch.shares_row_with_previous(position) && has_last_step_changed_world {
                 self.address_last_row(&mut step, path);
             }
-            taken.extend(self.take_adapted(path, step));
+            taken.extend(self.adapt_and_offer(path, step));
         }
         taken
     }

@@ -1,29 +1,21 @@
 //! Takes the steps of a new path on the interpreter, and offers the path after each step to the pool.
 //!
 //! A *feature* is something that a step can show, such as its *cell* (its outcome in a state) or the value of a
-//! comparison. The *pool* keeps the best path to each feature. A step passes through four stages:
+//! comparison, and a *sighting* is one occurrence of it. The *pool* keeps the best path to each feature, and rates each
+//! sighting with a [`Gain`]. If it has a path on which `count < 10` is true with a count of 7, then a count of 8 is
+//! `Closer`, and a count of 10 is `New`.
 //!
-//! 1. `observe_step` lets the observer list the step's features, as *sightings*. They stay there until the next step.
-//! 2. The pool rates each sighting with a [`Gain`]: `Nothing` < `Shorter` < `Closer` < `New`. If the pool has a path on
-//!    which `count < 10` is true with a count of 7, then a count of 8 is `Closer`, and a count of 10 is `New`.
-//! 3. `choose_execution` decides whether the path may add to the report, and so is executed on the system under check.
-//!    Only that execution counts for a verdict.
-//! 4. `append` adds the step to the path, stores the path wherever it is of use, and executes it if that was chosen.
-//!
-//! In the first three stages, `path.end` is already the simulation after the step. All else in the path, such as its steps
-//! and its length, is still without the step.
-//!
-//! A path begins in an initial world, or after a *leap* that has skipped many equal rounds of steps. Its *unfolded*
-//! length includes the skipped steps. The *corpus* records the cells that any run has reached.
+//! A path counts for a verdict only once it is *executed* on the system under check.
 
 use super::GuidedSearch;
-use super::execution::PathExecution;
+use super::execution::{PathExecution, PathSize};
 use super::features::{FeatureKind, Sighting};
+use super::milestones::Milestone;
+use super::observer::ObservedStep;
 use super::pool::{Gain, Path, PathBeginning};
-use super::work::{REPLAYS_PER_WORK, SIGHTINGS_PER_WORK};
-use crate::runs::MAX_SHORT_PATH_STEPS;
+use crate::runs::stored::addressed_row;
 use crate::simulation::{Run, RunStep, Simulation, TakenStep};
-use selvedge_spec::interpret::{World, due_at};
+use selvedge_spec::interpret::due_at;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -48,10 +40,19 @@ pub(super) struct StepNews {
     pub(super) result: StepGain,
     /// True if the step seems to decide an open rule, or to reach a missing premise.
     pub(super) may_reach_goal: bool,
-    /// True if the step has added a cell to the corpus.
+    /// True if the step has reached a cell that no run had.
     pub(super) has_new_cell: bool,
     /// True if the rows after the step have a shape that the pool lacks.
     pub(super) has_new_rows: bool,
+}
+
+/// A step that is observed and rated, and ready to join its path.
+struct RatedStep<'s, 'a> {
+    step: RunStep,
+    sightings: &'s [Sighting],
+    news: StepNews,
+    /// `None` if the path with this step can add nothing to the report.
+    execution: Option<PathExecution<'a>>,
 }
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
@@ -59,7 +60,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn try_run(&mut self, run: &Run) {
         let mut path = self.empty_path(PathBeginning::FirstWorld(run.first));
         for step in &run.steps {
-            self.take_exactly(&mut path, step.clone());
+            self.take_and_offer(&mut path, step.clone());
         }
     }
 
@@ -67,116 +68,116 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn replayed(&mut self, beginning: PathBeginning, steps: &[RunStep]) -> Path<'a> {
         let mut path = self.empty_path(beginning);
         for step in steps {
-            self.work += self.nested_work(&path.end);
+            self.budget.charge_nested_quantifiers(&path.end);
             if path.end.take(step).is_some() {
                 self.pool.push(&mut path, step.clone());
             }
         }
-        self.work += steps.len() / REPLAYS_PER_WORK;
+        self.budget.charge_replayed_steps(steps.len());
         path
     }
 
     /// Takes a step that comes from another path, as nearly as this one allows: a timer waits until it is due, and a
     /// delivery that changes nothing takes another message that is owed to its command.
-    pub(super) fn take_adapted(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
-        let RunStep::Command(id, _) = step else { return self.take_exactly(path, step) };
+    pub(super) fn adapt_and_offer(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        let RunStep::Command(id, _) = step else { return self.take_and_offer(path, step) };
         if let Some(wait) = self.wait_for_timer(&path.end, &step) {
-            self.take_exactly(path, wait);
+            self.take_and_offer(path, wait);
         }
 
-        let taken = self.take_exactly(path, step);
-        if taken.is_some_and(|taken| taken.has_effect) || self.runs.setting.system.command(id).from.is_none() {
+        let taken = self.take_and_offer(path, step);
+        let is_delivery = self.runs.setting.system.command(id).from.is_some();
+        if !is_delivery || taken.is_some_and(|taken| taken.has_effect) {
             return taken;
         }
+
         let owed = path.end.deliveries().into_iter().find(|delivery| delivery.command == id && delivery.is_owed);
-        owed.and_then(|other| self.take_exactly(path, other.into_step())).or(taken)
+        owed.and_then(|other| self.take_and_offer(path, other.into_step())).or(taken)
     }
 
     fn wait_for_timer(&self, simulation: &Simulation<'_>, step: &RunStep) -> Option<RunStep> {
         let RunStep::Command(id, input) = step else { return None };
         let system = self.runs.setting.system;
-        let command = system.command(*id);
-        let row = simulation.world.row(command.entity, input.0[command.key_input].as_ref()?)?;
+        let row = addressed_row(system.command(*id), input, &simulation.world)?;
         let due = due_at(system, *id, row).ok()??;
         if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }
     }
 
     /// Takes a step, appends it to the path if it has an effect, and offers the result to the pool. Returns `None` if
     /// the step is not possible.
-    pub(super) fn take_exactly(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
-        self.work += self.work_of_step(&path.end);
+    pub(super) fn take_and_offer(&mut self, path: &mut Path<'a>, step: RunStep) -> Option<StepGain> {
+        self.budget.charge_step(&path.end);
         if path.length >= self.runs.setting.max_depth() {
             return None;
         }
 
-        let command = if let RunStep::Command(id, input) = &step { Some((*id, input)) } else { None };
-        self.observer.begin_step(&path.end, command);
-        let world_before = path.end.world.clone();
-        // Of a long path, it is often enough to execute the last step. That needs the simulation from before it.
-        let simulation_before_step = if path.length > MAX_SHORT_PATH_STEPS { Some(path.end.clone()) } else { None };
-        let taken = path.end.take(&step)?;
+        let mut sightings = std::mem::take(&mut self.spare_sightings);
+        let result = self.take_observed(path, step, &mut sightings);
+        sightings.clear();
+        self.spare_sightings = sightings;
+        result
+    }
 
-        let news = self.observe_step(path, &world_before, &taken);
-        let execution = self.choose_execution(path, news, simulation_before_step);
+    /// Takes a step, and collects its features in the empty list `sightings`.
+    fn take_observed(&mut self, path: &mut Path<'a>, step: RunStep, sightings: &mut Vec<Sighting>) -> Option<StepGain> {
+        if let RunStep::Command(id, input) = &step {
+            self.observer.observe_command(&path.end, *id, input, sightings);
+        }
+        let world_before = path.end.world.clone();
+        let size = PathSize::before_step(path);
+
+        // From here until `append`, `path.end` is one step ahead of the steps and the length of the path.
+        let taken = path.end.take(&step)?;
+        let observed =
+            ObservedStep { before: &world_before, taken: &taken, after: &path.end, previous_cell: path.last_cell };
+        let may_reach_goal = self.observer.observe_step(&observed, sightings);
+        self.budget.charge_sightings(sightings.len());
+
+        let length_with_step = path.unfolded_length() + 1;
+        let gain = self.pool.best_gain(sightings, length_with_step);
+        let news = StepNews {
+            result: StepGain { has_effect: taken.has_effect, gain },
+            may_reach_goal,
+            has_new_cell: self.add_cells_to_corpus(path, &taken),
+            has_new_rows: gain == Gain::New && self.shows_new_rows(sightings),
+        };
+
+        let rated = RatedStep { step, sightings, news, execution: self.choose_execution(path, news, size) };
         if taken.has_effect {
             path.last_cell = taken.cells.first().copied().or(path.last_cell);
-            self.append(path, step, news, execution);
-        } else if news.may_reach_goal || news.result.gain > Gain::Nothing {
+            self.append(path, rated);
+        } else if may_reach_goal || gain != Gain::Nothing {
             // Longer paths do not need a step that changes nothing, so only a copy of the path gets it.
-            self.append(&mut path.clone(), step, news, execution);
+            self.append(&mut path.clone(), rated);
         }
         Some(news.result)
     }
 
-    /// Completes and rates the sightings of a step that has been taken but not appended. Adds its cells to the corpus.
-    fn observe_step(&mut self, path: &Path<'a>, before: &World, taken: &TakenStep) -> StepNews {
-        self.observer.observe_result(taken, &path.end.world);
-        let may_reach_goal = self.observer.observe_rules(before, taken, &path.end);
-        if taken.has_effect {
-            self.observe_change(path, taken);
-        }
-        let sightings = self.observer.sightings();
-        self.work += sightings.len() / SIGHTINGS_PER_WORK;
-
-        // The corpus holds runs from an initial world, so it gets no path that has skipped steps by a leap.
-        let has_new_cell = !path.begins_after_leap() && self.runs.corpus.add_cells(&taken.cells);
-
-        let length_with_step = path.unfolded_length() + 1;
-        let gain_of = |sighting: &Sighting| self.pool.gain(*sighting, length_with_step);
-        let gain = sightings.iter().map(gain_of).max().unwrap_or(Gain::Nothing);
-        let mut of_rows = sightings.iter().filter(|it| it.feature.kind == FeatureKind::Rows);
-        let has_new_rows = gain == Gain::New && of_rows.any(|it| gain_of(it) == Gain::New);
-        StepNews { result: StepGain { has_effect: taken.has_effect, gain }, may_reach_goal, has_new_cell, has_new_rows }
+    /// Records the cells of a step as reached by a run. Returns true if any is new.
+    fn add_cells_to_corpus(&mut self, path: &Path<'a>, taken: &TakenStep) -> bool {
+        // The corpus holds runs from a first world, and a path that begins after a leap has skipped steps.
+        !path.begins_after_leap() && self.runs.corpus.add_cells(&taken.cells)
     }
 
-    /// Appends the observed step, offers the path to the pool and the corpus, and executes it if that was chosen.
-    fn append(&mut self, path: &mut Path<'a>, step: RunStep, news: StepNews, execution: Option<PathExecution<'a>>) {
+    fn shows_new_rows(&self, sightings: &[Sighting]) -> bool {
+        let mut features = sightings.iter().map(|sighting| sighting.feature);
+        features.any(|feature| feature.kind == FeatureKind::Rows && !self.pool.has_path_to(feature))
+    }
+
+    /// Appends a step, offers the path to the pool and the corpus, and executes it if that was chosen.
+    fn append(&mut self, path: &mut Path<'a>, rated: RatedStep<'_, 'a>) {
+        let RatedStep { step, sightings, news, execution } = rated;
         self.pool.push(path, step);
         self.sample_world(&path.end, news.result);
 
-        if news.result.gain > Gain::Nothing {
-            self.keep(path, news.result.has_effect);
+        if news.result.gain != Gain::Nothing {
+            self.keep_where_best(path, sightings, news.result);
         }
         if news.has_new_cell {
             self.runs.corpus.runs_to_new_cells.push(self.pool.run(path));
         }
         if let Some(execution) = execution {
             self.execute(path, execution);
-        }
-    }
-
-    /// Observes the features that only a step with an effect has.
-    fn observe_change(&mut self, path: &Path<'a>, taken: &TakenStep) {
-        if let Some(cell) = taken.cells.first()
-            && let Some(earlier) = path.last_cell
-        {
-            self.observer.observe_outcome_pair(earlier, *cell);
-        }
-
-        let Some((id, input)) = taken.commands.first() else { return };
-        let command = self.runs.setting.system.command(*id);
-        if let Some(row) = input.0[command.key_input].as_ref().and_then(|key| path.end.world.row(command.entity, key)) {
-            self.observer.observe_addressed_row(&path.end, command.entity, row);
         }
     }
 
@@ -189,22 +190,21 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Keeps a path for each feature of its last step, which is already appended, for which it is the best.
-    fn keep(&mut self, path: &Path<'a>, has_effect: bool) {
+    /// Keeps a path for each of the sightings of its last step for which it is the best.
+    fn keep_where_best(&mut self, path: &Path<'a>, sightings: &[Sighting], last_step: StepGain) {
         let shared = Rc::new(path.clone());
-        let mut best = Gain::Nothing;
-        for sighting in self.observer.sightings() {
+        for sighting in sightings {
             // The gain is rated again, because an earlier sighting of this step may have had the same feature.
             let gain = self.pool.gain(*sighting, path.unfolded_length());
-            if gain > Gain::Nothing {
+            if gain != Gain::Nothing {
                 self.pool.keep(*sighting, gain, &shared);
             }
-            self.milestones.add(*sighting, gain, has_effect);
-            best = best.max(gain);
-        }
-
-        if best >= Gain::Closer {
-            self.last_progress = self.work;
+            if let Some(milestone) = Milestone::reached_by(*sighting, gain, last_step.has_effect) {
+                self.milestones.push(milestone);
+            }
+            if gain.is_new_or_closer() {
+                self.budget.note_progress();
+            }
         }
     }
 }

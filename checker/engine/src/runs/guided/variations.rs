@@ -1,14 +1,12 @@
 //! Makes new paths from kept ones at random, as the mutators of a fuzzer do: it extends a path, edits one of its steps,
 //! or leaves it to `random_repeats` to repeat some steps.
 //!
-//! The methods here return no path, because taking a step also offers the result to the pool of kept paths.
-//! `take_exactly` takes a step as it is. `take_adapted` is for a step from another path: it first waits until a timer
-//! is due, and it replaces a message that changes nothing by one that is waiting.
+//! Each step offers its path to the pool of kept paths.
 //!
 //! All of this only guesses, but moving a random draw changes the paths in reports.
 
 use super::GuidedSearch;
-use super::pool::{KeptPath, Path};
+use super::pool::{KeptPath, ListedPath, Path};
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
@@ -63,12 +61,13 @@ const EDITS: [(PathEdit, u8); 6] = [
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn vary(&mut self, kept: &KeptPath<'a>) {
-        let is_short = kept.path.length <= MAX_REPLAYED;
-        match self.inputs.random.weighted(&VARIATIONS) {
-            PathVariation::Edit if is_short => self.edit(kept),
-            PathVariation::RepeatStretch if is_short => self.repeat_own_stretch(&kept.path),
-            PathVariation::Splice if is_short => self.splice(&kept.path),
-            _ => self.extend_and_retry(&kept.path),
+        let drawn = self.inputs.random.weighted(&VARIATIONS);
+        let variation = if kept.path.length <= MAX_REPLAYED { drawn } else { PathVariation::Extend };
+        match variation {
+            PathVariation::Edit => self.edit(kept),
+            PathVariation::RepeatStretch => self.repeat_own_stretch(&kept.path),
+            PathVariation::Splice => self.splice(&kept.path),
+            PathVariation::Extend => self.extend_and_retry(&kept.path),
         }
     }
 
@@ -77,7 +76,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut path = kept.clone();
         self.extend(&mut path);
         for step in self.pool.last_steps(kept, 1) {
-            self.take_adapted(&mut path, step);
+            self.adapt_and_offer(&mut path, step);
         }
     }
 
@@ -90,11 +89,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Sometimes waits, and then tries random commands until one changes something. Returns that one.
     pub(super) fn take_effective_step(&mut self, path: &mut Path<'a>, tries: usize) -> Option<RunStep> {
         if let Some(wait) = self.inputs.wait(&path.end) {
-            self.take_exactly(path, wait);
+            self.take_and_offer(path, wait);
         }
         for _ in 0..tries {
             let step = self.next_command(&path.end)?;
-            if self.take_exactly(path, step.clone()).is_some_and(|taken| taken.has_effect) {
+            if self.take_and_offer(path, step.clone()).is_some_and(|taken| taken.has_effect) {
                 return Some(step);
             }
         }
@@ -106,7 +105,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let mut step = self.inputs.command(simulation)?;
         if let RunStep::Command(id, input) = &mut step {
             let command = self.runs.setting.system.command(*id);
-            if self.needs_one_row
+            if self.is_one_row_enough
                 && let Some(row) = simulation.world.rows(command.entity).next()
             {
                 input.0[command.key_input] = Some(row.key.clone());
@@ -148,27 +147,39 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Inserts steps, drops one or gives one another input, and takes the rest again. `path` has the steps before the
-    /// edited position, and `rest` those from there on.
+    /// Edits a path at a random position, and takes the steps from there on again.
     fn edit(&mut self, kept: &KeptPath<'a>) {
-        let mut run = self.pool.listed(&kept.path);
+        let ListedPath { beginning, steps: mut earlier } = self.pool.listed(&kept.path);
         let position =
-            if self.inputs.one_in(3) { run.steps.len() - 1 } else { self.inputs.random.usize(..run.steps.len()) };
-        let mut rest = run.steps.split_off(position);
-        let mut path = self.replayed(run.beginning, &run.steps);
+            if self.inputs.one_in(3) { earlier.len() - 1 } else { self.inputs.random.usize(..earlier.len()) };
+        let mut rest = earlier.split_off(position);
+        let mut path = self.replayed(beginning, &earlier);
 
         match self.inputs.random.weighted(&EDITS) {
             PathEdit::InsertSteps => self.extend(&mut path),
-            PathEdit::InsertCommand => rest.splice(..0, self.next_command(&path.end)).for_each(drop),
-            PathEdit::InsertVariedEarlierStep => {
-                rest.splice(..0, self.inputs.varied(&run.steps, &path.end)).for_each(drop);
+            PathEdit::InsertCommand => {
+                if let Some(step) = self.next_command(&path.end) {
+                    rest.insert(0, step);
+                }
             }
-            PathEdit::Remove if rest.len() > 1 => _ = rest.remove(0),
+            PathEdit::InsertVariedEarlierStep => {
+                if let Some(step) = self.inputs.varied(&earlier, &path.end) {
+                    rest.insert(0, step);
+                }
+            }
+            PathEdit::Remove if rest.len() > 1 => {
+                rest.remove(0);
+            }
             PathEdit::ShiftNumber if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
-            _ => rest[0] = self.inputs.varied(&rest[..1], &path.end).unwrap_or_else(|| rest[0].clone()),
+            PathEdit::VaryInput | PathEdit::Remove | PathEdit::ShiftNumber => {
+                if let Some(step) = self.inputs.varied(&rest[..1], &path.end) {
+                    rest[0] = step;
+                }
+            }
         }
+
         for step in rest {
-            self.take_adapted(&mut path, step);
+            self.adapt_and_offer(&mut path, step);
         }
     }
 
@@ -177,11 +188,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn shift_number(&mut self, step: &mut RunStep, distance: u128) {
         let Ok(distance) = i64::try_from(distance) else { return };
         let shift = self.inputs.one_of(&[distance, distance - 1]) * self.inputs.one_of(&[1, -1]);
-        let (id, input) = match step {
-            RunStep::Wait(time) => return *time = time.saturating_add(shift),
-            RunStep::Command(id, input) => (*id, input),
-        };
+        match step {
+            RunStep::Wait(time) => *time = time.saturating_add(shift),
+            RunStep::Command(id, input) => self.shift_random_input(*id, input, shift),
+        }
+    }
 
+    /// Picks an input, and adds `shift` to it if it is a number or an instant. Keys and tenants stay.
+    fn shift_random_input(&mut self, id: CommandId, input: &mut Input, shift: i64) {
         let system = self.runs.setting.system;
         let command = system.command(id);
         let index = self.inputs.random.usize(..input.0.len());

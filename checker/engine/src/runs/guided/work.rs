@@ -4,7 +4,6 @@
 //! A step on a small world costs one unit. With 16 rows and a guard that has two nested quantifiers, it costs
 //! `1 + 16 / 8 + 16 * 16 / 64 = 7` units.
 
-use super::GuidedSearch;
 use crate::entity_reads::quantifier_depth;
 use crate::runs::stored::stored_elements;
 use crate::simulation::Simulation;
@@ -21,27 +20,81 @@ const ELEMENTS_PER_WORK: usize = 48;
 const EVALUATIONS_PER_WORK: usize = 64;
 
 /// A step costs another for this many features. A rule about pairs of rows has them for each pair.
-pub(super) const SIGHTINGS_PER_WORK: usize = 32;
+const SIGHTINGS_PER_WORK: usize = 32;
 
 /// The number of replayed steps that cost one unit of work, because nothing observes them.
-pub(super) const REPLAYS_PER_WORK: usize = 3;
+const REPLAYS_PER_WORK: usize = 3;
 
-impl GuidedSearch<'_, '_, '_> {
-    /// Returns the work of a step from a simulation, apart from that for its features.
-    pub(super) fn work_of_step(&self, before: &Simulation<'_>) -> usize {
-        let for_lists = stored_elements(&before.world) / ELEMENTS_PER_WORK;
-        1 + before.size() / SIZE_PER_WORK + self.nested_work(before) + for_lists
+/// A search gives up after one in this many parts of its work without progress.
+const PATIENCE_SHARE: usize = 8;
+
+/// The further work without progress that a search allows for each reached cell, which is an outcome in a state.
+const PATIENCE_PER_CELL: usize = 300;
+
+/// The work that a search has done, and may do.
+pub(super) struct WorkBudget {
+    spent: usize,
+    /// The value of `spent` at which the search ends.
+    limit: usize,
+    /// The value of `spent` at the last progress.
+    last_progress: usize,
+    /// The deepest nesting of quantifiers in a step.
+    nesting: u32,
+}
+
+impl WorkBudget {
+    pub(super) fn new(system: &System, limit: usize) -> Self {
+        Self { spent: 0, limit, last_progress: 0, nesting: nesting_of(system) }
     }
 
-    /// Returns the further work of a step if quantifiers are nested. Each level multiplies it by the number of rows.
-    pub(super) fn nested_work(&self, simulation: &Simulation<'_>) -> usize {
-        let evaluations = if self.nesting < 2 { 0 } else { simulation.size().saturating_pow(self.nesting) };
-        (evaluations / EVALUATIONS_PER_WORK).min(self.max_work)
+    pub(super) fn spent(&self) -> usize {
+        self.spent
+    }
+
+    /// Returns true if work is left, and the last progress is recent enough.
+    pub(super) fn allows_more(&self, reached_cells: usize) -> bool {
+        let patience = self.limit / PATIENCE_SHARE + PATIENCE_PER_CELL * reached_cells;
+        self.spent < self.limit.min(self.last_progress + patience)
+    }
+
+    /// Moves the limit, so that exactly this much work is left.
+    pub(super) fn set_remaining(&mut self, work: usize) {
+        self.limit = self.spent + work;
+    }
+
+    pub(super) fn note_progress(&mut self) {
+        self.last_progress = self.spent;
+    }
+
+    /// Charges a random variation, which must not be free even if none of its steps is possible.
+    pub(super) fn charge_variation(&mut self) {
+        self.spent += 1;
+    }
+
+    /// Charges an observed step from a simulation, apart from its features.
+    pub(super) fn charge_step(&mut self, before: &Simulation<'_>) {
+        self.spent += 1 + before.size() / SIZE_PER_WORK + stored_elements(&before.world) / ELEMENTS_PER_WORK;
+        self.charge_nested_quantifiers(before);
+    }
+
+    pub(super) fn charge_sightings(&mut self, count: usize) {
+        self.spent += count / SIGHTINGS_PER_WORK;
+    }
+
+    /// Charges replayed steps, apart from their nested quantifiers.
+    pub(super) fn charge_replayed_steps(&mut self, count: usize) {
+        self.spent += count / REPLAYS_PER_WORK;
+    }
+
+    /// Charges the nested quantifiers of one step. Each level multiplies their work by the number of rows.
+    pub(super) fn charge_nested_quantifiers(&mut self, before: &Simulation<'_>) {
+        let evaluations = if self.nesting < 2 { 0 } else { before.size().saturating_pow(self.nesting) };
+        self.spent += (evaluations / EVALUATIONS_PER_WORK).min(self.limit);
     }
 }
 
 /// Returns the deepest nesting of quantifiers in a step. One level of a rule is paid for by its features.
-pub(super) fn nesting_of(system: &System) -> u32 {
+fn nesting_of(system: &System) -> u32 {
     let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
     let rules = system.rules.iter().filter_map(searched_condition).map(|it| depth_with_keys(it).saturating_sub(1));
     outcomes.map(nesting_in).chain(rules).max().unwrap_or(0)
