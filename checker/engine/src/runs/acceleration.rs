@@ -49,8 +49,9 @@ impl RoundBranch {
 }
 
 /// Returns true if each branch of the first round [lasts](RoundBranch::lasts).
-fn all_last(first: &[RoundBranch], second: &[RoundBranch], later: &[RoundBranch]) -> bool {
-    [second.len(), later.len()] == [first.len(); 2]
+fn all_branches_last(first: &[RoundBranch], second: &[RoundBranch], later: &[RoundBranch]) -> bool {
+    second.len() == first.len()
+        && later.len() == first.len()
         && first.iter().zip(second).zip(later).all(|((first, second), later)| first.lasts(second, later))
 }
 
@@ -58,9 +59,16 @@ fn all_last(first: &[RoundBranch], second: &[RoundBranch], later: &[RoundBranch]
 struct RowRound<'r> {
     system: &'r System,
     entity: EntityId,
+    key: &'r Value,
     commands: Vec<(CommandId, &'r Input)>,
     /// The instant of all rounds, since none waits.
     now: i64,
+}
+
+/// The result of one round for one row.
+struct TakenRound {
+    branches: Vec<RoundBranch>,
+    row_after: Row,
 }
 
 /// The rows `first + i * stride`.
@@ -96,20 +104,20 @@ pub(super) fn accelerate<'r, 'a>(
     steps: &[RunStep],
     most: u64,
 ) -> Option<AlikeRounds<'r, 'a>> {
-    let (round, key) = RowRound::of(system, steps, start.now)?;
-    let first_row = start.world.row(round.entity, key)?;
-    let (first_branches, second_row) = round.take(first_row.clone())?;
-    let line = RowLine::through(first_row, &second_row)?;
+    let round = RowRound::of(system, steps, start.now)?;
+    let first_row = start.world.row(round.entity, round.key)?;
+    let first = round.take(first_row.clone())?;
+    let line = RowLine::through(first_row, &first.row_after)?;
     // If the second round cannot be taken, it has no branches, and so no later round is alike.
-    let second_branches = round.take(second_row).map(|(branches, _)| branches).unwrap_or_default();
+    let second_branches = round.take(first.row_after).map(|second| second.branches).unwrap_or_default();
 
     let is_alike = |index: u64| {
-        let taken = line.at(index).and_then(|row| round.take(row));
-        taken.is_some_and(|(branches, next_row)| {
-            all_last(&first_branches, &second_branches, &branches) && Some(next_row) == line.at(index + 1)
-        })
+        let Some(later) = line.at(index).and_then(|row| round.take(row)) else { return false };
+        let stays_on_line = || line.at(index + 1).as_ref() == Some(&later.row_after);
+        all_branches_last(&first.branches, &second_branches, &later.branches) && stays_on_line()
     };
-    let count = if is_alike(most.checked_sub(1)?) { most } else { last_where(is_alike) + 1 };
+    let last_allowed = most.checked_sub(1)?;
+    let count = if is_alike(last_allowed) { most } else { last_where(is_alike) + 1 };
     Some(AlikeRounds { count, start, entity: round.entity, line })
 }
 
@@ -130,27 +138,28 @@ pub(super) fn last_where(holds: impl Fn(u64) -> bool) -> u64 {
 }
 
 impl<'r> RowRound<'r> {
-    /// Returns the round of some steps with the key of their row.
-    fn of(system: &'r System, steps: &'r [RunStep], now: i64) -> Option<(Self, &'r Value)> {
+    /// Returns `None` unless the steps are commands of clients that all concern the same row, and no other.
+    fn of(system: &'r System, steps: &'r [RunStep], now: i64) -> Option<Self> {
         let mut commands = Vec::new();
         let mut addressed = None;
         for step in steps {
             let RunStep::Command(id, input) = step else { return None };
             let command = system.command(*id);
             let row = (command.entity, input.0[command.key_input].as_ref()?);
-            if *addressed.get_or_insert(row) != row || !is_isolated(system, command) || command.due.is_some() {
+            let first_addressed = *addressed.get_or_insert(row);
+            let is_timer = command.due.is_some();
+            if row != first_addressed || is_timer || !is_isolated(system, command) {
                 return None;
             }
             commands.push((*id, input));
         }
 
         let (entity, key) = addressed?;
-        Some((Self { system, entity, commands, now }, key))
+        Some(Self { system, entity, key, commands, now })
     }
 
-    /// Returns the branches that the round takes for a row, and the row after it; `None` if a command does nothing.
-    fn take(&self, row: Row) -> Option<(Vec<RoundBranch>, Row)> {
-        let key = row.key.clone();
+    /// Takes the round for a row; `None` if a command does nothing, or computes something that need not be linear.
+    fn take(&self, row: Row) -> Option<TakenRound> {
         let mut world = World::empty(self.system);
         world.put(self.entity, row);
 
@@ -161,7 +170,7 @@ impl<'r> RowRound<'r> {
             if !command.outcome(step.outcome).changes_rows() {
                 return None;
             }
-            let row = world.row(self.entity, &key)?;
+            let row = world.row(self.entity, self.key)?;
             let scope = Scope::guard(self.system, &world, command, input, Some(row)).at(self.now);
 
             branches.push(RoundBranch::Outcome(step.outcome));
@@ -170,7 +179,7 @@ impl<'r> RowRound<'r> {
             }
             interpret::apply(&mut world, &step);
         }
-        Some((branches, world.row(self.entity, &key)?.clone()))
+        Some(TakenRound { branches, row_after: world.row(self.entity, self.key)?.clone() })
     }
 }
 
@@ -206,7 +215,8 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         }
         // A product is linear if one factor is constant.
         Expr::Arithmetic(Arithmetic::Mul, left, right) => {
-            branches.push(RoundBranch::Constant(value(if matches!(**left, Expr::Literal(_)) { left } else { right })));
+            let factor = if matches!(**left, Expr::Literal(_)) { left } else { right };
+            branches.push(RoundBranch::Constant(value(factor)));
         }
         // The clock stands still, so a computed instant is constant if its operands are.
         Expr::Time(_) => expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand)))),
@@ -249,7 +259,7 @@ impl<'r> RowLine<'r> {
             });
         }
         let moves = first.state == second.state && stride.iter().any(|change| *change != 0);
-        moves.then_some(Self { first, stride })
+        if moves { Some(Self { first, stride }) } else { None }
     }
 
     /// Returns `None` if a number would have more than 64 bits.

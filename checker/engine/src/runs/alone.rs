@@ -3,6 +3,7 @@
 //! A *mutant* is the system with one planted fault. A *cell* is an outcome of a command in one state, and a *short run*
 //! is a shortened run to one cell.
 
+use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns, with_runs};
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, interpreter};
@@ -91,24 +92,25 @@ pub fn seek_violations_together(
         runs.explore();
         let short = runs.short_runs();
         let mut inputs = runs.random_inputs();
-        let mut open: BTreeSet<_> = (0..mutants.len()).collect();
-        let mut misses = vec![0; mutants.len()];
+        // The index of each mutant that is neither caught nor given up, with its number of misses.
+        let mut open: BTreeMap<usize, usize> = inserted((0..mutants.len()).map(|mutant| (mutant, 0)));
 
         for number in 0..SHARED_RUNS * short.len() {
-            let aims: BTreeSet<&CommandId> = inserted(open.iter().flat_map(|mutant| &mutants[*mutant].commands));
+            let aims: BTreeSet<&CommandId> = inserted(open.keys().flat_map(|mutant| &mutants[*mutant].commands));
             let Some(aim) = inputs.random.choice(aims) else { break };
             if runs.evidence.stop().is_some() {
                 break;
             }
 
             let aimed = if number % PLAIN_SHARE == 0 { None } else { runs.aimed_run(*aim, &short, &mut inputs) };
-            let run =
-                aimed.unwrap_or_else(|| runs.extended(short[inputs.random.usize(..short.len())].clone(), &mut inputs));
+            let run = aimed.unwrap_or_else(|| runs.plain_run(&short, &mut inputs));
 
             for mutant in runs.differing(&run, mutants, &open) {
-                misses[mutant] += 1;
-                if is_caught(mutant, &execute(mutant, &run)?) || misses[mutant] == MAX_MISSES {
+                let misses = open[&mutant] + 1;
+                if is_caught(mutant, &execute(mutant, &run)?) || misses == MAX_MISSES {
                     open.remove(&mutant);
+                } else {
+                    open.insert(mutant, misses);
                 }
             }
         }
@@ -126,40 +128,50 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
         runs.evidence.seek_only(&|_| false);
         runs.explore();
 
-        let mut steps = BTreeSet::new();
+        let mut examples = BTreeSet::new();
         let mut ends = Vec::new();
         for run in &runs.corpus.runs_to_new_cells {
             let mut simulation = runs.setting.simulation(run.first);
             for step in &run.steps {
                 if let RunStep::Command(id, input) = step {
-                    steps.insert((simulation.world.clone(), *id, input.clone()));
+                    examples.insert((simulation.world.clone(), *id, input.clone()));
                 }
                 simulation.take(step);
             }
-
             ends.push(simulation.world);
         }
 
-        // No run sends a message to a row that cannot have caused it, but the command has an answer for that too.
-        let input_by_command: BTreeMap<_, _> = inserted(steps.iter().map(|(_, id, input)| (*id, input.clone())));
-        for world in &ends {
-            for (id, input) in &input_by_command {
-                let command = runs.setting.system.command(*id);
-                for row in world.rows(command.entity) {
-                    let mut input = input.clone();
-                    input.0[command.key_input] = Some(row.key.clone());
-                    steps.insert((world.clone(), *id, input));
-                }
-            }
-        }
-        steps.into_iter().collect()
+        add_examples_for_all_rows(runs.setting.system, &ends, &mut examples);
+        examples.into_iter().collect()
     };
     with_runs(&declaration, &Options::default(), &interpreter, collect).unwrap_or_default()
 }
 
+/// Sends each command of the examples to each row of some worlds. No run sends a message to a row that cannot have
+/// caused it, but the command has an answer for that too.
+fn add_examples_for_all_rows(system: &System, worlds: &[World], examples: &mut BTreeSet<(World, CommandId, Input)>) {
+    let input_by_command: BTreeMap<_, _> = inserted(examples.iter().map(|(_, id, input)| (*id, input.clone())));
+    for world in worlds {
+        for (id, input) in &input_by_command {
+            let command = system.command(*id);
+            for row in world.rows(command.entity) {
+                let mut input = input.clone();
+                input.0[command.key_input] = Some(row.key.clone());
+                examples.insert((world.clone(), *id, input));
+            }
+        }
+    }
+}
+
 impl RandomRuns<'_, '_> {
+    /// Adds random steps to one of the short runs.
+    fn plain_run(&mut self, short: &[Run], inputs: &mut RandomInputs<'_>) -> Run {
+        let beginning = short[inputs.random.usize(..short.len())].clone();
+        self.extended(beginning, inputs)
+    }
+
     /// Lists the open mutants that have another result for some command of a run.
-    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &BTreeSet<usize>) -> BTreeSet<usize> {
+    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &BTreeMap<usize, usize>) -> BTreeSet<usize> {
         let mut simulation = self.setting.simulation(run.first);
         let mut found = BTreeSet::new();
         for step in &run.steps {
@@ -167,7 +179,7 @@ impl RandomRuns<'_, '_> {
             if let RunStep::Command(id, input) = step {
                 let result = |system| step_at(system, &simulation.world, *id, input, simulation.now).ok();
                 let declared = std::cell::LazyCell::new(|| result(self.setting.system));
-                let concerned = open.iter().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
+                let concerned = open.keys().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
                 at_this_step.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
             }
             // The results need the world before the step, but count only if the step turns out to be possible.

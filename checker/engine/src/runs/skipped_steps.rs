@@ -55,19 +55,21 @@ impl RandomRuns<'_, '_> {
             Some(_) => input.0[command.key_input].iter().collect(),
             None => before.rows(body.entity).chain(after.world.rows(body.entity)).map(|row| &row.key).collect(),
         };
+        let violating_value = kind == RuleKind::Never;
         for key in keys {
             let old = before.row(body.entity, key);
             let new = after.world.row(body.entity, key);
-            let lacks_value = old.is_none() && reads(body, &Root::Before) || new.is_none() && reads(body, &Root::After);
-            let rule_applies = old.is_some() && new.is_some();
-            if lacks_value || rule_applies {
+            let is_skipped = old.is_none() || new.is_none();
+            let reads_absent_row =
+                (old.is_none() && reads(body, &Root::Before)) || (new.is_none() && reads(body, &Root::After));
+            if !is_skipped || reads_absent_row {
                 continue;
             }
 
             let scope = Scope::step(self.setting.system, &after.world, body.entity, old, new)
                 .with_command(command, input)
                 .at(after.now);
-            if scope.holds(&body.condition).ok() == Some(kind == RuleKind::Never) {
+            if scope.holds(&body.condition).ok() == Some(violating_value) {
                 return Some(format!("{}.{}", command.name, command.outcome(outcome).name));
             }
         }

@@ -32,6 +32,13 @@ pub(crate) fn edit_tenants(system: &System, ty: &Type, value: &mut Value, edit: 
     }
 }
 
+/// Returns the tenant in a value of a type; the last one if it has several.
+pub(crate) fn tenant_in(system: &System, ty: &Type, value: &Value) -> Option<Value> {
+    let mut found = None;
+    edit_tenants(system, ty, &mut value.clone(), &mut |tenant| found = Some(tenant.clone()));
+    found
+}
+
 /// Gives all inputs of a command the tenant of its key, or else the first one, as a server does.
 pub fn share_tenant(system: &System, command: CommandId, input: &mut Input) {
     let command = system.command(command);

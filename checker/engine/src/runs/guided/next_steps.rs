@@ -40,7 +40,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn try_command(&mut self, kept: &Path<'a>, id: CommandId, repeats: NextStepRepeats) {
         let system = self.runs.setting.system;
         // The style needs no undoing, because each random variation begins by drawing a new one.
-        self.inputs.keep_to([id].into_iter());
+        self.inputs.change_style_to_only([id].into_iter());
 
         let mut has_tried_boundaries = false;
         for draw in 0..DRAWS {

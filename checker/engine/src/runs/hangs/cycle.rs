@@ -16,10 +16,8 @@ use super::cone::Cone;
 use crate::rules::row_liveness::covers;
 use crate::simulation::RunStep;
 use crate::state_graph::Cell;
-use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::interpret::{self, Row, World, due_at};
 use selvedge_spec::ir::{Assignment, CommandId, Fairness, ListEdit, Outcome, Path, Root, Slot, Step, ValueExpr};
-use std::cmp::Reverse;
 
 /// The maximum number of rows of a cycle about which the solver is asked.
 const MAX_ASKED_ROWS: usize = 8;
@@ -153,7 +151,7 @@ impl HangSearch<'_, '_, '_> {
         world.put(self.rule.entity, row.clone());
 
         let mut result = Enabledness::Disabled;
-        for (id, named) in fair.commands() {
+        for (id, fair_outcome) in fair.commands() {
             let command = system.command(id);
             if command.entity != self.rule.entity || !cone.is_affected_by(command, row.state) {
                 continue;
@@ -163,11 +161,7 @@ impl HangSearch<'_, '_, '_> {
             if !listed.is_complete {
                 result = Enabledness::Unknown;
             }
-            let mut inputs: Vec<_> = listed.inputs.iter().collect();
-            if self.prefers_large_inputs {
-                sort_by_key(&mut inputs, |input| Reverse(*input));
-            }
-            for input in inputs {
+            for input in listed.in_order(self.input_order) {
                 self.work += 1;
                 let mut input = input.clone();
                 input.0[command.key_input] = Some(row.key.clone());
@@ -178,9 +172,9 @@ impl HangSearch<'_, '_, '_> {
                 };
                 let mut after = world.clone();
                 interpret::apply(&mut after, &step);
-                let is_changed =
-                    after.row(command.entity, &row.key).map(|it| cone.part_of(it)) != Some(cone.part_of(row));
-                if is_changed && named.is_none_or(|named| named == step.outcome) {
+                let keeps_cone =
+                    after.row(command.entity, &row.key).is_some_and(|new| cone.part_of(new) == cone.part_of(row));
+                if !keeps_cone && fair_outcome.is_none_or(|only| only == step.outcome) {
                     return Enabledness::EnabledBy(RunStep::Command(id, input));
                 }
             }

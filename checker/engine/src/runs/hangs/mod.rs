@@ -6,7 +6,7 @@
 //! | module | job |
 //! |---|---|
 //! | `walk` | a run with one row, and the commands that it may use |
-//! | `stems` | runs that end while the row waits |
+//! | `stems`, `boundary_stems`, `random_stems` | runs that end while the row waits |
 //! | `values` | the inputs to try |
 //! | `rounds`, `tail`, `cycle_finder` | repeat a few commands after a stem, record the rows, and notice when they repeat |
 //! | `cycle`, `cone` | tell whether a cycle is fair, and which fields it may ignore |
@@ -16,9 +16,11 @@
 //!
 //! The world has one row, and no command relates it to another. So that row's commands are all that fairness can ask for.
 
+mod boundary_stems;
 mod cone;
 mod cycle;
 mod cycle_finder;
+mod random_stems;
 mod rounds;
 mod stems;
 mod tail;
@@ -32,12 +34,13 @@ use crate::evidence::Hang;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::Run;
-use crate::state_graph::Cell;
 use crate::support::numbers::plural;
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{CommandId, Fairness, FieldId, StateId};
-use std::collections::{BTreeMap, BTreeSet};
-use values::Values;
+use std::collections::BTreeSet;
+use traps::TrapTries;
+use values::{InputOrder, Values};
+use walk::RowWalk;
 
 /// The extent of a search.
 #[derive(Clone, Copy, PartialEq)]
@@ -72,14 +75,13 @@ struct HangSearch<'s, 'e, 'a> {
     commands: BTreeSet<CommandId>,
     values: Values,
     inputs: RandomInputs<'a>,
-    /// True while fair commands get the largest listed input that enables them, and not the smallest. `try_at_random`
-    /// flips it before each attempt.
-    prefers_large_inputs: bool,
+    /// The order in which the inputs of a fair command are tried. Random attempts take both in turn: with one byte at a
+    /// time, the rounds would end long before a window of 65,535 is used up.
+    input_order: InputOrder,
     /// The number of steps taken so far.
     work: usize,
     effort: HangEffort,
-    /// The number of runs that the solver has tested for a trap, by the cells of their last steps.
-    trap_tries: BTreeMap<BTreeSet<Cell>, usize>,
+    trap_tries: TrapTries,
 }
 
 impl<'a> RandomRuns<'_, 'a> {
@@ -121,10 +123,10 @@ impl<'a> RandomRuns<'_, 'a> {
             commands,
             values,
             inputs,
-            prefers_large_inputs: false,
+            input_order: InputOrder::AsListed,
             work: 0,
             effort,
-            trap_tries: BTreeMap::new(),
+            trap_tries: TrapTries::default(),
         };
 
         let Some(hang) = search.run(suspects) else {
@@ -146,27 +148,32 @@ impl<'a> RandomRuns<'_, 'a> {
     }
 }
 
-impl HangSearch<'_, '_, '_> {
+impl<'a> HangSearch<'_, '_, 'a> {
     /// Tries ever more stems: known runs with other numbers, random variations, runs that use something up, and last those
     /// of the swarm.
     fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
+        let budget = self.effort.steps();
         let mut stems = self.first_stems(suspects);
-        if let Some(hang) = self.try_each_value(&stems) {
+        if let Some(hang) = self.try_each_value(&stems, budget / 2) {
             return Some(hang);
         }
-        if self.effort == HangEffort::Full {
-            stems.extend(self.stems_at_limits());
-        }
-        let hang = self.try_at_random(&mut stems, self.effort.steps());
-        if hang.is_some() || self.effort != HangEffort::Full {
-            return hang;
+        if self.effort != HangEffort::Full {
+            return self.try_at_random(&mut stems, budget);
         }
 
-        let further_work = self.effort.steps() / 4;
-        let mut exhausted = self.exhausted_stems(&stems, self.work + further_work);
-        let hang =
-            if exhausted.is_empty() { None } else { self.try_at_random(&mut exhausted, self.work + further_work) };
-        hang.or_else(|| self.try_dead_ends())
+        stems.extend(self.stems_at_limits());
+        self.try_at_random(&mut stems, budget)
+            .or_else(|| self.try_exhausted_stems(&stems, budget / 4))
+            .or_else(|| self.try_dead_ends())
+    }
+
+    /// Spends some further work on runs that use something up after the stems, and as much on their variations.
+    fn try_exhausted_stems(&mut self, stems: &[RowWalk<'a>], further_work: usize) -> Option<Hang> {
+        let mut exhausted = self.exhausted_stems(stems, self.work + further_work);
+        if exhausted.is_empty() {
+            return None;
+        }
+        self.try_at_random(&mut exhausted, self.work + further_work)
     }
 
     fn has_budget(&self, most: usize) -> bool {

@@ -14,7 +14,7 @@
 use super::cone::Cone;
 use super::cycle::CycleFairness;
 use super::cycle_finder::CycleFinder;
-use super::tail::Tail;
+use super::tail::{Tail, WaitEnded};
 use super::walk::RowWalk;
 use super::{HangEffort, HangSearch};
 use crate::evidence::{Hang, HangEnd};
@@ -27,6 +27,15 @@ const MAX_ROUNDS: usize = 600;
 
 /// The maximum number of commands that join a round.
 const MAX_OWED: usize = 8;
+
+/// The fields that have to repeat in a cycle.
+#[derive(Clone, Copy)]
+pub(super) enum RepeatedFields {
+    /// Those that decide whether the row keeps waiting.
+    Influential,
+    /// All of them, since a step that changes any field can satisfy fairness.
+    All,
+}
 
 /// The reason for which the repetition of a round has ended.
 enum RoundsEnd {
@@ -42,13 +51,17 @@ enum RoundsEnd {
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Seeks a hang that repeats `round`, and the commands that fairness adds, after a stem. The cone has at least
-    /// `fields`.
+    /// Seeks a hang that repeats only the commands that fairness asks for after a stem.
+    pub(super) fn hang_with_fair_commands(&mut self, stem: &RowWalk<'a>) -> Option<Hang> {
+        self.hang_after(stem, Vec::new(), RepeatedFields::Influential)
+    }
+
+    /// Seeks a hang that repeats `round`, and the commands that fairness adds, after a stem.
     pub(super) fn hang_after(
         &mut self,
         stem: &RowWalk<'a>,
         mut round: Vec<RunStep>,
-        fields: &BTreeSet<FieldId>,
+        fields: RepeatedFields,
     ) -> Option<Hang> {
         let has_only_fair_commands = round.is_empty();
         let mut tail = Tail::after(stem)?;
@@ -75,9 +88,9 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 
     /// Appends rounds to the tail until the cone of the row at the start of a round repeats.
-    fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: &BTreeSet<FieldId>) -> RoundsEnd {
+    fn repeat(&mut self, tail: &mut Tail<'a>, round: &[RunStep], fields: RepeatedFields) -> RoundsEnd {
         let mut states = BTreeSet::from([tail.rows[tail.last_index()].state]);
-        let Some(cone) = self.cone(round, &states, fields.clone()) else { return RoundsEnd::DependsOnClock };
+        let Some(cone) = self.cone(round, &states, fields) else { return RoundsEnd::DependsOnClock };
         let mut finder = CycleFinder::new(cone);
 
         for _ in 0..MAX_ROUNDS {
@@ -85,7 +98,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
             if let Some(start) = finder.begin_round(&tail.rows, round_start) {
                 return RoundsEnd::Cycle { start, cone: finder.into_cone() };
             }
-            if round.iter().try_for_each(|step| self.take_in_tail(tail, step)).is_none() {
+            if let Err(WaitEnded) = self.take_in_tail(tail, round) {
                 return RoundsEnd::StopsWaiting;
             }
 
@@ -93,20 +106,24 @@ impl<'a> HangSearch<'_, '_, 'a> {
             let known_states = states.len();
             states.extend(tail.rows[round_start..].iter().map(|row| row.state));
             if states.len() > known_states {
-                let Some(cone) = self.cone(round, &states, fields.clone()) else { return RoundsEnd::DependsOnClock };
+                let Some(cone) = self.cone(round, &states, fields) else { return RoundsEnd::DependsOnClock };
                 finder.replace_cone(cone);
             }
         }
         RoundsEnd::OutOfRounds
     }
 
-    /// Returns the cone of a row that gets a round and the fair commands in some states. It has at least `fields`.
-    /// Returns `None` if the clock has an influence.
-    fn cone(&self, round: &[RunStep], states: &BTreeSet<StateId>, fields: BTreeSet<FieldId>) -> Option<Cone> {
+    /// Returns the cone of a row that gets a round and the fair commands in some states; `None` if the clock has an
+    /// influence.
+    fn cone(&self, round: &[RunStep], states: &BTreeSet<StateId>, fields: RepeatedFields) -> Option<Cone> {
         let mut commands = self.rule.fair_commands();
-        commands
-            .extend(round.iter().filter_map(|step| if let RunStep::Command(id, _) = step { Some(*id) } else { None }));
-        Cone::new(self.rule, &commands, states, fields)
+        commands.extend(round.iter().filter_map(RunStep::command));
+
+        let further_fields = match fields {
+            RepeatedFields::Influential => BTreeSet::new(),
+            RepeatedFields::All => (0..self.rule.system.entity(self.rule.entity).fields.len()).map(FieldId).collect(),
+        };
+        Cone::new(self.rule, &commands, states, further_fields)
     }
 
     /// Builds the hang whose cycle begins at the row `start`. It is exact if the cycle also closes, and is fair, with
@@ -114,7 +131,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     fn hang_with_cycle(&mut self, tail: &Tail<'a>, start: usize, round: &[RunStep], cone: Cone) -> Hang {
         let cycle = tail.cycle_from(start);
         let states = cycle.rows.iter().map(|row| row.state).collect();
-        let whole = self.cone(round, &states, (0..cycle.rows[0].fields.len()).map(FieldId).collect());
+        let whole = self.cone(round, &states, RepeatedFields::All);
         let is_exact = cycle.rows.first() == cycle.rows.last()
             && whole.is_some_and(|whole| matches!(self.fairness_of(cycle, &whole), CycleFairness::Fair));
 

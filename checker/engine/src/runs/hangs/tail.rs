@@ -8,6 +8,9 @@ use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::Row;
 
+/// The row has met its goal, or is deleted. Its tail is of no further use.
+pub(super) struct WaitEnded;
+
 pub(super) struct Tail<'a> {
     /// The whole run, including the stem.
     pub(super) walk: RowWalk<'a>,
@@ -35,7 +38,8 @@ impl<'a> Tail<'a> {
 
     /// Returns the number of steps of the walk before the row with an index.
     pub(super) fn steps_before(&self, index: usize) -> usize {
-        self.walk.steps.len() - self.cells.len() + index
+        let steps_of_stem = self.walk.steps.len() - self.cells.len();
+        steps_of_stem + index
     }
 
     pub(super) fn cycle_from(&self, start: usize) -> Cycle<'_> {
@@ -44,20 +48,21 @@ impl<'a> Tail<'a> {
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Takes a step, and records it unless it changes nothing. Returns `Some` in both cases, as long as the row still
-    /// waits. `None` means that the wait has ended, so that a caller can leave with `?`.
-    pub(super) fn take_in_tail(&mut self, tail: &mut Tail<'a>, step: &RunStep) -> Option<()> {
-        let has_changed = self.take(&mut tail.walk, step);
-        if !has_changed {
-            return Some(());
-        }
-        if !tail.walk.waits {
-            return None;
-        }
+    /// Takes some steps while the row waits, and records those that change something.
+    pub(super) fn take_in_tail(&mut self, tail: &mut Tail<'a>, steps: &[RunStep]) -> Result<(), WaitEnded> {
+        for step in steps {
+            let has_effect = self.take(&mut tail.walk, step);
+            if !has_effect {
+                continue;
+            }
 
-        tail.rows.push(tail.walk.row()?.clone());
-        tail.cells.push(tail.walk.last_cell);
-        Some(())
+            match tail.walk.row() {
+                Some(row) if tail.walk.waits => tail.rows.push(row.clone()),
+                Some(_) | None => return Err(WaitEnded),
+            }
+            tail.cells.push(tail.walk.last_cell);
+        }
+        Ok(())
     }
 
     /// Returns a short run after which the row waits, and equals `tail.rows[index]`.

@@ -5,11 +5,12 @@
 //! step.
 
 use super::HangSearch;
-use super::tail::Tail;
+use super::tail::{Tail, WaitEnded};
 use crate::evidence::{Hang, HangEnd};
 use crate::simulation::RunStep;
+use crate::state_graph::Cell;
 use selvedge_spec::internal::places::number;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of rounds with a wait.
 const MAX_TIMED_ROUNDS: usize = 40;
@@ -26,18 +27,36 @@ const MAX_TRAP_TRIES: usize = 4;
 /// The maximum number of runs that the solver tests for a trap.
 const MAX_TRAPS: usize = 16;
 
+/// The number of runs that the solver has tested for a trap, by the cells of their last steps.
+#[derive(Default)]
+pub(super) struct TrapTries(BTreeMap<BTreeSet<Cell>, usize>);
+
+impl TrapTries {
+    /// Counts a test of a tail. Returns false if there have been too many, of similar tails or in all.
+    fn take_one_for(&mut self, tail: &Tail<'_>) -> bool {
+        let total: usize = self.0.values().sum();
+        let last_cells = tail.cells.iter().rev().take(COMPARED_STEPS).flatten().copied().collect();
+        let similar = self.0.entry(last_cells).or_default();
+        if total >= MAX_TRAPS || *similar >= MAX_TRAP_TRIES {
+            return false;
+        }
+
+        *similar += 1;
+        true
+    }
+}
+
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Seeks a trap after a tail of fair commands. If the declaration uses time, its timers first get their chance.
     pub(super) fn seek_trap(&mut self, mut tail: Tail<'a>) -> Option<Hang> {
         if self.runs.setting.uses_time {
-            self.let_time_pass(&mut tail)?;
+            self.let_time_pass(&mut tail).ok()?;
         }
         self.hang_with_trap(&tail)
     }
 
-    /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration. Returns
-    /// `None` if the row no longer waits.
-    fn let_time_pass(&mut self, tail: &mut Tail<'a>) -> Option<()> {
+    /// Repeats the timers and the fair commands, each round after the next deadline or the longest duration.
+    fn let_time_pass(&mut self, tail: &mut Tail<'a>) -> Result<(), WaitEnded> {
         // One input for each command is enough, since these rounds only suggest a trap. The solver tests it for all inputs.
         let round: Vec<_> = self
             .values
@@ -51,21 +70,17 @@ impl<'a> HangSearch<'_, '_, 'a> {
         for _ in 0..MAX_TIMED_ROUNDS {
             let end = &tail.walk.end;
             let wait = end.timers().map(|(_, due)| due - end.now).min().unwrap_or(longest);
-            self.take_in_tail(tail, &RunStep::Wait(wait))?;
-            round.iter().try_for_each(|step| self.take_in_tail(tail, step))?;
+            self.take_in_tail(tail, &[RunStep::Wait(wait)])?;
+            self.take_in_tail(tail, &round)?;
         }
-        Some(())
+        Ok(())
     }
 
     /// Asks the solver whether the rows of a tail lie in a trap, unless it has been asked too often.
     fn hang_with_trap(&mut self, tail: &Tail<'a>) -> Option<Hang> {
-        let last_cells = tail.cells.iter().rev().take(COMPARED_STEPS).flatten().copied().collect();
-        let is_worn_out = self.trap_tries.values().sum::<usize>() >= MAX_TRAPS;
-        let tries = self.trap_tries.entry(last_cells).or_default();
-        if is_worn_out || *tries >= MAX_TRAP_TRIES {
+        if !self.trap_tries.take_one_for(tail) {
             return None;
         }
-        *tries += 1;
 
         // The first rows may be on their way into the trap, and have other values. So the second half of the rows
         // is tried alone too.

@@ -5,11 +5,12 @@
 //! left out.
 
 use crate::rules::row_liveness::RowLiveness;
-use selvedge_spec::internal::operands;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
+use selvedge_spec::internal::{operands, sort_by_key};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{Command, CommandId, Expr, Root, Slot, Step, System};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of inputs of a command that are listed.
@@ -27,6 +28,53 @@ pub(super) struct ListedInputs {
     pub(super) inputs: Vec<Input>,
     /// True if every input that is not listed has the same effect on a row as some listed one.
     pub(super) is_complete: bool,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum InputOrder {
+    /// Small numbers come first.
+    AsListed,
+    LargestFirst,
+}
+
+impl InputOrder {
+    pub(super) fn reversed(self) -> Self {
+        match self {
+            Self::AsListed => Self::LargestFirst,
+            Self::LargestFirst => Self::AsListed,
+        }
+    }
+}
+
+impl ListedInputs {
+    pub(super) fn in_order(&self, order: InputOrder) -> Vec<&Input> {
+        let mut inputs: Vec<_> = self.inputs.iter().collect();
+        if order == InputOrder::LargestFirst {
+            sort_by_key(&mut inputs, |input| Reverse(*input));
+        }
+        inputs
+    }
+
+    /// Combines each listed input with each value of one more field, and keeps the first [`MAX_INPUTS`] results.
+    fn extended_by(self, field: &FieldValues) -> Self {
+        let mut inputs = Vec::new();
+        for Input(earlier) in &self.inputs {
+            for value in &field.values {
+                inputs.push(Input(earlier.iter().chain([value]).cloned().collect()));
+            }
+        }
+
+        let is_complete = self.is_complete && field.is_complete && inputs.len() <= MAX_INPUTS;
+        inputs.truncate(MAX_INPUTS);
+        Self { inputs, is_complete }
+    }
+}
+
+/// Some values for one field of a command's input.
+struct FieldValues {
+    values: Vec<Option<Value>>,
+    /// True if no value that matters is left out.
+    is_complete: bool,
 }
 
 impl Values {
@@ -60,56 +108,59 @@ impl Values {
         all.filter(|number| (low..=high).contains(number) && seen.insert(*number)).collect()
     }
 
-    /// Lists combinations of values for the inputs of a command. An input that cannot affect the row gets one value.
+    /// Lists combinations of values for the inputs of a command.
     fn list_inputs(&self, system: &System, command: &Command) -> ListedInputs {
         let mut listed = ListedInputs { inputs: vec![Input(Vec::new())], is_complete: true };
-        for (index, input) in command.inputs.iter().enumerate() {
-            let (sort, (low, high)) = sort_of(system, &input.ty);
+        for index in 0..command.inputs.len() {
             let room = MAX_INPUTS / listed.inputs.len();
-            let is_small =
-                matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int) && high - low < room as i128;
-
-            let mut values: Vec<_> = if index == command.key_input || !affects_row(command, index) {
-                vec![Some(nth(system, &input.ty, 0))]
-            } else if is_small {
-                (low..=high).map(|number| Some(sort.value(number))).collect()
-            } else {
-                listed.is_complete = false;
-                let numbers = self.numbers_for(system, command, index).into_iter().map(|number| sort.value(number));
-                numbers.chain((0..2).map(|seed| nth(system, &input.ty, seed))).take(room.max(2)).map(Some).collect()
-            };
-            if input.optional && affects_row(command, index) {
-                values.push(None);
-            }
-
-            let longer = |Input(first): &Input| -> Vec<_> {
-                values.iter().map(|value| Input([first.as_slice(), std::slice::from_ref(value)].concat())).collect()
-            };
-            listed.inputs = listed.inputs.iter().flat_map(longer).collect();
-            listed.is_complete &= listed.inputs.len() <= MAX_INPUTS;
-            listed.inputs.truncate(MAX_INPUTS);
+            listed = listed.extended_by(&self.field_values(system, command, index, room));
         }
         listed
     }
+
+    /// Lists about `room` values for the input with an index. One that cannot affect the row gets a single value.
+    fn field_values(&self, system: &System, command: &Command, index: usize, room: usize) -> FieldValues {
+        let input = &command.inputs[index];
+        let matters = affects_row(command, index);
+        let (sort, (low, high)) = sort_of(system, &input.ty);
+        let all_fit = matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int) && high - low < room as i128;
+
+        let mut field = if index == command.key_input || !matters {
+            FieldValues { values: vec![Some(nth(system, &input.ty, 0))], is_complete: true }
+        } else if all_fit {
+            FieldValues { values: (low..=high).map(|number| Some(sort.value(number))).collect(), is_complete: true }
+        } else {
+            let boundaries = self.numbers_for(system, command, index).into_iter().map(|number| sort.value(number));
+            let samples = (0..2).map(|seed| nth(system, &input.ty, seed));
+            FieldValues { values: boundaries.chain(samples).take(room.max(2)).map(Some).collect(), is_complete: false }
+        };
+        if input.optional && matters {
+            field.values.push(None);
+        }
+        field
+    }
+}
+
+/// Lists the guards of a command, and the operands of its assignments.
+fn deciding_expressions(command: &Command) -> impl Iterator<Item = Expr> {
+    command.outcomes.iter().flat_map(|outcome| {
+        let stored = outcome.sets.iter().flat_map(|set| operands(&set.value));
+        stored.chain(outcome.guard.clone())
+    })
 }
 
 /// Returns true if a guard or an assignment reads an input.
 fn affects_row(command: &Command, index: usize) -> bool {
-    command.outcomes.iter().any(|outcome| {
-        let stored = outcome.sets.iter().flat_map(|set| operands(&set.value));
-        stored.chain(outcome.guard.clone()).any(|expr| inputs_of(&expr).contains(&index))
-    })
+    deciding_expressions(command).any(|expr| inputs_of(&expr).contains(&index))
 }
 
 /// Returns true if the key of a row can influence what a command does to it.
 pub(super) fn reads_key(command: &Command) -> bool {
-    let mut reads = affects_row(command, command.key_input);
-    for outcome in &command.outcomes {
-        for expr in outcome.sets.iter().flat_map(|set| operands(&set.value)).chain(outcome.guard.clone()) {
-            expr.visit_paths(&mut |path| reads |= path.steps.first() == Some(&Step::Slot(Slot::Key)));
-        }
+    let mut reads_stored_key = false;
+    for expr in deciding_expressions(command) {
+        expr.visit_paths(&mut |path| reads_stored_key |= path.steps.first() == Some(&Step::Slot(Slot::Key)));
     }
-    reads
+    reads_stored_key || affects_row(command, command.key_input)
 }
 
 /// Lists the inputs that an expression reads.

@@ -12,11 +12,15 @@
 //!
 //! A *goal* is a path that the report still lacks. Niches whose margin occurs in a goal are chosen more often.
 
+use super::margin_values::{MarginValues, SignPattern};
 use super::margins::Margins;
-use super::program::{TimedRow, state_index};
-use crate::support::fast_map::{Set, hash};
+use super::paths::RowAddress;
+use super::timed_row::TimedRow;
+use crate::runs::odds::Odds;
+use crate::support::fast_map::Set;
 use crate::support::random::Rng;
 use selvedge_spec::internal::sort_by_key;
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// Negative, zero and positive.
@@ -31,6 +35,12 @@ pub(super) struct ArchivedRow {
     /// The number of commands since the first world.
     pub(super) length: usize,
     pub(super) origin: RowOrigin,
+}
+
+impl ArchivedRow {
+    pub(super) fn address(&self) -> RowAddress {
+        RowAddress { origin: self.origin, length: self.length }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -51,63 +61,73 @@ struct Niche {
     uses: usize,
 }
 
-/// The margins of the row of a rollout.
-pub(super) struct MarginValues {
-    pub(super) values: Vec<i64>,
-    state: usize,
-    /// The exclusive or of [`part_of_pattern`] for all margins.
-    pattern: u64,
-}
-
-impl MarginValues {
-    pub(super) fn of(margins: &Margins, timed: &TimedRow) -> Self {
-        let values: Vec<_> = (0..margins.count()).map(|margin| margins.value(margin, timed)).collect();
-        let pattern = values.iter().enumerate().fold(0, |all, (margin, value)| all ^ part_of_pattern(margin, *value));
-        Self { values, state: state_index(timed.state()), pattern }
-    }
-
-    pub(super) fn update(&mut self, margins: &Margins, changed: &[usize], timed: &TimedRow) {
-        self.state = state_index(timed.state());
-        for margin in changed.iter().copied() {
-            let value = margins.value(margin, timed);
-            self.pattern ^= part_of_pattern(margin, self.values[margin]) ^ part_of_pattern(margin, value);
-            self.values[margin] = value;
+impl Niche {
+    fn replace_nearest(&mut self, row: Rc<ArchivedRow>, distance: u64) {
+        // A counter that creeps towards the end of its type must not get all rollouts.
+        let is_in_reach = distance < u16::MAX.into();
+        if distance < self.distance && is_in_reach {
+            self.uses = 0;
         }
-    }
-
-    /// Returns the index of the niche to which the row belongs for a margin.
-    fn niche(&self, margin: usize) -> usize {
-        let sign = usize::from(self.values[margin] >= 0) + usize::from(self.values[margin] > 0);
-        (self.state * self.values.len() + margin) * SIGNS + sign
+        self.nearest = row;
+        self.distance = distance;
     }
 }
 
-/// Faults are often off by one, so the values next to 0 count as signs of their own.
-fn part_of_pattern(margin: usize, value: i64) -> u64 {
-    hash((margin, value.clamp(-2, 2)))
-}
-
-pub(super) struct RowArchive {
-    /// Indexed by [`MarginValues::niche`].
+/// One niche for each state, margin and sign.
+struct NicheTable {
+    margin_count: usize,
+    /// Indexed by [`Self::index`]. A niche is `None` until a row belongs to it.
     niches: Vec<Option<Niche>>,
+}
+
+impl NicheTable {
+    fn new(state_count: usize, margin_count: usize) -> Self {
+        let size = state_count * margin_count * SIGNS;
+        Self { margin_count, niches: std::iter::repeat_with(|| None).take(size).collect() }
+    }
+
+    /// Returns the index of the niche to which a row belongs for a margin.
+    fn index(&self, measured: &MarginValues, margin: usize) -> usize {
+        let sign = match measured.values[margin].cmp(&0) {
+            Ordering::Less => 0,
+            Ordering::Equal => 1,
+            Ordering::Greater => 2,
+        };
+        (measured.state() * self.margin_count + margin) * SIGNS + sign
+    }
+
+    /// Returns a niche that has a row.
+    fn filled(&self, index: usize) -> &Niche {
+        self.niches[index].as_ref().expect("the niche has a row")
+    }
+
+    fn filled_mut(&mut self, index: usize) -> &mut Niche {
+        self.niches[index].as_mut().expect("the niche has a row")
+    }
+
+    fn iter(&self) -> impl Iterator<Item = &Niche> {
+        self.niches.iter().flatten()
+    }
+}
+
+pub(super) struct RowArchive<'p> {
+    margins: &'p Margins,
+    table: NicheTable,
     /// The indices of the niches that have a row.
     filled: Vec<usize>,
     /// Those among them whose margin occurs in a goal.
     filled_for_goals: Vec<usize>,
-    /// The margins below this index occur in the goals.
-    margins_of_goals: usize,
-    /// The state and the hash of each pattern so far.
-    patterns: Set<(usize, u64)>,
+    seen_patterns: Set<SignPattern>,
 }
 
-impl RowArchive {
-    pub(super) fn new(state_count: usize, margins: &Margins) -> Self {
+impl<'p> RowArchive<'p> {
+    pub(super) fn new(state_count: usize, margins: &'p Margins) -> Self {
         Self {
-            niches: std::iter::repeat_with(|| None).take(state_count * margins.count() * SIGNS).collect(),
+            margins,
+            table: NicheTable::new(state_count, margins.count()),
             filled: Vec::new(),
             filled_for_goals: Vec::new(),
-            margins_of_goals: margins.of_goals,
-            patterns: Set::default(),
+            seen_patterns: Set::default(),
         }
     }
 
@@ -119,84 +139,83 @@ impl RowArchive {
         origin: RowOrigin,
         measured: &MarginValues,
     ) -> bool {
-        let is_new = self.patterns.insert((measured.state, measured.pattern));
-        let all = 0..measured.values.len();
-        if !is_new && !all.clone().any(|margin| self.is_best(measured, margin, length)) {
+        let has_new_pattern = self.seen_patterns.insert(measured.pattern());
+        let margins = 0..self.margins.count();
+        if !has_new_pattern && !margins.clone().any(|margin| self.is_best(measured, margin, length)) {
             return false;
         }
 
         let row = Rc::new(ArchivedRow { timed: timed.clone(), length, origin });
-        for margin in all {
-            if self.is_best(measured, margin, row.length) {
+        for margin in margins {
+            if self.is_best(measured, margin, length) {
                 self.keep_as_nearest(measured, margin, &row);
             }
         }
-        if is_new {
-            self.keep_for_pattern(measured, &row);
+        if has_new_pattern {
+            self.keep_for_pattern(measured, row);
         }
         true
     }
 
     /// Returns true if a row is nearer to a boundary than the one in its niche, or as near with a shorter path.
     fn is_best(&self, measured: &MarginValues, margin: usize, length: usize) -> bool {
-        let distance = measured.values[margin].unsigned_abs();
-        self.niches[measured.niche(margin)]
-            .as_ref()
-            .is_none_or(|it| (distance, length) < (it.distance, it.nearest.length))
+        match &self.table.niches[self.table.index(measured, margin)] {
+            Some(niche) => (measured.distance(margin), length) < (niche.distance, niche.nearest.length),
+            None => true,
+        }
     }
 
     fn keep_as_nearest(&mut self, measured: &MarginValues, margin: usize, row: &Rc<ArchivedRow>) {
-        let index = measured.niche(margin);
-        let distance = measured.values[margin].unsigned_abs();
-        let Some(niche) = &mut self.niches[index] else {
-            self.niches[index] = Some(Niche { nearest: Rc::clone(row), distance, of_patterns: Vec::new(), uses: 0 });
-            self.filled.push(index);
-            self.filled_for_goals.extend((margin < self.margins_of_goals).then_some(index));
-            return;
-        };
-
-        // A counter that creeps towards the end of its type must not get all rollouts.
-        if distance < niche.distance && distance < u16::MAX.into() {
-            niche.uses = 0;
+        let index = self.table.index(measured, margin);
+        let distance = measured.distance(margin);
+        match &mut self.table.niches[index] {
+            Some(niche) => niche.replace_nearest(Rc::clone(row), distance),
+            empty @ None => {
+                *empty = Some(Niche { nearest: Rc::clone(row), distance, of_patterns: Vec::new(), uses: 0 });
+                self.filled.push(index);
+                if self.margins.is_of_goal(margin) {
+                    self.filled_for_goals.push(index);
+                }
+            }
         }
-        niche.nearest = Rc::clone(row);
-        niche.distance = distance;
     }
 
-    fn keep_for_pattern(&mut self, measured: &MarginValues, row: &Rc<ArchivedRow>) {
-        let indices = (0..measured.values.len()).map(|margin| measured.niche(margin));
-        let emptiest = indices.min_by_key(|index| self.niches[*index].as_ref().map(|niche| niche.of_patterns.len()));
-        if let Some(niche) = emptiest.and_then(|index| self.niches[index].as_mut()) {
-            if niche.of_patterns.len() == MAX_PATTERNS {
-                niche.of_patterns.remove(0);
-            }
-            niche.of_patterns.push(Rc::clone(row));
+    /// Adds a row to the emptiest of its niches. All of them are filled, since the row was the best of any empty one.
+    fn keep_for_pattern(&mut self, measured: &MarginValues, row: Rc<ArchivedRow>) {
+        let indices = (0..self.margins.count()).map(|margin| self.table.index(measured, margin));
+        let Some(emptiest) = indices.min_by_key(|index| self.table.filled(*index).of_patterns.len()) else { return };
+
+        let rows = &mut self.table.filled_mut(emptiest).of_patterns;
+        if rows.len() == MAX_PATTERNS {
+            rows.remove(0);
         }
+        rows.push(row);
     }
 
     /// Chooses a row from the less used of two random niches. One time in three, both are niches of goals.
     pub(super) fn choose(&mut self, random: &mut Rng) -> Option<Rc<ArchivedRow>> {
-        let is_for_goal = random.u8(..3) == 0 && !self.filled_for_goals.is_empty();
-        let filled = if is_for_goal { &self.filled_for_goals } else { &self.filled };
-        let drawn = [*random.choice(filled)?, *random.choice(filled)?];
-        let index = drawn.into_iter().min_by_key(|index| self.niches[*index].as_ref().map(|niche| niche.uses))?;
+        let is_for_goal = random.one_in(3) && !self.filled_for_goals.is_empty();
+        let candidates = if is_for_goal { &self.filled_for_goals } else { &self.filled };
+        let first = *random.choice(candidates)?;
+        let second = *random.choice(candidates)?;
+        let less_used = std::cmp::min_by_key(first, second, |index| self.table.filled(*index).uses);
 
-        let niche = self.niches[index].as_mut()?;
+        let niche = self.table.filled_mut(less_used);
         niche.uses += 1;
         let of_pattern = if random.bool() { random.choice(&niche.of_patterns) } else { None };
         Some(Rc::clone(of_pattern.unwrap_or(&niche.nearest)))
     }
 
     pub(super) fn nearest_rows(&self) -> Vec<Rc<ArchivedRow>> {
-        by_length(self.niches.iter().flatten().map(|niche| &niche.nearest))
+        by_length(self.table.iter().map(|niche| &niche.nearest))
     }
 
     pub(super) fn rows_nearest_to_goals(&self) -> Vec<Rc<ArchivedRow>> {
-        by_length(self.filled_for_goals.iter().flat_map(|index| &self.niches[*index]).map(|niche| &niche.nearest))
+        by_length(self.filled_for_goals.iter().map(|index| &self.table.filled(*index).nearest))
     }
 
     pub(super) fn rows(&self) -> Vec<Rc<ArchivedRow>> {
-        by_length(self.niches.iter().flatten().flat_map(|niche| niche.of_patterns.iter().chain([&niche.nearest])))
+        by_length(self.table.iter().flat_map(|niche| niche.of_patterns.iter().chain([&niche.nearest])))
     }
 }
 

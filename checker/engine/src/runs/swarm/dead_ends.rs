@@ -8,9 +8,12 @@
 //! *archive* keeps the rows with the smallest margins. A row *waits* from the step at which it meets the rule's premise
 //! until it meets its goal.
 
-use super::archive::{ArchivedRow, MarginValues, RowOrigin};
+use super::archive::ArchivedRow;
+use super::margin_values::MarginValues;
 use super::margins::Margins;
-use super::program::{RowProgram, TimedRow};
+use super::paths::RowAddress;
+use super::program::RowProgram;
+use super::timed_row::TimedRow;
 use super::{RolloutPlan, Swarm, SwarmPurpose};
 use crate::evidence::PathGoal;
 use crate::rules::row_liveness::RowLiveness;
@@ -83,8 +86,8 @@ impl Swarm<'_, '_, '_> {
         }
 
         // A rollout does not store its steps, so `run_to` lists them by repeating the plan.
-        self.plans.push(plan);
-        self.run_to(RowOrigin::Rollout(self.plans.len() - 1), length_at_last_news)
+        let origin = self.store_plan(plan);
+        self.run_to(RowAddress { origin, length: length_at_last_news })
     }
 }
 

@@ -9,23 +9,50 @@
 //! result.
 
 use super::archive::{ArchivedRow, RowOrigin};
+use super::paths::RowAddress;
+use super::policy::Dice;
 use super::program::RowTransition;
-use super::rollout::Rollout;
+use super::rollout::{Rollout, RolloutStep};
 use super::{Swarm, WORK_PER_TRANSITION};
 use crate::evidence::PathGoal;
 use crate::runs::targets::MAX_HITS;
 use crate::runs::{FOUND_BY_RUN, MAX_COUNTEREXAMPLE_STEPS, MAX_SHORT_PATH_STEPS};
 use crate::simulation::Run;
+use std::collections::BTreeMap;
 
-/// A path that seems to reach a goal: the path to a row, and one more command.
+/// The goals that a swarm still seeks.
+#[derive(Default)]
+pub(super) struct OpenGoals {
+    /// For each, the number of paths that have seemed to reach it, but did not.
+    false_alarms: BTreeMap<PathGoal, usize>,
+}
+
+impl OpenGoals {
+    pub(super) fn new(goals: impl Iterator<Item = PathGoal>) -> Self {
+        Self { false_alarms: goals.map(|goal| (goal, 0)).collect() }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.false_alarms.is_empty()
+    }
+
+    fn contains(&self, goal: PathGoal) -> bool {
+        self.false_alarms.contains_key(&goal)
+    }
+
+    /// Notes that a path was executed for the goal `tried`. Keeps only the goals that the report is `still_lacking`, and
+    /// gives up one after [`MAX_HITS`] false alarms.
+    fn note_execution(&mut self, tried: PathGoal, still_lacking: &[PathGoal]) {
+        self.false_alarms.entry(tried).and_modify(|count| *count += 1);
+        self.false_alarms.retain(|goal, count| still_lacking.contains(goal) && *count < MAX_HITS);
+    }
+}
+
+/// A path that seems to reach a goal: the path to a row, and one more step.
 #[derive(Clone, Copy)]
-pub(super) struct CandidatePath<'r, 'p> {
-    /// The rollout, or the starting world of rollouts, that has reached the row.
-    pub(super) origin: RowOrigin,
-    /// The number of commands before the last one.
-    pub(super) length: usize,
-    /// The rollout that has just taken the last command. Its `record` lists that command, after a wait if it needs one.
-    pub(super) last: &'r Rollout<'p>,
+struct CandidatePath<'r> {
+    before_last: RowAddress,
+    last: RolloutStep<'r>,
 }
 
 /// The way in which a path is executed on the system under check.
@@ -39,20 +66,23 @@ enum GoalExecution {
 }
 
 impl Swarm<'_, '_, '_> {
-    fn is_open(&self, goal: PathGoal) -> bool {
-        self.false_alarms_by_open_goal.contains_key(&goal)
-    }
+    /// Executes the path that ends with a step, if that seems to reach an open goal. `origin` has led to the row before
+    /// the step.
+    pub(super) fn execute_if_at_goal(&mut self, origin: RowOrigin, last: RolloutStep<'_>) {
+        let mut reachable = self.program.transitions[last.transition].goals.iter();
+        let Some(reached) = reachable.find(|it| self.open_goals.contains(it.goal) && last.satisfies(&it.condition))
+        else {
+            return;
+        };
 
-    /// Returns an open goal that the last step of a rollout, which took `transition`, seems to reach.
-    pub(super) fn reached_goal(&self, rollout: &Rollout<'_>, transition: usize) -> Option<PathGoal> {
-        let mut goals = self.program.transitions[transition].goals.iter();
-        goals.find(|(goal, condition)| self.is_open(*goal) && rollout.satisfies(condition)).map(|(goal, _)| *goal)
+        let before_last = RowAddress { origin, length: last.length - 1 };
+        self.execute(reached.goal, CandidatePath { before_last, last });
     }
 
     /// Returns true if a transition is worth trying as a single step. That is so if an open goal asks just for this
     /// transition. It is also so if it may reach an open goal but changes nothing, since a rollout would pass over it.
     fn deserves_single_step(&self, transition: &RowTransition<'_>) -> bool {
-        let mut open_goals = transition.goals.iter().map(|(goal, _)| *goal).filter(|goal| self.is_open(*goal));
+        let mut open_goals = transition.goals.iter().map(|it| it.goal).filter(|goal| self.open_goals.contains(*goal));
         open_goals.any(|goal| transition.covers(goal) || !transition.outcome.changes_rows())
     }
 
@@ -63,36 +93,29 @@ impl Swarm<'_, '_, '_> {
                 continue;
             }
 
-            let mut rollout =
-                Rollout::new(self.program, &start.timed, start.length, Some(self.policies.random.u64(..)));
-            if rollout.take_only_step(&self.policies.entry(index))
-                && let Some(goal) = self.reached_goal(&rollout, index)
-            {
-                self.execute(goal, CandidatePath { origin: start.origin, length: start.length, last: &rollout });
+            let dice = Dice::seeded(self.policies.random.u64(..));
+            let mut rollout = Rollout::new(self.program, &start.timed, start.length, dice);
+            if let Some(step) = rollout.take_only_step(&self.policies.entry(index)) {
+                self.execute_if_at_goal(start.origin, step);
             }
             self.work += WORK_PER_TRANSITION + rollout.work;
         }
     }
 
-    /// Executes a path that seems to reach a goal. Forgets the goals that it does reach, and gives up a goal after
-    /// [`MAX_HITS`] false alarms.
-    pub(super) fn execute(&mut self, goal: PathGoal, path: CandidatePath<'_, '_>) {
+    /// Executes a path that seems to reach a goal, and forgets the goals that it does reach.
+    fn execute(&mut self, goal: PathGoal, path: CandidatePath<'_>) {
         match self.choose_execution(goal, path) {
             GoalExecution::WholeAndKeep(run) => self.runs.follow_all(vec![run], FOUND_BY_RUN),
             GoalExecution::Whole(run) => self.runs.evidence.follow(run, FOUND_BY_RUN),
             GoalExecution::LastStep => self.execute_last_step(path),
         }
-
-        let still_open = self.runs.evidence.path_goals();
-        self.false_alarms_by_open_goal.entry(goal).and_modify(|false_alarms| *false_alarms += 1);
-        self.false_alarms_by_open_goal
-            .retain(|goal, false_alarms| still_open.contains(goal) && *false_alarms < MAX_HITS);
+        self.open_goals.note_execution(goal, &self.runs.evidence.path_goals());
     }
 
     /// Chooses the execution of a path. A short path is cheap, but a long one is executed in full only for a reason.
-    fn choose_execution(&self, goal: PathGoal, path: CandidatePath<'_, '_>) -> GoalExecution {
-        let is_short = path.length < MAX_SHORT_PATH_STEPS;
-        let can_be_evidence_of_rule = goal.is_about_rule() && path.length < MAX_COUNTEREXAMPLE_STEPS;
+    fn choose_execution(&self, goal: PathGoal, path: CandidatePath<'_>) -> GoalExecution {
+        let is_short = path.before_last.length < MAX_SHORT_PATH_STEPS;
+        let can_be_evidence_of_rule = goal.is_about_rule() && path.before_last.length < MAX_COUNTEREXAMPLE_STEPS;
         // Only a whole path can be cut at the user's limit on the depth, in which waits count too.
         let has_depth_limit = self.runs.setting.options.limits.depth.is_some();
         if !(is_short || can_be_evidence_of_rule || has_depth_limit) {
@@ -100,29 +123,31 @@ impl Swarm<'_, '_, '_> {
         }
 
         // The steps cannot be listed if a leap has skipped some.
-        let Some(mut run) = self.run_to(path.origin, path.length) else { return GoalExecution::LastStep };
-        path.last.record(&mut run.steps);
+        let Some(mut run) = self.run_to(path.before_last) else { return GoalExecution::LastStep };
+        path.last.append_to(&mut run.steps);
         if is_short { GoalExecution::WholeAndKeep(run) } else { GoalExecution::Whole(run) }
     }
 
     /// Adds only the last step to the coverage. If that decides a rule, the whole path is needed after all.
-    fn execute_last_step(&mut self, path: CandidatePath<'_, '_>) {
+    fn execute_last_step(&mut self, path: CandidatePath<'_>) {
         let mut steps = Vec::new();
-        path.last.record(&mut steps);
-        let decided = self.runs.evidence.follow_after(&self.simulation_after(path.origin, path.length), &steps);
+        path.last.append_to(&mut steps);
+        let decided = self.runs.evidence.follow_after(&self.simulation_after(path.before_last), &steps);
         if decided.is_empty() {
             return;
         }
 
         // The whole path cannot be executed if it is too long, or if a leap has skipped some of its steps.
-        if path.length < MAX_COUNTEREXAMPLE_STEPS
-            && let Some(mut run) = self.run_to(path.origin, path.length)
+        if path.before_last.length < MAX_COUNTEREXAMPLE_STEPS
+            && let Some(mut run) = self.run_to(path.before_last)
         {
             run.steps.extend(steps);
             self.runs.evidence.follow(run, FOUND_BY_RUN);
         } else {
-            let length_with_last = path.length as u128 + 1;
-            self.runs.evidence.note_overlong_run(&decided, length_with_last + self.skipped_steps(path.origin));
+            let length_with_last = path.before_last.length as u128 + 1;
+            self.runs
+                .evidence
+                .note_overlong_run(&decided, length_with_last + self.skipped_steps(path.before_last.origin));
             // A shorter path may yet exist, so later rollouts keep to those that can be executed.
             self.limits.lower_max_length(MAX_COUNTEREXAMPLE_STEPS);
         }

@@ -7,11 +7,12 @@
 //! that pace, the boundary is 26 steps away, so the rollout gets another leg. Its work is then charged to the *account*
 //! of that margin, which limits the share of the search that one boundary can get.
 
-use super::archive::{MarginValues, RowOrigin};
-use super::goals::CandidatePath;
+use super::archive::RowOrigin;
+use super::margin_values::MarginValues;
 use super::pace::RolloutPace;
 use super::rollout::Rollout;
 use super::{RolloutPlan, Swarm};
+use crate::runs::odds::Odds;
 
 /// The steps of the first legs of a rollout. A later one has half as many as all before it.
 const FIRST_LEG: usize = 24;
@@ -26,6 +27,8 @@ const WORK_OF_ARCHIVING: usize = 2;
 /// A rollout in progress, with its measurements.
 struct MeasuredRollout<'p> {
     rollout: Rollout<'p>,
+    /// The name of the rollout in the rows that it reaches.
+    origin: RowOrigin,
     /// The length of the path at which the rollout has started.
     first_length: usize,
     /// The length of the path at which it ends at the latest.
@@ -60,9 +63,10 @@ enum LegVerdict {
 }
 
 impl<'p> Swarm<'p, '_, '_> {
-    /// Runs a plan, which must be the last of `self.plans`. Returns true if it has added to the archive.
+    /// Runs a plan, and adds its work to the swarm's. Returns true if it has added to the archive.
     pub(super) fn roll_out(&mut self, plan: &RolloutPlan) -> bool {
-        let mut current = self.begin_rollout(plan);
+        let origin = self.store_plan(plan.clone());
+        let mut current = self.begin_rollout(plan, origin);
         self.try_goals(&plan.start);
 
         let mut last_approached = Vec::new();
@@ -75,7 +79,7 @@ impl<'p> Swarm<'p, '_, '_> {
                 LegVerdict::Approach(margins) => last_approached = margins,
                 LegVerdict::FreeLeg => {}
                 LegVerdict::Leap(margin) => {
-                    current.has_added |= self.try_leap(plan, &mut current.rollout, margin);
+                    current.has_added |= self.try_leap(plan, origin, &mut current.rollout, margin);
                     break;
                 }
                 LegVerdict::Stop => break,
@@ -85,10 +89,14 @@ impl<'p> Swarm<'p, '_, '_> {
 
         self.accounts.charge(&last_approached, current.rollout.work, &current.pace);
         self.work += current.rollout.work;
+        if !current.has_added {
+            // No row names the plan as its origin.
+            self.plans.pop();
+        }
         current.has_added
     }
 
-    fn begin_rollout(&self, plan: &RolloutPlan) -> MeasuredRollout<'p> {
+    fn begin_rollout(&self, plan: &RolloutPlan, origin: RowOrigin) -> MeasuredRollout<'p> {
         let rollout = plan.begin(self.program);
         let distances = MarginValues::of(self.margins, rollout.row());
         MeasuredRollout {
@@ -96,6 +104,7 @@ impl<'p> Swarm<'p, '_, '_> {
             final_length: self.limits.final_length_of(plan),
             pace: RolloutPace::new(&distances.values),
             rollout,
+            origin,
             distances,
             has_added: false,
         }
@@ -103,25 +112,21 @@ impl<'p> Swarm<'p, '_, '_> {
 
     /// Takes the steps of a leg. Returns false if the rollout gets stuck or meets a limit before their end.
     fn run_leg(&mut self, plan: &RolloutPlan, current: &mut MeasuredRollout<'_>, leg_steps: usize) -> bool {
-        let MeasuredRollout { rollout, distances, pace, has_added, .. } = current;
+        let MeasuredRollout { rollout, origin, distances, pace, has_added, .. } = current;
         for _ in 0..leg_steps {
-            // The swarm's limit can fall below `final_length`: `execute` lowers it after a counterexample that is too
-            // long.
+            // The swarm's limit can fall below `final_length`: a counterexample that is too long lowers it.
             if self.work + rollout.work > self.max_work || rollout.length > self.limits.max_length() {
                 return false;
             }
-            let Some(transition) = rollout.advance(&plan.policy) else { return false };
+            let Some(step) = rollout.advance(&plan.policy) else { return false };
 
-            let changed = &self.margins.changed_by[transition];
-            distances.update(self.margins, changed, rollout.row());
+            let changed = &self.margins.changed_by[step.transition];
+            distances.update(self.margins, changed, step.after);
             pace.observe(changed, &distances.values);
-            rollout.work += changed.len() + WORK_OF_ARCHIVING;
 
-            let origin = RowOrigin::Rollout(self.plans.len() - 1);
-            if let Some(goal) = self.reached_goal(rollout, transition) {
-                self.execute(goal, CandidatePath { origin, length: rollout.length - 1, last: rollout });
-            }
-            *has_added |= self.archive.offer(rollout.row(), rollout.length, origin, distances);
+            self.execute_if_at_goal(*origin, step);
+            *has_added |= self.archive.offer(step.after, step.length, *origin, distances);
+            rollout.work += changed.len() + WORK_OF_ARCHIVING;
         }
         true
     }
@@ -136,7 +141,7 @@ impl<'p> Swarm<'p, '_, '_> {
         in_reach.retain(|margin| self.accounts.has_credit(*margin, self.work));
         if !in_reach.is_empty() {
             LegVerdict::Approach(in_reach)
-        } else if self.policies.random.u8(..FREE_LEG_ODDS) == 0 {
+        } else if self.policies.random.one_in(FREE_LEG_ODDS) {
             LegVerdict::FreeLeg
         } else {
             too_far.map_or(LegVerdict::Stop, LegVerdict::Leap)

@@ -17,7 +17,7 @@
 
 use super::program::RowProgram;
 use super::{RolloutPlan, SwarmEffort, SwarmPurpose};
-use crate::evidence::Setting;
+use crate::evidence::{PathGoal, Setting};
 use crate::runs::MAX_COUNTEREXAMPLE_STEPS;
 
 /// The maximum number of commands of a path that only the interpreter takes in full.
@@ -36,8 +36,7 @@ pub(super) struct PathLimits {
 
 impl PathLimits {
     pub(super) fn new(setting: &Setting<'_>, program: &RowProgram<'_>, purpose: SwarmPurpose) -> Self {
-        let mut goals = program.transitions.iter().flat_map(|transition| &transition.goals);
-        let seeks_rule = goals.any(|(goal, _)| goal.is_about_rule());
+        let seeks_rule = program.goals().any(PathGoal::is_about_rule);
 
         // Under the user's limit on the depth, each path is executed in full, and a leap could pass the limit.
         let has_depth_limit = setting.options.limits.depth.is_some();

@@ -28,27 +28,39 @@ impl RowLowering {
     pub(super) fn condition(self, condition: &Expr, wanted: bool) -> Option<RowCondition> {
         Some(match condition {
             Expr::Not(inner) => self.condition(inner, !wanted)?,
-            Expr::All(parts) | Expr::Any(parts) => {
-                let parts = parts.iter().map(|part| self.condition(part, wanted)).collect::<Option<_>>()?;
-                joined(parts, matches!(condition, Expr::All(_)) == wanted)
-            }
+            Expr::All(parts) => Junction::And.for_value(wanted).join(self.conditions(parts, wanted)?),
+            Expr::Any(parts) => Junction::Or.for_value(wanted).join(self.conditions(parts, wanted)?),
+            // `a implies b` is `!a || b`.
             Expr::Implies(premise, conclusion) => {
-                joined(vec![self.condition(premise, !wanted)?, self.condition(conclusion, wanted)?], !wanted)
+                let parts = vec![self.condition(premise, !wanted)?, self.condition(conclusion, wanted)?];
+                Junction::Or.for_value(wanted).join(parts)
             }
             Expr::In(root, states) => {
-                RowCondition::constant(self.state_of(root).is_some_and(|state| states.contains(&state)) == wanted)
+                let holds = self.state_of(root).is_some_and(|state| states.contains(&state));
+                RowCondition::constant(holds == wanted)
             }
-            Expr::Exists(root, exists) => RowCondition::constant((self.state_of(root).is_some() == *exists) == wanted),
+            Expr::Exists(root, must_exist) => {
+                let holds = self.state_of(root).is_some() == *must_exist;
+                RowCondition::constant(holds == wanted)
+            }
             Expr::Compare(order, left, right) => {
                 compared(if wanted { *order } else { order.negated() }, self.number(left)?, self.number(right)?)
             }
             Expr::Is(path, is_some) => flag_is(RowNumber::Presence(source(path)?), *is_some == wanted),
-            Expr::Elements(elements) if (elements.query == ListQuery::All) == wanted => {
-                RowCondition::AllElements(self.test(elements, wanted)?.into())
+            Expr::Elements(elements) => {
+                let test = self.test(elements, wanted)?.into();
+                let as_written = if elements.query == ListQuery::All { Junction::And } else { Junction::Or };
+                match as_written.for_value(wanted) {
+                    Junction::And => RowCondition::AllElements(test),
+                    Junction::Or => RowCondition::SomeElement(test),
+                }
             }
-            Expr::Elements(elements) => RowCondition::SomeElement(self.test(elements, wanted)?.into()),
             flag => flag_is(self.number(flag)?, wanted),
         })
+    }
+
+    fn conditions(self, parts: &[Expr], wanted: bool) -> Option<Vec<RowCondition>> {
+        parts.iter().map(|part| self.condition(part, wanted)).collect()
     }
 
     pub(super) fn number(self, number: &Expr) -> Option<RowNumber> {
@@ -117,24 +129,50 @@ fn source(path: &Path) -> Option<ValueSource> {
     Some(source)
 }
 
-/// Joins conditions with `&&` if `needs_all`, and else with `||`. Those without a parameter come first: if one of them
-/// decides, no input has to be sought.
-pub(super) fn joined(parts: Vec<RowCondition>, needs_all: bool) -> RowCondition {
-    let mut flat = Vec::new();
-    for part in parts {
-        match (part, needs_all) {
-            (RowCondition::All(inner), true) | (RowCondition::Any(inner), false) => flat.extend(inner),
-            (part, _) if part == RowCondition::constant(!needs_all) => return part,
-            (part, _) => flat.push(part),
+#[derive(Clone, Copy)]
+pub(super) enum Junction {
+    And,
+    Or,
+}
+
+impl Junction {
+    /// Returns the junction of the parts that have the `wanted` value, if the whole is to have it (De Morgan's laws).
+    fn for_value(self, wanted: bool) -> Self {
+        match (self, wanted) {
+            (_, true) => self,
+            (Self::And, false) => Self::Or,
+            (Self::Or, false) => Self::And,
         }
     }
 
-    let (with_parameter, mut parts): (Vec<_>, Vec<_>) = flat.into_iter().partition(RowCondition::has_parameter);
-    parts.extend(with_parameter);
-    match (parts.len(), needs_all) {
-        (1, _) => parts.remove(0),
-        (_, true) => RowCondition::All(parts),
-        (_, false) => RowCondition::Any(parts),
+    /// Returns the constant that decides a junction by itself.
+    fn deciding_part(self) -> RowCondition {
+        match self {
+            Self::And => RowCondition::constant(false),
+            Self::Or => RowCondition::constant(true),
+        }
+    }
+
+    /// Joins conditions. Those without a parameter come first: if one of them decides, no input has to be sought.
+    pub(super) fn join(self, parts: Vec<RowCondition>) -> RowCondition {
+        let mut flat = Vec::new();
+        for part in parts {
+            match (self, part) {
+                (Self::And, RowCondition::All(inner)) | (Self::Or, RowCondition::Any(inner)) => flat.extend(inner),
+                (_, part) if part == self.deciding_part() => return part,
+                (_, part) => flat.push(part),
+            }
+        }
+
+        let (with_parameter, mut parts): (Vec<_>, Vec<_>) = flat.into_iter().partition(RowCondition::has_parameter);
+        parts.extend(with_parameter);
+        if parts.len() == 1 {
+            return parts.remove(0);
+        }
+        match self {
+            Self::And => RowCondition::All(parts),
+            Self::Or => RowCondition::Any(parts),
+        }
     }
 }
 

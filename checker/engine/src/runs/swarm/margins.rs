@@ -7,8 +7,9 @@
 //! The *program* lists the commands of one entity as *transitions*: one for each outcome in each state. A *goal* is
 //! something to which a path is sought, such as an outcome or the violation of a rule.
 
-use super::program::{RowProgram, RowTransition, TimedRow};
+use super::program::{AssignedValue, RowAssignment, RowProgram, RowTransition, TransitionGoal};
 use super::terms::{RowCondition, RowNumber, RowScope};
+use super::timed_row::TimedRow;
 use selvedge_spec::internal::{add_fields, operands};
 use selvedge_spec::ir::{Arithmetic, FieldId, Root};
 use std::collections::BTreeSet;
@@ -17,37 +18,21 @@ pub(super) struct Margins {
     /// The two numbers whose difference each margin is.
     sides: Vec<[RowNumber; 2]>,
     /// The margins below this index occur in the goals.
-    pub(super) of_goals: usize,
+    of_goals: usize,
     /// The margins that each transition may change.
     pub(super) changed_by: Vec<Vec<usize>>,
 }
 
 impl Margins {
     pub(super) fn of(program: &RowProgram<'_>) -> Self {
-        let mut margins = Self { sides: Vec::new(), of_goals: 0, changed_by: Vec::new() };
-        for transition in &program.transitions {
-            for (goal, condition) in &transition.goals {
-                // A goal that asks only for this transition has the condition `true`. Its boundaries are in the guard.
-                margins.add_condition(if transition.covers(*goal) { &transition.guard } else { condition });
-            }
-        }
-        margins.of_goals = margins.count();
-        program.transitions.iter().for_each(|transition| margins.add_condition(&transition.guard));
+        let mut list = MarginList::default();
+        list.add_goals(program);
+        let of_goals = list.sides.len();
+        program.transitions.iter().for_each(|transition| list.add_condition(&transition.guard));
+        list.add_assignments(program);
 
-        // An assignment has boundaries only if some condition depends on its field. Other counters wrap around unnoticed.
-        let compared = margins.sides.iter().flatten().flat_map(RowNumber::fields).map(FieldId).collect();
-        let relevant = with_sources(compared, program);
-        for transition in &program.transitions {
-            for (set, number) in transition.outcome.sets.iter().zip(&transition.numbers) {
-                if relevant.contains(&set.field)
-                    && let Some(number) = number
-                {
-                    margins.add_limits(number);
-                }
-            }
-        }
-        margins.changed_by = program.transitions.iter().map(|transition| margins.affected_by(transition)).collect();
-        margins
+        let changed_by = program.transitions.iter().map(|transition| list.affected_by(transition)).collect();
+        Self { sides: list.sides, of_goals, changed_by }
     }
 
     pub(super) fn count(&self) -> usize {
@@ -59,11 +44,43 @@ impl Margins {
         margin < self.of_goals
     }
 
+    /// Evaluates a margin for a row. A result beyond 64 bits saturates.
     pub(super) fn value(&self, margin: usize, timed: &TimedRow) -> i64 {
         let scope = RowScope::new(&timed.row.fields, &[], timed.now);
         let [left, right] = &self.sides[margin];
         let difference = scope.number(left).wrapping_sub(scope.number(right));
         difference.try_into().unwrap_or(if difference < 0 { -i64::MAX } else { i64::MAX })
+    }
+}
+
+/// The margins while they are collected, each as the two numbers whose difference it is.
+#[derive(Default)]
+struct MarginList {
+    sides: Vec<[RowNumber; 2]>,
+}
+
+impl MarginList {
+    fn add_goals(&mut self, program: &RowProgram<'_>) {
+        for transition in &program.transitions {
+            for TransitionGoal { goal, condition } in &transition.goals {
+                // A goal that asks only for this transition has the condition `true`. Its boundaries are in the guard.
+                self.add_condition(if transition.covers(*goal) { &transition.guard } else { condition });
+            }
+        }
+    }
+
+    /// Adds the limits in the assignments on which the margins so far depend. Other counters wrap around unnoticed.
+    fn add_assignments(&mut self, program: &RowProgram<'_>) {
+        let compared = self.sides.iter().flatten().flat_map(RowNumber::fields).map(FieldId).collect();
+        let relevant = with_sources(compared, program);
+        for RowAssignment { field, value } in program.transitions.iter().flat_map(|transition| &transition.assignments)
+        {
+            if relevant.contains(field)
+                && let AssignedValue::Term(number) = value
+            {
+                self.add_limits(number);
+            }
+        }
     }
 
     fn add_condition(&mut self, condition: &RowCondition) {
@@ -97,7 +114,7 @@ impl Margins {
             transition.to.is_none()
                 || self.sides[*margin].iter().flat_map(RowNumber::fields).any(|it| written.contains(&it))
         };
-        (0..self.count()).filter(is_changed).collect()
+        (0..self.sides.len()).filter(is_changed).collect()
     }
 }
 

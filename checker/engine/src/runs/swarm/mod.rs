@@ -16,9 +16,9 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `terms`, `lowering`, `program` | the commands of one entity, in a form that takes millions of steps |
-//! | `policy`, `repair`, `rollout`, `row_change` | choose the transition and the inputs of each step, and apply them |
-//! | `margins` | the distances of a row from the boundaries |
+//! | `terms`, `lowering`, `program`, `timed_row` | the commands of one entity, in a form that takes millions of steps |
+//! | `policy`, `policy_source`, `repair`, `solving`, `rollout`, `row_change` | choose the transition and the inputs of each step, and apply them |
+//! | `margins`, `margin_values` | the distances of a row from the boundaries |
 //! | `archive` | chooses where rollouts start |
 //! | `legs`, `pace`, `limits` | run a rollout, and decide where it ends |
 //! | `leaps` | skips the rounds before a boundary that is millions of steps away |
@@ -35,33 +35,40 @@ mod leaps;
 mod legs;
 mod limits;
 mod lowering;
+mod margin_values;
 mod margins;
 mod pace;
 mod paths;
 mod policy;
+mod policy_source;
 mod program;
 mod repair;
 mod rollout;
 mod row_change;
 mod samples;
+mod solving;
 mod terms;
 #[cfg(test)]
 mod tests;
+mod timed_row;
 
 use super::odds::Odds;
 use super::{MAX_SHORT_PATH_STEPS, RandomRuns};
-use crate::evidence::PathGoal;
 use crate::simulation::{Run, Simulation};
-use archive::{ArchivedRow, MarginValues, RowArchive, RowOrigin};
+use archive::{ArchivedRow, RowArchive, RowOrigin};
+use goals::OpenGoals;
 use limits::PathLimits;
+use margin_values::MarginValues;
 use margins::Margins;
 use pace::BoundaryAccounts;
-use policy::{PolicySource, RunPolicy};
-use program::{RowProgram, TimedRow};
+use paths::RowAddress;
+use policy::{Dice, RunPolicy};
+use policy_source::PolicySource;
+use program::RowProgram;
 use rollout::Rollout;
 use selvedge_spec::ir::EntityId;
-use std::collections::BTreeMap;
 use std::rc::Rc;
+use timed_row::TimedRow;
 
 /// One in this many rollouts starts before the creation of the row, which chooses its settings.
 const FRESH_START_ODDS: u8 = 10;
@@ -126,7 +133,8 @@ struct RolloutPlan {
 
 impl RolloutPlan {
     fn begin<'p>(&self, program: &'p RowProgram<'p>) -> Rollout<'p> {
-        Rollout::new(program, &self.start.timed, self.start.length, (!self.policy.is_regular).then_some(self.dice_seed))
+        let dice = if self.policy.is_regular { Dice::AlwaysZero } else { Dice::seeded(self.dice_seed) };
+        Rollout::new(program, &self.start.timed, self.start.length, dice)
     }
 }
 
@@ -146,15 +154,14 @@ struct Swarm<'p, 'e, 'a> {
     program: &'p RowProgram<'p>,
     margins: &'p Margins,
     policies: PolicySource<'p>,
-    archive: RowArchive,
+    archive: RowArchive<'p>,
     /// The work that rollouts have spent on the way to each boundary.
     accounts: BoundaryAccounts,
     /// The first is the empty run.
     seeds: Vec<SwarmSeed<'a>>,
     /// The rollouts that have added to the archive, and then the current one.
     plans: Vec<RolloutPlan>,
-    /// The open goals, each with the number of paths that have seemed to reach it, but did not.
-    false_alarms_by_open_goal: BTreeMap<PathGoal, usize>,
+    open_goals: OpenGoals,
     /// The work of the finished rollouts.
     work: usize,
     max_work: usize,
@@ -176,7 +183,7 @@ impl RandomRuns<'_, '_> {
         let goals = self.evidence.path_goals();
         let mut programs: Vec<_> =
             (0..system.entities.len()).map(|it| RowProgram::new(system, EntityId(it), &goals)).collect();
-        programs.retain(|program| program.transitions.iter().any(|transition| !transition.goals.is_empty()));
+        programs.retain(|program| program.goals().next().is_some());
         for program in &programs {
             let margins = &Margins::of(program);
             let purpose = SwarmPurpose::ReachGoals(effort);
@@ -195,14 +202,9 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         purpose: SwarmPurpose,
         max_work: usize,
     ) -> Self {
-        let false_alarms_by_open_goal = match purpose {
-            SwarmPurpose::ReachGoals(_) => program
-                .transitions
-                .iter()
-                .flat_map(|transition| &transition.goals)
-                .map(|(goal, _)| (*goal, 0))
-                .collect(),
-            SwarmPurpose::FillArchive { .. } => BTreeMap::new(),
+        let open_goals = match purpose {
+            SwarmPurpose::ReachGoals(_) => OpenGoals::new(program.goals()),
+            SwarmPurpose::FillArchive { .. } => OpenGoals::default(),
         };
         Self {
             purpose,
@@ -210,10 +212,10 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
             work_of_leaps: 0,
             policies: PolicySource::new(program, runs.random_inputs(), &runs.setting.simulation(0)),
             archive: RowArchive::new(program.state_count(), margins),
-            accounts: BoundaryAccounts::new(margins.count(), margins.of_goals),
+            accounts: BoundaryAccounts::new(margins),
             seeds: vec![SwarmSeed::AfterRun(Run { first: 0, steps: Vec::new() })],
             plans: Vec::new(),
-            false_alarms_by_open_goal,
+            open_goals,
             work: 0,
             max_work,
             runs,
@@ -223,7 +225,6 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
     }
 
     /// Runs rollouts until the job is done, the work is used up, or the archive has gained nothing for too long.
-    /// `roll_out` adds to `self.work`, and returns true if the archive has gained a row.
     fn search(&mut self) {
         self.add_known_runs();
         let timed = TimedRow::uncreated(self.program.system, self.program.entity);
@@ -231,19 +232,22 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         let mut last_gain = 0;
         while !self.is_done() && self.has_budget() && self.work - last_gain <= self.max_work / PATIENCE_SHARE {
             let random = &mut self.policies.random;
-            let archived = if random.u8(..FRESH_START_ODDS) == 0 { None } else { self.archive.choose(random) };
+            let archived = if random.one_in(FRESH_START_ODDS) { None } else { self.archive.choose(random) };
             let plan = self.plan_from(archived.unwrap_or_else(|| Rc::clone(&uncreated)));
-            self.plans.push(plan.clone());
             if self.roll_out(&plan) {
                 last_gain = self.work;
-            } else {
-                self.plans.pop();
             }
         }
     }
 
+    /// Stores a plan, so that the paths to the rows of its rollout can be recovered. Returns the origin of these rows.
+    fn store_plan(&mut self, plan: RolloutPlan) -> RowOrigin {
+        self.plans.push(plan);
+        RowOrigin::Rollout(self.plans.len() - 1)
+    }
+
     fn is_done(&self) -> bool {
-        matches!(self.purpose, SwarmPurpose::ReachGoals(_)) && self.false_alarms_by_open_goal.is_empty()
+        matches!(self.purpose, SwarmPurpose::ReachGoals(_)) && self.open_goals.is_empty()
     }
 
     fn has_budget(&self) -> bool {
@@ -268,7 +272,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
     fn add_seed(&mut self, seed: SwarmSeed<'a>, length: usize) {
         let origin = RowOrigin::Seed(self.seeds.len());
         self.seeds.push(seed);
-        let end = self.simulation_after(origin, length);
+        let end = self.simulation_after(RowAddress { origin, length });
         for row in end.world.rows(self.program.entity) {
             let timed = TimedRow { row: row.clone(), exists: true, now: end.now };
             self.archive.offer(&timed, length, origin, &MarginValues::of(self.margins, &timed));
@@ -286,7 +290,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
                 let RolloutPlan { start, policy, .. } = &self.plans[index];
                 (Rc::clone(start), self.policies.mutated(policy))
             }
-            _ => (start, self.policies.policy()),
+            (RowOrigin::Seed(_), _) | (_, PlanSource::NewPolicy) => (start, self.policies.policy()),
         };
         self.work += WORK_PER_TRANSITION * self.program.transitions.len().max(1) + self.margins.count();
         RolloutPlan { start, policy, dice_seed }

@@ -7,8 +7,9 @@
 //! rollout goes on if the search can afford these, and if earlier rollouts towards the same boundary have not used up
 //! its share of the work.
 //!
-//! Margins are named by their indices. The first `margins_of_goals` of them occur in a *goal*, which is an outcome or a
-//! rule for which the report still lacks a path.
+//! Margins are named by their indices. A *goal* is an outcome or a rule for which the report still lacks a path.
+
+use super::margins::Margins;
 
 /// The rollouts towards one boundary may use `work / OPEN_SHARE`, if it occurs in a goal or is not reached yet.
 const OPEN_SHARE: usize = 4;
@@ -43,6 +44,7 @@ impl RolloutPace {
         (0..self.least.len()).filter(move |margin| {
             let left = u128::from(self.least[*margin]);
             let gain = u128::from(self.before_leg[*margin]) - left;
+            // This is `left / (gain / steps_of_leg) <= max_steps`, without rounding.
             gain > 0 && left * steps_of_leg as u128 <= gain * u128::from(max_steps)
         })
     }
@@ -54,37 +56,46 @@ impl RolloutPace {
 
 /// The work that finished rollouts have spent on the way to each boundary.
 pub(super) struct BoundaryAccounts {
-    spent: Vec<usize>,
+    by_margin: Vec<BoundaryAccount>,
     /// The work of all rollouts that went on for the sake of some boundary.
     total: usize,
-    is_reached: Vec<bool>,
-    margins_of_goals: usize,
+}
+
+struct BoundaryAccount {
+    spent: usize,
+    is_of_goal: bool,
+    is_reached: bool,
 }
 
 impl BoundaryAccounts {
-    pub(super) fn new(margin_count: usize, margins_of_goals: usize) -> Self {
-        Self { spent: vec![0; margin_count], total: 0, is_reached: vec![false; margin_count], margins_of_goals }
+    pub(super) fn new(margins: &Margins) -> Self {
+        let account = |margin| BoundaryAccount { spent: 0, is_of_goal: margins.is_of_goal(margin), is_reached: false };
+        Self { by_margin: (0..margins.count()).map(account).collect(), total: 0 }
     }
 
     /// Returns true if a margin has had less than its share of `work`, which is that of the whole search so far.
     pub(super) fn has_credit(&self, margin: usize, work: usize) -> bool {
+        let account = &self.by_margin[margin];
         let share = if self.total > work - work / 3 {
             // The last third is for short rollouts, and for boundaries that have had next to nothing.
             LEAST_SHARE
-        } else if margin < self.margins_of_goals || !self.is_reached[margin] {
+        } else if account.is_of_goal || !account.is_reached {
             OPEN_SHARE
         } else {
             REACHED_SHARE
         };
-        self.spent[margin] <= work / share
+        account.spent <= work / share
     }
 
     /// Charges a rollout to the margins for whose sake it took its last leg.
     pub(super) fn charge(&mut self, margins: &[usize], work: usize, pace: &RolloutPace) {
-        self.total += if margins.is_empty() { 0 } else { work };
+        if !margins.is_empty() {
+            self.total += work;
+        }
         for margin in margins.iter().copied() {
-            self.spent[margin] += work;
-            self.is_reached[margin] |= pace.least[margin] == 0;
+            let account = &mut self.by_margin[margin];
+            account.spent += work;
+            account.is_reached |= pace.least[margin] == 0;
         }
     }
 }

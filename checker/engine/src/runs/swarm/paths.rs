@@ -1,8 +1,7 @@
 //! Recovers the path to a row that the swarm has reached.
 //!
 //! A *rollout* is a run of one row, which starts at a row of an earlier rollout or of a *seed*, a reachable world. It
-//! does not store its steps, but its *plan* determines them. A row is therefore named by its `origin`, which is the
-//! rollout or the seed that has reached it, and by the `length` of its path.
+//! does not store its steps, but its *plan* determines them.
 //!
 //! Say that rollout 0 starts at a seed of 5 steps, and rollout 1 at its row of length 40. The path to the row of
 //! rollout 1 with the length 100 has the steps of the seed, then 35 steps of plan 0, and then 60 of plan 1.
@@ -10,9 +9,18 @@
 //! A seed is the end of a run or of a *leap*, which skips many equal rounds of steps by computing their result.
 
 use super::archive::RowOrigin;
-use super::rollout::Rollout;
+use super::rollout::RolloutStep;
 use super::{Swarm, SwarmSeed};
 use crate::simulation::{Run, Simulation};
+
+/// Names a row that the swarm has reached.
+#[derive(Clone, Copy)]
+pub(super) struct RowAddress {
+    /// The rollout or the seed that has reached it.
+    pub(super) origin: RowOrigin,
+    /// The number of commands since the first world.
+    pub(super) length: usize,
+}
 
 impl<'a> Swarm<'_, '_, 'a> {
     fn seed_of(&self, mut origin: RowOrigin) -> &SwarmSeed<'a> {
@@ -24,41 +32,43 @@ impl<'a> Swarm<'_, '_, 'a> {
         }
     }
 
-    /// Repeats the rollouts that have led from a seed to a row, and calls a function after each step.
-    pub(super) fn retrace(&self, mut origin: RowOrigin, mut length: usize, visit: &mut dyn FnMut(&Rollout<'_>)) {
+    /// Repeats the rollouts that have led from a seed to a row, and calls a function for each step.
+    pub(super) fn retrace(&self, row: RowAddress, visit: &mut dyn FnMut(RolloutStep<'_>)) {
         let mut backwards = Vec::new();
-        while let RowOrigin::Rollout(index) = origin {
+        let mut end = row;
+        while let RowOrigin::Rollout(index) = end.origin {
             let plan = &self.plans[index];
-            backwards.push((plan, length));
-            origin = plan.start.origin;
-            length = plan.start.length;
+            backwards.push((plan, end.length));
+            end = plan.start.address();
         }
 
-        for (plan, length) in backwards.into_iter().rev() {
+        for (plan, final_length) in backwards.into_iter().rev() {
             let mut rollout = plan.begin(self.program);
-            while rollout.length < length && rollout.advance(&plan.policy).is_some() {
-                visit(&rollout);
+            while rollout.length < final_length
+                && let Some(step) = rollout.advance(&plan.policy)
+            {
+                visit(step);
             }
         }
     }
 
     /// Lists the steps to a row; `None` if a leap has skipped some.
-    pub(super) fn run_to(&self, origin: RowOrigin, length: usize) -> Option<Run> {
-        let SwarmSeed::AfterRun(seed) = self.seed_of(origin) else { return None };
+    pub(super) fn run_to(&self, row: RowAddress) -> Option<Run> {
+        let SwarmSeed::AfterRun(seed) = self.seed_of(row.origin) else { return None };
         let mut run = seed.clone();
-        self.retrace(origin, length, &mut |rollout| rollout.record(&mut run.steps));
+        self.retrace(row, &mut |step| step.append_to(&mut run.steps));
         Some(run)
     }
 
     /// Lets the interpreter take the steps to a row. So the result is reachable, even if a rollout has computed another row.
-    pub(super) fn simulation_after(&self, origin: RowOrigin, length: usize) -> Simulation<'a> {
-        let mut simulation = match self.seed_of(origin) {
+    pub(super) fn simulation_after(&self, row: RowAddress) -> Simulation<'a> {
+        let mut simulation = match self.seed_of(row.origin) {
             SwarmSeed::AfterRun(run) => self.runs.setting.end_of(run),
             SwarmSeed::AfterLeap { end, .. } => end.clone(),
         };
         let mut steps = Vec::new();
-        self.retrace(origin, length, &mut |rollout| {
-            rollout.record(&mut steps);
+        self.retrace(row, &mut |taken| {
+            taken.append_to(&mut steps);
             steps.drain(..).for_each(|step| _ = simulation.take(&step));
         });
         simulation

@@ -4,16 +4,18 @@
 //! transition with the guard `used < 100`. An outcome that changes no row, as `full`, is kept only if it can reach a goal.
 //! One whose guard has no [term](super::terms) is left out, which only loses paths.
 
-use super::lowering::{RowLowering, joined};
+use super::lowering::{Junction, RowLowering};
 use super::terms::{RowCondition, RowNumber, RowScope};
+use super::timed_row::TimedRow;
 use crate::evidence::PathGoal;
 use crate::runs::targets::RuleTarget;
 use crate::state_graph::Cell;
 use selvedge_spec::internal::entered_state;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
-use selvedge_spec::internal::values::nth;
-use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{Command, Effect, EntityId, Expr, Outcome, StateId, System, ValueExpr};
+use selvedge_spec::interpret::{Input, Scope, Value, World};
+use selvedge_spec::ir::{
+    Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, StateId, StepBody, System, ValueExpr,
+};
 
 pub(super) struct RowProgram<'a> {
     pub(super) system: &'a System,
@@ -26,6 +28,7 @@ pub(super) struct RowProgram<'a> {
 }
 
 pub(super) struct RowTransition<'a> {
+    /// The command, the state before it, and the outcome.
     pub(super) cell: Cell,
     pub(super) command: &'a Command,
     pub(super) outcome: &'a Outcome,
@@ -35,10 +38,42 @@ pub(super) struct RowTransition<'a> {
     pub(super) guard: RowCondition,
     /// The range of each input; `None` for the key, and for what is no integer, flag or enum.
     pub(super) ranges: Vec<Option<InputRange>>,
-    /// The term for each assignment of the outcome that computes an integer. The interpreter evaluates the others.
-    pub(super) numbers: Vec<Option<RowNumber>>,
-    /// The goals that it can reach, each with its condition on the step.
-    pub(super) goals: Vec<(PathGoal, RowCondition)>,
+    pub(super) assignments: Vec<RowAssignment<'a>>,
+    /// The goals that it can reach.
+    pub(super) goals: Vec<TransitionGoal>,
+}
+
+pub(super) struct RowAssignment<'a> {
+    pub(super) field: FieldId,
+    pub(super) value: AssignedValue<'a>,
+}
+
+pub(super) enum AssignedValue<'a> {
+    /// A computed integer that has a term.
+    Term(RowNumber),
+    /// Any other value, which the interpreter evaluates.
+    Declared(&'a ValueExpr),
+}
+
+impl<'a> RowAssignment<'a> {
+    fn new(set: &'a Assignment, lowering: RowLowering) -> Self {
+        let value = if let ValueExpr::Number(number) = &set.value
+            && !number.is_condition()
+            && let Some(term) = lowering.number(number)
+        {
+            AssignedValue::Term(term)
+        } else {
+            AssignedValue::Declared(&set.value)
+        };
+        Self { field: set.field, value }
+    }
+}
+
+/// A path that the report lacks, and that a transition can complete.
+pub(super) struct TransitionGoal {
+    pub(super) goal: PathGoal,
+    /// The condition under which a step with the transition reaches the goal.
+    pub(super) condition: RowCondition,
 }
 
 #[derive(Clone, Copy)]
@@ -52,33 +87,15 @@ impl InputRange {
     pub(super) fn nearest(self, number: i128) -> Value {
         self.sort.value(number.clamp(self.low, self.high))
     }
-}
 
-/// A row at an instant.
-#[derive(Clone)]
-pub(super) struct TimedRow {
-    /// Before its creation, it has only a key.
-    pub(super) row: Row,
-    pub(super) exists: bool,
-    pub(super) now: i64,
-}
-
-impl TimedRow {
-    pub(super) fn uncreated(system: &System, entity: EntityId) -> Self {
-        let entity = system.entity(entity);
-        let row =
-            Row { key: nth(system, &entity.key.ty, 0), state: StateId(0), fields: vec![None; entity.fields.len()] };
-        Self { row, exists: false, now: system.clock_start }
+    /// Returns the value that equals a number modulo the size of the range.
+    pub(super) fn wrapped(self, number: i128) -> Value {
+        self.nearest(self.low + (number - self.low).rem_euclid(self.size()))
     }
 
-    pub(super) fn state(&self) -> Option<StateId> {
-        self.exists.then_some(self.row.state)
+    pub(super) fn size(self) -> i128 {
+        self.high - self.low + 1
     }
-}
-
-/// Numbers the states from 1, and the absence of the row as 0.
-pub(super) fn state_index(state: Option<StateId>) -> usize {
-    state.map_or(0, |state| state.0 + 1)
 }
 
 impl<'a> RowProgram<'a> {
@@ -94,23 +111,21 @@ impl<'a> RowProgram<'a> {
         for goal in goals.iter().copied() {
             let target = RuleTarget::new(system, goal);
             for transition in &mut transitions {
-                let condition = match &target {
-                    Some(target) => transition.condition_for(target),
-                    None => Some(RowCondition::constant(transition.covers(goal))),
-                };
-                let possible = condition.filter(|condition| *condition != RowCondition::constant(false));
-                transition.goals.extend(possible.map(|condition| (goal, condition)));
+                transition.add_goal_if_reachable(goal, target.as_ref());
             }
         }
         transitions.retain(|transition| transition.outcome.changes_rows() || !transition.goals.is_empty());
-        let conditions = transitions
-            .iter()
-            .flat_map(|transition| transition.goals.iter().map(|(_, condition)| condition).chain([&transition.guard]));
-        let list_nesting = conditions.map(RowCondition::nesting).fold(1, u32::max);
+
+        let list_nesting = transitions.iter().map(RowTransition::list_nesting).fold(1, u32::max);
         Self { system, entity, transitions, list_nesting, no_rows: World::empty(system) }
     }
 
-    /// Returns the number of values of [`state_index`].
+    /// Lists the goals of all transitions, with repeats.
+    pub(super) fn goals(&self) -> impl Iterator<Item = PathGoal> {
+        self.transitions.iter().flat_map(|transition| &transition.goals).map(|reachable| reachable.goal)
+    }
+
+    /// Returns the number of values of [`state_index`](super::timed_row::state_index).
     pub(super) fn state_count(&self) -> usize {
         self.system.entity(self.entity).states.len() + 1
     }
@@ -128,17 +143,14 @@ impl<'a> RowProgram<'a> {
         }
 
         let scope = RowScope::new(&before.row.fields, &input.0, after.now);
-        for (set, number) in outcome.sets.iter().zip(&transition.numbers) {
-            after.row.fields[set.field.0] = match (number, &set.value) {
-                (Some(number), _) => scope.number(number).try_into().ok().map(Value::Int),
-                (None, ValueExpr::Literal(literal)) => Some(literal.into()),
-                (None, value) => {
-                    let row = before.exists.then_some(&before.row);
-                    Scope::guard(self.system, &self.no_rows, command, input, row)
-                        .at(after.now)
-                        .source(value)
-                        .ok()
-                        .flatten()
+        for RowAssignment { field, value } in &transition.assignments {
+            after.row.fields[field.0] = match value {
+                AssignedValue::Term(number) => scope.number(number).try_into().ok().map(Value::Int),
+                AssignedValue::Declared(ValueExpr::Literal(literal)) => Some(literal.into()),
+                AssignedValue::Declared(value) => {
+                    let interpreter = Scope::guard(self.system, &self.no_rows, command, input, before.existing());
+                    // A value that cannot be computed is left absent. That only misleads the search.
+                    interpreter.at(after.now).source(value).ok().flatten()
                 }
             };
         }
@@ -160,10 +172,7 @@ impl<'a> RowTransition<'a> {
                 guards.push(lowering.condition(guard, must_hold)?);
             }
         }
-        let numbers = outcome.sets.iter().map(|set| match &set.value {
-            ValueExpr::Number(number) if !number.is_condition() => lowering.number(number),
-            _ => None,
-        });
+
         let to = match &outcome.effect {
             Effect::Delete => None,
             effect => entered_state(system.entity(command.entity), effect).or(from),
@@ -173,15 +182,26 @@ impl<'a> RowTransition<'a> {
             command,
             outcome,
             to,
-            guard: joined(guards, true),
+            guard: Junction::And.join(guards),
             ranges: (0..command.inputs.len()).map(|input| range_of(system, command, input)).collect(),
-            numbers: numbers.collect(),
+            assignments: outcome.sets.iter().map(|set| RowAssignment::new(set, lowering)).collect(),
             goals: Vec::new(),
         })
     }
 
+    pub(super) fn command_id(&self) -> CommandId {
+        let (id, ..) = self.cell;
+        id
+    }
+
+    /// Returns the state before it; `None` if there is no row then.
     pub(super) fn from(&self) -> Option<StateId> {
-        self.cell.1
+        let (_, state, _) = self.cell;
+        state
+    }
+
+    fn list_nesting(&self) -> u32 {
+        self.goals.iter().map(|reachable| reachable.condition.nesting()).fold(self.guard.nesting(), u32::max)
     }
 
     /// Lists the fields that it may change.
@@ -195,27 +215,51 @@ impl<'a> RowTransition<'a> {
         goal == PathGoal::Cell(self.cell) || goal == PathGoal::Outcome(command, outcome)
     }
 
+    /// Adds a goal unless this transition plainly cannot reach it. `target` is its condition, if it is about a rule.
+    fn add_goal_if_reachable(&mut self, goal: PathGoal, target: Option<&RuleTarget<'_>>) {
+        let condition = match target {
+            Some(target) => self.condition_for(target),
+            None => Some(RowCondition::constant(self.covers(goal))),
+        };
+        if let Some(condition) = condition
+            && condition != RowCondition::constant(false)
+        {
+            self.goals.push(TransitionGoal { goal, condition });
+        }
+    }
+
     /// Returns the condition under which this transition gives a target its sought value; `None` if the target is not
     /// about it, or has no term.
     fn condition_for(&self, target: &RuleTarget<'_>) -> Option<RowCondition> {
-        let (command, from, outcome) = self.cell;
-        let (entity, is_selected, condition) = match (target.steps, &target.condition) {
-            (Some(steps), condition) => {
-                let is_named = steps.command.map_or(self.outcome.changes_rows(), |only| only == command)
-                    && steps.outcome.is_none_or(|only| only == outcome);
-                let has_rows = from.is_some() && self.to.is_some() || steps.covers_absent_rows();
-                (steps.entity, is_named && has_rows, condition)
-            }
+        let about_row = match (target.steps, &target.condition) {
+            (Some(steps), condition) if self.is_among(steps) => condition,
             // One row is enough to make `all` false, or `some` true.
-            (None, Expr::Quantified { all, entity, body }) if *all != target.sought => {
-                (*entity, self.to.is_some() && self.outcome.changes_rows(), &**body)
+            (None, Expr::Quantified { all, entity, body }) if *all != target.sought && self.writes_row_of(*entity) => {
+                body
             }
-            (None, _) => return None,
+            _ => return None,
         };
-        if entity != self.command.entity || !is_selected {
-            return None;
-        }
-        RowLowering::new(from, self.to).condition(condition, target.sought)
+        RowLowering::new(self.from(), self.to).condition(about_row, target.sought)
+    }
+
+    /// Returns true if a rule over steps applies to this transition.
+    fn is_among(&self, steps: &StepBody) -> bool {
+        let (command, from, outcome) = self.cell;
+        let fits_command = match steps.command {
+            Some(only) => only == command,
+            None => self.outcome.changes_rows(),
+        };
+        let fits_outcome = steps.outcome.is_none_or(|only| only == outcome);
+        let exists_throughout = from.is_some() && self.to.is_some();
+        steps.entity == self.command.entity
+            && fits_command
+            && fits_outcome
+            && (exists_throughout || steps.covers_absent_rows())
+    }
+
+    /// Returns true if it creates or changes a row of an entity, and does not delete it.
+    fn writes_row_of(&self, entity: EntityId) -> bool {
+        entity == self.command.entity && self.outcome.changes_rows() && self.to.is_some()
     }
 }
 

@@ -4,10 +4,12 @@
 //! comparison fails, so the amount drops to 500. Then the second fails, and it drops to 120. The same steps make an input echo
 //! a sequence number or the head of a queue, and let the clock advance until a timer is due.
 
-use super::program::{RowTransition, TimedRow};
+use super::program::RowTransition;
+use super::solving::solve;
 use super::terms::{
     MAX_NESTING, RowComparison, RowCondition, RowNumber, RowScope, StepParameter, ValueSource, as_number,
 };
+use super::timed_row::TimedRow;
 use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::Comparison;
@@ -27,37 +29,48 @@ pub(super) struct GuardRepair<'r> {
     pub(super) work: &'r mut usize,
 }
 
+/// A comparison that is false, but has a *parameter*: an input or the instant, which the repair can change.
+struct FalseComparison<'r> {
+    comparison: &'r RowComparison,
+    /// The elements of the enclosing lists for which it is false.
+    elements: [Option<Value>; MAX_NESTING],
+}
+
 /// The reason why a guard is false.
 enum GuardFailure<'r> {
-    /// A comparison with a parameter is false for these elements of the enclosing lists.
-    Comparison(&'r RowComparison, [Option<Value>; MAX_NESTING]),
+    Comparison(FalseComparison<'r>),
     /// No input can help.
     OfRow,
 }
 
 impl<'r> GuardRepair<'r> {
-    /// Returns the instant at which the guard holds for the changed inputs; `None` if none were found.
+    /// Changes `input` until the guard holds, and returns the instant at which it does; `None` if it gives up.
     pub(super) fn run(mut self) -> Option<i64> {
         for attempt in 0..CHANGES_PER_INPUT * self.input.0.len() {
             *self.work += 1;
-            let (comparison, elements) = match self.check(&self.transition.guard, &self.scope(&Default::default())) {
+            let failed = match self.check(&self.transition.guard, &self.scope()) {
                 Ok(()) => return Some(self.now),
                 Err(GuardFailure::OfRow) => return None,
-                Err(GuardFailure::Comparison(comparison, elements)) => (comparison, elements),
+                Err(GuardFailure::Comparison(failed)) => failed,
             };
 
             // Each attempt begins with the next parameter, so that two comparisons do not keep moving the same one.
-            let count = comparison.parameters.len();
-            let mut parameters =
-                comparison.parameters.iter().cycle().skip((self.chosen(count) + attempt) % count).take(count);
-            parameters.find_map(|parameter| self.adjust(*parameter, comparison, &elements))?;
+            let parameters = &failed.comparison.parameters;
+            let first = (self.chosen(parameters.len()) + attempt) % parameters.len();
+            let has_adjusted = rotated(parameters, first).any(|parameter| self.adjust(*parameter, &failed));
+            if !has_adjusted {
+                return None;
+            }
         }
         None
     }
 
-    fn scope<'s>(&'s self, elements: &'s [Option<Value>; MAX_NESTING]) -> RowScope<'s> {
-        let elements = elements.each_ref().map(Option::as_ref);
-        RowScope { elements, ..RowScope::new(&self.before.row.fields, &self.input.0, self.now) }
+    fn scope(&self) -> RowScope<'_> {
+        RowScope::new(&self.before.row.fields, &self.input.0, self.now)
+    }
+
+    fn scope_of<'s>(&'s self, failed: &'s FalseComparison<'_>) -> RowScope<'s> {
+        RowScope { elements: failed.elements.each_ref().map(Option::as_ref), ..self.scope() }
     }
 
     /// Returns the index that `choice` selects among `count` alternatives; 0 if there are none.
@@ -75,12 +88,16 @@ impl<'r> GuardRepair<'r> {
             _ if scope.holds(condition) => Ok(()),
             RowCondition::Compare(comparison) if comparison.parameters.is_empty() => Err(GuardFailure::OfRow),
             RowCondition::Compare(comparison) => {
-                Err(GuardFailure::Comparison(comparison, scope.elements.map(Option::<&Value>::cloned)))
+                let elements = scope.elements.map(Option::<&Value>::cloned);
+                Err(GuardFailure::Comparison(FalseComparison { comparison, elements }))
             }
             RowCondition::Any(parts) => {
-                let (earlier, later) = parts.split_at(self.chosen(parts.len()));
-                let mut failures = later.iter().chain(earlier).filter_map(|part| self.check(part, scope).err());
-                Err(failures.find(|it| matches!(it, GuardFailure::Comparison(..))).unwrap_or(GuardFailure::OfRow))
+                for part in rotated(parts, self.chosen(parts.len())) {
+                    if let Err(repairable @ GuardFailure::Comparison(_)) = self.check(part, scope) {
+                        return Err(repairable);
+                    }
+                }
+                Err(GuardFailure::OfRow)
             }
             RowCondition::SomeElement(test) => {
                 let mut elements = scope.for_elements(test);
@@ -90,28 +107,26 @@ impl<'r> GuardRepair<'r> {
         }
     }
 
-    /// Moves a parameter to where a false comparison should hold. Returns `None`, and changes nothing, if it finds no such value.
-    fn adjust(
-        &mut self,
-        parameter: StepParameter,
-        comparison: &RowComparison,
-        elements: &[Option<Value>; MAX_NESTING],
-    ) -> Option<()> {
+    /// Moves a parameter to where a false comparison should hold. Returns false, and changes nothing, if it finds no
+    /// such value.
+    fn adjust(&mut self, parameter: StepParameter, failed: &FalseComparison<'_>) -> bool {
         let (start, range) = match parameter {
-            StepParameter::Now => (self.now.into(), (self.before.now.into(), CLOCK_END.into())),
-            StepParameter::Input(input) => match self.transition.ranges[input] {
-                Some(range) => (self.input.0[input].as_ref().map(as_number)?, (range.low, range.high)),
-                None => return self.copy_other_side(input, comparison, elements),
-            },
+            StepParameter::Now => (self.now.into(), self.before.now.into()..=CLOCK_END.into()),
+            StepParameter::Input(input) => {
+                let Some(range) = self.transition.ranges[input] else { return self.copy_other_side(input, failed) };
+                let Some(value) = &self.input.0[input] else { return false };
+                (as_number(value), range.low..=range.high)
+            }
         };
 
-        let solution = solve(comparison.order, start, range, &mut |number| {
+        let solution = solve(failed.comparison.order, start, range, &mut |number| {
             *self.work += 1;
             self.set(parameter, number);
-            self.scope(elements).difference(comparison)
+            self.scope_of(failed).difference(failed.comparison)
         });
+        // The search has left its last trial in the parameter.
         self.set(parameter, solution.unwrap_or(start));
-        solution.map(drop)
+        solution.is_some()
     }
 
     fn set(&mut self, parameter: StepParameter, number: i128) {
@@ -123,62 +138,24 @@ impl<'r> GuardRepair<'r> {
         }
     }
 
-    /// Makes an input that is no number, such as a name, equal to the value with which it is compared.
-    fn copy_other_side(
-        &mut self,
-        input: usize,
-        comparison: &RowComparison,
-        elements: &[Option<Value>; MAX_NESTING],
-    ) -> Option<()> {
-        let RowComparison {
-            order: Comparison::Eq, left: RowNumber::Value(left), right: RowNumber::Value(right), ..
-        } = comparison
-        else {
-            return None;
-        };
-        if input == self.transition.command.key_input {
-            return None;
+    /// Makes an input that is no number, such as a name, equal to the value with which it is compared. Returns false if
+    /// that is not possible.
+    fn copy_other_side(&mut self, input: usize, failed: &FalseComparison<'_>) -> bool {
+        let RowComparison { order, left, right, .. } = failed.comparison;
+        let (RowNumber::Value(left), RowNumber::Value(right)) = (left, right) else { return false };
+        if *order != Comparison::Eq || input == self.transition.command.key_input {
+            return false;
         }
+
         let other = if *left == ValueSource::Input(input) { right } else { left };
-        self.input.0[input] = Some(self.scope(elements).value(other)?.clone());
-        Some(())
+        let Some(value) = self.scope_of(failed).value(other).cloned() else { return false };
+        self.input.0[input] = Some(value);
+        true
     }
 }
 
-/// Guesses the number nearest to `start`, but not `start` itself, for which `function(number) <order> 0` holds. For
-/// `amount <= 500`, the function is `amount - 500`, and the result for a larger start is 500.
-///
-/// One step of Newton's method is exact for a linear function. Where the function is flat, as a quotient or a saturated
-/// sum is, bisection takes its place.
-fn solve(
-    order: Comparison,
-    start: i128,
-    (low, high): (i128, i128),
-    function: &mut dyn FnMut(i128) -> i128,
-) -> Option<i128> {
-    let step = if start < high { 1 } else { -1 };
-    // The result of the function at which the comparison just holds.
-    let sought = match order {
-        Comparison::Ne => return (low < high).then_some(if start < high { start + 1 } else { low }),
-        Comparison::Lt => -1,
-        Comparison::Gt => 1,
-        Comparison::Eq | Comparison::Le | Comparison::Ge => 0,
-    };
-
-    let excess = function(start).checked_sub(sought)?;
-    let slope = function(start + step).checked_sub(sought + excess)?.checked_mul(step)?;
-    if slope != 0 {
-        let distance = i128::try_from(excess.unsigned_abs().div_ceil(slope.unsigned_abs())).ok()?;
-        let number = start.saturating_sub(distance * excess.signum() * slope.signum()).clamp(low, high);
-        return (number != start).then_some(number);
-    }
-
-    let mut has_crossed = |number: i128| function(number).cmp(&sought) != excess.cmp(&0);
-    let mut beyond = [low, high].into_iter().find(|end| has_crossed(*end))?;
-    let mut before = start;
-    while before.abs_diff(beyond) > 1 {
-        let middle = before.midpoint(beyond);
-        if has_crossed(middle) { beyond = middle } else { before = middle }
-    }
-    Some(beyond)
+/// Iterates over all items, from the index `first` on and then from the start.
+fn rotated<T>(items: &[T], first: usize) -> impl Iterator<Item = &T> {
+    let (earlier, later) = items.split_at(first);
+    later.iter().chain(earlier)
 }

@@ -4,22 +4,59 @@
 //! A *transition* is an outcome of a command in one state. A *policy* lists for each state some *entries*, each of
 //! which is a transition with preferred inputs. Under the entries "debit, refill", a rollout debits if it can, and else
 //! refills.
-//!
-//! A caller either calls `advance` again and again, or `take_only_step` once. After each call that succeeds, `row`,
-//! `satisfies` and `record` describe the step that it has taken. After one that fails, the rollout is over. `satisfies` and
-//! `record` must not be used then, since a failed attempt may have overwritten the inputs, the transition and the instant.
 
 use super::policy::{Dice, PolicyEntry, RunPolicy};
-use super::program::{RowProgram, TimedRow, state_index};
+use super::program::RowProgram;
 use super::repair::GuardRepair;
 use super::row_change::RowChange;
 use super::terms::{RowCondition, RowScope};
+use super::timed_row::{TimedRow, state_index};
 use crate::simulation::RunStep;
-use crate::support::random::Rng;
 use selvedge_spec::interpret::{Input, Value, admits};
 
 /// A step costs one more unit of work for this many elements of lists.
 const ELEMENTS_PER_WORK: usize = 4;
+
+/// The step that a rollout has just taken.
+#[derive(Clone, Copy)]
+pub(super) struct RolloutStep<'r> {
+    program: &'r RowProgram<'r>,
+    /// The index of its transition in the program.
+    pub(super) transition: usize,
+    input: &'r Input,
+    before: &'r TimedRow,
+    pub(super) after: &'r TimedRow,
+    /// The number of commands since the first world, including this one.
+    pub(super) length: usize,
+}
+
+impl RolloutStep<'_> {
+    pub(super) fn satisfies(&self, condition: &RowCondition) -> bool {
+        let scope = RowScope::new(&self.after.row.fields, &self.input.0, self.after.now);
+        RowScope { old_fields: &self.before.row.fields, ..scope }.holds(condition)
+    }
+
+    /// Appends the command to a list, after a wait if it needs one.
+    pub(super) fn append_to(&self, steps: &mut Vec<RunStep>) {
+        // No client can send an ill-typed command, so its failure must not count as a fault.
+        if !self.has_well_typed_inputs() {
+            return;
+        }
+
+        if self.after.now > self.before.now {
+            steps.push(RunStep::Wait(self.after.now - self.before.now));
+        }
+        steps.push(RunStep::Command(self.program.transitions[self.transition].command_id(), self.input.clone()));
+    }
+
+    fn has_well_typed_inputs(&self) -> bool {
+        let declared = &self.program.transitions[self.transition].command.inputs;
+        declared.iter().zip(&self.input.0).all(|(field, value)| match value {
+            Some(value) => admits(self.program.system, &field.ty, value),
+            None => field.optional,
+        })
+    }
+}
 
 pub(super) struct Rollout<'p> {
     program: &'p RowProgram<'p>,
@@ -34,8 +71,7 @@ pub(super) struct Rollout<'p> {
 }
 
 impl<'p> Rollout<'p> {
-    pub(super) fn new(program: &'p RowProgram<'p>, start: &TimedRow, length: usize, seed: Option<u64>) -> Self {
-        let dice = Dice(seed.map(Rng::with_seed));
+    pub(super) fn new(program: &'p RowProgram<'p>, start: &TimedRow, length: usize, dice: Dice) -> Self {
         let input = Input(Vec::new());
         Self { program, dice, change: RowChange::new(start), input, length, work: 0 }
     }
@@ -45,9 +81,34 @@ impl<'p> Rollout<'p> {
         self.change.after()
     }
 
-    /// Takes the first transition of a policy that changes the row, and returns its index. Returns `None` if there is
-    /// none, which ends the rollout.
-    pub(super) fn advance(&mut self, policy: &RunPolicy) -> Option<usize> {
+    /// Takes the next step under a policy. Returns `None` if none of its entries changes the row, which ends the rollout.
+    pub(super) fn advance(&mut self, policy: &RunPolicy) -> Option<RolloutStep<'_>> {
+        let transition = self.take_first_with_effect(policy)?;
+        Some(self.finish_step(transition))
+    }
+
+    /// Takes one transition as the only step of a new rollout, even if it changes nothing. Returns `None` if no input
+    /// for it was found.
+    pub(super) fn take_only_step(&mut self, entry: &PolicyEntry) -> Option<RolloutStep<'_>> {
+        debug_assert!(self.change.applied_transition().is_none(), "an earlier step would have to be committed");
+        if self.apply(entry) { Some(self.finish_step(entry.transition)) } else { None }
+    }
+
+    /// Counts the transition that has just been applied as a step.
+    fn finish_step(&mut self, transition: usize) -> RolloutStep<'_> {
+        self.length += 1;
+        RolloutStep {
+            program: self.program,
+            transition,
+            input: &self.input,
+            before: self.change.before(),
+            after: self.change.after(),
+            length: self.length,
+        }
+    }
+
+    /// Applies the first entry of a policy that changes the row, and returns the index of its transition.
+    fn take_first_with_effect(&mut self, policy: &RunPolicy) -> Option<usize> {
         let previous = self.change.applied_transition();
         // The row after the previous step becomes the row before this one.
         self.change.commit_last_step(self.program);
@@ -76,13 +137,6 @@ impl<'p> Rollout<'p> {
         taken.map(|entry| entry.transition)
     }
 
-    /// Takes one transition as the only step of a new rollout, even if it changes nothing. The step is not counted in
-    /// `length`. Returns false if no input for it was found.
-    pub(super) fn take_only_step(&mut self, entry: &PolicyEntry) -> bool {
-        // A new rollout has no previous step to commit.
-        self.apply(entry)
-    }
-
     /// Adds the work that the conditions of the next step may spend on the elements of lists.
     fn charge_for_lists(&mut self) {
         for value in &self.change.after().row.fields {
@@ -92,12 +146,10 @@ impl<'p> Rollout<'p> {
         }
     }
 
-    /// Returns true, and counts the step, if a transition is possible and has changed the row. Otherwise there is
+    /// Returns true if a transition is possible and has changed the row. Otherwise there is
     /// nothing to undo: the attempt has written no value, or only those that the row had. So another entry can be tried.
     fn take_if_it_changes_row(&mut self, entry: &PolicyEntry) -> bool {
-        let has_effect = self.apply(entry) && self.change.has_effect(self.program);
-        self.length += usize::from(has_effect);
-        has_effect
+        self.apply(entry) && self.change.has_effect(self.program)
     }
 
     /// Adjusts the preferred inputs of an entry until the guard of its transition holds, and applies that transition.
@@ -108,38 +160,12 @@ impl<'p> Rollout<'p> {
         let before = change.before();
         entry.propose(&before.row, *length, dice, input);
 
-        // A guard such as `a || b` can be met in several ways. The entry fixes the choice, or leaves it to chance.
-        let choice = entry.choice.unwrap_or_else(|| dice.any());
+        let choice = entry.alternative.draw(dice);
         let repair = GuardRepair { transition, before, input, now: before.now, choice, work };
         let Some(now) = repair.run() else { return false };
 
         change.apply(program, entry.transition, input, now);
-        *work += transition.numbers.len();
+        *work += transition.assignments.len();
         true
-    }
-
-    /// Evaluates a condition on the last step.
-    pub(super) fn satisfies(&self, condition: &RowCondition) -> bool {
-        let scope = RowScope::new(&self.change.after().row.fields, &self.input.0, self.change.after().now);
-        RowScope { old_fields: &self.change.before().row.fields, ..scope }.holds(condition)
-    }
-
-    /// Appends the last step to a list, unless its inputs lack their types. No client can send such a command, so its failure
-    /// must not count as a fault.
-    pub(super) fn record(&self, steps: &mut Vec<RunStep>) {
-        let Some(last) = self.change.applied_transition() else { return };
-        let mut inputs = self.program.transitions[last].command.inputs.iter().zip(&self.input.0);
-        let system = self.program.system;
-        if !inputs.all(|(field, value)| value.as_ref().map_or(field.optional, |value| admits(system, &field.ty, value)))
-        {
-            return;
-        }
-
-        let started = self.change.before().now;
-        if self.row().now > started {
-            steps.push(RunStep::Wait(self.row().now - started));
-        }
-        let (command, ..) = self.program.transitions[last].cell;
-        steps.push(RunStep::Command(command, self.input.clone()));
     }
 }

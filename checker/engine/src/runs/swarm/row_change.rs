@@ -5,7 +5,8 @@
 //! applied transition writes. Applying a second transition does not undo the first. So a caller may try another one
 //! only if the first has had no effect, and must otherwise commit it first.
 
-use super::program::{RowProgram, TimedRow};
+use super::program::RowProgram;
+use super::timed_row::TimedRow;
 use selvedge_spec::interpret::Input;
 
 pub(super) struct RowChange {

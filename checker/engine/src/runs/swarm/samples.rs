@@ -5,7 +5,7 @@
 //! its answer, and the *archive* keeps the rows that came nearest to each. For `count < 1000`, that may be a row with
 //! 999. It refutes the guess `count <= 10`, which all short runs would support.
 
-use super::program::TimedRow;
+use super::timed_row::TimedRow;
 use super::{Swarm, SwarmEffort};
 use selvedge_spec::interpret::World;
 use std::sync::Arc;
@@ -38,9 +38,9 @@ impl Swarm<'_, '_, '_> {
     fn rows_on_ways_to_goals(&self) -> Vec<TimedRow> {
         let mut rows = Vec::new();
         for end in self.archive.rows_nearest_to_goals().iter().filter(|end| end.length <= MAX_TRAILED_LENGTH) {
-            self.retrace(end.origin, end.length, &mut |rollout| {
-                if rollout.length + TRAIL > end.length {
-                    rows.push(rollout.row().clone());
+            self.retrace(end.address(), &mut |step| {
+                if step.length + TRAIL > end.length {
+                    rows.push(step.after.clone());
                 }
             });
         }

@@ -1,8 +1,10 @@
 //! Compares rollouts with the interpreter. A difference would cause no wrong verdict, but would lose paths unnoticed.
 
-use super::policy::PolicySource;
-use super::program::{RowProgram, TimedRow};
+use super::policy::Dice;
+use super::policy_source::PolicySource;
+use super::program::RowProgram;
 use super::rollout::Rollout;
+use super::timed_row::TimedRow;
 use crate::runs::boundaries::constants_of;
 use crate::runs::inputs::RandomInputs;
 use crate::simulation::{MessageLogs, Simulation, is_isolated};
@@ -22,17 +24,17 @@ fn compare_rollouts(drawn: &Drawn) -> usize {
     let mut compared = 0;
     for seed in 0..20 {
         let policy = policies.policy();
-        let mut rollout = Rollout::new(&program, &TimedRow::uncreated(system, program.entity), 0, Some(seed));
+        let mut rollout = Rollout::new(&program, &TimedRow::uncreated(system, program.entity), 0, Dice::seeded(seed));
         let mut simulation = start.clone();
         while rollout.length < 30
-            && let Some(transition) = rollout.advance(&policy)
+            && let Some(taken) = rollout.advance(&policy)
         {
             let mut steps = Vec::new();
-            rollout.record(&mut steps);
+            taken.append_to(&mut steps);
             let cells: Vec<_> = steps.iter().filter_map(|step| simulation.take(step)).flat_map(|it| it.cells).collect();
-            assert_eq!(cells, [program.transitions[transition].cell], "{}", drawn.text);
+            assert_eq!(cells, [program.transitions[taken.transition].cell], "{}", drawn.text);
 
-            let TimedRow { row, exists, now } = rollout.row();
+            let TimedRow { row, exists, now } = taken.after;
             let stored = simulation.world.row(program.entity, &row.key);
             assert_eq!((stored, simulation.now), (exists.then_some(row), *now), "{}", drawn.text);
         }
