@@ -105,6 +105,20 @@ pub trait DynSession: Send + Sync {
     fn describe(&self) -> &'static str;
 }
 
+/// A step that a session has executed.
+struct ExecutedStep {
+    /// The world after it, if there is one.
+    after: Option<SystemState>,
+    preview: StepPreview,
+}
+
+/// A path that a session has executed as far as possible.
+struct FollowedPath {
+    /// The world at its end; `None` if it ends early.
+    end: Option<SystemState>,
+    previews: Vec<StepPreview>,
+}
+
 /// A session over one subject.
 #[derive(Debug)]
 pub struct Session {
@@ -184,15 +198,15 @@ impl Session {
         rule_statuses(&self.task.system, &empty_graph, scope)
     }
 
-    /// Like [`Session::preview`], for the step that chooses a first world. No rule applies to that step.
-    fn choose(&self, act: Action) -> (Option<SystemState>, StepPreview) {
+    /// Executes the step that chooses a first world. No rule applies to that step.
+    fn choose_first_world(&self, act: Action) -> ExecutedStep {
         let lights = self.unevaluated_statuses(RuleScope::Step);
         let first = self.task.first_states().nth(act.command as usize);
         let answered = match &first {
             Some(world) => Ok((None, self.view_state(world))),
             None => Err("there is no such first world".to_owned()),
         };
-        (first, StepPreview { act, answered, lights })
+        ExecutedStep { after: first, preview: StepPreview { act, answered, lights } }
     }
 
     fn view_state(&self, world: &SystemState) -> StateView {
@@ -204,10 +218,9 @@ impl Session {
         StateView { rows, flights: world.flights.clone(), now: world.now(), lights }
     }
 
-    /// Executes a step. Returns the world after it, if there is one, and the result to show.
-    fn preview(&self, world: &SystemState, act: Action) -> (Option<SystemState>, StepPreview) {
+    fn execute(&self, world: &SystemState, act: Action) -> ExecutedStep {
         if act.way == Delivery::Start {
-            return self.choose(act);
+            return self.choose_first_world(act);
         }
 
         let lockstep = Lockstep::new(&self.task);
@@ -231,7 +244,7 @@ impl Session {
             (Ok(_), None) => Err("the rows before the step cannot be read".to_owned()),
             (Err(fault), _) => Err(fault),
         };
-        (after, StepPreview { act, answered, lights })
+        ExecutedStep { after, preview: StepPreview { act, answered, lights } }
     }
 
     /// The steps that are possible in the world after `steps_taken` steps.
@@ -242,41 +255,38 @@ impl Session {
         Lockstep::new(&self.task).actions(world, &self.all_commands)
     }
 
-    /// The world at the end of the path, and the result of each step; `None` for the world if the path ends early.
-    fn follow(&self, path: &[Action]) -> (Option<SystemState>, Vec<StepPreview>) {
+    fn follow(&self, path: &[Action]) -> FollowedPath {
         let mut world = self.initial();
         let mut previews = Vec::new();
         for (steps_taken, act) in path.iter().enumerate() {
             let is_possible =
                 self.possible_steps(&world, steps_taken).contains(act) || self.is_timed_step(&world, steps_taken, *act);
             if !is_possible {
-                return (None, previews);
+                return FollowedPath { end: None, previews };
             }
 
-            let (after, preview) = self.preview(&world, *act);
+            let ExecutedStep { after, preview } = self.execute(&world, *act);
             previews.push(preview);
-            let Some(after) = after else { return (None, previews) };
+            let Some(after) = after else { return FollowedPath { end: None, previews } };
             world = after;
         }
-        (Some(world), previews)
+        FollowedPath { end: Some(world), previews }
     }
 }
 
 impl DynSession for Session {
     fn along(&self, path: &[Action]) -> (StateView, Vec<StepPreview>) {
-        let initial = self.view_initial();
-        let (_, previews) = self.follow(path);
-        (initial, previews)
+        (self.view_initial(), self.follow(path).previews)
     }
 
     fn offered(&self, path: &[Action]) -> Vec<StepPreview> {
-        let (Some(world), _) = self.follow(path) else { return Vec::new() };
+        let Some(world) = self.follow(path).end else { return Vec::new() };
         let steps = self.possible_steps(&world, path.len()).into_iter().chain(self.timed_steps(&world, path.len()));
-        steps.map(|act| self.preview(&world, act)).map(|(_, preview)| preview).collect()
+        steps.map(|act| self.execute(&world, act).preview).collect()
     }
 
     fn landing(&self, path: &[Action], command: u32) -> Option<Action> {
-        let (Some(world), _) = self.follow(path) else { return None };
+        let world = self.follow(path).end?;
         self.possible_steps(&world, path.len())
             .into_iter()
             .find(|act| act.command == command && matches!(act.way, Delivery::Late(_)))

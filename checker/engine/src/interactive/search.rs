@@ -34,6 +34,7 @@ pub(super) struct ReachableWorlds {
 #[derive(Debug)]
 struct VisitedWorld {
     rows: Option<Arc<World>>,
+    /// The number of the world before it, and the step from there; `None` for a first world.
     parent: Option<(u32, Action)>,
 }
 
@@ -76,9 +77,9 @@ impl Session {
                 Goal::Rule(rule) => reachable.nearest_example(rule),
             };
 
-            // With fewer worlds than the stage permits, another limit has ended the search.
-            let is_last_stage = reachable.worlds.len() < most || most == MAX_SLOW_WORLDS;
-            if found.path.is_some() || found.is_complete || is_last_stage {
+            let has_met_other_limit = reachable.worlds.len() < most;
+            let is_last_stage = stage + 1 == STAGES.len();
+            if found.path.is_some() || found.is_complete || has_met_other_limit || is_last_stage {
                 return found;
             }
             stage += 1;

@@ -7,7 +7,7 @@ use std::cell::Cell;
 pub(super) const USUAL_INTERVAL: u32 = 1 << 14;
 
 /// Ends the search when its time is over. The search visits worlds and steps through the [`ProductGraph`], which calls
-/// [`SearchBudget::is_over`] for each and returns none once the budget is over.
+/// [`SearchBudget::admit_visit`] for each and returns none once the budget is over.
 ///
 /// [`ProductGraph`]: crate::liveness::graph::ProductGraph
 pub(super) struct SearchBudget<'a> {
@@ -23,8 +23,8 @@ impl<'a> SearchBudget<'a> {
         Self { reason_to_end, interval, visited_since_check: Cell::new(0), stop: Cell::new(None) }
     }
 
-    /// Counts one more world or step, and returns true if the search has to end.
-    pub(super) fn is_over(&self) -> bool {
+    /// Counts one more world or step, and returns false if the search has to end.
+    pub(super) fn admit_visit(&self) -> bool {
         if self.stop.get().is_none() {
             self.visited_since_check.set(self.visited_since_check.get() + 1);
             if self.visited_since_check.get() >= self.interval {
@@ -32,7 +32,7 @@ impl<'a> SearchBudget<'a> {
                 self.stop.set((self.reason_to_end)());
             }
         }
-        self.stop.get().is_some()
+        self.stop.get().is_none()
     }
 
     /// Returns the reason why the search ended early, if it did. Its results are then invalid.

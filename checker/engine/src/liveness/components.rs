@@ -14,11 +14,19 @@ pub(super) struct Components<'g, 'a> {
     is_on_stack: Vec<bool>,
     /// The visited worlds whose component is not complete.
     stack: Vec<u32>,
-    /// The path of the depth-first search. Each world has the index at which its part of `successors` begins.
-    path: Vec<(u32, usize)>,
+    /// The path of the depth-first search.
+    path: Vec<PathEntry>,
     /// The successors of these worlds that are still to be followed.
     successors: Vec<u32>,
     visited: u32,
+}
+
+/// The frame that a recursive search would have for a world.
+#[derive(Clone, Copy)]
+struct PathEntry {
+    world: u32,
+    /// The index in `successors` from which on they are those of this world.
+    first_successor: usize,
 }
 
 /// The world was not visited yet.
@@ -54,25 +62,41 @@ impl<'g, 'a> Components<'g, 'a> {
         worlds.iter().for_each(|world| self.order[*world as usize] = EXCLUDED);
     }
 
-    /// Runs a depth-first search. An excluded world is neither unvisited nor on the stack, so it is passed over.
+    /// Runs a depth-first search.
     fn search_from(&mut self, root: u32, found: &mut impl FnMut(&[u32])) {
         self.visit(root);
-        while let Some(&(world, start)) = self.path.last() {
-            let next = if self.successors.len() > start { self.successors.pop() } else { None };
-            match next {
-                Some(next) if self.order[next as usize] == UNVISITED => self.visit(next),
-                Some(next) if self.is_on_stack[next as usize] => self.lower(world, self.order[next as usize]),
-                Some(_) => {}
-                None => {
-                    self.path.pop();
-                    if let Some((parent, _)) = self.path.last() {
-                        self.lower(*parent, self.low_link[world as usize]);
-                    }
-                    if self.low_link[world as usize] == self.order[world as usize] {
-                        self.take_component(world, found);
-                    }
-                }
+        while let Some(&PathEntry { world, first_successor }) = self.path.last() {
+            if self.successors.len() > first_successor
+                && let Some(next) = self.successors.pop()
+            {
+                self.follow_step(world, next);
+            } else {
+                self.leave(world, found);
             }
+        }
+    }
+
+    /// Follows a step from the last world of the path. An excluded world is neither unvisited nor on the stack, so it is
+    /// passed over.
+    fn follow_step(&mut self, from: u32, to: u32) {
+        if self.order[to as usize] == UNVISITED {
+            self.visit(to);
+        } else if self.is_on_stack[to as usize] {
+            self.lower(from, self.order[to as usize]);
+        }
+    }
+
+    /// Returns from the last world of the path, whose successors have all been followed.
+    fn leave(&mut self, world: u32, found: &mut impl FnMut(&[u32])) {
+        self.path.pop();
+        let low_link = self.low_link[world as usize];
+        if let Some(parent) = self.path.last() {
+            self.lower(parent.world, low_link);
+        }
+
+        let is_root_of_component = low_link == self.order[world as usize];
+        if is_root_of_component {
+            self.take_component(world, found);
         }
     }
 
@@ -83,7 +107,7 @@ impl<'g, 'a> Components<'g, 'a> {
         self.low_link[world as usize] = self.visited;
         self.is_on_stack[world as usize] = true;
         self.stack.push(world);
-        self.path.push((world, self.successors.len()));
+        self.path.push(PathEntry { world, first_successor: self.successors.len() });
         self.graph.add_successors(world, &mut self.successors);
     }
 

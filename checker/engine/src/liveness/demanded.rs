@@ -56,12 +56,10 @@ pub(crate) fn find_runs(
     let budget = SearchBudget::new(&reason_to_end, USUAL_INTERVAL);
     let parts = [graph];
     let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Err(RunSearchError::Stopped(Stop::Memory)) };
-    // A rule about each row of an entity is checked once for each key, and any other rule once.
-    let keys = rule.entity.map_or_else(|| vec![None], |entity| graph.keys(entity).into_iter().map(Some).collect());
 
     let mut found = RunFindings::default();
     let mut lassos = Vec::new();
-    for key in keys {
+    for key in graph.keys_to_check(rule) {
         match Obligations::evaluate(graph, &task.system, rule, key.as_ref()) {
             Ok(mut obligations) => {
                 found.starts.extend(graph.worlds().filter(|world| obligations.starts[*world as usize]));

@@ -8,8 +8,12 @@ use selvedge_spec::ir::{CLOCK_START, EntityId, RunBody, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+/// The search for stems numbers pairs of a world and a flag in 32 bits, and needs one more number as a mark.
+const MAX_WORLDS: u32 = u32::MAX / 2 - 1;
+
 /// The product of some state graphs, its *parts*. A world of the product is one world of each part, numbered as a
-/// mixed-radix number with one digit for each part. A step changes one digit.
+/// mixed-radix number with one digit for each part. A step changes one digit. With parts of 3 and of 5
+/// worlds, their worlds 2 and 4 give the world `2 * 1 + 4 * 3`.
 pub(super) struct ProductGraph<'a> {
     parts: &'a [&'a dyn WorldGraph],
     budget: &'a SearchBudget<'a>,
@@ -39,8 +43,7 @@ impl<'a> ProductGraph<'a> {
             strides.push(size);
             size = size.checked_mul(part.size())?;
         }
-        // The lasso search numbers pairs of a world and a flag in 32 bits, and needs one more number as a mark.
-        (size < u32::MAX / 2).then_some(Self { parts, budget, strides, size })
+        if size <= MAX_WORLDS { Some(Self { parts, budget, strides, size }) } else { None }
     }
 
     /// Returns the number of worlds.
@@ -50,7 +53,7 @@ impl<'a> ProductGraph<'a> {
 
     /// Iterates over all worlds.
     pub(super) fn worlds(&self) -> impl Iterator<Item = u32> {
-        (0..self.size).take_while(|_| !self.budget.is_over())
+        (0..self.size).take_while(|_| self.budget.admit_visit())
     }
 
     /// Returns true if runs start in a world.
@@ -58,18 +61,24 @@ impl<'a> ProductGraph<'a> {
         (0..self.parts.len()).all(|part| self.parts[part].is_first(self.world_of_part(world, part)))
     }
 
+    /// Returns the world of each part.
+    pub(super) fn worlds_of_parts(&self, world: u32) -> Vec<WorldId> {
+        (0..self.parts.len()).map(|part| self.world_of_part(world, part)).collect()
+    }
+
     /// Returns the world of one part.
-    pub(super) fn world_of_part(&self, world: u32, part: usize) -> WorldId {
+    fn world_of_part(&self, world: u32, part: usize) -> WorldId {
         if self.parts.len() == 1 { world } else { world / self.strides[part] % self.parts[part].size() }
     }
 
     /// Iterates over the steps to other worlds.
     pub(super) fn steps(&self, world: u32) -> impl Iterator<Item = GraphStep> {
-        let parts = if self.budget.is_over() { &[] } else { self.parts };
+        let parts = if self.budget.admit_visit() { self.parts } else { &[] };
         parts.iter().enumerate().flat_map(move |(part, graph)| {
             let from = self.world_of_part(world, part);
             edges(*graph, from).map(move |edge| {
-                let to = world - from * self.strides[part] + edge.to * self.strides[part];
+                let other_digits = world - from * self.strides[part];
+                let to = other_digits + edge.to * self.strides[part];
                 GraphStep { from: world, to, part, edge }
             })
         })
@@ -78,14 +87,22 @@ impl<'a> ProductGraph<'a> {
     /// Appends the targets of these steps.
     pub(super) fn add_successors(&self, world: u32, successors: &mut Vec<u32>) {
         match self.parts {
-            [part] if !self.budget.is_over() => part.add_successors(world, successors),
+            [part] if self.budget.admit_visit() => part.add_successors(world, successors),
             _ => successors.extend(self.steps(world).map(|step| step.to)),
         }
     }
 
     /// Returns keys of an entity, at least those whose rows exist in some world.
-    pub(super) fn keys(&self, entity: EntityId) -> BTreeSet<Value> {
+    fn keys(&self, entity: EntityId) -> BTreeSet<Value> {
         self.parts.iter().flat_map(|part| part.keys(entity)).collect()
+    }
+
+    /// Lists the keys for which a rule is checked: each key of its entity, or a single `None` if it is not about rows.
+    pub(super) fn keys_to_check(&self, rule: &RunBody) -> Vec<Option<Value>> {
+        match rule.entity {
+            Some(entity) => self.keys(entity).into_iter().map(Some).collect(),
+            None => vec![None],
+        }
     }
 
     /// Calls [`WorldGraph::classes`] if there is one part.

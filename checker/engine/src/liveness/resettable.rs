@@ -37,18 +37,15 @@ pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Rulin
         }
     }
 
-    let (world, detail) = nearest.unzip();
-    let decided = world.map(|world| graph.path_to(world));
-    // A path without steps starts in the violating world itself.
-    let first_step = decided.iter().flatten().next();
-    let first = first_step.map(|step| Arc::clone(&step.before)).or_else(|| graph.rows(world?));
-    Ruling {
-        exercised: is_exercised.iter().filter(|is_exercised| **is_exercised).count() as u64,
-        first,
-        decided,
-        detail: detail.unwrap_or_default(),
-        ..Ruling::default()
-    }
+    let exercised = is_exercised.iter().filter(|is_exercised| **is_exercised).count() as u64;
+    let Some((world, detail)) = nearest else { return Ruling { exercised, ..Ruling::default() } };
+
+    let path = graph.path_to(world);
+    let first = match path.first() {
+        Some(step) => Some(Arc::clone(&step.before)),
+        None => graph.rows(world),
+    };
+    Ruling { exercised, first, decided: Some(path), detail, ..Ruling::default() }
 }
 
 /// The reversed edges of a graph, as compressed sparse rows.

@@ -20,13 +20,21 @@ const MAX_STEPS: usize = 20_000;
 /// The outcomes of the last step of a run, with their states; `None` if that step is not possible.
 type Answer = Option<Vec<Cell>>;
 
+/// Two neighbouring numbers, of which only one gets the answer of the original run.
+struct AnswerEdge {
+    same_answer: i128,
+    other_answer: i128,
+}
+
 /// The end of a run, as a function of one input of its first step.
 struct Bisection<'r, 'a> {
     system: &'a System,
     before: &'r Simulation<'a>,
     steps: &'r [RunStep],
+    /// The index of the input that is varied.
     input: usize,
-    work: &'r mut usize,
+    /// The number of steps that the interpreter has taken for it.
+    steps_taken: usize,
 }
 
 impl Bisection<'_, '_> {
@@ -39,7 +47,7 @@ impl Bisection<'_, '_> {
     }
 
     fn answer(&mut self, number: i128) -> Answer {
-        *self.work += self.steps.len();
+        self.steps_taken += self.steps.len();
         let mut simulation = self.before.clone();
         let mut last = None;
         for step in self.steps_with(number) {
@@ -48,9 +56,8 @@ impl Bisection<'_, '_> {
         last.map(|taken| taken.cells)
     }
 
-    /// Bisects between two numbers. Returns neighbours of which only the first gets the answer of `near`; `None` if
-    /// `far` gets that answer too.
-    fn edge(&mut self, mut near: i128, mut far: i128) -> Option<[i128; 2]> {
+    /// Bisects between the original number `near` and another; `None` if `far` gets the same answer, or none.
+    fn edge(&mut self, mut near: i128, mut far: i128) -> Option<AnswerEdge> {
         let own = self.answer(near);
         let other = self.answer(far);
         // The last step is impossible, for example, if it delivers a message with a number that nobody has sent.
@@ -66,7 +73,7 @@ impl Bisection<'_, '_> {
                 far = middle;
             }
         }
-        Some([near, far])
+        Some(AnswerEdge { same_answer: near, other_answer: far })
     }
 }
 
@@ -100,9 +107,11 @@ impl RandomRuns<'_, '_> {
         let mut variants = Vec::new();
         for (input, number) in number_inputs(command, values) {
             let (_, (low, high)) = sort_of(system, &command.inputs[input].ty);
-            let mut bisection = Bisection { system, before, steps, input, work };
+            let mut bisection = Bisection { system, before, steps, input, steps_taken: 0 };
             let edges = [low, high].map(|end| bisection.edge(number.into(), end));
-            for number in edges.into_iter().flatten().flatten() {
+            *work += bisection.steps_taken;
+
+            for number in edges.into_iter().flatten().flat_map(|edge| [edge.same_answer, edge.other_answer]) {
                 variants.push(Run { first: run.first, steps: [beginning, &bisection.steps_with(number)].concat() });
             }
         }

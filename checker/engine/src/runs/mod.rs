@@ -49,8 +49,8 @@ use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, Setting, with_evidence};
 use crate::options::Options;
 #[cfg(feature = "solver")]
-use crate::simulation::{MAX_SHORTENED, Simulation};
-use crate::simulation::{Run, RunStep};
+use crate::simulation::MAX_SHORTENED;
+use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::Cell;
 use inputs::RandomInputs;
 #[cfg(feature = "solver")]
@@ -211,27 +211,33 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Adds random steps to a run on the interpreter alone, and records its new cells in the corpus.
     pub(crate) fn extended(&mut self, mut run: Run, inputs: &mut RandomInputs<'_>) -> Run {
         let mut simulation = self.setting.end_of(&run);
-        let idle_share = self.corpus.idle_share.unwrap_or(IDLE_SHARE);
         inputs.change_style();
 
         for _ in 0..BASE_STEPS + STEPS_PER_COMMAND * inputs.command_count().min(MAX_COMMANDS) {
             simulation.take_and_record(inputs.wait(&simulation), &mut run.steps);
-            for _ in 0..TRIES {
-                let Some(step) = inputs.command(&simulation) else { break };
-                let Some(taken) = simulation.take(&step) else { continue };
-                let is_new = self.corpus.add_cells(&taken.cells);
-
-                // Rules also speak about steps that change nothing, and a built-in rule reports a step without a result.
-                if taken.has_effect || is_new || taken.cells.is_empty() || inputs.one_in(idle_share) {
-                    run.steps.push(step);
-                    if is_new {
-                        self.corpus.runs_to_new_cells.push(run.clone());
-                    }
-                    break;
-                }
-            }
+            self.append_command(&mut run, &mut simulation, inputs);
         }
         run
+    }
+
+    /// Takes random commands at the `end` of a run until one is worth appending to it, or [`TRIES`] are used up.
+    fn append_command(&mut self, run: &mut Run, end: &mut Simulation<'_>, inputs: &mut RandomInputs<'_>) {
+        let idle_share = self.corpus.idle_share.unwrap_or(IDLE_SHARE);
+        for _ in 0..TRIES {
+            let Some(step) = inputs.command(end) else { return };
+            let Some(taken) = end.take(&step) else { continue };
+            let has_new_cell = self.corpus.add_cells(&taken.cells);
+
+            // A built-in rule reports a step without an outcome, and rules also speak about steps that change nothing.
+            let lacks_outcome = taken.cells.is_empty();
+            if taken.has_effect || has_new_cell || lacks_outcome || inputs.one_in(idle_share) {
+                run.steps.push(step);
+                if has_new_cell {
+                    self.corpus.runs_to_new_cells.push(run.clone());
+                }
+                return;
+            }
+        }
     }
 
     /// Executes a path from the solver, and some random steps after it.

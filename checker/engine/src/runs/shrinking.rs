@@ -37,11 +37,7 @@ impl RandomRuns<'_, '_> {
                 for lower in constants[id.0].iter().filter(|constant| **constant < number.into()) {
                     let mut changed = input.clone();
                     set_number(system, system.command(*id), &mut changed, index, *lower);
-                    let mut variant = run.clone();
-                    for same in variant.steps.iter_mut().filter(|other| *other == step) {
-                        *same = RunStep::Command(*id, changed.clone());
-                    }
-                    variants.push(variant);
+                    variants.push(with_step_replaced(run, step, &RunStep::Command(*id, changed)));
                 }
             }
         }
@@ -54,6 +50,12 @@ impl RandomRuns<'_, '_> {
         run.steps.retain(|step| simulation.take(step).is_some_and(|taken| taken.has_effect));
         run
     }
+}
+
+/// Copies a run, with `new` in place of each step that equals `old`.
+fn with_step_replaced(run: &Run, old: &RunStep, new: &RunStep) -> Run {
+    let steps = run.steps.iter().map(|step| if step == old { new } else { step });
+    Run { first: run.first, steps: steps.cloned().collect() }
 }
 
 /// Gives each step the largest input that its command has for the same row. With chunks of several sizes, a run would

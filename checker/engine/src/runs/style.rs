@@ -6,7 +6,7 @@
 use super::odds::Odds;
 use crate::entity_reads::related_groups;
 use crate::support::random::Rng;
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, System};
 use std::collections::BTreeSet;
 
 /// The choices of a style for the number of keys of an entity.
@@ -40,6 +40,12 @@ pub(super) struct ScaledCommand {
     pub(super) scales: Vec<i128>,
 }
 
+impl ScaledCommand {
+    fn draw(system: &System, id: CommandId, random: &mut Rng) -> Self {
+        Self { id, scales: system.command(id).inputs.iter().map(|_| random.one_of(&SCALES)).collect() }
+    }
+}
+
 pub(super) struct RunStyle {
     /// For each entity, the number of keys.
     pub(super) keys: Vec<usize>,
@@ -60,9 +66,10 @@ pub(super) struct RunStyle {
 impl RunStyle {
     /// Creates a style that has no commands until it is changed.
     pub(super) fn new(system: &System) -> Self {
-        let waits = system.uses_time().then_some(0);
-        let deliveries = system.commands.iter().any(|command| command.from.is_some()).then_some(0);
-        let groups = if waits.or(deliveries).is_some() { related_groups(system) } else { Vec::new() };
+        let has_messages = system.commands.iter().any(|command| command.from.is_some());
+        let waits = if system.uses_time() { Some(0) } else { None };
+        let deliveries = if has_messages { Some(0) } else { None };
+        let groups = if system.uses_time() || has_messages { related_groups(system) } else { Vec::new() };
         Self { keys: Vec::new(), commands: Vec::new(), words: 1, is_wide: false, waits, deliveries, groups }
     }
 
@@ -75,6 +82,7 @@ impl RunStyle {
             self.keys.fill(1);
             self.keys[random.usize(..system.entities.len())] = CROWD;
         }
+
         self.words = random.one_of(&WORDS);
         self.is_wide = random.one_in(3);
         self.waits = self.waits.map(|_| random.one_of(&WAITS));
@@ -89,24 +97,36 @@ impl RunStyle {
             if command.from.is_some() || group.as_ref().is_some_and(|group| !group.contains(&command.entity)) {
                 continue;
             }
-            let scales: Vec<_> = command.inputs.iter().map(|_| random.one_of(&SCALES)).collect();
-            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            let creates = changes.any(|change| change.effect.creates());
-            let weights = if is_crowded && !creates { RARE_WEIGHTS } else { &WEIGHTS };
-            let weight = random.one_of(weights).max(creates.into());
-            self.commands.extend(std::iter::repeat_n(ScaledCommand { id: CommandId(index), scales }, weight));
+            let scaled = ScaledCommand::draw(system, CommandId(index), random);
+            let weight = if creates_row(command) {
+                random.one_of(&WEIGHTS).max(1)
+            } else if is_crowded {
+                random.one_of(RARE_WEIGHTS)
+            } else {
+                random.one_of(&WEIGHTS)
+            };
+            self.commands.extend(std::iter::repeat_n(scaled, weight));
         }
     }
 
     /// Changes to a style with a few keys, in which clients and timers send only these commands.
-    pub(super) fn keep_to(&mut self, system: &System, commands: impl Iterator<Item = CommandId>, random: &mut Rng) {
+    pub(super) fn change_to_only(
+        &mut self,
+        system: &System,
+        commands: impl Iterator<Item = CommandId>,
+        random: &mut Rng,
+    ) {
         self.change(system, random);
         self.keys.iter_mut().for_each(|keys| *keys = (*keys).clamp(2, 4));
 
         self.commands.clear();
         for id in commands.filter(|id| system.command(*id).from.is_none()) {
-            let scales = system.command(id).inputs.iter().map(|_| random.one_of(&SCALES)).collect();
-            self.commands.push(ScaledCommand { id, scales });
+            self.commands.push(ScaledCommand::draw(system, id, random));
         }
     }
+}
+
+fn creates_row(command: &Command) -> bool {
+    let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+    changes.any(|change| change.effect.creates())
 }

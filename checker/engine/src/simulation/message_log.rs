@@ -61,7 +61,7 @@ impl MessageLogs {
             if declared.commands.iter().any(|command| command.comes_from(event)) {
                 let log =
                     MessageLog { event, entity: EntityId(system.entities.len()), senders: senders(declared, event) };
-                system.entities.push(log.as_entity(declared));
+                system.entities.push(log.to_entity(declared));
                 logs.0.push(log);
             }
         }
@@ -97,22 +97,13 @@ impl MessageLogs {
 }
 
 impl MessageLog {
-    fn as_entity(&self, system: &System) -> Entity {
+    fn to_entity(&self, system: &System) -> Entity {
         let event = &system.events[self.event.0];
         let at = event.name.at;
 
         let mut fields = event.fields.clone();
         for sender in &self.senders {
-            let mut name = if self.senders.len() == 1 {
-                "sender".to_owned()
-            } else {
-                format!("sender_{}", system.entity(*sender).name)
-            };
-            while fields.iter().any(|field| field.name.text == name) {
-                name.push('_');
-            }
-            let optional = emissions_of(system, self.event).any(|emitted| emitted.entity != *sender);
-            fields.push(Field { optional, ..hidden_field(&name, Type::Ref(*sender), at) });
+            fields.push(self.sender_field(system, *sender, &fields));
         }
 
         let state = State { name: hidden_name("Sent", at), docs: String::new(), is_final: true, wire: "Sent".into() };
@@ -133,27 +124,36 @@ impl MessageLog {
         }
     }
 
+    /// Creates the field for the key of a sender, with a name that none of the `earlier` fields has. It is optional if rows
+    /// of another entity emit the event too.
+    fn sender_field(&self, system: &System, sender: EntityId, earlier: &[Field]) -> Field {
+        let mut name = if self.senders.len() == 1 {
+            "sender".to_owned()
+        } else {
+            format!("sender_{}", system.entity(sender).name)
+        };
+        while earlier.iter().any(|field| field.name.text == name) {
+            name.push('_');
+        }
+
+        let optional = emissions_of(system, self.event).any(|emitted| emitted.entity != sender);
+        Field { optional, ..hidden_field(&name, Type::Ref(sender), system.events[self.event.0].name.at) }
+    }
+
     /// Lets a command that comes from the event answer only with the inputs of a row of the log.
     fn require_row(&self, command: &mut Command, system: &System) {
         if !command.comes_from(self.event) {
             return;
         }
         let Some(from) = command.from.clone() else { return };
-        let row = Root::Other(Box::new(self.chosen_row(command, "the delivered")));
+        let row = Root::Other(Box::new(self.add_row_input(command, "the delivered")));
 
         let mut tests = vec![Expr::Exists(row.clone(), true)];
         for (index, (field, received)) in from.fields.iter().zip(declared_paths(command)).enumerate() {
             let sent = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Field(FieldId(*field)))] };
-            let is_equal = compare(Comparison::Eq, Expr::Path(sent.clone()), Expr::Path(received.clone()));
-
-            if command.declared_inputs()[index].optional || system.events[self.event.0].fields[*field].optional {
-                let both = |some| vec![Expr::Is(sent.clone(), some), Expr::Is(received.clone(), some)];
-                let both_absent = Expr::All(both(false));
-                let present_and_equal = Expr::All([both(true), vec![is_equal]].concat());
-                tests.push(Expr::Any(vec![both_absent, present_and_equal]));
-            } else {
-                tests.push(is_equal);
-            }
+            let is_optional =
+                command.declared_inputs()[index].optional || system.events[self.event.0].fields[*field].optional;
+            tests.push(if is_optional { equal_or_both_absent(&sent, &received) } else { equal(&sent, &received) });
         }
 
         for outcome in &mut command.outcomes {
@@ -169,7 +169,7 @@ impl MessageLog {
             return;
         }
 
-        let row = self.chosen_row(command, "the new");
+        let row = self.add_row_input(command, "the new");
         for (outcome, values) in command.outcomes.iter_mut().zip(values) {
             let Some(values) = values else { continue };
             let at = outcome.name.at;
@@ -195,7 +195,7 @@ impl MessageLog {
     }
 
     /// Adds an input to a command that chooses a row of the log, and returns that row.
-    fn chosen_row(&self, command: &mut Command, which: &str) -> Lookup {
+    fn add_row_input(&self, command: &mut Command, which: &str) -> Lookup {
         let name = format!("{which} message {}", self.event.0);
         command.inputs.push(hidden_field(&name, Type::Int, command.name.at));
         Lookup { entity: self.entity, key: input(command.inputs.len() - 1) }
@@ -232,6 +232,19 @@ fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Op
         let Target::One(row) = &also.target else { unreachable!("`also each` emits no message") };
         Some(EmittedBy { emission, entity: row.entity, key: row.key.clone() })
     })
+}
+
+fn equal(one: &Path, other: &Path) -> Expr {
+    compare(Comparison::Eq, Expr::Path(one.clone()), Expr::Path(other.clone()))
+}
+
+fn equal_or_both_absent(one: &Path, other: &Path) -> Expr {
+    let is_absent = |path: &Path| Expr::Is(path.clone(), false);
+    let is_present = |path: &Path| Expr::Is(path.clone(), true);
+    Expr::Any(vec![
+        Expr::All(vec![is_absent(one), is_absent(other)]),
+        Expr::All(vec![is_present(one), is_present(other), equal(one, other)]),
+    ])
 }
 
 fn input(index: usize) -> Path {

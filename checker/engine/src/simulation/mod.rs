@@ -63,12 +63,26 @@ pub(crate) struct TakenStep {
     pub(crate) has_effect: bool,
 }
 
+#[derive(Clone, PartialEq)]
+enum MessageSource {
+    /// The outbox stores the message under the row with this key.
+    Outbox(EntityId, Value),
+    OutsideSystem,
+}
+
+/// The result of one command within a step.
+#[derive(Clone, Copy, PartialEq)]
+enum Acceptance {
+    Accepted,
+    /// Its outcome is an error, or it has none.
+    Rejected,
+}
+
 #[derive(Clone)]
 struct Message {
     event: EventId,
     values: Vec<Option<Value>>,
-    /// The row under which the outbox stores it; `None` if an outside system has emitted it.
-    row: Option<(EntityId, Value)>,
+    source: MessageSource,
     emitted_at: i64,
     /// The commands that have not accepted it yet.
     owed: Vec<CommandId>,
@@ -153,10 +167,9 @@ impl<'a> Simulation<'a> {
         let end = self.now.checked_add(time).filter(|end| self.now < *end && *end <= CLOCK_END)?;
 
         let messages = self.messages.iter().flat_map(|it| it.owed.iter().map(|id| (*id, it.emitted_at)));
-        let is_late = |(id, since): (CommandId, i64)| {
-            self.delays.get(id.0).copied().flatten().is_some_and(|delay| since.saturating_add(delay) < end)
-        };
-        if self.timers().chain(messages).any(is_late) {
+        let next_deadline =
+            self.timers().chain(messages).filter_map(|(id, due_since)| self.deadline(id, due_since)).min();
+        if next_deadline.is_some_and(|deadline| deadline < end) {
             return None;
         }
 
@@ -164,10 +177,18 @@ impl<'a> Simulation<'a> {
         Some(TakenStep { has_effect: true, ..TakenStep::default() })
     }
 
-    /// Executes a command, and returns true if it accepts.
-    fn execute(&mut self, id: CommandId, input: &Input, taken: &mut TakenStep) -> bool {
+    /// Returns the last instant for a command that is due; `None` if it has no `delay`.
+    fn deadline(&self, id: CommandId, due_since: i64) -> Option<i64> {
+        let delay = self.delays.get(id.0).copied().flatten()?;
+        Some(due_since.saturating_add(delay))
+    }
+
+    /// Executes a command, and adds it with its result to `taken`.
+    fn execute(&mut self, id: CommandId, input: &Input, taken: &mut TakenStep) -> Acceptance {
         taken.commands.push((id, input.clone()));
-        let Ok(step) = interpret::step_at(self.system, &self.world, id, input, self.now) else { return false };
+        let Ok(step) = interpret::step_at(self.system, &self.world, id, input, self.now) else {
+            return Acceptance::Rejected;
+        };
         taken.cells.push((id, self.world.row(step.entity, &step.key).map(|row| row.state), step.outcome));
 
         if self.system.command(id).outcome(step.outcome).changes_rows() {
@@ -176,7 +197,7 @@ impl<'a> Simulation<'a> {
             taken.has_effect |= self.world != before;
         }
         taken.has_effect |= self.emit(&step);
-        step.error.is_none()
+        if step.error.is_none() { Acceptance::Accepted } else { Acceptance::Rejected }
     }
 
     /// Adds the messages of a step. Returns true if it has any.
@@ -194,9 +215,13 @@ impl<'a> Simulation<'a> {
             let sender = own_row.unwrap_or_else(|| (step.entity, step.key.clone()));
             self.logs.record(&mut self.world, *event, values, &sender);
 
-            let (entity, _) = sender;
-            let row = if self.system.is_outside(entity) { None } else { Some(sender) };
-            self.messages.push(Message { event: *event, values: values.clone(), row, emitted_at: self.now, owed });
+            let (entity, key) = sender;
+            let source = if self.system.is_outside(entity) {
+                MessageSource::OutsideSystem
+            } else {
+                MessageSource::Outbox(entity, key)
+            };
+            self.messages.push(Message { event: *event, values: values.clone(), source, emitted_at: self.now, owed });
         }
         self.messages.len() > count
     }
@@ -212,14 +237,14 @@ impl<'a> Simulation<'a> {
 
     /// Returns true if the outbox itself executes a command, in the transaction that deletes the message.
     fn is_routed(&self, message: &Message, id: CommandId) -> bool {
-        message.row.is_some() && !self.system.is_outside(self.system.command(id).entity)
+        message.source != MessageSource::OutsideSystem && !self.system.is_outside(self.system.command(id).entity)
     }
 
     /// Returns true if a command can now receive the message with this index.
     fn can_deliver(&self, index: usize, id: CommandId) -> bool {
         let message = &self.messages[index];
         // An outside system sends its messages in any order, and any number of times.
-        if message.row.is_none() {
+        if message.source == MessageSource::OutsideSystem {
             return true;
         }
         // Routing deletes a message, so only an outside system can get it again.
@@ -228,13 +253,18 @@ impl<'a> Simulation<'a> {
             return !self.is_routed(message, id);
         }
 
-        // An ordered message waits until all earlier ordered ones of its row are accepted.
-        let is_in_queue = |it: &Message| it.row == message.row && !self.system.events[it.event.0].is_unordered;
-        let is_held_back =
-            is_in_queue(message) && self.messages[..index].iter().any(|it| is_in_queue(it) && !it.owed.is_empty());
         // The worker routes a message after the outside systems have accepted it.
-        let is_accepted_outside = message.owed.iter().all(|owed| self.is_routed(message, *owed));
-        !is_held_back && (is_accepted_outside || !self.is_routed(message, id))
+        let awaits_outside =
+            self.is_routed(message, id) && message.owed.iter().any(|owed| !self.is_routed(message, *owed));
+        !awaits_outside && !self.is_held_back(index)
+    }
+
+    /// Returns true if a message of the outbox is ordered, and an earlier ordered one of its row is still owed.
+    fn is_held_back(&self, index: usize) -> bool {
+        let message = &self.messages[index];
+        let is_ordered = |message: &Message| !self.system.events[message.event.0].is_unordered;
+        let mut earlier_of_row = self.messages[..index].iter().filter(|earlier| earlier.source == message.source);
+        is_ordered(message) && earlier_of_row.any(|earlier| is_ordered(earlier) && !earlier.owed.is_empty())
     }
 
     /// Delivers a message with these inputs: one that is owed, or else one that can be repeated.
@@ -252,7 +282,7 @@ impl<'a> Simulation<'a> {
         }
 
         let mut taken = TakenStep::default();
-        if self.execute(id, input, &mut taken) {
+        if self.execute(id, input, &mut taken) == Acceptance::Accepted {
             let owed = &mut self.messages[index].owed;
             taken.has_effect |= owed.contains(&id);
             owed.retain(|owed| *owed != id);
@@ -264,35 +294,40 @@ impl<'a> Simulation<'a> {
     /// rejects is tried again as long as some other has accepted in the same pass.
     fn route(&mut self, index: usize) -> TakenStep {
         let message = self.messages[index].clone();
-        let mut after = self.clone();
+        let mut transaction = self.clone();
         let mut taken = TakenStep::default();
-        let mut open = message.owed.clone();
-        let mut first_accepted = None;
+        let mut owed = message.owed.clone();
+        let mut rejections_before_first_acceptance = None;
 
         loop {
-            let count = open.len();
-            open.retain(|id| {
-                let accepts = after.execute(*id, &self.input(&message, *id), &mut taken);
-                if accepts {
-                    first_accepted.get_or_insert(taken.commands.len() - 1);
+            let mut rejecting = Vec::new();
+            for &id in &owed {
+                let earlier_commands = taken.commands.len();
+                match transaction.execute(id, &self.input(&message, id), &mut taken) {
+                    Acceptance::Accepted => {
+                        rejections_before_first_acceptance.get_or_insert(earlier_commands);
+                    }
+                    Acceptance::Rejected => rejecting.push(id),
                 }
-                !accepts
-            });
-            if open.is_empty() || open.len() == count {
+            }
+
+            if rejecting.is_empty() {
+                *self = transaction;
+                self.messages[index].owed.clear();
+                return TakenStep { has_effect: true, ..taken };
+            }
+            if rejecting.len() == owed.len() {
                 break;
             }
+            owed = rejecting;
         }
 
-        taken.has_effect = open.is_empty();
-        if taken.has_effect {
-            *self = after;
-            self.messages[index].owed.clear();
-        } else if let Some(first_accepted) = first_accepted {
-            // The transaction is rolled back. Only the rejections before its first accepted command have seen the real
-            // rows, so only they can be executed again on the system under check.
-            taken.commands.truncate(first_accepted);
+        // The transaction is rolled back. Only the rejections before its first accepted command have seen the real rows,
+        // so only they can be executed again on the system under check.
+        if let Some(rejections) = rejections_before_first_acceptance {
+            taken.commands.truncate(rejections);
         }
-        taken
+        TakenStep { has_effect: false, ..taken }
     }
 }
 

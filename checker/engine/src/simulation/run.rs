@@ -46,8 +46,9 @@ impl Run {
         // Among equal steps, neighbouring blocks leave the same run, which need not be tested again.
         let mut refused = None;
         while end >= size {
-            let shorter = Self { steps: [&self.steps[..end - size], &self.steps[end..]].concat(), ..self };
-            if refused.as_ref() != Some(&shorter.steps) && is_enough(&shorter) {
+            let shorter = Self { first: self.first, steps: [&self.steps[..end - size], &self.steps[end..]].concat() };
+            let was_refused = refused.as_ref() == Some(&shorter.steps);
+            if !was_refused && is_enough(&shorter) {
                 self = shorter;
                 end -= size;
             } else {
@@ -59,23 +60,26 @@ impl Run {
     }
 
     /// Drops the detours of a run that is too long for [`Self::shortened`], as long as the rest `is_enough`. It treats equal steps
-    /// in a row as one block, and drops ever fewer blocks at once (delta debugging). All tries together have about `max_work` steps.
+    /// in a row as one *repeat*, and drops ever fewer repeats at once (delta debugging). All tries together have about `max_work` steps.
     pub(crate) fn without_detours(mut self, max_work: usize, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
         let mut work = 0;
-        let mut blocks: Vec<_> = self.steps.chunk_by(RunStep::eq).map(<[_]>::to_vec).collect();
-        let mut size = blocks.len();
-        while size > 1 && self.steps.len() > MAX_SHORTENED {
-            size = size.div_ceil(2);
+        let mut repeats: Vec<Vec<RunStep>> = self.steps.chunk_by(RunStep::eq).map(<[_]>::to_vec).collect();
+        let mut dropped_at_once = repeats.len();
+        while dropped_at_once > 1 && self.steps.len() > MAX_SHORTENED {
+            dropped_at_once = dropped_at_once.div_ceil(2);
+
             let mut start = 0;
-            while start + size <= blocks.len() && work < max_work {
-                let kept = blocks[..start].iter().chain(&blocks[start + size..]);
+            while start + dropped_at_once <= repeats.len() && work < max_work {
+                let dropped = start..start + dropped_at_once;
+                let kept = repeats[..dropped.start].iter().chain(&repeats[dropped.end..]);
                 let shorter = Self { first: self.first, steps: kept.flatten().cloned().collect() };
                 work += shorter.steps.len();
                 if is_enough(&shorter) {
-                    blocks.drain(start..start + size);
+                    repeats.drain(dropped);
                     self = shorter;
                 } else {
-                    start += size.div_ceil(2);
+                    // The next try overlaps this one by half.
+                    start += dropped_at_once.div_ceil(2);
                 }
             }
         }

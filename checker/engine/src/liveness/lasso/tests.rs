@@ -124,7 +124,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
                 })
             })
             .collect();
-        let constraints = FairnessConstraints::new(&assumptions, &[0, 0, 0]);
+        let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 3]);
         let pending: Vec<bool> = (0..WORLDS).map(|_| random.below(4) > 0).collect();
         let starts = pending.iter().map(|is_pending| *is_pending && random.below(2) == 0).collect();
         let pairs = random.below(3);
@@ -135,7 +135,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
         let expected = lasso_exists(&graph, &obligations, &constraints);
         assert_eq!(found.is_some(), expected, "{assumptions:?}");
         let constraints = constraints.with_recurrences(&obligations.recurrences);
-        for shorter in candidates(&graph, found.as_ref().map_or(0, |lasso| lasso.length().0)) {
+        for shorter in candidates(&graph, found.as_ref().map_or(0, |lasso| lasso.length().total)) {
             assert!(!shorter.is_valid(&graph, &obligations, &constraints), "{shorter:?} is shorter than {found:?}");
         }
         counts[usize::from(expected)] += 1;
@@ -149,7 +149,7 @@ fn a_search_ends_when_its_time_is_over() {
     let mut random = Random(11);
     let assumptions =
         [Fairness { strong: true, command: CommandId(0), outcome: None, alternatives: Vec::new(), any_row: false }];
-    let constraints = FairnessConstraints::new(&assumptions, &[0, 0, 0]);
+    let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 3]);
     let mut ended = 0;
     let mut complete = 0;
     for _ in 0..50 {
@@ -197,7 +197,7 @@ fn an_invalid_lasso_is_rejected() {
     let graph = ProductGraph::new(&parts, &budget).unwrap();
     let assumptions =
         [Fairness { strong: false, command: CommandId(1), outcome: None, alternatives: Vec::new(), any_row: false }];
-    let constraints = FairnessConstraints::new(&assumptions, &[0, 0]);
+    let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 2]);
     let obligations = Obligations { pending: vec![true; 3], starts: vec![true, false, false], recurrences: Vec::new() };
     let step = |from, to| graph.steps(from).find(|step| step.to == to).unwrap();
     let valid = Lasso { start: 0, stem: vec![step(0, 1)], cycle: vec![step(1, 2), step(2, 1)] };

@@ -26,8 +26,7 @@ struct Echo {
 pub(super) struct Echoes(Vec<Echo>);
 
 impl Echoes {
-    /// Takes some steps from `start`, and finds the echoes in the commands of clients. Among several matching fields,
-    /// an equal one is preferred, and then the first.
+    /// Takes some steps from `start`, and finds the echoes in the commands of clients.
     pub(super) fn find(system: &System, start: &Simulation<'_>, steps: &[RunStep]) -> Self {
         let mut echoes = Vec::new();
         let mut simulation = start.clone();
@@ -37,9 +36,8 @@ impl Echoes {
                 && command.from.is_none()
             {
                 for (input, sent) in number_inputs(command, values) {
-                    let fields = own_numbers(command, values, &simulation.world);
-                    let offsets = fields.filter_map(|(field, stored)| Some((sent.checked_sub(stored)?, field)));
-                    if let Some((offset, field)) = offsets.filter(|(offset, _)| (0..=1).contains(offset)).min() {
+                    let stored = own_numbers(command, values, &simulation.world);
+                    if let Some(EchoedField { field, offset }) = echoed_field(sent, stored) {
                         echoes.push(Echo { position, input, field, offset });
                     }
                 }
@@ -59,4 +57,18 @@ impl Echoes {
             }
         }
     }
+}
+
+/// A field that an input follows. The order prefers an equal field, and then the first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct EchoedField {
+    offset: i64,
+    field: usize,
+}
+
+/// Finds the field that a number echoes, among the `stored` numbers with the indices of their fields.
+fn echoed_field(sent: i64, stored: impl Iterator<Item = (usize, i64)>) -> Option<EchoedField> {
+    let candidates =
+        stored.filter_map(|(field, number)| Some(EchoedField { offset: sent.checked_sub(number)?, field }));
+    candidates.filter(|candidate| matches!(candidate.offset, 0 | 1)).min()
 }

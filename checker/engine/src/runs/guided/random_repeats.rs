@@ -11,29 +11,37 @@ use super::pool::Path;
 use super::stretch::Stretch;
 use super::variations::MAX_REPLAYED;
 use crate::simulation::{RunStep, Simulation};
+use std::ops::Range;
 
 /// The choices for the number of consecutive rounds without progress after which a repetition ends.
 const IDLE_ROUNDS: [usize; 8] = [1, 1, 1, 2, 2, 3, 5, 12];
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Repeats the steps `from..to` of a path right after themselves, and then takes the remaining steps.
+    /// Repeats some steps of a path right after themselves, and then takes the remaining steps.
     pub(super) fn repeat_own_stretch(&mut self, kept: &Path<'a>) {
         let run = self.pool.listed(kept);
-        let length = run.steps.len();
-        let from = if self.inputs.random.bool() {
-            length - self.inputs.random.usize(1..=length.min(3))
-        } else {
-            self.inputs.random.usize(..length)
-        };
-        let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
+        let Range { start: from, end: to } = self.random_range(run.steps.len());
 
         let before = self.replayed(run.beginning, &run.steps[..from]).end;
-        let mut path = if to == length { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
+        let mut path =
+            if to == run.steps.len() { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
         let mut stretch = self.random_stretch(&before, &run.steps[from..to], &path.end);
         self.repeat_often(&mut path, &mut stretch);
         for step in &run.steps[to..] {
             self.adapt_and_offer(&mut path, step.clone());
         }
+    }
+
+    /// Chooses the positions of some consecutive steps of a path, mostly at its end.
+    fn random_range(&mut self, length: usize) -> Range<usize> {
+        let starts_near_end = self.inputs.random.bool();
+        let from = if starts_near_end {
+            length - self.inputs.random.usize(1..=length.min(3))
+        } else {
+            self.inputs.random.usize(..length)
+        };
+        let to = if self.inputs.one_in(4) { self.inputs.random.usize(from + 1..=length) } else { length };
+        from..to
     }
 
     /// Appends the steps of another path. The rows that it creates early are shared, and the later ones are new.

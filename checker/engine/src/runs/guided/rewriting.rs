@@ -52,7 +52,7 @@ impl InputRewriter<'_, '_> {
         let RunStep::Command(id, input) = step else { return };
         let command = self.system.command(*id);
         for (index, (field, value)) in command.inputs.iter().zip(&mut input.0).enumerate() {
-            let key_of = (index == command.key_input).then_some(command.entity);
+            let key_of = if index == command.key_input { Some(command.entity) } else { None };
             let site = ValueSite { field, key_of, is_in_record: false };
             *value = value.as_ref().map(|value| self.rewritten(site, value));
         }
@@ -61,25 +61,27 @@ impl InputRewriter<'_, '_> {
     /// Returns the value for this round. It descends into references and records, and keeps track of the site.
     fn rewritten(&self, site: ValueSite<'_>, value: &Value) -> Value {
         let ty = &site.field.ty;
-        match (value, ty, self.system.underlying_kind(ty)) {
-            (_, Type::Ref(entity), _) => {
-                let field = &self.system.entity(*entity).key;
-                self.rewritten(ValueSite { field, key_of: Some(*entity), is_in_record: false }, value)
-            }
-            (Value::Record(values), _, Some(TypeKind::Record(fields))) => {
-                let parts = fields.iter().zip(values.iter()).map(|(field, part)| {
-                    Some(self.rewritten(ValueSite { field, is_in_record: true, ..site }, part.as_ref()?))
-                });
-                Value::Record(parts.collect())
-            }
-            (Value::Timestamp(_), ..)
-                if self.shift != 0
-                    && let Some(millis) = value.millis() =>
-            {
-                Value::instant(i128::from(millis) + i128::from(self.shift))
-            }
-            _ => self.replacement(site, value).unwrap_or(value).clone(),
+        if let Type::Ref(entity) = ty {
+            let key_site =
+                ValueSite { field: &self.system.entity(*entity).key, key_of: Some(*entity), is_in_record: false };
+            return self.rewritten(key_site, value);
         }
+
+        if let (Value::Record(parts), Some(TypeKind::Record(fields))) = (value, self.system.underlying_kind(ty)) {
+            let rewritten = fields.iter().zip(parts.iter()).map(|(field, part)| {
+                let part_site = ValueSite { field, key_of: site.key_of, is_in_record: true };
+                part.as_ref().map(|part| self.rewritten(part_site, part))
+            });
+            return Value::Record(rewritten.collect());
+        }
+
+        if matches!(value, Value::Timestamp(_))
+            && self.shift != 0
+            && let Some(millis) = value.millis()
+        {
+            return Value::instant(i128::from(millis) + i128::from(self.shift));
+        }
+        self.replacement(site, value).unwrap_or(value).clone()
     }
 
     /// Returns the key that takes the place of a simple value; `None` if the value stays.

@@ -20,6 +20,15 @@ use crate::simulation::{RunStep, Simulation};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::System;
 
+/// The numeric inputs of clients in each round.
+enum RoundNumbers {
+    Unchanged,
+    /// Each is raised by the number of its round.
+    CountingUp {
+        rounds_so_far: i64,
+    },
+}
+
 pub(super) struct Stretch<'a> {
     system: &'a System,
     steps: Vec<RunStep>,
@@ -27,8 +36,7 @@ pub(super) struct Stretch<'a> {
     started: i64,
     keys: CreatedKeys<'a>,
     echoes: Echoes,
-    /// The number of rounds so far; `None` unless the stretch is [counting up](Self::counting_up).
-    count: Option<i64>,
+    numbers: RoundNumbers,
 }
 
 impl<'a> Stretch<'a> {
@@ -40,7 +48,7 @@ impl<'a> Stretch<'a> {
             started: start.now,
             keys: CreatedKeys::default(),
             echoes: Echoes::default(),
-            count: None,
+            numbers: RoundNumbers::Unchanged,
         }
     }
 
@@ -69,16 +77,20 @@ impl<'a> Stretch<'a> {
             RunStep::Command(id, input) => number_inputs(self.system.command(*id), input).next().is_some(),
             RunStep::Wait(_) => false,
         };
-        if self.steps.iter().any(has_number) { Some(Self { count: Some(0), ..self }) } else { None }
+        if self.steps.iter().any(has_number) {
+            Some(Self { numbers: RoundNumbers::CountingUp { rounds_so_far: 0 }, ..self })
+        } else {
+            None
+        }
     }
 
     /// Begins another round at the end of a path, and returns its steps. They still need [`Self::apply_echoes`].
     pub(super) fn next_round(&mut self, end: &Simulation<'_>) -> Vec<RunStep> {
         let mut steps = self.steps.clone();
-        if let Some(count) = &mut self.count {
-            *count += 1;
+        if let RoundNumbers::CountingUp { rounds_so_far } = &mut self.numbers {
+            *rounds_so_far += 1;
             for step in &mut steps {
-                raise_numbers(self.system, step, *count);
+                raise_numbers(self.system, step, *rounds_so_far);
             }
         }
 

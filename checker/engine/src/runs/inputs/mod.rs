@@ -65,7 +65,7 @@ impl<'a> RandomInputs<'a> {
 
     /// Changes to a style with a few keys, in which clients and timers send only these commands.
     pub(super) fn change_style_to_only(&mut self, commands: impl Iterator<Item = CommandId>) {
-        self.style.keep_to(self.system, commands, &mut self.random);
+        self.style.change_to_only(self.system, commands, &mut self.random);
     }
 
     /// Estimates the number of commands among which a run chooses. Most runs keep to one group of related entities.

@@ -74,13 +74,19 @@ impl Swarm<'_, '_, '_> {
         let mut rollout = plan.begin(self.program);
         let mut seen = Set::default();
         let mut length_at_last_news = rollout.length;
-        while rollout.length - length_at_last_news < MAX_IDLE_STEPS && rollout.advance(&plan.policy).is_some() {
+        while rollout.length - length_at_last_news < MAX_IDLE_STEPS {
+            let is_stuck = rollout.advance(&plan.policy).is_none();
+            if is_stuck {
+                break;
+            }
+
             self.work += std::mem::take(&mut rollout.work) + self.margins.count();
             let timed = rollout.row();
             if seen.len() > MAX_FAIR_STEPS || !waiting.goes_on_in(timed) {
                 return None;
             }
-            if seen.insert(hash((timed.row.state, MarginValues::of(self.margins, timed).values))) {
+            let state_and_margins = hash((timed.row.state, MarginValues::of(self.margins, timed).values));
+            if seen.insert(state_and_margins) {
                 length_at_last_news = rollout.length;
             }
         }

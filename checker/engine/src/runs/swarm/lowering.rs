@@ -4,7 +4,8 @@
 //! that transition or goal.
 
 use super::terms::{
-    ElementTest, MAX_NESTING, RowComparison, RowCondition, RowNumber, StepParameter, ValueSource, as_number, computed,
+    ElementSum, ElementTest, MAX_NESTING, RowComparison, RowCondition, RowNumber, StepParameter, ValueSource,
+    as_number, computed,
 };
 use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Slot, StateId, Step, Time};
 
@@ -93,7 +94,7 @@ impl RowLowering {
             ListQuery::Sum(summand) => RowNumber::Value(source(summand)?),
             ListQuery::All | ListQuery::Some | ListQuery::First => return None,
         };
-        Some(RowNumber::Sum((self.test(elements, true)?, term).into()))
+        Some(RowNumber::Sum(Box::new(ElementSum { test: self.test(elements, true)?, term })))
     }
 
     fn test(self, elements: &Elements, wanted: bool) -> Option<ElementTest> {

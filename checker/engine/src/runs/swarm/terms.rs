@@ -41,6 +41,7 @@ pub(super) enum StepParameter {
 #[derive(Clone, PartialEq)]
 pub(super) struct ElementTest {
     pub(super) list: ValueSource,
+    /// True if only the first element is tested.
     pub(super) is_about_first: bool,
     /// The number of enclosing tests.
     pub(super) depth: usize,
@@ -56,8 +57,14 @@ pub(super) enum RowNumber {
     /// 1 if a value is present, and else 0.
     Presence(ValueSource),
     Length(ValueSource),
-    /// The sum of a number over the elements that pass a test.
-    Sum(Box<(ElementTest, Self)>),
+    Sum(Box<ElementSum>),
+}
+
+/// The sum of a number over the elements that pass a test.
+#[derive(Clone, PartialEq)]
+pub(super) struct ElementSum {
+    pub(super) test: ElementTest,
+    pub(super) term: RowNumber,
 }
 
 #[derive(Clone, PartialEq)]
@@ -66,6 +73,7 @@ pub(super) enum ValueSource {
     /// A field before the step, in a rule over steps.
     OldField(usize),
     Input(usize),
+    /// The current element of the enclosing test with this `depth`.
     Element(usize),
     /// A field of a record.
     Part(Box<Self>, usize),
@@ -126,11 +134,11 @@ impl<'v> RowScope<'v> {
                 Some(Value::Text(text)) => text.chars().count() as i128,
                 _ => 0,
             },
-            RowNumber::Sum(sum) => self.sum(&sum.0, &sum.1),
+            RowNumber::Sum(sum) => self.sum(sum),
         }
     }
 
-    fn sum(&self, test: &ElementTest, term: &RowNumber) -> i128 {
+    fn sum(&self, ElementSum { test, term }: &ElementSum) -> i128 {
         let passing = self.for_elements(test).filter(|inner| inner.holds(&test.condition));
         passing.map(|inner| inner.number(term)).sum::<i128>().clamp(i64::MIN.into(), i64::MAX.into())
     }
@@ -176,6 +184,7 @@ pub(super) fn computed(operation: Arithmetic, left: i128, right: i128) -> i128 {
         Arithmetic::Sub => left.wrapping_sub(right),
         Arithmetic::Mul => left.wrapping_mul(right),
         Arithmetic::Div => left.div_euclid(right.max(1)),
+        // This only saves a slow division.
         Arithmetic::Rem if (0..right).contains(&left) => left,
         Arithmetic::Rem => left.rem_euclid(right.max(1)),
         Arithmetic::Min => left.min(right),
@@ -201,9 +210,7 @@ impl RowCondition {
     pub(super) fn nesting(&self) -> u32 {
         match self {
             Self::All(parts) | Self::Any(parts) => parts.iter().map(Self::nesting).max().unwrap_or(0),
-            Self::Compare(RowComparison { left, right, .. }) => {
-                [left.parts(), right.parts()].concat().iter().any(|part| matches!(part, RowNumber::Sum(_))).into()
-            }
+            Self::Compare(RowComparison { left, right, .. }) => u32::from(left.has_sum() || right.has_sum()),
             Self::AllElements(test) | Self::SomeElement(test) => {
                 u32::from(!test.is_about_first) + test.condition.nesting()
             }
@@ -229,13 +236,17 @@ impl RowNumber {
         parts
     }
 
+    fn has_sum(&self) -> bool {
+        self.parts().iter().any(|part| matches!(part, Self::Sum(_)))
+    }
+
     /// Lists the fields of the row that the number reads.
     pub(super) fn fields(&self) -> Vec<usize> {
         match self {
             Self::Constant(_) | Self::Now => Vec::new(),
             Self::Value(source) | Self::Presence(source) | Self::Length(source) => Vec::from_iter(source.field()),
             Self::Computed(_, operands) => operands.iter().flat_map(Self::fields).collect(),
-            Self::Sum(sum) => Vec::from_iter(sum.0.list.field()),
+            Self::Sum(sum) => Vec::from_iter(sum.test.list.field()),
         }
     }
 }
