@@ -25,7 +25,7 @@ pub(super) struct Components<'g, 'a> {
 #[derive(Clone, Copy)]
 struct PathEntry {
     world: u32,
-    /// The index in `successors` from which on they are those of this world.
+    /// The index in `successors` at which those of this world begin.
     first_successor: usize,
 }
 
@@ -76,8 +76,8 @@ impl<'g, 'a> Components<'g, 'a> {
         }
     }
 
-    /// Follows a step from the last world of the path. An excluded world is neither unvisited nor on the stack, so it is
-    /// passed over.
+    /// Follows a step from the last world of the path. An excluded world is neither unvisited nor on the stack, so it
+    /// is passed over.
     fn follow_step(&mut self, from: u32, to: u32) {
         if self.order[to as usize] == UNVISITED {
             self.visit(to);

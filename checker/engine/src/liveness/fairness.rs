@@ -19,7 +19,8 @@ use std::collections::BTreeMap;
 /// The meaning of the number of a constraint.
 #[derive(Clone, Copy)]
 enum Constraint {
-    /// The declared assumption with an index, for the row with a number. One about all rows together uses only the row 0.
+    /// The declared assumption with an index, for the row with a number. One about all rows together uses only the row
+    /// 0.
     Command { assumption: usize, row: usize },
     /// The Streett pair with this index.
     Recurrence(usize),
@@ -108,7 +109,7 @@ impl<'a> FairnessConstraints<'a> {
         }
     }
 
-    /// The inverse of [`Self::number_of`].
+    /// Inverts [`Self::number_of`].
     fn with_number(&self, number: usize) -> Constraint {
         match number.checked_sub(self.command_constraint_count()) {
             None => Constraint::Command { assumption: number / self.row_count, row: number % self.row_count },

@@ -124,8 +124,8 @@ impl MessageLog {
         }
     }
 
-    /// Creates the field for the key of a sender, with a name that none of the `earlier` fields has. It is optional if rows
-    /// of another entity emit the event too.
+    /// Creates the field for the key of a sender, with a name that none of the `earlier` fields has. It is optional if
+    /// rows of another entity emit the event too.
     fn sender_field(&self, system: &System, sender: EntityId, earlier: &[Field]) -> Field {
         let mut name = if self.senders.len() == 1 {
             "sender".to_owned()

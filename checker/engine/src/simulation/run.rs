@@ -60,7 +60,8 @@ impl Run {
     }
 
     /// Drops the detours of a run that is too long for [`Self::shortened`], as long as the rest `is_enough`. It treats equal steps
-    /// in a row as one *repeat*, and drops ever fewer repeats at once (delta debugging). All tries together have about `max_work` steps.
+    /// in a row as one *repeat*, and drops ever fewer repeats at once (delta debugging). All tries together have about
+    /// `max_work` steps.
     pub(crate) fn without_detours(mut self, max_work: usize, mut is_enough: impl FnMut(&Self) -> bool) -> Self {
         let mut work = 0;
         let mut repeats: Vec<Vec<RunStep>> = self.steps.chunk_by(RunStep::eq).map(<[_]>::to_vec).collect();

@@ -73,7 +73,8 @@ impl Sighting {
     /// The distance of a condition that is no comparison of numbers.
     pub(super) const NO_DISTANCE: u128 = 0;
 
-    /// Returns the distance of a comparison of two numbers. It differs from [`Self::NO_DISTANCE`] even if they are equal.
+    /// Returns the distance of a comparison of two numbers. It differs from [`Self::NO_DISTANCE`] even if they are
+    /// equal.
     pub(super) fn distance_between(left: i128, right: i128) -> u128 {
         left.abs_diff(right).saturating_add(1)
     }

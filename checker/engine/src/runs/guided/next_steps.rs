@@ -35,8 +35,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         self.let_pending_happen(&mut kept.clone());
     }
 
-    /// Tries a command with several random inputs, or deliveries of messages in its place. The first step that addresses
-    /// an existing row is also tried with its numbers at the boundaries of the guards.
+    /// Tries a command with several random inputs, or deliveries of messages in its place. The first step that
+    /// addresses an existing row is also tried with its numbers at the boundaries of the guards.
     fn try_command(&mut self, kept: &Path<'a>, id: CommandId, repeats: NextStepRepeats) {
         let system = self.runs.setting.system;
         // The style needs no undoing, because each random variation begins by drawing a new one.

@@ -9,8 +9,8 @@
 //!    `Receive(seq: 6)` once the row has `last_seq = 5`.
 //! 2. A step that went to the same row as the step before it does so again. In `Deliver(7), Accept(7)`, the delivery may
 //!    go to row 8 in this round. Then `Accept` goes to row 8 too.
-//! 3. `adapt_and_offer` waits until a timer is due. If a delivery changes nothing, it delivers another message to the same
-//!    command, which is how a delivery gets to another row.
+//! 3. `adapt_and_offer` waits until a timer is due. If a delivery changes nothing, it delivers another message to the
+//!    same command, which is how a delivery gets to another row.
 
 use super::GuidedSearch;
 use super::pool::Path;

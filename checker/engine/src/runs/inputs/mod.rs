@@ -1,5 +1,5 @@
-//! Random commands for a run. Their values are small, or near a constant or a stored value, because that is where guards
-//! change their answers. Each run has a style of its own: some have many rows, some never use a command.
+//! Random commands for a run. Their values are small, or near a constant or a stored value, because that is where
+//! guards change their answers. Each run has a style of its own: some have many rows, some never use a command.
 //!
 //! All draws come from one seeded generator. Adding, removing or moving a draw changes all later runs, and with them
 //! the paths in reports.

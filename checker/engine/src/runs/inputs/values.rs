@@ -73,7 +73,8 @@ impl<'i, 'a> ValueDraw<'i, 'a> {
         Value::instant(i128::from(self.now) + durations * i128::from(self.inputs.duration()))
     }
 
-    /// Draws one of the first values of a type, such as a text. Sometimes it is a constant, or has a length that matters.
+    /// Draws one of the first values of a type, such as a text. Sometimes it is a constant, or has a length that
+    /// matters.
     fn word(&mut self, system: &System, ty: &Type) -> Value {
         let word = nth(system, ty, self.inputs.random.usize(..self.inputs.style.words * 2));
         // A constant or a text of another length need not be legal for a Rust type.

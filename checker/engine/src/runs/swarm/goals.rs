@@ -40,8 +40,8 @@ impl OpenGoals {
         self.false_alarms.contains_key(&goal)
     }
 
-    /// Notes that a path was executed for the goal `tried`. Keeps only the goals that the report is `still_lacking`, and
-    /// gives up one after [`MAX_HITS`] false alarms.
+    /// Notes that a path was executed for the goal `tried`. Keeps only the goals that the report is `still_lacking`,
+    /// and gives up one after [`MAX_HITS`] false alarms.
     fn note_execution(&mut self, tried: PathGoal, still_lacking: &[PathGoal]) {
         self.false_alarms.entry(tried).and_modify(|count| *count += 1);
         self.false_alarms.retain(|goal, count| still_lacking.contains(goal) && *count < MAX_HITS);
@@ -70,10 +70,8 @@ impl Swarm<'_, '_, '_> {
     /// the step.
     pub(super) fn execute_if_at_goal(&mut self, origin: RowOrigin, last: RolloutStep<'_>) {
         let mut reachable = self.program.transitions[last.transition].goals.iter();
-        let Some(reached) = reachable.find(|it| self.open_goals.contains(it.goal) && last.satisfies(&it.condition))
-        else {
-            return;
-        };
+        let reached = reachable.find(|it| self.open_goals.contains(it.goal) && last.satisfies(&it.condition));
+        let Some(reached) = reached else { return };
 
         let before_last = RowAddress { origin, length: last.length - 1 };
         self.execute(reached.goal, CandidatePath { before_last, last });
@@ -114,8 +112,9 @@ impl Swarm<'_, '_, '_> {
 
     /// Chooses the execution of a path. A short path is cheap, but a long one is executed in full only for a reason.
     fn choose_execution(&self, goal: PathGoal, path: CandidatePath<'_>) -> GoalExecution {
-        let is_short = path.before_last.length < MAX_SHORT_PATH_STEPS;
-        let can_be_evidence_of_rule = goal.is_about_rule() && path.before_last.length < MAX_COUNTEREXAMPLE_STEPS;
+        let length = path.before_last.length;
+        let is_short = length < MAX_SHORT_PATH_STEPS;
+        let can_be_evidence_of_rule = goal.is_about_rule() && length < MAX_COUNTEREXAMPLE_STEPS;
         // Only a whole path can be cut at the user's limit on the depth, in which waits count too.
         let has_depth_limit = self.runs.setting.options.limits.depth.is_some();
         if !(is_short || can_be_evidence_of_rule || has_depth_limit) {
@@ -144,10 +143,8 @@ impl Swarm<'_, '_, '_> {
             run.steps.extend(steps);
             self.runs.evidence.follow(run, FOUND_BY_RUN);
         } else {
-            let length_with_last = path.before_last.length as u128 + 1;
-            self.runs
-                .evidence
-                .note_overlong_run(&decided, length_with_last + self.skipped_steps(path.before_last.origin));
+            let skipped = self.skipped_steps(path.before_last.origin);
+            self.runs.evidence.note_overlong_run(&decided, skipped + path.last.length as u128);
             // A shorter path may yet exist, so later rollouts keep to those that can be executed.
             self.limits.lower_max_length(MAX_COUNTEREXAMPLE_STEPS);
         }

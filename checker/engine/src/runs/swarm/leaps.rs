@@ -29,8 +29,8 @@ const ROUNDS_PER_LEAP: usize = 60;
 const LEAP_SHARE: usize = 5;
 
 impl<'a> Swarm<'_, '_, 'a> {
-    /// Ends a rollout with a leap towards the point where a margin is 0, and offers the row there to the archive. Returns
-    /// false if it has not leapt.
+    /// Ends a rollout with a leap towards the point where a margin is 0, and offers the row there to the archive.
+    /// Returns false if it has not leapt.
     pub(super) fn try_leap(
         &mut self,
         plan: &RolloutPlan,

@@ -216,8 +216,8 @@ impl<'p> PolicySource<'p> {
         Some(range.nearest(self.number(transition.command_id(), range, sampled)))
     }
 
-    /// Draws a number for an input of a command. Many are ends of its type, which the repair turns into the ends of what
-    /// the guard allows.
+    /// Draws a number for an input of a command. Many are ends of its type, which the repair turns into the ends of
+    /// what the guard allows.
     fn number(&mut self, command: CommandId, range: InputRange, sampled: i128) -> i128 {
         let random = &mut self.random;
         match random.weighted(&PREFERRED_NUMBERS) {

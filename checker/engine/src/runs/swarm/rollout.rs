@@ -81,7 +81,8 @@ impl<'p> Rollout<'p> {
         self.change.after()
     }
 
-    /// Takes the next step under a policy. Returns `None` if none of its entries changes the row, which ends the rollout.
+    /// Takes the next step under a policy. Returns `None` if none of its entries changes the row, which ends the
+    /// rollout.
     pub(super) fn advance(&mut self, policy: &RunPolicy) -> Option<RolloutStep<'_>> {
         let transition = self.take_first_with_effect(policy)?;
         Some(self.finish_step(transition))
@@ -146,8 +147,8 @@ impl<'p> Rollout<'p> {
         }
     }
 
-    /// Returns true if a transition is possible and has changed the row. Otherwise there is
-    /// nothing to undo: the attempt has written no value, or only those that the row had. So another entry can be tried.
+    /// Returns true if a transition is possible and has changed the row. Otherwise there is nothing to undo: the
+    /// attempt has written no value, or only those that the row had. So another entry can be tried.
     fn take_if_it_changes_row(&mut self, entry: &PolicyEntry) -> bool {
         self.apply(entry) && self.change.has_effect(self.program)
     }

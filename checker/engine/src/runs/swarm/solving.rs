@@ -1,7 +1,7 @@
 //! Guesses the number for which a comparison holds, from the results of a function alone.
 //!
-//! For `amount <= 500`, the function is `amount - 500`. At the start 800 it is 300 too large, and it rises by 1 for each
-//! 1. So the guess is `800 - 300 / 1`. The caller tests each guess.
+//! For `amount <= 500`, the function is `amount - 500`. At the start 800 it is 300 too large, and it rises by 1 for
+//! each 1. So the guess is `800 - 300 / 1`. The caller tests each guess.
 
 use selvedge_spec::ir::Comparison;
 use std::ops::RangeInclusive;
