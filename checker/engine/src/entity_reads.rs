@@ -24,6 +24,22 @@ impl EntityReads {
         }
     }
 
+    /// Adds the entities on which the rows of these depend, until there are no more: all that a command addresses or
+    /// reads, if it addresses or changes one of them.
+    fn add_dependencies(&mut self, system: &System) {
+        let mut known = 0;
+        while known < self.0.len() {
+            known = self.0.len();
+            for command in &system.commands {
+                let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
+                if changes.any(|change| self.0.contains(&change.entity)) {
+                    self.0.insert(command.entity);
+                    command.outcomes.iter().for_each(|outcome| self.outcome(outcome));
+                }
+            }
+        }
+    }
+
     fn value(&mut self, value: &ValueExpr) {
         match value {
             ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone())),
@@ -83,20 +99,12 @@ pub(crate) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<Entit
             reads.0.insert(body.entity);
             reads.expr(&body.condition);
         }
-        _ => reads.0.extend((0..system.entities.len()).map(EntityId)),
-    }
-    // The rows of an entity depend on everything that the commands read which address or change them.
-    let mut known = 0;
-    while known < reads.0.len() {
-        known = reads.0.len();
-        for command in &system.commands {
-            let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
-            if changes.any(|change| reads.0.contains(&change.entity)) {
-                reads.0.insert(command.entity);
-                command.outcomes.iter().for_each(|outcome| reads.outcome(outcome));
-            }
+        Some(RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState) | None => {
+            reads.0.extend((0..system.entities.len()).map(EntityId));
         }
     }
+
+    reads.add_dependencies(system);
     reads.0.into_iter().find(|entity| !system.creates_rows(*entity))
 }
 

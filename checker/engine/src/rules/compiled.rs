@@ -82,7 +82,7 @@ impl CompiledRules {
         (0..self.count).map(RuleId).filter_map(|rule| {
             let record = graph.record(rule);
             let witness = record.meaningless.or(record.decided)?;
-            self.is_violation(rule, record.meaningless.is_some()).then_some((rule, witness))
+            if self.is_violation(rule, record.meaningless.is_some()) { Some((rule, witness)) } else { None }
         })
     }
 }
@@ -118,7 +118,7 @@ fn view_columns(system: &System, entity: EntityId) -> Option<BTreeSet<Slot>> {
             filter.visit_paths(&mut |path| columns.extend(column(path)));
         }
     }
-    (!columns.is_empty()).then_some(columns)
+    if columns.is_empty() { None } else { Some(columns) }
 }
 
 /// Returns the column that a path in a filter reads.

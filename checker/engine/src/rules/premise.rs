@@ -29,6 +29,7 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
         (Expr::Implies(condition, conclusion), true) => {
             Expr::All(vec![(**condition).clone(), premise(conclusion, true)])
         }
+        // `always all x: q` and `never some x: q` claim something of each row, so one row with its premise suffices.
         (Expr::Quantified { all, entity, body }, _) if *all == holds => {
             Expr::Quantified { all: false, entity: *entity, body: Box::new(premise(body, holds)) }
         }
@@ -36,20 +37,27 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
             Elements { query: ListQuery::Some, list: all.list.clone(), condition: premise(&all.condition, true) }.into()
         }
         (Expr::Not(inner), _) => premise(inner, !holds),
-        (Expr::All(parts), false) => {
-            let (conditions, claims) = parts.split_at(parts.len().saturating_sub(1));
-            Expr::All(conditions.iter().cloned().chain([premise_of_any(claims, false)]).collect())
-        }
-        (Expr::Any(parts), true) => {
-            let before_last = parts.len().saturating_sub(1);
-            let leading = parts.iter().take(before_last).take_while(|part| is_negation(part)).count();
-            let (negations, claims) = parts.split_at(leading);
-            let conditions = negations.iter().map(|negation| not(negation.clone()));
-            Expr::All(conditions.chain([premise_of_any(claims, true)]).collect())
-        }
+        (Expr::All(parts), false) => premise_of_denied_conjunction(parts),
+        (Expr::Any(parts), true) => premise_of_claimed_disjunction(parts),
         (Expr::All(claims) | Expr::Any(claims), _) => premise_of_any(claims, holds),
         _ => Expr::Literal(Literal::Bool(true)),
     }
+}
+
+/// Reads `never p && q && r` as `always p && q implies !r`.
+fn premise_of_denied_conjunction(parts: &[Expr]) -> Expr {
+    let (conditions, last) = parts.split_at(parts.len().saturating_sub(1));
+    Expr::All(conditions.iter().cloned().chain([premise_of_any(last, false)]).collect())
+}
+
+/// Reads `always !p || !q || r || s` as `always p && q implies r || s`. The last operand is always a claim.
+fn premise_of_claimed_disjunction(parts: &[Expr]) -> Expr {
+    let before_last = parts.len().saturating_sub(1);
+    let leading = parts.iter().take(before_last).take_while(|part| is_negation(part)).count();
+    let (negations, claims) = parts.split_at(leading);
+
+    let conditions = negations.iter().map(|negation| not(negation.clone()));
+    Expr::All(conditions.chain([premise_of_any(claims, true)]).collect())
 }
 
 /// Returns the condition that the premise of at least one claim holds.

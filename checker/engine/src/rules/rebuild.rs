@@ -7,9 +7,11 @@
 use crate::rules::Builtin;
 use crate::rules::evaluate::Evaluator;
 use crate::rules::observed_step::{ObservedStep, agree_in};
-use selvedge_spec::interpret::{self, FoldError, Value};
-use selvedge_spec::ir::{EntityId, EventId};
+use selvedge_spec::interpret::{self, FoldError, Row, Value};
+use selvedge_spec::ir::{EntityId, EventId, Slot, System};
+use std::collections::BTreeSet;
 
+/// An event with its payload.
 type Event = (EventId, Vec<Option<Value>>);
 
 impl Evaluator<'_> {
@@ -22,6 +24,8 @@ impl Evaluator<'_> {
         {
             return;
         }
+
+        // An event that names no row is about the addressed one.
         let of_addressed_row = reply.more_events.iter().filter(|more| more.row.is_none()).map(|more| &more.event);
         self.events_rebuild_row(step, step.entity, step.key, &mut reply.event.iter().chain(of_addressed_row));
         for of_row in reply.more_events.chunk_by(|event, next| event.row == next.row) {
@@ -31,6 +35,7 @@ impl Evaluator<'_> {
         }
     }
 
+    /// Checks the events of one row, if its entity has a view.
     fn events_rebuild_row(
         &mut self,
         step: &ObservedStep<'_>,
@@ -39,42 +44,68 @@ impl Evaluator<'_> {
         events: &mut dyn Iterator<Item = &Event>,
     ) {
         let Some(columns) = &self.rules.view_columns[entity.0] else { return };
-        let system = self.system;
-        let before = step.before.row(entity, key);
-        let after = step.after.row(entity, key);
-        let outcome = || format!("{}.{}", system.command(step.reply.command).name, step.outcome.name);
-
-        // The first event must describe the change.
-        let mut faults = match events.next() {
-            None if agree_in(columns, before, after) => return,
-            None => vec![format!("`{}` changed the row without an event", outcome())],
-            Some((event, payload)) => match interpret::fold_kept(system, entity, columns, before, *event, payload) {
-                Ok(row) if agree_in(columns, row.as_ref(), after) => Vec::new(),
-                Ok(_) => vec![format!("the event of `{}` describes another row than the stored one", outcome())],
-                Err(FoldError::NotCarried { .. }) => {
-                    let lacking = interpret::not_carried(system, entity, columns, before, *event, payload);
-                    lacking.iter().map(ToString::to_string).collect()
-                }
-                Err(error) => vec![error.to_string()],
-            },
+        let row = ChangedRow {
+            system: self.system,
+            step,
+            entity,
+            columns,
+            before: step.before.row(entity, key),
+            after: step.after.row(entity, key),
         };
 
-        // A later event must not describe another one: on the new row it is impossible, or changes nothing.
-        for (event, payload) in events {
-            match interpret::fold_kept(system, entity, columns, after, *event, payload) {
-                Err(FoldError::Impossible { .. }) => {}
-                Ok(row) if agree_in(columns, row.as_ref(), after) => {}
-                _ => {
-                    let name = &system.events[event.0].name;
-                    faults.push(format!(
-                        "`{name}` only notifies in `{}`, but describes a change where it is first",
-                        outcome()
-                    ));
-                }
-            }
-        }
+        let mut faults = match events.next() {
+            None if agree_in(columns, row.before, row.after) => return,
+            None => vec![format!("`{}` changed the row without an event", row.outcome_name())],
+            Some(first) => row.faults_of_first(first),
+        };
+        faults.extend(events.filter_map(|later| row.fault_of_later(later)));
 
         self.check(Builtin::EventsRebuildRows, step.witness, faults.is_empty(), || faults[0].clone());
         self.graph.event_faults.extend(faults);
+    }
+}
+
+/// A row before and after a step.
+struct ChangedRow<'a> {
+    system: &'a System,
+    step: &'a ObservedStep<'a>,
+    entity: EntityId,
+    /// The columns that views show.
+    columns: &'a BTreeSet<Slot>,
+    before: Option<&'a Row>,
+    after: Option<&'a Row>,
+}
+
+impl ChangedRow<'_> {
+    /// Checks that the first event leads from the old row to the new one.
+    fn faults_of_first(&self, (event, payload): &Event) -> Vec<String> {
+        let Self { system, entity, columns, before, after, .. } = *self;
+        match interpret::fold_kept(system, entity, columns, before, *event, payload) {
+            Ok(row) if agree_in(columns, row.as_ref(), after) => Vec::new(),
+            Ok(_) => vec![format!("the event of `{}` describes another row than the stored one", self.outcome_name())],
+            Err(FoldError::NotCarried { .. }) => {
+                let lacking = interpret::not_carried(system, entity, columns, before, *event, payload);
+                lacking.iter().map(ToString::to_string).collect()
+            }
+            Err(error) => vec![error.to_string()],
+        }
+    }
+
+    /// Checks that a later event describes no further change: on the new row it is impossible, or changes nothing.
+    fn fault_of_later(&self, (event, payload): &Event) -> Option<String> {
+        let Self { system, entity, columns, after, .. } = *self;
+        match interpret::fold_kept(system, entity, columns, after, *event, payload) {
+            Err(FoldError::Impossible { .. }) => None,
+            Ok(row) if agree_in(columns, row.as_ref(), after) => None,
+            Ok(_) | Err(_) => {
+                let name = &system.events[event.0].name;
+                let outcome = self.outcome_name();
+                Some(format!("`{name}` only notifies in `{outcome}`, but describes a change where it is first"))
+            }
+        }
+    }
+
+    fn outcome_name(&self) -> String {
+        format!("{}.{}", self.system.command(self.step.reply.command).name, self.step.outcome.name)
     }
 }

@@ -19,6 +19,7 @@ impl TimeAssumptions {
     pub(crate) fn new(system: &System, bound: usize) -> Self {
         let bound = system.bounds.get(bound);
         let skews = system.commands.iter().map(|command| match (bound, command.actor) {
+            // A command without an actor reads the true time.
             (_, None) => 0,
             (None, Some(_)) => CLOCK_END,
             (Some(bound), Some(actor)) => bound.skew.get(actor.0).copied().unwrap_or(0),

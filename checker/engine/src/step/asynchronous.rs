@@ -16,6 +16,14 @@ use selvedge_spec::ir::{Effect, EntityId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+/// The commands in flight, after one command was executed.
+pub(super) struct InFlightAfter {
+    /// Those that are still in flight, sorted.
+    pub(super) waiting: Vec<InFlightCommand>,
+    /// The executed command as it was issued; `None` if it was not in flight.
+    pub(super) executed: Option<InFlightCommand>,
+}
+
 impl Lockstep {
     /// Issues a command, which is then in flight. No outcome answers yet, so there is nothing to evaluate.
     pub(super) fn issue(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
@@ -29,18 +37,15 @@ impl Lockstep {
             let mut after = world.clone();
             after.flights.push(InFlightCommand::new(action.command_index(), basis));
             after.flights.sort();
-            let after = Arc::new(after);
-            let known = graph.find(&after);
-            let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
+            let successor = self.reach(graph, from, action, Arc::new(after));
             if self.rules.needs_edges {
-                graph.add_edge(from, Edge { to, act: action, answer: None });
+                graph.add_edge(from, Edge { to: successor.number, act: action, answer: None });
             }
-            Some(Successor { number: to, is_new: known.is_none(), world: after, answer: None })
+            Some(successor)
         })
     }
 
-    /// Returns the commands in flight after a command was executed, and that command as it was issued, if it was in
-    /// flight.
+    /// Takes an executed command out of those in flight.
     ///
     /// If the step deletes the basis of a command in flight, that command is marked. It will find no row, or a new row
     /// with the same key.
@@ -50,7 +55,7 @@ impl Lockstep {
         world: &SystemState,
         action: Action,
         reply: &Reply,
-    ) -> (Vec<InFlightCommand>, Option<InFlightCommand>) {
+    ) -> InFlightAfter {
         let mut in_flight = world.flights.clone();
         let executed = match action.way {
             Delivery::Late(index) => Some(in_flight.remove(index)),
@@ -69,7 +74,7 @@ impl Lockstep {
             }
             in_flight.sort();
         }
-        (in_flight, executed)
+        InFlightAfter { waiting: in_flight, executed }
     }
 
     /// Returns the rows that a step deletes: the addressed row according to the reply, other rows according to the
@@ -88,11 +93,14 @@ impl Lockstep {
             _ => None,
         };
         let mut deleted: BTreeSet<_> = inserted(addressed);
-        if outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete)) {
-            let (id, input) = &self.commands[action.command as usize];
-            let expected = rows.map(|rows| interpret::step_at(&self.system, rows, *id, input, now));
-            let related = expected.into_iter().flatten().flat_map(|step| step.others);
-            let related = related.filter(|row| row.change == RowChange::Deleted);
+
+        let may_delete_others = outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete));
+        let (id, input) = &self.commands[action.command as usize];
+        if may_delete_others
+            && let Some(rows) = rows
+            && let Ok(expected) = interpret::step_at(&self.system, rows, *id, input, now)
+        {
+            let related = expected.others.into_iter().filter(|row| row.change == RowChange::Deleted);
             deleted.extend(related.map(|row| (row.entity, row.key)));
         }
         deleted
@@ -108,9 +116,8 @@ impl Lockstep {
             let witness = Witness { world: from, act: Some(action) };
             let store = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
 
-            let after = Arc::new(SystemState { store, ..world.clone() });
-            let known = graph.find(&after);
-            let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
+            let successor = self.reach(graph, from, action, Arc::new(SystemState { store, ..world.clone() }));
+            let to = successor.number;
             if self.rules.needs_edges && to != from {
                 graph.add_edge(from, Edge { to, act: action, answer: None });
             }
@@ -119,7 +126,7 @@ impl Lockstep {
                     "bringing a view up to date changed a row".to_owned()
                 });
             }
-            Some(Successor { number: to, is_new: known.is_none(), world: after, answer: None })
+            Some(successor)
         })
     }
 }

@@ -25,7 +25,7 @@ fn due_instant(system: &System, sent: &(CommandId, Input), rows: &World) -> Opti
     let (id, input) = sent;
     let command = system.command(*id);
     if command.inbox.is_some() {
-        return is_owed(system, rows, *id, input).then_some(system.clock_start);
+        return if is_owed(system, rows, *id, input) { Some(system.clock_start) } else { None };
     }
 
     let key = input.0[command.key_input].as_ref()?;
@@ -85,12 +85,7 @@ impl Lockstep {
         let due_since = world.clock.as_ref().map_or_else(Vec::new, |clock| clock.due_since.clone());
         let clock = Some(Arc::new(Clock { now: world.now().saturating_add(time), due_since }));
         let after = Arc::new(SystemState { clock, ..world.clone() });
-        self.with_progress(|progress| {
-            let known = progress.graph.find(&after);
-            let to =
-                known.unwrap_or_else(|| self.insert(&mut progress.graph, Arc::clone(&after), Some((from, action))));
-            Successor { number: to, is_new: known.is_none(), world: after, answer: None }
-        })
+        self.with_progress(|progress| self.reach(&mut progress.graph, from, action, after))
     }
 
     /// Returns the clock after a command, which has led from the rows `before` to `store`. No time passes, but the
@@ -117,20 +112,21 @@ impl Lockstep {
         let (Some(before), Some(after)) = (before, after) else { return world.clock.clone() };
 
         let executed = &self.commands[action.command as usize];
-        let due_since = self.delayed().filter_map(|(index, _)| {
+        let mut due_since = Vec::new();
+        for (index, _) in self.delayed() {
             let timer = &self.commands[index];
-            let due = due_instant(&self.system, timer, &after.rows)?;
-            if due > now {
-                return Some((index, due));
-            }
-            let restarts = has_fired && restarts_delay(&self.system, &after.rows, executed, timer);
-            // A timer that was due before the step keeps its instant, unless the step restarts its delay.
-            match self.due_since(world, before, index) {
-                Some(since) if since <= now && !restarts => Some((index, since)),
-                _ => Some((index, now)),
-            }
-        });
-        Some(Arc::new(Clock { now, due_since: due_since.collect() }))
+            let Some(due) = due_instant(&self.system, timer, &after.rows) else { continue };
+            let since = if due > now {
+                due
+            } else if has_fired && restarts_delay(&self.system, &after.rows, executed, timer) {
+                now
+            } else {
+                // A timer that was due before the step keeps its instant. Any other is due from this step on.
+                self.due_since(world, before, index).map_or(now, |since| since.min(now))
+            };
+            due_since.push((index, since));
+        }
+        Some(Arc::new(Clock { now, due_since }))
     }
 
     /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.

@@ -9,14 +9,13 @@ use crate::progress::Watch;
 use crate::rules::Builtin;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::evaluate::{Evaluator, rule_of_views};
-use crate::state_graph::{
-    Action, ActionExt, CommandIndex, Delivery, Edge, InFlightCommand, StateGraph, SystemState, Witness, WorldId,
-};
-use crate::subject::{Fault, Opaque, eventual_views};
+use crate::state_graph::{Action, Delivery, Edge, StateGraph, SystemState, Witness, WorldId};
+use crate::step::asynchronous::InFlightAfter;
+use crate::subject::{Fault, Opaque};
 use crate::support::Instant;
 use crate::support::sync::Mutex;
 use crate::task::Task;
-use selvedge_spec::interpret::{self, Input, Value, World};
+use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
 use std::sync::{Arc, PoisonError};
 
@@ -45,7 +44,7 @@ pub struct Lockstep {
     pub(super) rules: Arc<CompiledRules>,
     limits: Limits,
     /// For each entity, the number of commands that may be in flight to one row.
-    max_in_flight: Arc<[usize]>,
+    pub(super) max_in_flight: Arc<[usize]>,
     started: Instant,
     watch: Arc<Watch>,
     progress: Mutex<SearchProgress>,
@@ -112,84 +111,15 @@ impl Lockstep {
     fn limit_before_expanding(&self, progress: &mut SearchProgress, id: WorldId) -> Option<Stop> {
         let SearchProgress { graph, memory, .. } = progress;
         let is_violated = self.limits.fail_fast && self.rules.violations(graph).next().is_some();
-        self.limits
-            .over(self.started, &self.watch)
-            .or_else(|| self.limits.reached(graph.depth_of(id), graph.worlds() as u64))
-            .or_else(|| memory.exceeds(self.limits.max_bytes()).then_some(Stop::Memory))
-            .or(is_violated.then_some(Stop::Violation))
-    }
-
-    /// Lists the steps that are possible in a world, given the indices of the commands to use, in ascending order.
-    ///
-    /// Each command can be executed at once, if its row has the inputs that it `reads`. It can be issued if the bound
-    /// allows one more command in flight to its row. Commands in flight can be executed, and views that lag can be
-    /// updated. After the `until` of the bound, only the commands that a liveness rule relies on remain.
-    #[must_use]
-    pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
-        let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
-        let needs_rows = has_reads || self.rules.end_of_runs.is_some();
-        let observed = if needs_rows { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
-        let mut actions =
-            self.command_actions(observed.as_ref().map(|observed| &observed.rows), &world.flights, commands);
-
-        if let Some((end, observed)) = self.rules.end_of_runs.as_ref().zip(observed)
-            && interpret::Scope::world(&self.system, &observed.rows).holds(end).is_ok_and(|holds| holds)
-        {
-            actions.retain(|action| self.rules.goes_on(self.commands[action.command as usize].0));
+        let limit = self.limits.over(self.started, &self.watch);
+        let limit = limit.or_else(|| self.limits.reached(graph.depth_of(id), graph.worlds() as u64));
+        if limit.is_some() {
+            return limit;
         }
-        if self.subject.lags() {
-            let at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);
-            actions.splice(at_once..at_once, eventual_views(&self.system).map(Action::project));
+        if memory.exceeds(self.limits.max_bytes()) {
+            return Some(Stop::Memory);
         }
-        actions
-    }
-
-    /// Lists those of the [`Lockstep::actions`] that issue or execute a command. The rows matter only for `reads`.
-    pub(crate) fn command_actions(
-        &self,
-        rows: Option<&World>,
-        flights: &[InFlightCommand],
-        commands: &[usize],
-    ) -> Vec<Action> {
-        let at_once = commands.iter().filter(|command| self.can_be_sent(**command, rows));
-        let mut actions: Vec<Action> =
-            at_once.map(|command| Action::send(CommandIndex::new(*command), Delivery::AtOnce)).collect();
-
-        if self.max_in_flight.iter().all(|max| *max == 0) {
-            return actions;
-        }
-
-        let issued = commands.iter().filter(|command| self.can_be_issued(**command, rows, flights));
-        actions.extend(issued.map(|command| Action::send(CommandIndex::new(*command), Delivery::Issued)));
-
-        for (index, in_flight) in flights.iter().enumerate() {
-            if commands.binary_search(&(in_flight.command as usize)).is_ok() {
-                actions.push(Action::send(in_flight.command_index(), Delivery::Late(index)));
-            }
-        }
-        actions
-    }
-
-    /// Returns false if the command with this index `reads` inputs that its row does not have.
-    fn can_be_sent(&self, index: usize, rows: Option<&World>) -> bool {
-        let (id, input) = &self.commands[index];
-        let command = self.system.command(*id);
-        command.reads.is_empty() || rows.is_none_or(|rows| interpret::can_be_sent(command, rows, input))
-    }
-
-    /// Returns true if the command with this index can join those in flight. The delivery of a message never does.
-    fn can_be_issued(&self, index: usize, rows: Option<&World>, flights: &[InFlightCommand]) -> bool {
-        let (entity, key) = self.addressed_row(index);
-        let to_same_row = flights.iter().filter(|flight| self.addressed_row(flight.command as usize) == (entity, key));
-        let is_delivery = self.system.command(self.commands[index].0).inbox.is_some();
-        !is_delivery && self.can_be_sent(index, rows) && to_same_row.count() < self.max_in_flight[entity.0]
-    }
-
-    /// The name of [`Lockstep::actions`] in earlier releases.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn acts(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
-        self.actions(world, commands)
+        if is_violated { Some(Stop::Violation) } else { None }
     }
 
     /// Returns the entity and the key of the row that a command addresses.
@@ -233,28 +163,53 @@ impl Lockstep {
             graph.steps += 1;
             let witness = Witness { world: from, act: Some(action) };
             let (store, reply) = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
+
             let rows = graph.rows(from);
-            let (flights, executed) = self.in_flight_after(rows.as_deref(), world, action, &reply);
+            let InFlightAfter { waiting, executed } = self.in_flight_after(rows.as_deref(), world, action, &reply);
             let clock = self.clock_after(world, rows.as_deref(), action, &store, &reply);
-            let after = Arc::new(SystemState { store, flights, clock });
+            let after = Arc::new(SystemState { store, flights: waiting, clock });
 
             // Most commands change nothing, and comparing two worlds is cheaper than hashing one.
-            let known = if *after == *world { Some(from) } else { graph.find(&after) };
-            let to = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&after), Some((from, action))));
+            let mut successor = if *after == *world {
+                Successor { number: from, is_new: false, world: after, answer: None }
+            } else {
+                self.reach(graph, from, action, after)
+            };
+            successor.answer = Some((reply.command, reply.outcome));
+            let to = successor.number;
             if self.rules.needs_edges && to != from {
-                // Fairness counts only steps that change a row, not those that only change the commands in flight.
-                let changes_row = graph.rows(from) != graph.rows(to);
-                let answer = changes_row.then_some((reply.command, reply.outcome));
-                // Fairness applies to each row, so steps that address different rows are different edges.
-                graph.add_distinct_edge(from, Edge { to, act: action, answer }, |known| {
-                    answer.is_none() || self.address_same_row(known, action)
-                });
+                self.add_command_edge(graph, from, action, &successor);
             }
-            self.evaluator(graph, world.now()).step(witness, &reply, to, &after.store, executed.as_ref());
+
+            self.evaluator(graph, world.now()).step(witness, &reply, to, &successor.world.store, executed.as_ref());
             self.check_timer(graph, witness, &reply, to);
-            let answer = Some((reply.command, reply.outcome));
-            Some(Successor { number: to, is_new: known.is_none(), world: after, answer })
+            Some(successor)
         })
+    }
+
+    /// Finds the world after a step in the graph, or inserts and evaluates it. The result has no `answer`.
+    #[inline]
+    pub(super) fn reach(
+        &self,
+        graph: &mut StateGraph,
+        from: WorldId,
+        action: Action,
+        world: Arc<SystemState>,
+    ) -> Successor {
+        let known = graph.find(&world);
+        let number = known.unwrap_or_else(|| self.insert(graph, Arc::clone(&world), Some((from, action))));
+        Successor { number, is_new: known.is_none(), world, answer: None }
+    }
+
+    /// Adds the edge of an executed command that leads to another world.
+    fn add_command_edge(&self, graph: &mut StateGraph, from: WorldId, action: Action, successor: &Successor) {
+        let to = successor.number;
+        // Fairness counts only steps that change a row, not those that only change the commands in flight.
+        let answer = if graph.rows(from) == graph.rows(to) { None } else { successor.answer };
+        // Fairness applies to each row, so steps that address different rows are different edges.
+        graph.add_distinct_edge(from, Edge { to, act: action, answer }, |known| {
+            answer.is_none() || self.address_same_row(known, action)
+        });
     }
 
     /// Records that an interruption left some steps from this world unexecuted.
@@ -271,12 +226,7 @@ impl Lockstep {
     }
 
     /// Inserts a new world into the graph and evaluates it.
-    pub(super) fn insert(
-        &self,
-        graph: &mut StateGraph,
-        world: Arc<SystemState>,
-        parent: Option<(WorldId, Action)>,
-    ) -> WorldId {
+    fn insert(&self, graph: &mut StateGraph, world: Arc<SystemState>, parent: Option<(WorldId, Action)>) -> WorldId {
         let now = world.now();
         let observed = self.subject.observe_settled(&self.system, &world.store, now);
         let id = graph.insert(world, parent);

@@ -2,6 +2,7 @@
 //!
 //! All methods execute their steps here, and this module evaluates the rules on them. So a method only chooses steps.
 
+mod actions;
 mod asynchronous;
 pub(crate) mod clock;
 mod lockstep;

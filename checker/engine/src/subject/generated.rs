@@ -201,7 +201,9 @@ impl<S: Store + 'static> Subject for Generated<S> {
         } else {
             world
         };
-        let observed = catch_panic(|| self.rows_and_views(world)).map_err(Fault::Wire)?.map_err(Fault::Wire)?;
+
+        let observed = catch_panic(|| self.rows_and_views(world)).map_err(Fault::Wire)?;
+        let observed = observed.map_err(Fault::Wire)?;
         self.pages.compare(&self.system, &observed, S::LAGS, &|view, parameters, limit, cursor| {
             catch_panic(|| super::pages::read(world, view, parameters, limit, cursor))?
         })?;
@@ -216,7 +218,7 @@ impl<S: Store + 'static> Subject for Generated<S> {
         let mut after = world.clone();
         let name = self.system.views[view].name.as_str();
         let has_changed = catch_panic(|| after.project(name)).map_err(Fault::NoAnswer)?;
-        Ok(has_changed.then_some(after))
+        Ok(if has_changed { Some(after) } else { None })
     }
 
     fn describe(&self) -> &'static str {

@@ -76,7 +76,7 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
 
     let searches = parts.iter().map(|part| (part.worlds, part.method.clone())).collect();
     Explored {
-        worlds: sizes.with_any(&|part| parts[part].worlds),
+        worlds: sizes.with_any(parts.iter().map(|part| part.worlds)),
         steps: sizes.steps(),
         depth: sizes.depth(),
         cells,
@@ -96,8 +96,12 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
 /// Returns the best path that any search has for a rule, and the number of worlds that exercise the rule.
 fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: RuleId, joint: &Ruling) -> Ruling {
     let parts = sizes.parts;
-    let ruling_of = |part: usize| decides(groups, part, rule).then_some(&parts[part].rulings[rule.0]);
-    let mut exercised = sizes.with_any(&|part| ruling_of(part).map_or(0, |found| found.exercised));
+    // For each part its ruling; `None` unless it is responsible.
+    let of_parts: Vec<Option<&Ruling>> = (0..parts.len())
+        .map(|index| if is_responsible(groups, index, rule) { Some(&parts[index].rulings[rule.0]) } else { None })
+        .collect();
+
+    let mut exercised = sizes.with_any(of_parts.iter().map(|ruling| ruling.map_or(0, |ruling| ruling.exercised)));
     if sizes.is_product && starts_once(system, rule) {
         exercised = exercised.min(1);
     }
@@ -111,7 +115,7 @@ fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: R
     }
 
     // The other fields describe the paths, so all come from one search.
-    let nearest = (0..parts.len()).filter_map(ruling_of).chain([joint]).min_by_key(|found| distance(found));
+    let nearest = of_parts.into_iter().flatten().chain([joint]).min_by_key(|found| distance(found));
     let Ruling { decided, meaningless, first, again, detail, exercised: _ } = nearest.cloned().unwrap_or_default();
     Ruling { exercised, decided, first, again, meaningless, detail }
 }
@@ -121,12 +125,12 @@ fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: R
 /// another group decides.
 fn combined_stop(parts: &[Explored], zones: &ZoneSummary) -> Option<Stop> {
     let limit = parts.iter().filter_map(|part| part.stop).find(|stop| *stop != Stop::Undecided);
-    limit.or_else(|| (!zones.reasons().is_empty()).then_some(Stop::Undecided))
+    if limit.is_none() && !zones.reasons().is_empty() { Some(Stop::Undecided) } else { limit }
 }
 
 /// Returns true if the part with this index is responsible for a rule. A rule that belongs to a group is decided only
 /// there: in the search of another, its rows stand still. Any other rule, such as a built-in one, needs all parts.
-fn decides(groups: &[Group], index: usize, rule: RuleId) -> bool {
+fn is_responsible(groups: &[Group], index: usize, rule: RuleId) -> bool {
     groups.iter().position(|group| group.rules.contains(&rule)).is_none_or(|owner| owner == index)
 }
 
@@ -141,7 +145,7 @@ fn combined_zones(groups: &[Group], parts: &[Explored]) -> ZoneSummary {
         if let Method::Zones(zones) = &part.method {
             declined = declined.or_else(|| zones.declined.clone());
             open_coverage = open_coverage.or_else(|| zones.open_coverage.clone());
-            open.extend(zones.open.clone().into_iter().filter(|(rule, _)| decides(groups, index, *rule)));
+            open.extend(zones.open.clone().into_iter().filter(|(rule, _)| is_responsible(groups, index, *rule)));
         }
     }
 
@@ -192,29 +196,36 @@ struct Sizes<'a> {
 }
 
 impl Sizes<'_> {
-    /// Counts the worlds in which some group has a property, where `count` gives the number of such worlds in the group
-    /// with an index.
-    fn with_any(&self, count: &dyn Fn(usize) -> u64) -> u64 {
+    /// Counts the worlds in which some group has a property, given the number of such worlds in each part.
+    ///
+    /// For example, with 2 of 10 worlds and 1 of 5, a product has 2 × 5 + 8 × 1 = 18.
+    fn with_any(&self, counts: impl Iterator<Item = u64>) -> u64 {
+        if !self.is_product {
+            return counts.fold(0, u64::saturating_add);
+        }
+
         // Among the combinations of the groups so far: those in which some group has the property, and the rest.
         let mut with = 0u64;
         let mut without = 1u64;
-        for (index, part) in self.parts.iter().enumerate() {
-            if self.is_product {
-                with = with.saturating_mul(part.worlds).saturating_add(without.saturating_mul(count(index)));
-                without = without.saturating_mul(part.worlds.saturating_sub(count(index)));
-            } else {
-                with = with.saturating_add(count(index));
-            }
+        for (part, count) in self.parts.iter().zip(counts) {
+            with = with.saturating_mul(part.worlds).saturating_add(without.saturating_mul(count));
+            without = without.saturating_mul(part.worlds.saturating_sub(count));
         }
         with
     }
 
+    /// Counts the steps. In a product, each step of a group is possible with each combination of the other groups.
     fn steps(&self) -> u128 {
-        let steps = self.parts.iter().enumerate().map(|(index, part)| {
-            let others = self.parts.iter().enumerate().filter(|(other, _)| *other != index && self.is_product);
-            others.map(|(_, other)| u128::from(other.worlds)).fold(part.steps, u128::saturating_mul)
-        });
-        steps.fold(0, u128::saturating_add)
+        let mut total = 0u128;
+        for (index, part) in self.parts.iter().enumerate() {
+            let mut steps = part.steps;
+            if self.is_product {
+                let others = self.parts[..index].iter().chain(&self.parts[index + 1..]);
+                steps = others.map(|other| u128::from(other.worlds)).fold(steps, u128::saturating_mul);
+            }
+            total = total.saturating_add(steps);
+        }
+        total
     }
 
     fn depth(&self) -> u32 {

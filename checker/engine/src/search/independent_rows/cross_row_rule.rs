@@ -29,13 +29,13 @@ pub(super) struct CrossRowRule<'a> {
     pub(super) body: &'a Expr,
     pub(super) premise: &'a Expr,
     /// The number of worlds that exercised the rule.
-    pub(super) exercised: AtomicU64,
+    exercised: AtomicU64,
     /// The depth of the nearest witness. Deeper worlds need not lock `decided`.
     witness_depth: AtomicU32,
     /// The nearest combination that decides the rule.
-    pub(super) decided: Mutex<Option<CombinationRank>>,
+    decided: Mutex<Option<CombinationRank>>,
     /// The nearest combination in which the rule cannot be evaluated, and the reason.
-    pub(super) meaningless: Mutex<Option<(CombinationRank, String)>>,
+    meaningless: Mutex<Option<(CombinationRank, String)>>,
 }
 
 impl<'a> CrossRowRule<'a> {
@@ -58,11 +58,24 @@ impl<'a> CrossRowRule<'a> {
         cross_row_rules.collect()
     }
 
+    /// Returns the number of combinations so far that have exercised the rule.
+    pub(super) fn exercised_count(&self) -> u64 {
+        self.exercised.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn nearest_decision(&self) -> Option<CombinationRank> {
+        *self.decided.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn nearest_error(&self) -> Option<(CombinationRank, String)> {
+        self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
     /// Returns true if some combination so far violates the rule.
     pub(super) fn is_violated(&self, rules: &CompiledRules) -> bool {
         let is_error = self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).is_some();
-        (is_error || self.witness_depth.load(Ordering::Relaxed) != NO_WITNESS)
-            && rules.is_violation(self.rule, is_error)
+        let has_finding = is_error || self.witness_depth.load(Ordering::Relaxed) != NO_WITNESS;
+        has_finding && rules.is_violation(self.rule, is_error)
     }
 
     /// Evaluates the rule in one combination, which represents `count` equivalent ones. Of several witnesses, the

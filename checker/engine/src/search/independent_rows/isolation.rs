@@ -14,7 +14,7 @@ use crate::search::bfs::BreadthFirst;
 use crate::search::independent_rows::row_state_space::RowStateSpace;
 use crate::state_graph::{PathStep, StateGraph, SystemState, Witness, WorldId, world_id};
 use crate::step::Lockstep;
-use crate::subject::{OpaqueWorld, ViewRows};
+use crate::subject::{Observed, OpaqueWorld, ViewRows};
 use crate::task::Task;
 use selvedge_spec::internal::{inserted, sort};
 use selvedge_spec::interpret::World;
@@ -68,8 +68,14 @@ struct IsolationCheck<'a> {
 struct ExpectedWorld {
     rows: Arc<World>,
     views: Vec<ViewRows>,
-    /// For each command, the reply and the index of the world after it.
-    results: Vec<(Reply, usize)>,
+    /// One for each command of the row.
+    results: Vec<ExpectedResult>,
+}
+
+struct ExpectedResult {
+    reply: Reply,
+    /// The index of the world after the command in [`IsolationCheck::worlds`].
+    to: usize,
 }
 
 impl ExpectedWorld {
@@ -85,9 +91,11 @@ impl ExpectedWorld {
         for command in &row.commands {
             let (after, reply) = subject.step(store, *command).ok()?;
             let to = row.graph.find(&SystemState::idle(after))?;
-            results.push((reply, idle.binary_search(&to).ok()?));
+            results.push(ExpectedResult { reply, to: idle.binary_search(&to).ok()? });
         }
-        (subject.restore(&rows)? == *store).then_some(Self { rows, views, results })
+
+        let has_only_rows = subject.restore(&rows)? == *store;
+        if has_only_rows { Some(Self { rows, views, results }) } else { None }
     }
 }
 
@@ -110,26 +118,33 @@ impl<'a> IsolationCheck<'a> {
             return false;
         }
 
-        let with_others = |expected: &ExpectedWorld| World::merge(&self.task.system, [&*expected.rows, &others.rows]);
-        let stores: Option<Vec<OpaqueWorld>> =
-            self.worlds.iter().map(|expected| subject.restore(&with_others(expected))).collect();
-        let Some(stores) = stores else { return false };
+        let restore = |expected| subject.restore(&self.rows_with(expected, &others));
+        let Some(stores) = self.worlds.iter().map(restore).collect::<Option<Vec<_>>>() else { return false };
 
-        for (expected, store) in self.worlds.iter().zip(&stores) {
-            let Ok(observed) = subject.observe(store) else { return false };
-            let is_equal = observed.rows == with_others(expected)
-                && observed.views == merged_views(&expected.views, &others.views);
-            if !is_equal || self.task.is_to_end() {
-                return false;
-            }
-            for (command, (expected_reply, to)) in self.commands.iter().zip(&expected.results) {
-                let Ok((after, reply)) = subject.step(store, *command) else { return false };
-                if reply != *expected_reply || after != stores[*to] {
-                    return false;
-                }
-            }
-        }
-        true
+        self.worlds.iter().zip(&stores).all(|(expected, store)| {
+            self.shows_both(store, expected, &others)
+                && !self.task.is_to_end()
+                && self.repeats_steps(store, expected, &stores)
+        })
+    }
+
+    fn rows_with(&self, expected: &ExpectedWorld, others: &Observed) -> World {
+        World::merge(&self.task.system, [&*expected.rows, &others.rows])
+    }
+
+    /// Returns true if a store shows the rows and the views of a world of this row together with those of the other.
+    fn shows_both(&self, store: &OpaqueWorld, expected: &ExpectedWorld, others: &Observed) -> bool {
+        let Ok(observed) = self.task.subject.observe(store) else { return false };
+        observed.rows == self.rows_with(expected, others)
+            && observed.views == merged_views(&expected.views, &others.views)
+    }
+
+    /// Returns true if each command has its expected result in a store. `stores` has one for each of `self.worlds`.
+    fn repeats_steps(&self, store: &OpaqueWorld, expected: &ExpectedWorld, stores: &[OpaqueWorld]) -> bool {
+        self.commands.iter().zip(&expected.results).all(|(command, result)| {
+            let step = self.task.subject.step(store, *command);
+            step.is_ok_and(|(after, reply)| reply == result.reply && after == stores[result.to])
+        })
     }
 }
 
@@ -152,8 +167,9 @@ fn companions(other_row: &RowStateSpace, max: usize) -> Vec<WorldId> {
     // row.
     let deepest_in_state: BTreeMap<_, WorldId> = inserted((0..=last).filter_map(|id| Some((state(id)?, id))));
     let mut selected: BTreeSet<WorldId> = deepest_in_state.into_values().chain([last]).collect();
-    let stride = other_row.worlds.len().div_ceil(max.max(1));
+
     if max > 0 {
+        let stride = other_row.worlds.len().div_ceil(max);
         // World 0 is the initial one, which has no row.
         selected.extend((1..=last).rev().step_by(stride));
     }
@@ -171,6 +187,7 @@ fn explore_with(
     let lockstep = Lockstep::new(task);
     let visited = BreadthFirst::from(&lockstep, [other_row.worlds[companion as usize].as_ref().clone()], &row.commands);
     let (graph, stop) = lockstep.finish();
+
     // A difference must show as a violated rule, because the interpreter's rows are independent.
     let holds = |graph: &StateGraph| (0..graph.rules()).all(|rule| !is_violated(&task.system, graph, rule));
     let is_complete = stop.is_none() && row.stop.is_none();

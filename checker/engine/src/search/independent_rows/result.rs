@@ -12,17 +12,35 @@ use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
-use crate::search::independent_rows::cross_row_rule::CrossRowRule;
+use crate::search::independent_rows::ProductSearch;
+use crate::search::independent_rows::cross_row_rule::{CombinationRank, CrossRowRule};
+use crate::search::independent_rows::enumeration::sum;
 use crate::search::independent_rows::product::SweepResult;
 use crate::search::independent_rows::row_state_space::RowStateSpace;
-use crate::search::independent_rows::{ProductSearch, sum};
 use crate::state_graph::{PathStep, StateGraph, Witness};
-use crate::support::sync::atomic::Ordering;
 use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
+
+/// The size of a search.
+#[derive(Clone, Copy)]
+struct Totals {
+    worlds: u64,
+    steps: u128,
+    depth: u32,
+}
+
+impl Totals {
+    fn at_least(self, other: Self) -> Self {
+        Self {
+            worlds: self.worlds.max(other.worlds),
+            steps: self.steps.max(other.steps),
+            depth: self.depth.max(other.depth),
+        }
+    }
+}
 
 impl ProductSearch<'_> {
     pub(super) fn result(
@@ -32,17 +50,13 @@ impl ProductSearch<'_> {
         method: Method,
         liveness: &LivenessResult,
     ) -> Explored {
-        let mut worlds = sum(&swept.levels);
-        let mut depth = u32::try_from(swept.levels.len() - 1).unwrap_or(u32::MAX);
-        let mut steps = self.count_steps(swept, worlds);
+        let mut totals = self.totals_of_sweep(swept);
         if stop.is_some() {
-            // The sweep may have counted less than the searches of the rows have seen. Each local world is also a
-            // combination, in which the other rows are in their initial worlds. All rows share the initial combination.
-            let without_initial = self.rows.iter().map(|row| row.len() as u64 - 1);
-            worlds = worlds.max(without_initial.sum::<u64>() + 1);
-            steps = steps.max(self.rows.iter().map(|row| u128::from(row.graph.steps)).sum());
-            depth = depth.max(self.rows.iter().map(|row| row.graph.depth()).max().unwrap_or(0));
+            // The sweep may have counted less than the searches of the rows have seen.
+            totals = totals.at_least(self.totals_of_rows());
         }
+        let Totals { worlds, steps, depth } = totals;
+
         let rule_count = self.rows.first().map_or(0, |row| row.graph.rules());
         let entity = |command: usize| self.task.system.command(self.task.commands[command].0).entity;
         Explored {
@@ -59,6 +73,23 @@ impl ProductSearch<'_> {
             contents: self.rows.iter().filter_map(|row| Some((entity(*row.commands.first()?), row.len()))).collect(),
             symmetry_obstacles: self.symmetry_obstacles(),
             sliced: None,
+        }
+    }
+
+    fn totals_of_sweep(&self, swept: &SweepResult) -> Totals {
+        let worlds = sum(&swept.levels);
+        let depth = u32::try_from(swept.levels.len() - 1).unwrap_or(u32::MAX);
+        Totals { worlds, steps: self.count_steps(swept, worlds), depth }
+    }
+
+    /// Counts what the searches of the rows have seen. Each local world is also a combination, in which the other rows
+    /// are in their initial worlds. All rows share the initial combination.
+    fn totals_of_rows(&self) -> Totals {
+        let without_initial = self.rows.iter().map(|row| row.len() as u64 - 1);
+        Totals {
+            worlds: without_initial.sum::<u64>() + 1,
+            steps: self.rows.iter().map(|row| u128::from(row.graph.steps)).sum(),
+            depth: self.rows.iter().map(|row| row.graph.depth()).max().unwrap_or(0),
         }
     }
 
@@ -133,19 +164,17 @@ impl ProductSearch<'_> {
     }
 
     fn cross_row_ruling(&self, rule: &CrossRowRule<'_>) -> Ruling {
-        let decided = *rule.decided.lock().unwrap_or_else(PoisonError::into_inner);
-        let meaningless = rule.meaningless.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let path = |number: u64| self.path(&self.product.local_worlds(number));
-        Ruling {
-            again: None,
-            first: None,
-            exercised: rule.exercised.load(Ordering::Relaxed),
-            decided: decided.map(|rank| path(rank.number)),
-            detail: meaningless
-                .as_ref()
-                .map_or(String::new(), |(_, error)| format!("the rule cannot be evaluated here: {error}")),
-            meaningless: meaningless.map(|(rank, _)| path(rank.number)),
+        let path = |rank: CombinationRank| self.path(&self.product.local_worlds(rank.number));
+        let mut ruling = Ruling {
+            exercised: rule.exercised_count(),
+            decided: rule.nearest_decision().map(path),
+            ..Ruling::default()
+        };
+        if let Some((rank, error)) = rule.nearest_error() {
+            ruling.meaningless = Some(path(rank));
+            ruling.detail = format!("the rule cannot be evaluated here: {error}");
         }
+        ruling
     }
 
     /// Returns a shortest path to a combination: the steps of one row after those of another.

@@ -53,6 +53,17 @@ impl RowStateSpace {
         self.graph.ids().map(|id| self.graph.depth_of(id)).collect()
     }
 
+    /// Counts the worlds at each depth.
+    pub(super) fn level_sizes(&self) -> Vec<u64> {
+        let mut sizes = Vec::new();
+        for depth in self.depths() {
+            let depth = depth as usize;
+            sizes.resize(sizes.len().max(depth + 1), 0);
+            sizes[depth] += 1;
+        }
+        sizes
+    }
+
     /// Returns true if two state spaces are equal except for the row's key.
     pub(super) fn equals_except_key(&self, other: &Self) -> bool {
         self.successors == other.successors
@@ -94,20 +105,26 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
     // The check of isolation would repeat an incomplete search, which needs its memory a second time.
     let has_stopped = spaces.iter().any(|space| matches!(space.stop, Some(Stop::Memory | Stop::Violation)));
     if spaces.len() > 1 && !has_stopped {
-        let indices: Vec<usize> = (0..spaces.len()).collect();
-        task.watch.begin(Stage::Beside, None);
-        // Each row is checked together with the next one, and the last with the first.
-        let repeated = in_parallel(task.threads, &indices, |index| {
-            check_isolation(task, &spaces[*index], &spaces[(index + 1) % spaces.len()])
-        })?;
-        for (space, searches) in spaces.iter_mut().zip(repeated) {
-            for search in searches {
-                space.stop = space.stop.or(search.stop);
-                space.repeated_searches.push(search);
-            }
-        }
+        check_isolation_of_all(task, &mut spaces)?;
     }
     Ok(spaces)
+}
+
+/// Checks each row together with the next one, and the last with the first. Adds the repeated searches to the rows.
+fn check_isolation_of_all(task: &Task, spaces: &mut [RowStateSpace]) -> Result<(), String> {
+    let indices: Vec<usize> = (0..spaces.len()).collect();
+    task.watch.begin(Stage::Beside, None);
+    let repeated = in_parallel(task.threads, &indices, |index| {
+        check_isolation(task, &spaces[*index], &spaces[(index + 1) % spaces.len()])
+    })?;
+
+    for (space, searches) in spaces.iter_mut().zip(repeated) {
+        for search in searches {
+            space.stop = space.stop.or(search.stop);
+            space.repeated_searches.push(search);
+        }
+    }
+    Ok(())
 }
 
 /// Groups the commands of the bound by the row that they address.

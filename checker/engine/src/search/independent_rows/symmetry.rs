@@ -14,14 +14,11 @@
 //! For example, two rows with three local worlds each have nine combinations in six orbits. The representatives (0, 0),
 //! (1, 1) and (2, 2) stand for themselves, and (1, 0), (2, 0) and (2, 1) for two combinations each.
 
-#![deny(clippy::wildcard_enum_match_arm)]
-
 use crate::limits::Stop;
 use crate::progress::Stage;
 use crate::search::independent_rows::product::SweepLimits;
 use crate::support::sync::atomic::{AtomicU32, Ordering};
 use crate::support::sync::thread;
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, Step};
 
 /// The orbits of a product of row state spaces.
 pub(super) struct Orbits {
@@ -113,7 +110,7 @@ struct OrbitWorker<'a, V> {
     rows: &'a [SymmetricRow],
     limits: &'a SweepLimits,
     visit: &'a V,
-    /// The local worlds chosen so far, one for each row.
+    /// The local worlds chosen so far, one for each of the first rows.
     local_worlds: Vec<u32>,
     counts: OrbitCounts,
 }
@@ -134,42 +131,50 @@ struct Prefix {
     repetitions: u64,
 }
 
+impl Prefix {
+    const EMPTY: Self = Self { depth: 0, number: 0, stride: 1, orbit_size: 1, group_size: 0, repetitions: 0 };
+
+    /// Appends a local world of the next row. `previous` is that of the row before it.
+    #[inline]
+    fn extended(self, row: &SymmetricRow, local_world: u32, previous: Option<&u32>) -> Self {
+        let group_size = if row.is_like_previous { self.group_size + 1 } else { 1 };
+        let is_repeated = row.is_like_previous && previous == Some(&local_world);
+        let repetitions = if is_repeated { self.repetitions + 1 } else { 1 };
+        // The number of permutations of a multiset, n! / (k1! k2! ...), grows by the factor n / k with each element.
+        let orbit_size = u128::from(self.orbit_size) * u128::from(group_size) / u128::from(repetitions);
+        Self {
+            depth: self.depth + row.depths[local_world as usize],
+            number: self.number + u64::from(local_world) * self.stride,
+            stride: self.stride.saturating_mul(row.depths.len() as u64),
+            orbit_size: u64::try_from(orbit_size).unwrap_or(u64::MAX),
+            group_size,
+            repetitions,
+        }
+    }
+}
+
 impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
     /// Claims local worlds of the first row until none is left.
     fn run(&mut self, next_local_world: &AtomicU32) {
-        let empty = Prefix { depth: 0, number: 0, stride: 1, orbit_size: 1, group_size: 0, repetitions: 0 };
         loop {
             let local_world = next_local_world.fetch_add(1, Ordering::Relaxed);
             let Some(first) = self.rows.first() else {
                 // Without rows, the only combination is the initial world.
                 if local_world == 0 {
-                    self.finish(empty);
+                    self.finish(Prefix::EMPTY);
                 }
                 return;
             };
             if local_world as usize >= first.depths.len() || self.counts.stop.is_some() {
                 return;
             }
-            self.choose(0, local_world, empty);
+            self.choose(0, local_world, Prefix::EMPTY);
         }
     }
 
     /// Chooses the local world of a row, and enumerates the orbits that begin so.
     fn choose(&mut self, row: usize, local_world: u32, before: Prefix) {
-        let SymmetricRow { depths, is_like_previous } = &self.rows[row];
-        let group_size = if *is_like_previous { before.group_size + 1 } else { 1 };
-        let is_repeated = *is_like_previous && self.local_worlds.last() == Some(&local_world);
-        let repetitions = if is_repeated { before.repetitions + 1 } else { 1 };
-        // The number of permutations of a multiset, n! / (k1! k2! ...), grows by the factor n / k with each element.
-        let orbit_size = u128::from(before.orbit_size) * u128::from(group_size) / u128::from(repetitions);
-        let prefix = Prefix {
-            depth: before.depth + depths[local_world as usize],
-            number: before.number + u64::from(local_world) * before.stride,
-            stride: before.stride.saturating_mul(depths.len() as u64),
-            orbit_size: u64::try_from(orbit_size).unwrap_or(u64::MAX),
-            group_size,
-            repetitions,
-        };
+        let prefix = before.extended(&self.rows[row], local_world, self.local_worlds.last());
         self.local_worlds.push(local_world);
         self.choose_next(row + 1, prefix);
         self.local_worlds.pop();
@@ -209,76 +214,6 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
         self.counts.levels[depth as usize] += size;
         self.counts.orbits += 1;
     }
-}
-
-/// Returns true if a condition may distinguish identities. `bound` has the entities of the rows in scope. A needless
-/// `true` only costs the reduction; a wrong `false` is unsound.
-///
-/// A swap exchanges whole keys within one entity, and each entity separately. So it keeps only whether two rows of one
-/// entity have the same key: not whether a key equals that of another entity, nor anything about a field of a key.
-pub(super) fn distinguishes_keys(condition: &Expr, bound: &[EntityId]) -> bool {
-    let inside = |entity: EntityId, body: &Expr| distinguishes_keys(body, &[bound, &[entity]].concat());
-    match condition {
-        Expr::Compare(Comparison::Eq | Comparison::Ne, left, right)
-            if whole_key(left, bound).is_some() && whole_key(left, bound) == whole_key(right, bound) =>
-        {
-            false
-        }
-        Expr::Path(path) | Expr::Is(path, _) => reads_key(path),
-        Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-            distinguishes_keys(left, bound) || distinguishes_keys(right, bound)
-        }
-        Expr::Convert(_, inner) | Expr::Not(inner) => distinguishes_keys(inner, bound),
-        Expr::Quantified { entity, body, .. } => inside(*entity, body),
-        Expr::All(parts) | Expr::Any(parts) => parts.iter().any(|part| distinguishes_keys(part, bound)),
-        Expr::Count(rows) => inside(rows.entity, &rows.condition),
-        Expr::Elements(elements) => elements.paths().any(reads_key) || distinguishes_keys(&elements.condition, bound),
-        Expr::Sum(path, rows) | Expr::Unique(path, rows) => reads_key(path) || inside(rows.entity, &rows.condition),
-        // A key selects the row of a lookup.
-        Expr::In(root, _) | Expr::Exists(root, _) => root.is_other(),
-        Expr::Time(time) => time.operands().any(|operand| distinguishes_keys(operand, bound)),
-        Expr::Record(..) => true,
-        Expr::Literal(_) | Expr::Gone => false,
-    }
-}
-
-/// Returns the entity of the bound row whose whole key a value is.
-fn whole_key(value: &Expr, bound: &[EntityId]) -> Option<EntityId> {
-    match value {
-        Expr::Path(Path { root: Root::Bound(depth), steps }) if *steps == [Step::Slot(Slot::Key)] => {
-            Some(bound[*depth])
-        }
-        Expr::Literal(_)
-        | Expr::Path(_)
-        | Expr::Compare(..)
-        | Expr::Is(..)
-        | Expr::In(..)
-        | Expr::Exists(..)
-        | Expr::Gone
-        | Expr::Not(_)
-        | Expr::All(_)
-        | Expr::Any(_)
-        | Expr::Implies(..)
-        | Expr::Quantified { .. }
-        | Expr::Count(_)
-        | Expr::Sum(..)
-        | Expr::Unique(..)
-        | Expr::Arithmetic(..)
-        | Expr::Convert(..)
-        | Expr::Elements(_)
-        | Expr::Time(_)
-        | Expr::Record(..) => None,
-    }
-}
-
-/// Returns true if the value at a path may depend on a key. That of a looked-up row does, because a key selects the
-/// row.
-fn reads_key(path: &Path) -> bool {
-    leads_to_key(path) || path.root.is_other()
-}
-
-fn leads_to_key(path: &Path) -> bool {
-    path.steps.first() == Some(&Step::Slot(Slot::Key))
 }
 
 #[cfg(test)]

@@ -7,17 +7,8 @@
 //! A query's *term* is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world, and
 //! asks for the answer to that *value*. Only a new value of the key creates an answer.
 //!
-//! An *identity* is an entity with the key of a row, such as `Shelf[1]`. Its *content* in a world is its row, if there
-//! is one, and the commands in flight to it.
-//!
-//! The key determines the interpreter's answer. Code under check could depend on more, so the search executes it again
-//! and compares the result with the cached answer:
-//!
-//! - for each new value of one of the command's [probes](super::probes), and
-//! - for each pair of an outcome and a content of any identity (pairwise testing).
-//!
-//! A difference ends the search with [`Unfit::System`], and the engine starts again without a cache. After any error
-//! the cache is inconsistent and must be dropped. Queries, answers and transitions are only appended, because the
+//! The key determines the interpreter's answer. Code under check could depend on more, so [`Retests`] executes it again.
+//! After any error the table is inconsistent and must be dropped. Queries and answers are only appended, because the
 //! leaves of the diagrams keep their indices.
 //!
 //! For example, a query has one probe, and worlds come in this order:
@@ -26,19 +17,25 @@
 //! key   probe   consequence
 //! k1    p1      executed with the interpreter in lock-step: a new answer
 //! k1    p2      the code is executed again, and must repeat that answer
-//! k1    p1      nothing is executed, unless the world has a content that is new for this outcome
+//! k1    p1      the answer is only looked up
 //! ```
 
-use crate::search::related_rows::execute::{CommandSummary, Executor, LocalAction, QueryTally, Transition};
+mod retesting;
+
+use crate::search::related_rows::content_set::ContentSet;
+use crate::search::related_rows::execute::{CommandSummary, Executor};
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::identities::{ContentSet, Identity, IdentitySet, Packed, Unfit, Unpacked};
+use crate::search::related_rows::identities::{Identity, IdentitySet};
 use crate::search::related_rows::keys::{KeySettings, StutteringKey};
+use crate::search::related_rows::layout::Unpacked;
+use crate::search::related_rows::tally::QueryTally;
 use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
+use crate::search::related_rows::transitions::TransitionRange;
+use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::WorldId;
-use crate::support::fast_map::{Map, Set};
-use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::ir::{Expr, OutcomeId};
-use std::ops::Range;
+use crate::support::fast_map::Map;
+use retesting::{ExpectedStep, Retests};
+use selvedge_spec::ir::Expr;
 
 /// A question that the search asks in every world.
 #[derive(Clone, Copy, Debug)]
@@ -51,11 +48,11 @@ pub(super) enum Query<'a> {
     View(Identity, &'a Expr),
 }
 
-/// An index into [`CachedAnswers::queries`].
+/// An index into [`AnswerTable::queries`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct QueryIndex(u32);
 
-/// An index into [`CachedAnswers::answers`].
+/// An index into [`AnswerTable::answers`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct AnswerIndex(u32);
 
@@ -66,59 +63,35 @@ pub(super) struct GroundedQuery {
     pub(super) term: GroundTerm,
 }
 
-/// A value of one probe.
-#[derive(PartialEq, Eq, Hash)]
-struct ProbeValue {
-    query: QueryIndex,
-    /// The position among the probes of the query.
-    position: u32,
-    value: GroundTerm,
-}
-
 /// The answer to a query.
-pub(super) struct CachedAnswer {
+pub(super) struct Answer {
     pub(super) tally: QueryTally,
     /// The identities that the declaration lets the command change; `None` if no outcome answers, or for other queries.
     pub(super) touched: Option<IdentitySet>,
     /// The steps that change the world, in [`Executor::transitions`].
-    pub(super) transitions: Range<u32>,
+    pub(super) transitions: TransitionRange,
     /// `None` unless code under check gave the answer.
     expected: Option<Box<ExpectedStep>>,
 }
 
-/// The result that the code under check must repeat.
-struct ExpectedStep {
-    command: usize,
-    reply: Reply,
-    /// The bits of the packed world that the step flips; `None` if it changes nothing.
-    flipped: Option<Packed>,
-    /// The index in [`CachedAnswers::tested`].
-    tested_index: usize,
-}
-
 /// All answers found so far.
-pub(super) struct CachedAnswers<'a> {
+pub(super) struct AnswerTable<'a> {
     pub(super) executor: Executor<'a>,
     pub(super) terms: Terms,
     /// False if the system under check is the interpreter itself.
     pub(super) checks_code: bool,
     queries: Vec<Query<'a>>,
-    answers: Vec<CachedAnswer>,
+    answers: Vec<Answer>,
     /// The answer for a query and a value of its key.
     by_key: Map<(QueryIndex, GroundTerm), AnswerIndex>,
-    /// The answer for a query and a value of its [`CachedAnswers::term`].
+    /// The answer for a query and a value of its [`AnswerTable::term`].
     by_value: Map<(QueryIndex, GroundTerm), AnswerIndex>,
-    /// The values with which the code has been executed.
-    probed: Set<ProbeValue>,
-    /// For each outcome of each command, the contents of the worlds in which the code has given it.
-    tested: Vec<ContentSet>,
-    /// The index in `tested` for a command of the bound and an outcome.
-    tested_indices: Map<(usize, OutcomeId), usize>,
+    retests: Retests,
     /// The number of commands executed.
     pub(super) executed: usize,
 }
 
-impl<'a> CachedAnswers<'a> {
+impl<'a> AnswerTable<'a> {
     pub(super) fn new(executor: Executor<'a>) -> Self {
         Self {
             checks_code: !executor.task.subject.interprets(&executor.task.system),
@@ -128,9 +101,7 @@ impl<'a> CachedAnswers<'a> {
             answers: Vec::new(),
             by_key: Map::default(),
             by_value: Map::default(),
-            probed: Set::default(),
-            tested: Vec::new(),
-            tested_indices: Map::default(),
+            retests: Retests::default(),
             executed: 0,
         }
     }
@@ -140,7 +111,7 @@ impl<'a> CachedAnswers<'a> {
         self.answers.len()
     }
 
-    pub(super) fn get(&self, answer: AnswerIndex) -> &CachedAnswer {
+    pub(super) fn get(&self, answer: AnswerIndex) -> &Answer {
         &self.answers[answer.0 as usize]
     }
 
@@ -189,13 +160,10 @@ impl<'a> CachedAnswers<'a> {
         }
 
         let (key, probes) = self.terms.operands(value).split_first().expect("a term begins with its key");
+        let has_new_probe = self.retests.add_probes(query, probes);
         let next_answer = AnswerIndex(narrow(self.answers.len()));
         let answer = *self.by_key.entry((query, *key)).or_insert(next_answer);
         let has_new_key = answer == next_answer;
-
-        let probed_before = self.probed.len();
-        self.probed.extend((0..).zip(probes).map(|(position, &value)| ProbeValue { query, position, value }));
-        let has_new_probe = self.probed.len() > probed_before;
 
         if has_new_key {
             let new = self.execute(self.queries[query.0 as usize], id, world)?;
@@ -208,7 +176,7 @@ impl<'a> CachedAnswers<'a> {
     }
 
     /// Computes a new answer. The executor records the findings and the coverage.
-    fn execute(&mut self, query: Query<'a>, id: WorldId, world: &Unpacked) -> Result<CachedAnswer, Unfit> {
+    fn execute(&mut self, query: Query<'a>, id: WorldId, world: &Unpacked) -> Result<Answer, Unfit> {
         let tally = match query {
             Query::Command(command) => return self.execute_command(command, id, world),
             Query::Rule(index, body) => self.executor.rule(index, body, id, world),
@@ -217,7 +185,7 @@ impl<'a> CachedAnswers<'a> {
                 QueryTally::new(&self.executor.rules)
             }
         };
-        Ok(CachedAnswer { tally, touched: None, transitions: 0..0, expected: None })
+        Ok(Answer { tally, touched: None, transitions: TransitionRange::EMPTY, expected: None })
     }
 
     /// Checks the built-in rules over worlds, which include those about views.
@@ -230,41 +198,21 @@ impl<'a> CachedAnswers<'a> {
         Ok(())
     }
 
-    fn execute_command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CachedAnswer, Unfit> {
+    fn execute_command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<Answer, Unfit> {
         self.executed += 1;
-        let start = self.executor.transitions.len();
-        let CommandSummary { tally, touched } = self.executor.command(command, id, world)?;
-        let transitions = narrow(start)..narrow(self.executor.transitions.len());
-
-        let expected = if self.checks_code { Some(Box::new(self.expected_step(command, start, world)?)) } else { None };
-        Ok(CachedAnswer { tally, touched, transitions, expected })
-    }
-
-    /// Returns the result of the command that was just executed, whose transitions begin at `start`. Marks its outcome
-    /// as tested with the contents of the world.
-    fn expected_step(&mut self, command: usize, start: usize, world: &Unpacked) -> Result<ExpectedStep, Unfit> {
-        let store = self.executor.store(world)?;
-        let (_, reply) = self.executor.task.subject.step(&store, command).map_err(|_| Unfit::System)?;
-
-        // `AtOnce` executes the command without leaving it in flight. Its transition comes first, but exists only if it
-        // changes the world.
-        let flipped = match self.executor.transitions.get(start) {
-            Some(Transition { action: LocalAction::AtOnce(_), flipped, .. }) => Some(flipped.clone()),
-            _ => None,
+        let CommandSummary { tally, transitions, touched } = self.executor.command(command, id, world)?;
+        let expected = if self.checks_code {
+            Some(Box::new(self.retests.first_test(&mut self.executor, command, transitions, world)?))
+        } else {
+            None
         };
-
-        let tested_index = *self.tested_indices.entry((command, reply.outcome)).or_insert_with(|| {
-            self.tested.push(ContentSet::default());
-            self.tested.len() - 1
-        });
-        self.tested[tested_index].add(&self.executor.identities.content_set(world));
-        Ok(ExpectedStep { command, reply, flipped, tested_index })
+        Ok(Answer { tally, touched, transitions, expected })
     }
 
     /// Returns the contents with which the code has given the outcome of an answer; all if there is no code to test.
     pub(super) fn tested(&self, answer: AnswerIndex) -> &ContentSet {
         match &self.get(answer).expected {
-            Some(step) => &self.tested[step.tested_index],
+            Some(step) => self.retests.tested(step),
             None => &ContentSet::ALL,
         }
     }
@@ -272,27 +220,8 @@ impl<'a> CachedAnswers<'a> {
     /// Executes the code under check in another world with the same key. It must repeat the answer.
     pub(super) fn execute_again(&mut self, answer: AnswerIndex, world: &Unpacked) -> Result<(), Unfit> {
         let Some(expected) = &self.answers[answer.0 as usize].expected else { return Ok(()) };
-        let executor = &mut self.executor;
-        let before = executor.store(world)?;
-        let expected_store = match &expected.flipped {
-            None => before.clone(),
-            Some(flipped) => {
-                // The key has the content of each row that changes, so the step flips the same bits here.
-                let after = world.packed().xor(flipped);
-                executor.restore(&executor.identities.unpack(after.words()))?
-            }
-        };
-
         self.executed += 1;
-        if let Some(examples) = &mut executor.examples {
-            examples.note_command(world, expected.command);
-        }
-        self.tested[expected.tested_index].add(&executor.identities.content_set(world));
-
-        match executor.task.subject.step(&before, expected.command) {
-            Ok((store, reply)) if store == expected_store && reply == expected.reply => Ok(()),
-            _ => Err(Unfit::System),
-        }
+        self.retests.repeat(&mut self.executor, expected, world)
     }
 
     /// Estimates the memory of the answers and their contents, in bytes.
@@ -301,7 +230,7 @@ impl<'a> CachedAnswers<'a> {
         self.terms.bytes()
             + entries * BYTES_PER_ENTRY
             + self.executor.identities.element_count * BYTES_PER_ELEMENT
-            + (self.by_value.capacity() + self.probed.capacity()) * BYTES_PER_SLOT
+            + (self.by_value.capacity() + self.retests.probe_capacity()) * BYTES_PER_SLOT
     }
 }
 

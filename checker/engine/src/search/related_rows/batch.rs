@@ -15,15 +15,16 @@
 //! the result depends neither on the number of threads nor on their timing.
 
 use crate::search::related_rows::RelatedRows;
-use crate::search::related_rows::expand::{Chunk, Expander};
-use crate::search::related_rows::graph::PackedEdge;
-use crate::search::related_rows::identities::Unfit;
-use crate::search::related_rows::new_worlds::{FirstStepFinder, NewWorlds, Numbering, StepToNewWorld};
-use crate::search::related_rows::worlds::SHARDS;
+use crate::search::related_rows::cache::QueryScope;
+use crate::search::related_rows::chunk::{Chunk, KeptSteps};
+use crate::search::related_rows::expand::{ExpandOptions, Expander};
+use crate::search::related_rows::new_worlds::{FirstStepFinder, NewWorlds};
+use crate::search::related_rows::numbering::Numbering;
+use crate::search::related_rows::shard::SHARDS;
+use crate::search::related_rows::threads::{run_and_share, share};
+use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::WorldId;
-use crate::support::sync::{Mutex, thread};
 use std::ops::Range;
-use std::sync::PoisonError;
 
 /// The number of worlds in a chunk. In tests, threads share even a small level.
 const CHUNK: usize = if cfg!(test) { 2 } else { 256 };
@@ -56,8 +57,8 @@ impl RelatedRows<'_> {
             self.find_first_steps(threads, chunks, new_worlds);
             numbering.assign(self.worlds.len(), chunks, new_worlds);
             self.store(threads, chunks, new_worlds, numbering);
-            if self.keeps_edges {
-                self.add_edges(batch.end, chunks, new_worlds, numbering);
+            if let Some(edges) = &mut self.edges {
+                edges.add_batch(batch.end, chunks, new_worlds, numbering);
             }
             self.expanded = batch.end;
         }
@@ -67,6 +68,15 @@ impl RelatedRows<'_> {
 
     fn threads_for(&self, worlds: usize) -> usize {
         self.task.threads.min(worlds / MIN_WORLDS_PER_THREAD).max(1)
+    }
+
+    fn kept_steps(&self) -> KeptSteps {
+        if self.edges.is_some() { KeptSteps::All } else { KeptSteps::ToNewWorlds }
+    }
+
+    /// Returns the queries to ask in each world.
+    fn scope(&self) -> QueryScope {
+        if self.stop.is_none() { QueryScope::All } else { QueryScope::WithoutCommands }
     }
 
     /// Phases 1 and 2: fills the chunks with the steps from all worlds of a batch.
@@ -90,18 +100,28 @@ impl RelatedRows<'_> {
     fn look_up(&self, chunks: &mut [Chunk]) {
         let pending = chunks.iter().map(|chunk| chunk.pending.len()).sum();
         let threads = self.threads_for(pending);
+        let options = ExpandOptions { scope: self.scope(), kept: self.kept_steps(), has_many_worlds: pending >= CHUNK };
         share(threads, shrinking_portions(chunks, threads), |portions| {
-            let mut expander = Expander::new(&self.cache, &self.worlds, self.stop.is_none(), self.keeps_edges);
-            // Skipping is optional, and its table is not worth allocating for a few worlds.
-            if pending >= CHUNK {
-                expander.skip_repeated_targets();
-            }
-            expander.reducer =
-                self.reduction.as_ref().map(|reduction| reduction.reducer(self.cache.identities(), &self.worlds));
+            let reducer = self.reduction.as_ref().map(|it| it.reducer(self.cache.identities(), &self.worlds));
+            let mut expander = Expander::new(&self.cache, &self.worlds, reducer, options);
             for chunk in portions.flatten().filter(|chunk| !chunk.pending.is_empty()) {
                 expander.expand_chunk(chunk);
             }
         });
+    }
+
+    /// Phase 2: adds everything to the caches that threads need to expand these worlds.
+    fn fill(&mut self, ids: impl Iterator<Item = WorldId>) -> Result<(), Unfit> {
+        let scope = self.scope();
+        let mut world = self.cache.identities().unpack(&[]);
+        for id in ids {
+            self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
+            match &mut self.reduction {
+                Some(reduction) => reduction.fill_class(&mut self.cache, &self.worlds, id, &world, scope)?,
+                None => self.cache.fill(id, &world, scope)?,
+            }
+        }
+        Ok(())
     }
 
     /// Phase 3: finds the first step to each new world.
@@ -112,7 +132,7 @@ impl RelatedRows<'_> {
         let is_used = |shard: usize| chunks.iter().any(|chunk| !chunk.new_targets(shard).is_empty());
         let used_shards = new_worlds.iter_mut().enumerate().filter(|(shard, _)| is_used(*shard));
         share(threads, used_shards, |shards| {
-            let mut finder = FirstStepFinder::new(chunks, self.worlds.width(), self.keeps_edges);
+            let mut finder = FirstStepFinder::new(chunks, self.worlds.width(), self.kept_steps());
             shards.for_each(|(shard, new_worlds)| finder.find(shard, new_worlds));
         });
     }
@@ -120,29 +140,14 @@ impl RelatedRows<'_> {
     /// Phase 5: adds the new worlds to the visited ones.
     fn store(&mut self, threads: usize, chunks: &[Chunk], new_worlds: &[NewWorlds], numbering: &Numbering) {
         let width = self.worlds.width();
-        let (mut push, shards) = self.worlds.list_and_shards();
+        let (list, shards) = self.worlds.list_and_shards();
         let fill_list = || {
-            numbering.for_each_first_step(chunks, |chunk, step| push(chunk.target(step, width), step.from));
+            numbering.for_each_first_step(chunks, |chunk, step| list.push(chunk.target(step, width), step.from));
         };
         let shards = new_worlds.iter().zip(shards).filter(|(new_worlds, _)| !new_worlds.is_empty());
         run_and_share(fill_list, threads, shards, |shards| {
             shards.for_each(|(new_worlds, shard)| new_worlds.insert_into(shard, numbering));
         });
-    }
-
-    /// Keeps the steps of a batch that ends before the world `end`.
-    fn add_edges(&mut self, end: WorldId, chunks: &[Chunk], new_worlds: &[NewWorlds], numbering: &Numbering) {
-        let start = self.edges.len();
-        for step in chunks.iter().flat_map(|chunk| &chunk.steps) {
-            self.edge_ends.resize(step.from as usize, self.edges.len());
-            self.edges.push(PackedEdge { to: step.to, transition: step.transition });
-        }
-        self.edge_ends.resize(end as usize, self.edges.len());
-
-        // The steps to new worlds still have the target `FoundStep::NEW`.
-        for StepToNewWorld { step, first } in new_worlds.iter().flat_map(NewWorlds::steps) {
-            self.edges[start + *step as usize].to = numbering.target_of(*first);
-        }
     }
 }
 
@@ -164,36 +169,4 @@ fn shrinking_portions(mut rest: &mut [Chunk], threads: usize) -> impl Iterator<I
         let length = (2 * rest.len()).div_ceil(3 * threads);
         if length == 0 { None } else { rest.split_off_mut(..length) }
     })
-}
-
-/// Runs `work` on several threads, of which this is one. Each item goes to the thread that asks first.
-fn share<T>(threads: usize, items: impl Iterator<Item = T> + Send, work: impl Fn(&mut dyn Iterator<Item = T>) + Sync) {
-    run_and_share(|| {}, threads, items, work);
-}
-
-/// Like [`share`], but this thread runs `first` while the others begin.
-fn run_and_share<T>(
-    first: impl FnOnce(),
-    threads: usize,
-    mut items: impl Iterator<Item = T> + Send,
-    work: impl Fn(&mut dyn Iterator<Item = T>) + Sync,
-) {
-    if threads == 1 {
-        first();
-        return work(&mut items);
-    }
-    let items = Mutex::new(items);
-    let take_items = || work(&mut std::iter::from_fn(|| items.lock().unwrap_or_else(PoisonError::into_inner).next()));
-    run_on_threads(Box::new(first), threads, &take_items);
-}
-
-/// This is not generic, because starting a thread takes much code, which would be compiled for each caller.
-fn run_on_threads(first: Box<dyn FnOnce() + '_>, threads: usize, work: &(dyn Fn() + Sync)) {
-    thread::scope(|scope| {
-        for _ in 1..threads {
-            scope.spawn(work);
-        }
-        first();
-        work();
-    });
 }

@@ -15,15 +15,40 @@
 //!            +--other contents--> false <------+
 //! ```
 
-use crate::search::related_rows::identities::{Identities, Identity, Unpacked};
+use crate::search::related_rows::identities::{Identities, Identity};
+use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::terms::{GroundTerm, Terms, narrow};
 use crate::support::fast_map::Map;
 
-/// The target of an edge: the index of a node, or [`LEAF`] plus that of a leaf, or [`MISSING`]. The last two lie
-/// beyond all nodes, so a walk ends at the first link that is no valid index of a node.
-type Link = u32;
-const LEAF: Link = 1 << 31;
-const MISSING: Link = Link::MAX;
+/// The target of an edge: a node, a leaf, or nothing yet. Links of the last two kinds are greater than the index of any
+/// node, so one bounds check ends a walk.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Link(u32);
+
+impl Link {
+    const FIRST_LEAF: u32 = 1 << 31;
+    const MISSING: Self = Self(u32::MAX);
+
+    fn node(index: usize) -> Self {
+        Self(narrow(index))
+    }
+
+    fn leaf(index: usize) -> Self {
+        Self(Self::FIRST_LEAF + narrow(index))
+    }
+
+    /// Returns the index of the node. For any other link, that is beyond all nodes.
+    #[inline]
+    fn node_index(self) -> usize {
+        self.0 as usize
+    }
+
+    /// Returns the index of the leaf, for a link that leads to one.
+    #[inline]
+    fn leaf_index(self) -> usize {
+        (self.0 - Self::FIRST_LEAF) as usize
+    }
+}
 
 #[derive(Debug)]
 struct DiagramNode {
@@ -38,16 +63,18 @@ struct DiagramNode {
 pub(super) struct DecisionDiagram {
     root: Link,
     nodes: Vec<DiagramNode>,
+    /// The value of each leaf.
     leaves: Vec<GroundTerm>,
+    /// The node or the leaf of each residual.
     links: Map<GroundTerm, Link>,
     /// The number of edges, including the missing ones that take memory.
-    edges: usize,
+    edge_count: usize,
 }
 
 impl DecisionDiagram {
     pub(super) fn new(terms: &Terms, term: GroundTerm) -> Self {
         let mut diagram = Self::default();
-        diagram.root = diagram.link(terms, term);
+        diagram.root = diagram.link_or_add(terms, term);
         diagram
     }
 
@@ -55,42 +82,42 @@ impl DecisionDiagram {
     #[inline]
     pub(super) fn find(&self, world: &Unpacked) -> Option<usize> {
         let mut link = self.root;
-        while let Some(node) = self.nodes.get(link as usize) {
+        while let Some(node) = self.nodes.get(link.node_index()) {
             link = *node.edges.get(world.content(node.identity) as usize)?;
         }
-        if link == MISSING { None } else { Some((link - LEAF) as usize) }
+        if link == Link::MISSING { None } else { Some(link.leaf_index()) }
     }
 
     /// Returns the leaf of a world, and adds the edges that are missing on the way.
     pub(super) fn insert(&mut self, terms: &mut Terms, identities: &Identities, world: &Unpacked) -> usize {
         let mut link = self.root;
-        while let Some(node) = self.nodes.get_mut(link as usize) {
-            let from = link as usize;
+        while let Some(node) = self.nodes.get_mut(link.node_index()) {
+            let from = link.node_index();
             let content = world.content(node.identity);
             let edge = content as usize;
             if edge >= node.edges.len() {
-                self.edges += edge + 1 - node.edges.len();
-                node.edges.resize(edge + 1, MISSING);
+                self.edge_count += edge + 1 - node.edges.len();
+                node.edges.resize(edge + 1, Link::MISSING);
             }
             link = node.edges[edge];
-            if link == MISSING {
+            if link == Link::MISSING {
                 let residual = terms.residual(node.term, identities, node.identity, content);
-                link = self.link(terms, residual);
+                link = self.link_or_add(terms, residual);
                 self.nodes[from].edges[edge] = link;
             }
         }
-        (link - LEAF) as usize
+        link.leaf_index()
     }
 
     /// Returns the link to a term's node or leaf, and adds that if it is new.
-    fn link(&mut self, terms: &Terms, term: GroundTerm) -> Link {
+    fn link_or_add(&mut self, terms: &Terms, term: GroundTerm) -> Link {
         *self.links.entry(term).or_insert_with(|| {
             if let Some(identity) = terms.first_read(term) {
                 self.nodes.push(DiagramNode { term, identity, edges: Vec::new() });
-                narrow(self.nodes.len() - 1)
+                Link::node(self.nodes.len() - 1)
             } else {
                 self.leaves.push(term);
-                LEAF + narrow(self.leaves.len() - 1)
+                Link::leaf(self.leaves.len() - 1)
             }
         })
     }
@@ -107,6 +134,6 @@ impl DecisionDiagram {
 
     /// Estimates the memory of the diagram, in bytes.
     pub(super) fn bytes(&self) -> usize {
-        size_of_val(&*self.nodes) + (2 * self.edges + 3 * self.links.capacity()) * size_of::<Link>()
+        size_of_val(&*self.nodes) + (2 * self.edge_count + 3 * self.links.capacity()) * size_of::<Link>()
     }
 }

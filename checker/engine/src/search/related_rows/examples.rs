@@ -5,12 +5,14 @@
 //! each observation: if it reaches the state `Paid`, a run with real instants is then sought along the path to such a
 //! world.
 
-use super::identities::{Packed, Unpacked};
+use super::identities::Packed;
 use super::symmetry::SymmetryMode;
-use super::{Purpose, RelatedRows, search_all};
+use super::{Purpose, RelatedRows};
 use crate::explored::Explored;
 use crate::rules::{RuleId, RuleRef};
 use crate::search::Observation;
+use crate::search::related_rows::attempts::{FinishedSearch, search_all};
+use crate::search::related_rows::layout::Unpacked;
 use crate::state_graph::{PathStep, StateGraph};
 use crate::task::Task;
 use selvedge_spec::interpret::{Value, World};
@@ -69,11 +71,11 @@ impl<'a> ExampleSearch<'a> {
     /// # Errors
     /// If the search contradicts itself.
     pub(crate) fn run(task: &'a Task) -> Result<Option<(Self, Explored, Examples)>, String> {
-        let mut mode = SymmetryMode::Undecided;
-        let Some(mut search) = search_all(task, Purpose::Examples, &mut mode) else { return Ok(None) };
+        let finished = search_all(task, Purpose::Examples, SymmetryMode::Undecided);
+        let Some(FinishedSearch { mut search, symmetry }) = finished else { return Ok(None) };
 
-        let explored = search.result(mode)?;
-        let examples = search.cache.answers.executor.examples.take().unwrap_or_default();
+        let explored = search.result(symmetry)?;
+        let examples = search.executor_mut().examples.take().unwrap_or_default();
         Ok(Some((Self(search), explored, examples)))
     }
 

@@ -6,23 +6,16 @@
 use crate::liveness::WorldGraph;
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::diagram::DecisionDiagram;
+use crate::search::related_rows::edges::PackedEdge;
 use crate::search::related_rows::execute::LocalAction;
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::identities::Unpacked;
+use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::terms::{Terms, narrow};
 use crate::state_graph::{Action, Edge, PathStep, WorldId};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, RunBody, StateId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-
-/// A step to another world, as the search stores it.
-#[derive(Clone, Copy)]
-pub(super) struct PackedEdge {
-    pub(super) to: WorldId,
-    /// The index among the executor's transitions.
-    pub(super) transition: u32,
-}
 
 impl RelatedRows<'_> {
     pub(super) fn unpacked(&self, id: WorldId) -> Unpacked {
@@ -51,9 +44,7 @@ impl RelatedRows<'_> {
 
     /// Returns the steps from a world. There are none if it was not expanded, or if the search keeps no edges.
     fn edges_from(&self, id: WorldId) -> &[PackedEdge] {
-        let Some(end) = self.edge_ends.get(id as usize) else { return &[] };
-        let start = if id == 0 { 0 } else { self.edge_ends[id as usize - 1] };
-        &self.edges[start..*end]
+        self.edges.as_ref().map_or(&[], |edges| edges.of(id))
     }
 
     /// Computes a value for each world.
@@ -82,7 +73,7 @@ impl WorldGraph for RelatedRows<'_> {
 
     fn edge(&self, from: WorldId, index: usize) -> Option<Edge> {
         let PackedEdge { to, transition } = *self.edges_from(from).get(index)?;
-        let transition = &self.executor().transitions[transition as usize];
+        let transition = &self.executor().transitions[transition];
         Some(Edge { to, act: self.action_in(from, transition.action), answer: transition.answer })
     }
 
@@ -97,7 +88,7 @@ impl WorldGraph for RelatedRows<'_> {
     fn path_to(&self, id: WorldId) -> Vec<PathStep> {
         let steps = self.steps_to(id).into_iter().filter_map(|(from, to)| {
             let edge = self.edges_from(from).iter().find(|edge| edge.to == to)?;
-            let transition = &self.executor().transitions[edge.transition as usize];
+            let transition = &self.executor().transitions[edge.transition];
             Some(self.path_step(from, transition.action, Some(to)))
         });
         steps.collect()

@@ -28,7 +28,7 @@ pub(super) struct RowWrite {
     pub(super) identity: Identity,
     /// The condition under which the step changes the row.
     pub(super) when: GroundTerm,
-    /// The new results of [`GroundOp::Exists`] and [`GroundOp::Column`].
+    /// The new results of [`GroundOp::Exists`] and [`GroundOp::Column`]. A later entry overrides an earlier one.
     pub(super) values: Vec<(GroundOp, GroundTerm)>,
     /// The values in the events of an `also`.
     pub(super) sent: Vec<GroundTerm>,
@@ -321,20 +321,30 @@ impl<'a> Grounder<'a> {
             // These roots name the row before the step, so they ignore `writes`.
             (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(operator(row), &[]),
             (Root::After, Some(row)) => self.read_after_writes(operator(row)),
-            (Root::Other(lookup), _) => {
-                let (key, candidates) = self.candidates(lookup);
-                // The branches are equal, but the condition makes the term fail if the key does. Without candidates,
-                // nothing else would evaluate the key.
-                let has_key = self.terms.apply(GroundOp::IsSome, &[key]);
-                let missing_or_error = self.branch(has_key, missing, missing);
-                candidates.into_iter().rev().fold(missing_or_error, |otherwise, LookupTarget { identity, when }| {
-                    let value = self.read_after_writes(operator(identity));
-                    self.branch(when, value, otherwise)
-                })
-            }
+            (Root::Other(lookup), _) => self.read_by_key(lookup, operator, missing),
             (Root::Row | Root::Before | Root::After | Root::Basis, None)
             | (Root::Input | Root::Key(..) | Root::Element(_), _) => missing,
         }
+    }
+
+    /// Reads from the identity that a lookup names: `If(key == 1, read(1), If(key == 2, read(2), missing))`.
+    fn read_by_key(
+        &mut self,
+        lookup: &Lookup,
+        operator: impl Fn(Identity) -> GroundOp,
+        missing: GroundTerm,
+    ) -> GroundTerm {
+        let (key, candidates) = self.candidates(lookup);
+        // The branches are equal, but the condition makes the term fail if the key does. Without candidates, nothing
+        // else would evaluate the key.
+        let has_key = self.terms.apply(GroundOp::IsSome, &[key]);
+        let mut result = self.branch(has_key, missing, missing);
+
+        for LookupTarget { identity, when } in candidates.into_iter().rev() {
+            let value = self.read_after_writes(operator(identity));
+            result = self.branch(when, value, result);
+        }
+        result
     }
 
     /// Returns the key of a lookup, and the identities that it can name.

@@ -34,11 +34,9 @@ use crate::rules::compiled::CompiledRules;
 use crate::search::related_rows::ground::{Grounder, RowWrite};
 use crate::search::related_rows::identities::Identity;
 use crate::search::related_rows::terms::{GroundOp, GroundTerm, narrow};
+use crate::search::related_rows::writes::RelatedWrites;
 use crate::task::Task;
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{
-    Change, CommandId, Effect, Expr, Outcome, OutcomeId, RelatedChange, RuleBody, RunBody, Slot, StepBody, Target,
-};
+use selvedge_spec::ir::{Change, CommandId, Expr, Outcome, OutcomeId, RuleBody, RunBody, Slot, StepBody};
 
 /// The part of the addressed row that is in the key of a *stuttering* step: one that changes no row and emits no event.
 /// Most steps are such, because most commands are rejected in most worlds.
@@ -77,6 +75,14 @@ struct AddressedOutcome {
     outcome: OutcomeId,
     row: Identity,
     row_in_key: RowInKey,
+}
+
+/// A row on which a rule over steps is evaluated.
+#[derive(Clone, Copy)]
+struct JudgedRow {
+    identity: Identity,
+    /// The condition under which the step addresses or changes it.
+    when: GroundTerm,
 }
 
 impl<'a> Grounder<'a> {
@@ -168,45 +174,18 @@ impl<'a> Grounder<'a> {
         let own_write = self.write(own_change, addressed.row, GroundTerm::TRUE);
         let mut related_writes = Vec::new();
         for also in &outcome.also {
-            let (writes, parts) = self.related_writes(also);
+            let RelatedWrites { writes, other_reads } = self.related_writes(also);
             related_writes.extend(writes);
-            key.extend(parts);
+            key.extend(other_reads);
         }
         key.extend(related_writes.iter().map(|write| self.write_key(write)));
 
         // A rule over steps reads the world after the step.
-        let related_rows: Vec<_> = related_writes.iter().map(|write| (write.identity, write.when)).collect();
+        let related_rows: Vec<_> =
+            related_writes.iter().map(|write| JudgedRow { identity: write.identity, when: write.when }).collect();
         let writes = std::iter::once(own_write).chain(related_writes).collect();
         key.extend(self.with_writes(writes, |this| this.step_rules(settings, addressed, &related_rows)));
         key
-    }
-
-    /// Returns the changes of all rows that an `also` may name, and the parts of the key that they do not cover.
-    fn related_writes(&mut self, also: &RelatedChange) -> (Vec<RowWrite>, Vec<GroundTerm>) {
-        match &also.target {
-            Target::One(lookup) => {
-                let (row_key, candidates) = self.candidates(lookup);
-                let mut parts = vec![row_key];
-                let writes = candidates.iter().map(|row| self.related_write(also, row.identity, row.when)).collect();
-                // `also Seat[7] { create, set { ... } }` has no candidate until the search has met `Seat[7]`, so no
-                // write has its values. But they decide whether that creation fails.
-                parts.extend(also.sources().map(|source| self.value(source)));
-                (writes, parts)
-            }
-            Target::Each { entity, condition } => {
-                let writes = self.each_row(*entity, |this, row, exists| {
-                    let condition = this.expr(condition);
-                    let when = this.branch(exists, condition, GroundTerm::FALSE);
-                    this.related_write(also, row, when)
-                });
-                (writes, Vec::new())
-            }
-        }
-    }
-
-    fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: GroundTerm) -> RowWrite {
-        let sent = also.emits.iter().flat_map(|emission| &emission.payload).map(|value| self.value(value)).collect();
-        RowWrite { sent, ..self.write(also.change(), identity, when) }
     }
 
     /// Returns the key of a change: the new values and the old content of its row. It is absent unless the change
@@ -218,37 +197,13 @@ impl<'a> Grounder<'a> {
         self.branch(write.when, changed, GroundTerm::ABSENT)
     }
 
-    /// Grounds the columns that a change gives to a row. The change applies only if `when` holds.
-    fn write(&mut self, change: Change<'_>, identity: Identity, when: GroundTerm) -> RowWrite {
-        let entity = self.system.entity(change.entity);
-        let column = |slot| GroundOp::Column(identity, slot);
-        let mut values = match change.effect {
-            Effect::Create | Effect::CreateIn(_) => vec![
-                (GroundOp::Exists(identity), GroundTerm::TRUE),
-                (column(Slot::Key), self.terms.value(Some(self.identities.key_value(identity).clone()))),
-                (column(Slot::State), self.terms.value(Some(Value::Variant(entity.created_in(change.effect).0)))),
-            ],
-            Effect::Move(id) => {
-                vec![(column(Slot::State), self.terms.value(Some(Value::Variant(entity.move_(*id).to.0))))]
-            }
-            // Terms read the other columns only if the row exists.
-            Effect::Delete => {
-                vec![(GroundOp::Exists(identity), GroundTerm::FALSE), (column(Slot::State), GroundTerm::ABSENT)]
-            }
-            Effect::Update | Effect::Keep | Effect::Reject { .. } => Vec::new(),
-        };
-        values.extend(change.clears.iter().map(|field| (column(Slot::Field(*field)), GroundTerm::ABSENT)));
-        values.extend(change.sets.iter().map(|set| (column(Slot::Field(set.field)), self.value(&set.value))));
-        RowWrite { identity, when, values, sent: Vec::new() }
-    }
-
     /// Lists the values of the rules over steps, for each row that they judge. `related_rows` has the other rows that
-    /// the outcome may change, each with the condition under which it does.
+    /// the outcome may change.
     fn step_rules(
         &mut self,
         settings: KeySettings<'_>,
         addressed: AddressedOutcome,
-        related_rows: &[(Identity, GroundTerm)],
+        related_rows: &[JudgedRow],
     ) -> Vec<GroundTerm> {
         let mut values = Vec::new();
         for (rule, premise) in self.system.rules.iter().zip(&settings.rules.premises) {
@@ -263,16 +218,18 @@ impl<'a> Grounder<'a> {
             // The *basis* is the addressed row as it was when the command was issued.
             let judges_related_rows = body.command.is_none() && !body.reads_basis();
             let related = if judges_related_rows { related_rows } else { &[] };
-            for &(row, when) in [(addressed.row, GroundTerm::TRUE)].iter().chain(related) {
-                if self.identities.entity(row) != body.entity {
-                    continue;
-                }
-                if body.reads_basis() && settings.task.late[body.entity.0] > 0 {
+            let own_row = JudgedRow { identity: addressed.row, when: GroundTerm::TRUE };
+            let judged = std::iter::once(&own_row).chain(related);
+            let identities = self.identities;
+            let reads_basis_in_flight = body.reads_basis() && settings.task.late[body.entity.0] > 0;
+
+            for row in judged.filter(|row| identities.entity(row.identity) == body.entity) {
+                if reads_basis_in_flight {
                     // Terms cannot read the basis of a command in flight, so the whole world is the key.
-                    values.extend(self.identities.all().map(|identity| self.content(identity)));
+                    values.extend(identities.all().map(|identity| self.content(identity)));
                 } else {
-                    let of_rule = self.with_row(row, |this| this.conditions_key([&body.condition, premise]));
-                    values.push(self.branch(when, of_rule, GroundTerm::ABSENT));
+                    let of_rule = self.with_row(row.identity, |this| this.conditions_key([&body.condition, premise]));
+                    values.push(self.branch(row.when, of_rule, GroundTerm::ABSENT));
                 }
             }
         }

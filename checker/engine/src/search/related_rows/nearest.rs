@@ -4,16 +4,19 @@
 //! after the first batch that gives one.
 
 use crate::rules::RuleId;
+use crate::search::related_rows::attempts::with_all_identities;
 use crate::search::related_rows::diagram::DecisionDiagram;
-use crate::search::related_rows::execute::{FindingKey, RuleFinding, WitnessAt};
+use crate::search::related_rows::findings::{FindingKey, FindingKind, RuleFinding, WitnessAt};
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::identities::Unfit;
+use crate::search::related_rows::identities::Identities;
+use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::terms::Terms;
-use crate::search::related_rows::{Purpose, RelatedRows, with_all_identities};
+use crate::search::related_rows::unfit::Unfit;
+use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{Action, ActionExt};
 use crate::task::Task;
-use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::Expr;
+use selvedge_spec::interpret::{EvalError, Scope};
+use selvedge_spec::ir::{Expr, System};
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,76 +47,98 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
     // The search has to know the keys of all rows in advance. If a step creates another, it starts again with that key.
     with_all_identities(task, |keys| {
         let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
-        let mut result = SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
-        let finding = match goal {
-            Goal::World(condition) => search.seek_world(condition, &mut result.meaningless)?,
-            Goal::Rule(index) => search.seek_finding(RuleId::declared(index))?,
+        let (finding, meaningless) = match goal {
+            Goal::World(condition) => {
+                let mut evaluator = CachedCondition::new(&search, condition);
+                (search.seek_world(&mut evaluator)?, evaluator.meaningless)
+            }
+            Goal::Rule(index) => (search.seek_finding(RuleId::declared(index))?, None),
         };
-        result.looked_at = finding.as_ref().map_or(search.worlds.len(), |finding| finding.world + 1) as usize;
-        result.is_complete = search.expanded == search.worlds.len();
-        if let Some(finding) = finding {
-            let steps = search.path_to_finding(&finding).ok_or(Unfit::System)?;
-            let first_world = search.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
-            // If the bound has several first worlds, a path begins by choosing one.
-            let choice = if task.first.len() > 1 { Some(Action::start_in(first_world)) } else { None };
-            result.path = Some(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect());
-        }
-        Ok(result)
+
+        let looked_at = finding.as_ref().map_or(search.worlds.len(), |finding| finding.world + 1) as usize;
+        let is_complete = search.expanded == search.worlds.len();
+        let path = finding.map(|finding| search.actions_to(&finding)).transpose()?;
+        Ok(SearchResult { path, looked_at, is_complete, meaningless, unread: 0 })
     })
+}
+
+/// A condition that the interpreter evaluates only once for all worlds that agree on the data that it reads.
+struct CachedCondition<'c> {
+    condition: &'c Expr,
+    terms: Terms,
+    /// It leads such worlds to the same leaf. Leaves are numbered in the order of their discovery.
+    diagram: DecisionDiagram,
+    /// The value of the condition at each leaf.
+    results: Vec<Result<bool, EvalError>>,
+    /// See [`SearchResult::meaningless`].
+    meaningless: Option<(usize, String)>,
+}
+
+impl<'c> CachedCondition<'c> {
+    fn new(search: &RelatedRows<'_>, condition: &'c Expr) -> Self {
+        let mut terms = Terms::new();
+        let key = Grounder::new(&search.task.system, search.cache.identities(), &mut terms).conditions_key([condition]);
+        let diagram = DecisionDiagram::new(&terms, key);
+        Self { condition, terms, diagram, results: Vec::new(), meaningless: None }
+    }
+
+    /// Returns true if the condition holds in a world. Counts the world if the condition cannot be evaluated there.
+    fn evaluate(&mut self, system: &System, identities: &Identities, world: &Unpacked) -> bool {
+        let leaf = self.diagram.insert(&mut self.terms, identities, world);
+        if leaf == self.results.len() {
+            self.results.push(Scope::world(system, &identities.rows(system, world)).holds(self.condition));
+        }
+
+        match &self.results[leaf] {
+            Ok(holds) => *holds,
+            Err(error) => {
+                let (count, _) = self.meaningless.get_or_insert_with(|| (0, error.to_string()));
+                *count += 1;
+                false
+            }
+        }
+    }
 }
 
 impl RelatedRows<'_> {
     /// Finds the nearest world or step that decides a rule. One at which the rule cannot be evaluated does not count.
     fn seek_finding(&mut self, rule: RuleId) -> Result<Option<RuleFinding>, Unfit> {
         while self.visit_next_batch()? {
-            if let Some(finding) = self.executor_mut().findings.remove(&FindingKey { rule, is_error: false }) {
+            if let Some(finding) =
+                self.executor_mut().findings.remove(&FindingKey { rule, kind: FindingKind::Decision })
+            {
                 return Ok(Some(finding));
             }
         }
         Ok(None)
     }
 
-    /// Finds the nearest world that satisfies a condition. It is returned as a finding, for `path_to_finding`.
-    ///
-    /// Counts the worlds in which the condition cannot be evaluated in `meaningless`, with the first error.
-    fn seek_world(
-        &mut self,
-        condition: &Expr,
-        meaningless: &mut Option<(usize, String)>,
-    ) -> Result<Option<RuleFinding>, Unfit> {
-        let system = &self.task.system;
-        let mut terms = Terms::new();
-        let key = Grounder::new(system, self.cache.identities(), &mut terms).conditions_key([condition]);
-        let mut diagram = DecisionDiagram::new(&terms, key);
-        // The diagram sorts worlds by the rows that the condition reads, and `insert` returns the *leaf* at which one
-        // ends. Worlds with the same leaf agree on the condition, so the interpreter evaluates it once for each leaf.
-        // Leaves are numbered in the order of their discovery, and `results` has the value for each.
-        let mut results = Vec::new();
+    /// Finds the nearest world that satisfies a condition.
+    fn seek_world(&mut self, condition: &mut CachedCondition<'_>) -> Result<Option<RuleFinding>, Unfit> {
         let mut world = self.unpacked(0);
         let mut examined = 0;
-
         loop {
+            let identities = self.cache.identities();
             for id in examined..self.worlds.len() {
-                self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
-                let leaf = diagram.insert(&mut terms, self.cache.identities(), &world);
-                if leaf == results.len() {
-                    results.push(Scope::world(system, &self.rows_of(id)).holds(condition));
-                }
-                match &results[leaf] {
-                    Ok(true) => {
-                        return Ok(Some(RuleFinding { world: id, witness: WitnessAt::World, detail: String::new() }));
-                    }
-                    Ok(false) => {}
-                    Err(error) => {
-                        let (count, _) = meaningless.get_or_insert_with(|| (0, error.to_string()));
-                        *count += 1;
-                    }
+                identities.unpack_into(self.worlds.get(id), &mut world);
+                if condition.evaluate(&self.task.system, identities, &world) {
+                    return Ok(Some(RuleFinding { world: id, witness: WitnessAt::World, detail: String::new() }));
                 }
             }
             examined = self.worlds.len();
+
             if self.stop.is_some() || !self.visit_next_batch()? {
                 return Ok(None);
             }
         }
+    }
+
+    /// Lists the actions of a shortest path to a finding.
+    fn actions_to(&mut self, finding: &RuleFinding) -> Result<Vec<Action>, Unfit> {
+        let steps = self.path_to_finding(finding).ok_or(Unfit::System)?;
+        let first_world = self.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
+        // If the bound has several first worlds, a path begins by choosing one.
+        let choice = if self.task.first.len() > 1 { Some(Action::start_in(first_world)) } else { None };
+        Ok(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect())
     }
 }

@@ -5,6 +5,23 @@
 
 use crate::state_graph::WorldId;
 
+const WORLDS_PER_SAMPLE: WorldId = 64;
+
+/// The place in [`Parents::sums`] of the bit that gives a world its parent.
+#[derive(Clone, Copy)]
+struct BitPlace {
+    word: usize,
+    bit: usize,
+}
+
+impl BitPlace {
+    #[inline]
+    fn of(world: WorldId, parent: WorldId) -> Self {
+        let sum = world as usize + parent as usize;
+        Self { word: sum / 64, bit: sum % 64 }
+    }
+}
+
 /// A list of parents. They never decrease, so the sums of a world's number and its parent's are all different, and a set
 /// of bits can hold them. Read from the lowest bit, that is a unary code: a 0 advances the parent, and a 1 assigns it
 /// to the next world.
@@ -12,7 +29,7 @@ use crate::state_graph::WorldId;
 pub(super) struct Parents {
     len: WorldId,
     sums: Vec<u64>,
-    /// The parent of every 64th world, from which [`Parents::get`] counts bits.
+    /// The parent of each world whose number is a multiple of [`WORLDS_PER_SAMPLE`].
     samples: Vec<WorldId>,
 }
 
@@ -25,32 +42,33 @@ impl Parents {
     /// Adds the parent of the next world. It must not be less than the last.
     #[inline]
     pub(super) fn push(&mut self, parent: WorldId) {
-        if self.len.is_multiple_of(64) {
+        if self.len.is_multiple_of(WORLDS_PER_SAMPLE) {
             self.samples.push(parent);
         }
-        let sum = self.len as usize + parent as usize;
-        while self.sums.len() <= sum / 64 {
+        let BitPlace { word, bit } = BitPlace::of(self.len, parent);
+        while self.sums.len() <= word {
             self.sums.push(0);
         }
-        assert!(self.sums.len() == sum / 64 + 1 && self.sums[sum / 64] >> (sum % 64) == 0, "parents are in order");
-        self.sums[sum / 64] |= 1 << (sum % 64);
+        let is_highest_bit = self.sums.len() == word + 1 && self.sums[word] >> bit == 0;
+        assert!(is_highest_bit, "parents are in order");
+        self.sums[word] |= 1 << bit;
         self.len += 1;
     }
 
+    /// Returns the parent of a world. It reads the unary code from the last sample on.
     pub(super) fn get(&self, id: WorldId) -> WorldId {
-        let mut world = id / 64 * 64;
-        let mut parent = self.samples[id as usize / 64];
-        loop {
-            let sum = world as usize + parent as usize;
-            let is_parent = self.sums[sum / 64] >> (sum % 64) & 1 == 1;
-            if !is_parent {
+        let sample = id / WORLDS_PER_SAMPLE;
+        let mut parent = self.samples[sample as usize];
+        for world in sample * WORLDS_PER_SAMPLE..=id {
+            while !self.is_set(BitPlace::of(world, parent)) {
                 parent += 1;
-            } else if world == id {
-                return parent;
-            } else {
-                world += 1;
             }
         }
+        parent
+    }
+
+    fn is_set(&self, place: BitPlace) -> bool {
+        self.sums[place.word] >> place.bit & 1 == 1
     }
 
     pub(super) fn bytes(&self) -> usize {

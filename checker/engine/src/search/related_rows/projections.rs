@@ -1,13 +1,13 @@
 //! Finds contents that a term cannot tell apart, so that it is evaluated for only one of them.
 //!
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it; each content has a `u32` as its number. A *term* is an expression over contents,
-//! without inputs and quantifiers. The *projection* of a content to some columns is the values of these columns.
+//! the commands in flight to it. A *term* is an expression over contents, without inputs and quantifiers. The
+//! *projection* of a content to some columns is the values of these columns.
 //!
 //! For example, `Seat[1]` has 40 contents, and a term reads only its field `is_sold`. The first sold seat and the first
 //! unsold one then stand for all that have a row.
 
-use crate::search::related_rows::identities::{Identities, Identity};
+use crate::search::related_rows::identities::{ContentNumber, Identities, Identity};
 use crate::support::fast_map::{Map, hash};
 use hashbrown::HashTable;
 use selvedge_spec::interpret::Row;
@@ -43,7 +43,13 @@ impl Columns {
     }
 
     fn bit(identity: Identity, position: usize) -> Self {
-        Self((1_u64 << (position % 64)).rotate_left(u32::from(identity) * STRIDE))
+        Self::at_offset_of(identity, 1 << (position % 64))
+    }
+
+    /// Moves bits from the offset 0 to that of an identity.
+    #[inline]
+    fn at_offset_of(identity: Identity, bits: u64) -> Self {
+        Self(bits.rotate_left(u32::from(identity) * STRIDE))
     }
 
     pub(super) fn add(&mut self, other: Self) {
@@ -59,7 +65,8 @@ impl Columns {
     #[inline]
     fn of_row(self, identity: Identity, row: &Row) -> Self {
         let used = (FIRST_FIELD_BIT + row.fields.len()).min(64);
-        Self(self.0 & (u64::MAX >> (64 - used)).rotate_left(u32::from(identity) * STRIDE))
+        let all_of_row = Self::at_offset_of(identity, u64::MAX >> (64 - used));
+        Self(self.0 & all_of_row.0)
     }
 }
 
@@ -68,7 +75,7 @@ impl Columns {
 struct Projection {
     identity: Identity,
     columns: Columns,
-    content: u32,
+    content: ContentNumber,
 }
 
 impl Projection {
@@ -107,7 +114,7 @@ impl Projection {
 #[derive(Debug, Default)]
 pub(super) struct Projections {
     /// The result of [`Projections::representative`] for each earlier call.
-    results: Map<Projection, u32>,
+    results: Map<Projection, ContentNumber>,
     /// One projection for each combination of values.
     representatives: HashTable<Projection>,
 }
@@ -119,9 +126,9 @@ impl Projections {
         &mut self,
         identities: &Identities,
         identity: Identity,
-        content: u32,
+        content: ContentNumber,
         columns: Columns,
-    ) -> u32 {
+    ) -> ContentNumber {
         if columns.has(identity, CONTENT_BIT) {
             return content;
         }
@@ -163,7 +170,7 @@ mod tests {
         let fields = (0..fields).map(|_| Some(Value::Bool(rng.usize(..fields) == 0))).collect();
         let row = Row { key: identities.key_value(identity).clone(), state: StateId(rng.usize(..2)), fields };
         let content = Content { row: Some(Arc::new(row)), in_flight: Vec::new() };
-        identities.number(identity, content).expect("there are few contents")
+        identities.intern(identity, content).expect("there are few contents")
     }
 
     /// With this many identities and fields, the bits of the columns wrap around and are shared.

@@ -14,13 +14,17 @@ use crate::limits::Limits;
 use crate::progress::Watch;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{RuleId, rules_of};
+use crate::search::related_rows::attempts::with_all_identities;
 use crate::search::related_rows::diagram::DecisionDiagram;
+use crate::search::related_rows::execute::Executor;
 use crate::search::related_rows::ground::Grounder;
-use crate::search::related_rows::identities::{Identities, RowKey, Unfit, Unpacked};
+use crate::search::related_rows::identities::{Identities, RowKey};
 use crate::search::related_rows::keys::{KeySettings, StutteringKey};
+use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::terms::{GroundOp, GroundTerm, Terms};
+use crate::search::related_rows::unfit::Unfit;
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::search::related_rows::{Purpose, RelatedRows, with_all_identities};
+use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, WorldId};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque, Subject};
@@ -136,11 +140,11 @@ impl ReachableRows {
             }
         }
 
-        let executor = search.cache.answers.executor;
+        let Executor { rules, identities, .. } = search.cache.answers.executor;
         Ok(Self {
             task: task.clone(),
-            rules: executor.rules,
-            identities: executor.identities,
+            rules,
+            identities,
             worlds: search.worlds,
             levels,
             is_complete: search.stop.is_none(),

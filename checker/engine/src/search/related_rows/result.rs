@@ -9,9 +9,10 @@ use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::search::related_rows::RelatedRows;
-use crate::search::related_rows::execute::{FindingKey, LocalAction, RuleFinding, StepPart, WitnessAt};
+use crate::search::related_rows::execute::LocalAction;
+use crate::search::related_rows::findings::{FindingKey, FindingKind, RuleFinding, StepPart, WitnessAt};
 use crate::search::related_rows::identities::Packed;
-use crate::search::related_rows::symmetry::SymmetryMode;
+use crate::search::related_rows::symmetry::SymmetryResult;
 use crate::state_graph::{PathStep, StateGraph, WorldId};
 use selvedge_spec::interpret::World;
 use std::sync::Arc;
@@ -26,19 +27,19 @@ struct FindingPath {
 
 impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
-    pub(super) fn result(&mut self, mode: SymmetryMode) -> Result<Explored, String> {
+    pub(super) fn result(&mut self, mut symmetry: SymmetryResult) -> Result<Explored, String> {
         let mut liveness = self.check_liveness()?;
         let mut rulings = Vec::new();
         for rule in (0..self.executor().rules.count).map(RuleId) {
             rulings.push(match liveness.rulings.remove(&rule) {
                 Some(ruling) => ruling,
-                None => self.ruling(rule)?,
+                None => self.take_ruling(rule, &mut symmetry)?,
             });
         }
 
         let identities = self.cache.identities();
         let contents = identities.all().map(|row| (identities.entity(row), identities.contents_of(row))).collect();
-        let (method, symmetry_obstacles) = self.method(mode);
+        let (method, symmetry_obstacles) = self.method(symmetry);
 
         let coverage = std::mem::replace(&mut self.executor_mut().coverage, StateGraph::new(0));
         Ok(Explored {
@@ -73,27 +74,22 @@ impl RelatedRows<'_> {
     }
 
     /// Returns the method that the report names, and the reasons why symmetry reduction swapped fewer keys, or none.
-    fn method(&self, mode: SymmetryMode) -> (Method, Vec<String>) {
+    fn method(&self, symmetry: SymmetryResult) -> (Method, Vec<String>) {
         let executed = self.cache.answers.executed;
-        if let Some(reduction) = &self.reduction {
-            return (Method::Classes { executed, classes: self.worlds.len().into() }, reduction.obstacles());
+        let classes = self.worlds.len().into();
+        match symmetry {
+            SymmetryResult::Reduced { obstacles, .. } => (Method::Classes { executed, classes }, obstacles),
+            SymmetryResult::Unreduced { obstacles } => (Method::Joined(executed), obstacles),
         }
-
-        let obstacles = match mode {
-            SymmetryMode::Off(reasons) => reasons,
-            // An undecided search has never asked for the reduction. One in the mode `On` has it, and returns above.
-            SymmetryMode::Undecided | SymmetryMode::On(_) => Vec::new(),
-        };
-        (Method::Joined(executed), obstacles)
     }
 
     /// Takes the findings about a rule out of the search, and returns them with their paths.
-    fn ruling(&mut self, rule: RuleId) -> Result<Ruling, String> {
+    fn take_ruling(&mut self, rule: RuleId, symmetry: &mut SymmetryResult) -> Result<Ruling, String> {
         let exercising = self.counts.exercised.iter().filter(|(rules, _)| rules.contains(rule));
         let exercised = saturated(exercising.map(|(_, worlds)| *worlds).fold(0, u128::saturating_add));
 
-        let decided = self.take_finding(FindingKey { rule, is_error: false })?;
-        let meaningless = self.take_finding(FindingKey { rule, is_error: true })?;
+        let decided = self.take_finding(FindingKey { rule, kind: FindingKind::Decision }, symmetry)?;
+        let meaningless = self.take_finding(FindingKey { rule, kind: FindingKind::Error }, symmetry)?;
         // A ruling has one first world and one detail. Those of a failed evaluation take precedence.
         let shown = meaningless.as_ref().or(decided.as_ref());
         Ok(Ruling {
@@ -108,13 +104,11 @@ impl RelatedRows<'_> {
     }
 
     /// Takes a finding out of the search, if there is one, and returns the path to it.
-    fn take_finding(&mut self, key: FindingKey) -> Result<Option<FindingPath>, String> {
+    fn take_finding(&mut self, key: FindingKey, symmetry: &mut SymmetryResult) -> Result<Option<FindingPath>, String> {
         let Some(finding) = self.executor_mut().findings.remove(&key) else { return Ok(None) };
-        let steps = match &mut self.reduction {
-            // Symmetry reduction stores a world with swapped keys in place of the one that a step has reached, so the
-            // parents form no real path. `find_real_paths` has stored one for each finding.
-            Some(reduction) => reduction.paths.remove(&key),
-            None => self.path_to_finding(&finding),
+        let steps = match symmetry {
+            SymmetryResult::Reduced { real_paths, .. } => real_paths.remove(&key),
+            SymmetryResult::Unreduced { .. } => self.path_to_finding(&finding),
         };
         let steps = steps.ok_or("no cached step leads to a visited world")?;
         let first = steps.first().map_or_else(|| self.rows_of(finding.world), |step| Arc::clone(&step.before));
@@ -149,8 +143,9 @@ impl RelatedRows<'_> {
     /// Finds the first step between two worlds again, because the search keeps only a world's parent.
     fn first_action(&mut self, from: WorldId, to: WorldId) -> Option<LocalAction> {
         let target = Packed::from_words(self.worlds.get(to));
-        let steps = self.successors(from).ok()?.into_iter().filter(|(world, _)| *world == target);
-        steps.map(|(_, transition)| self.executor().transitions[transition as usize].action).min()
+        let steps = self.cache.successors(from, &self.unpacked(from)).ok()?;
+        let to_target = steps.iter().filter(|step| step.target == target);
+        to_target.map(|step| self.executor().transitions[step.transition].action).min()
     }
 }
 

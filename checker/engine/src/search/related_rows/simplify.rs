@@ -26,46 +26,71 @@ use selvedge_spec::interpret::Value;
 impl Terms {
     /// Applies an operator to its operands.
     pub(super) fn apply(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
-        match (operator, operands) {
-            (GroundOp::Set | GroundOp::Multiset, _) => {
-                let (mut open, mut known) = self.open_and_known(operands);
-                // The known operands are sorted, so duplicates are adjacent.
-                if operator == GroundOp::Set {
-                    known.dedup();
-                }
-                open.append(&mut known);
-                self.intern(operator, &open)
-            }
-            (GroundOp::All | GroundOp::Any, _) => self.chain(operator, operands),
-
-            (GroundOp::If, [GroundTerm::TRUE, result, _] | [GroundTerm::FALSE, _, result]) => *result,
-            // A condition that reads nothing, and is neither true nor false, has failed.
-            (GroundOp::If, [condition, ..]) if self.is_known(*condition) => GroundTerm::ERROR,
-            // Equal branches do not make a condition needless if it can fail.
-            (GroundOp::If, [condition, then, otherwise]) if then == otherwise && !self.may_fail(*condition) => *then,
-            (GroundOp::Each(combiner, depth), [list, body]) if self.is_known(*list) => {
-                self.each(combiner, depth, *list, *body)
-            }
-
-            // These operators read a row or an element, or need not fail if an operand does. They stay as they are.
-            (
-                GroundOp::If
-                | GroundOp::Each(..)
-                | GroundOp::Tuple
-                | GroundOp::Content(_)
-                | GroundOp::Exists(_)
-                | GroundOp::Column(..)
-                | GroundOp::Element(_),
-                _,
-            ) => self.intern(operator, operands),
-
-            // All remaining operators evaluate every operand, and fail with it.
-            _ if operands.contains(&GroundTerm::ERROR) => GroundTerm::ERROR,
-            (GroundOp::Sum, _) => self.sum(operands),
-            (GroundOp::Unique, _) => self.unique(operands),
-            _ if self.are_known(operands) => self.evaluate(operator, operands).unwrap_or(GroundTerm::ERROR),
-            _ => self.intern(operator, operands),
+        match operator {
+            GroundOp::Set | GroundOp::Multiset => self.collection(operator, operands),
+            GroundOp::All | GroundOp::Any => self.chain(operator, operands),
+            GroundOp::If => self.conditional(operands),
+            GroundOp::Each(combiner, depth) => match *operands {
+                [list, body] if self.is_known(list) => self.each(combiner, depth, list, body),
+                _ => self.intern(operator, operands),
+            },
+            // A tuple does not fail if an operand does, and the others have no operands.
+            GroundOp::Tuple
+            | GroundOp::Content(_)
+            | GroundOp::Exists(_)
+            | GroundOp::Column(..)
+            | GroundOp::Element(_) => self.intern(operator, operands),
+            GroundOp::Constant(_)
+            | GroundOp::Not
+            | GroundOp::Present
+            | GroundOp::IsSome
+            | GroundOp::Compare(_)
+            | GroundOp::Arithmetic(_)
+            | GroundOp::Sum
+            | GroundOp::Unique
+            | GroundOp::Record
+            | GroundOp::Field(_)
+            | GroundOp::Edit(_) => self.strict(operator, operands),
         }
+    }
+
+    /// Applies an operator that evaluates every operand, and fails with it.
+    #[inline]
+    fn strict(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
+        if operands.contains(&GroundTerm::ERROR) {
+            GroundTerm::ERROR
+        } else if operator == GroundOp::Sum {
+            self.sum(operands)
+        } else if operator == GroundOp::Unique {
+            self.unique(operands)
+        } else if self.are_known(operands) {
+            self.evaluate(operator, operands).unwrap_or(GroundTerm::ERROR)
+        } else {
+            self.intern(operator, operands)
+        }
+    }
+
+    /// Builds [`GroundOp::If`].
+    #[inline]
+    fn conditional(&mut self, operands: &[GroundTerm]) -> GroundTerm {
+        match *operands {
+            [GroundTerm::TRUE, result, _] | [GroundTerm::FALSE, _, result] => result,
+            // A condition that reads nothing, and is neither true nor false, has failed.
+            [condition, ..] if self.is_known(condition) => GroundTerm::ERROR,
+            // Equal branches do not make a condition needless if it can fail.
+            [condition, then, otherwise] if then == otherwise && !self.may_fail(condition) => then,
+            _ => self.intern(GroundOp::If, operands),
+        }
+    }
+
+    /// Builds a set or a multiset, with the known operands last and sorted.
+    fn collection(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
+        let (mut open, mut known) = self.open_and_known(operands);
+        if operator == GroundOp::Set {
+            known.dedup();
+        }
+        open.append(&mut known);
+        self.intern(operator, &open)
     }
 
     fn is_known(&self, term: GroundTerm) -> bool {
@@ -186,6 +211,16 @@ impl Terms {
         self.intern(GroundOp::Unique, &[open, known].concat())
     }
 
+    /// Builds a record of constants; `None` if a field is neither a value nor absent.
+    fn record(&mut self, fields: &[GroundTerm]) -> Option<GroundTerm> {
+        let mut values = Vec::with_capacity(fields.len());
+        for field in fields {
+            let value = if *field == GroundTerm::ABSENT { None } else { Some(self.as_value(*field)?) };
+            values.push(value);
+        }
+        Some(self.value(Some(Value::Record(values.into()))))
+    }
+
     /// Applies an operator to constants; `None` if it fails.
     fn evaluate(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> Option<GroundTerm> {
         Some(match (operator, operands) {
@@ -205,13 +240,7 @@ impl Terms {
             (GroundOp::Edit(edit), [list, element]) => {
                 self.value(self.as_value(*list)?.edited([(edit, self.as_value(*element)?)]))
             }
-            (GroundOp::Record, fields) => {
-                // The outer `None` is a failure, and the inner one an absent field.
-                let fields = fields.iter().map(|field| {
-                    if *field == GroundTerm::ABSENT { Some(None) } else { self.as_value(*field).map(Some) }
-                });
-                self.value(Some(Value::Record(fields.collect::<Option<_>>()?)))
-            }
+            (GroundOp::Record, fields) => self.record(fields)?,
             _ => return None,
         })
     }

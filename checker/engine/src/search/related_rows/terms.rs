@@ -3,19 +3,17 @@
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
 //! the commands in flight to it.
 //!
-//! Terms are hash-consed, so equal terms have equal numbers. A term is evaluated one identity at a time: substituting
-//! a content gives the *residual* term, which reads only the other identities.
-//!
-//! For example, take `a.stock + b.stock > 3`. A content of `a` with the stock 1 leaves the residual `1 + b.stock > 3`,
-//! whatever its other fields are. A content of `b` with the stock 5 then leaves [`GroundTerm::TRUE`].
+//! Terms are hash-consed, so equal terms have equal numbers. The module `simplify` builds them, and `residual` evaluates
+//! them, one identity at a time.
 
-use crate::search::related_rows::identities::{Identities, Identity};
-use crate::search::related_rows::projections::{Columns, Projections};
+use crate::search::related_rows::identities::Identity;
+use crate::search::related_rows::projections::Columns;
+use crate::search::related_rows::residual::ResidualCache;
 use crate::support::fast_map::{Map, hash};
 use hashbrown::HashTable;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Arithmetic, Comparison, ListEdit, Slot};
-use std::borrow::Cow;
+use std::ops::Range;
 
 /// The number of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -115,36 +113,79 @@ struct TermData {
     may_fail: bool,
 }
 
+impl TermData {
+    /// Describes an operator whose operands are at these indices, without anything that they contribute.
+    #[inline]
+    fn of_operator(operator: GroundOp, operands: Range<usize>) -> Self {
+        let (read, columns) = match operator {
+            GroundOp::Content(identity) => (Some(identity), Columns::content(identity)),
+            GroundOp::Exists(identity) => (Some(identity), Columns::default()),
+            GroundOp::Column(identity, slot) => (Some(identity), Columns::column(identity, slot)),
+            _ => (None, Columns::default()),
+        };
+        Self {
+            operator,
+            start: narrow(operands.start),
+            end: narrow(operands.end),
+            reads: read.map_or(0, read_bit),
+            columns,
+            first: if matches!(operator, GroundOp::Element(_)) { Some(ELEMENT_IDENTITY) } else { read },
+            may_fail: matches!(operator, GroundOp::Edit(_) | GroundOp::Present | GroundOp::Record | GroundOp::Field(_)),
+        }
+    }
+
+    /// Adds what the next operand reads, and whether it may fail.
+    #[inline]
+    fn add_operand(&mut self, operand: &Self) {
+        self.reads |= operand.reads;
+        self.columns.add(operand.columns);
+        self.first = self.first.or(operand.first);
+        self.may_fail |= operand.may_fail;
+    }
+}
+
 /// Returns the bit that stands for an identity. If there are more than 128, several share a bit.
 fn read_bit(identity: Identity) -> u128 {
     1 << (identity % 128)
 }
 
-/// Expands the half of a hash that an entry stores. The table uses both the lowest and the highest bits, so it gets
-/// that half twice.
-#[inline]
-fn table_hash(half: u32) -> u64 {
-    u64::from(half) << 32 | u64::from(half)
+/// A term in the hash table.
+#[derive(Debug)]
+struct TableEntry {
+    hash: HalfHash,
+    term: GroundTerm,
+}
+
+/// The upper half of the hash of an operator with its operands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct HalfHash(u32);
+
+impl HalfHash {
+    #[inline]
+    fn of(operator: GroundOp, operands: &[GroundTerm]) -> Self {
+        Self((hash((operator, operands)) >> 32) as u32)
+    }
+
+    /// Returns the half twice, because the table uses both the lowest and the highest bits.
+    #[inline]
+    fn widened(self) -> u64 {
+        u64::from(self.0) << 32 | u64::from(self.0)
+    }
 }
 
 /// The identity that a bound element pretends to read, so that it does not count as a constant. Its list comes first in
 /// the term, so no search asks for this identity.
 const ELEMENT_IDENTITY: Identity = Identity::MAX;
 
-/// The number of residuals and projections that [`Terms`] remembers. It forgets them all when there are more.
-const MAX_REMEMBERED: usize = 1 << 18;
-
 /// All terms of a search.
 #[derive(Debug, Default)]
 pub(super) struct Terms {
     data: Vec<TermData>,
     operands: Vec<GroundTerm>,
-    /// Each term with its hash.
-    table: HashTable<(u32, GroundTerm)>,
+    table: HashTable<TableEntry>,
     constants: Vec<Constant>,
     by_constant: Map<Constant, GroundTerm>,
-    residuals: Map<(GroundTerm, Identity, u32), GroundTerm>,
-    projections: Projections,
+    pub(super) residuals: ResidualCache,
 }
 
 /// Converts an index. The memory limit ends a search long before it has 2^32 of anything.
@@ -181,6 +222,17 @@ impl Terms {
         self.data(term).first
     }
 
+    /// Returns false if a term is sure not to read an identity.
+    #[inline]
+    pub(super) fn may_read(&self, term: GroundTerm, identity: Identity) -> bool {
+        self.data(term).reads & read_bit(identity) != 0
+    }
+
+    /// Returns the columns that a term reads, and perhaps some more.
+    pub(super) fn columns(&self, term: GroundTerm) -> Columns {
+        self.data(term).columns
+    }
+
     /// Returns false if a term evaluates to [`GroundTerm::ERROR`] in no world.
     pub(super) fn may_fail(&self, term: GroundTerm) -> bool {
         self.data(term).may_fail
@@ -215,115 +267,25 @@ impl Terms {
 
     /// Returns the term with exactly this operator and these operands. [`Terms::apply`] simplifies it first.
     pub(super) fn intern(&mut self, operator: GroundOp, operands: &[GroundTerm]) -> GroundTerm {
-        let hash = (hash((operator, operands)) >> 32) as u32;
-        let is_same = |(own, term): &(u32, GroundTerm)| {
-            *own == hash && self.operator(*term) == operator && self.operands(*term) == operands
+        let hash = HalfHash::of(operator, operands);
+        let is_same = |entry: &TableEntry| {
+            entry.hash == hash && self.operator(entry.term) == operator && self.operands(entry.term) == operands
         };
-        if let Some((_, term)) = self.table.find(table_hash(hash), is_same) {
-            return *term;
+        if let Some(entry) = self.table.find(hash.widened(), is_same) {
+            return entry.term;
         }
 
-        let direct_read = match operator {
-            GroundOp::Content(identity) | GroundOp::Exists(identity) | GroundOp::Column(identity, _) => Some(identity),
-            _ => None,
-        };
-        let columns = match operator {
-            GroundOp::Content(identity) => Columns::content(identity),
-            GroundOp::Column(identity, slot) => Columns::column(identity, slot),
-            _ => Columns::default(),
-        };
-        let mut data = TermData {
-            operator,
-            start: narrow(self.operands.len()),
-            end: narrow(self.operands.len() + operands.len()),
-            reads: direct_read.map_or(0, read_bit),
-            columns,
-            first: if matches!(operator, GroundOp::Element(_)) { Some(ELEMENT_IDENTITY) } else { direct_read },
-            may_fail: matches!(operator, GroundOp::Edit(_) | GroundOp::Present | GroundOp::Record | GroundOp::Field(_)),
-        };
-        for operand in operands.iter().map(|operand| self.data(*operand)) {
-            data.reads |= operand.reads;
-            data.columns.add(operand.columns);
-            data.first = data.first.or(operand.first);
-            data.may_fail |= operand.may_fail;
+        let start = self.operands.len();
+        let mut data = TermData::of_operator(operator, start..start + operands.len());
+        for operand in operands {
+            data.add_operand(self.data(*operand));
         }
 
         let term = GroundTerm(narrow(self.data.len()));
         self.data.push(data);
         self.operands.extend_from_slice(operands);
-        self.table.insert_unique(table_hash(hash), (hash, term), |(hash, _)| table_hash(*hash));
+        self.table.insert_unique(hash.widened(), TableEntry { hash, term }, |entry| entry.hash.widened());
         term
-    }
-
-    /// Returns the residual of a term in the worlds in which an identity has this content.
-    #[inline]
-    pub(super) fn residual(
-        &mut self,
-        term: GroundTerm,
-        identities: &Identities,
-        identity: Identity,
-        content: u32,
-    ) -> GroundTerm {
-        if self.data(term).reads & read_bit(identity) == 0 {
-            term
-        } else {
-            self.substitute(term, identities, identity, content)
-        }
-    }
-
-    /// Does the work of [`Terms::residual`] for a term that may read the identity.
-    fn substitute(
-        &mut self,
-        term: GroundTerm,
-        identities: &Identities,
-        identity: Identity,
-        content: u32,
-    ) -> GroundTerm {
-        let TermData { operator, columns, .. } = *self.data(term);
-        let row = identities.row(identity, content);
-        match operator {
-            // Another identity can have the same `read_bit`.
-            GroundOp::Content(read) | GroundOp::Exists(read) | GroundOp::Column(read, _) if read != identity => term,
-            GroundOp::Content(_) => self.number(content),
-            GroundOp::Exists(_) => GroundTerm::truth(row.is_some()),
-            GroundOp::Column(_, slot) => self.value(row.and_then(|row| row.slot(slot)).map(Cow::into_owned)),
-            _ => {
-                // Contents that agree in all columns that the term reads leave the same residual.
-                let content = self.projections.representative(identities, identity, content, columns);
-                if let Some(known) = self.residuals.get(&(term, identity, content)) {
-                    return *known;
-                }
-                let residual = self.substitute_in_operands(term, identities, identity, content);
-                if self.residuals.len() + self.projections.len() >= MAX_REMEMBERED {
-                    self.residuals.clear();
-                    self.projections.clear();
-                }
-                self.residuals.insert((term, identity, content), residual);
-                residual
-            }
-        }
-    }
-
-    /// Replaces each operand of a term by its residual, and simplifies the result.
-    fn substitute_in_operands(
-        &mut self,
-        term: GroundTerm,
-        identities: &Identities,
-        identity: Identity,
-        content: u32,
-    ) -> GroundTerm {
-        let operator = self.operator(term);
-        let mut operands = self.operands(term).to_vec();
-        for index in 0..operands.len() {
-            // The simplification drops the operands that a constant before them makes irrelevant.
-            match (operator, &operands[..index]) {
-                (GroundOp::All, [.., GroundTerm::FALSE]) | (GroundOp::Any, [.., GroundTerm::TRUE]) => break,
-                // This operand is the branch that is not taken.
-                (GroundOp::If, [GroundTerm::FALSE] | [GroundTerm::TRUE, _]) => {}
-                _ => operands[index] = self.residual(operands[index], identities, identity, content),
-            }
-        }
-        self.apply(operator, &operands)
     }
 
     /// Estimates the memory of all terms, in bytes.

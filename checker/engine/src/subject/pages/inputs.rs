@@ -25,8 +25,11 @@ pub(super) fn inputs_to_try(system: &System, view: &View, query: &Query, world: 
 
     let mut all = matching.clone();
     for (index, parameter) in query.parameters.iter().enumerate() {
-        let values: BTreeSet<_> =
-            inserted(matching.iter().map(|base| &base.0[index]).chain(parameter.optional.then_some(&None)));
+        let mut values: BTreeSet<&Option<Value>> = inserted(matching.iter().map(|base| &base.0[index]));
+        if parameter.optional {
+            values.insert(&None);
+        }
+
         for mut input in matching.iter().flat_map(|base| [base.clone(), without_optional(query, base)]) {
             for value in &values {
                 input.0[index].clone_from(value);

@@ -13,8 +13,8 @@ use inputs::inputs_to_try;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
 use selvedge_spec::internal::Aggregate;
-use selvedge_spec::interpret::{self, Row, World, wire as reference};
-use selvedge_spec::ir::{EntityId, Expr, Freshness, System, View};
+use selvedge_spec::interpret::{self, Input, Row, World, wire as reference};
+use selvedge_spec::ir::{EntityId, Expr, Freshness, Query, System, View};
 use serde_json::Value as Json;
 use std::sync::{Arc, PoisonError};
 
@@ -37,8 +37,20 @@ pub(crate) fn read<S: Store>(
     Ok(store.read_page(&request))
 }
 
-/// The index of a view, and the rows that it can read.
-type ComparedRows = (usize, Vec<(EntityId, Arc<Row>)>);
+/// A view with all rows on which its pages depend.
+#[derive(Debug, PartialEq, Eq, Hash)]
+struct ComparedRows {
+    view: usize,
+    rows: Vec<(EntityId, Arc<Row>)>,
+}
+
+impl ComparedRows {
+    fn new(index: usize, view: &View, world: &World) -> Self {
+        let others = view.related().map(other_entities).unwrap_or_default();
+        let rows = world.shared_rows().filter(|(entity, _)| *entity == view.entity || others.contains(entity));
+        Self { view: index, rows: rows.map(|(entity, row)| (entity, Arc::clone(row))).collect() }
+    }
+}
 
 /// The sets of rows whose pages are as declared.
 #[derive(Debug, Default)]
@@ -58,10 +70,8 @@ impl PageCheck {
             if lags && view.freshness == Freshness::Eventual && is_behind(system, index, observed) {
                 continue;
             }
-            let others = view.related().map(other_entities).unwrap_or_default();
-            let is_read = |entity| entity == view.entity || others.contains(&entity);
-            let rows = observed.rows.shared_rows().filter(|(entity, _)| is_read(*entity));
-            let key = (index, rows.map(|(entity, row)| (entity, Arc::clone(row))).collect());
+
+            let key = ComparedRows::new(index, view, &observed.rows);
             if !self.0.read().unwrap_or_else(PoisonError::into_inner).contains(&key) {
                 compare_view(system, view, &observed.rows, &PAGE_SIZES, read)
                     .map_err(|words| Fault::Pages(view.freshness, words))?;
@@ -96,12 +106,7 @@ pub(crate) fn compare_view(
 ) -> Result<(), String> {
     let Some(query) = &view.query else { return Ok(()) };
     for input in inputs_to_try(system, view, query, world) {
-        let values = query.parameters.iter().zip(&input.0);
-        let parameters: Json = values
-            .filter_map(|(parameter, value)| {
-                Some((parameter.wire.as_str(), reference::encode_value(system, &parameter.ty, value.as_ref()?)))
-            })
-            .collect();
+        let parameters = encode_parameters(system, query, &input);
         let expected = interpret::query_rows(system, view, world, &input).map_err(|error| error.to_string())?;
         let expected: Vec<Json> = expected.iter().map(|row| reference::encode_view_row(system, view, row)).collect();
         for limit in limits {
@@ -110,6 +115,15 @@ pub(crate) fn compare_view(
         }
     }
     Ok(())
+}
+
+/// Encodes the parameters that are present as an object.
+fn encode_parameters(system: &System, query: &Query, input: &Input) -> Json {
+    let values = query.parameters.iter().zip(&input.0);
+    let members = values.filter_map(|(parameter, value)| {
+        Some((parameter.wire.as_str(), reference::encode_value(system, &parameter.ty, value.as_ref()?)))
+    });
+    members.collect()
 }
 
 /// Follows the cursors from the first page to the last, and compares the pages with the expected rows.

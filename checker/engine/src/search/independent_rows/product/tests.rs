@@ -1,6 +1,7 @@
 //! Compares the product with a plain breadth-first search, under many thread schedules.
 
 use crate::search::independent_rows::product::*;
+use crate::support::sync::thread;
 use selvedge_tests::schedules::{on_all, on_many};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Mutex;

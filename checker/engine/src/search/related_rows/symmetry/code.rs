@@ -19,9 +19,10 @@
 use super::atoms::Labels;
 use super::{Reduction, SymmetryMode};
 use crate::rules::{Builtin, RuleRef};
-use crate::search::related_rows::cache::AnswerCache;
-use crate::search::related_rows::execute::{FindingKey, RuleFinding};
-use crate::search::related_rows::identities::Unfit;
+use crate::search::related_rows::cache::{AnswerCache, QueryScope};
+use crate::search::related_rows::findings::{FindingKey, RuleFinding};
+use crate::search::related_rows::identities::ContentNumber;
+use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::WorldId;
 
 /// The number by which findings name a renamed world, which is not among the visited ones. It sorts last, so a finding
@@ -34,15 +35,15 @@ const MAX_NEIGHBOURS: usize = 50_000;
 
 impl Reduction<'_> {
     /// Fills the cache for a representative, and tests the code under check if that executes something.
-    pub(super) fn fill(
+    pub(super) fn fill_and_test_code(
         &mut self,
         cache: &mut AnswerCache<'_>,
         id: WorldId,
-        world: &[u32],
-        takes_steps: bool,
+        world: &[ContentNumber],
+        scope: QueryScope,
     ) -> Result<(), Unfit> {
-        let has_executed = fill_and_check(cache, id, world, takes_steps)?;
-        if has_executed && cache.answers.checks_code && takes_steps {
+        let source = fill_and_check(cache, id, world, scope)?;
+        if source == AnswerSource::Executed && cache.answers.checks_code && scope == QueryScope::All {
             // Representatives are numbered in the order of their discovery.
             let classes_so_far = id as usize;
             self.test_renamed_worlds(cache, world, MAX_NEIGHBOURS + classes_so_far)?;
@@ -54,7 +55,7 @@ impl Reduction<'_> {
     fn test_renamed_worlds(
         &mut self,
         cache: &mut AnswerCache<'_>,
-        representative: &[u32],
+        representative: &[ContentNumber],
         budget: usize,
     ) -> Result<(), Unfit> {
         let rotations = self.images.renamings.rotations();
@@ -66,7 +67,7 @@ impl Reduction<'_> {
             open.extend(self.test_renamed(cache, representative, rotation)?);
         }
         while let Some(world) = open.pop() {
-            if self.tested_neighbours >= budget || cache.answers.executor.task.is_to_end() {
+            if self.tested_neighbours >= budget || cache.executor().task.is_to_end() {
                 break;
             }
             for to_neighbour in &to_neighbours {
@@ -81,33 +82,45 @@ impl Reduction<'_> {
     fn test_renamed(
         &mut self,
         cache: &mut AnswerCache<'_>,
-        world: &[u32],
+        world: &[ContentNumber],
         renaming: &Labels,
-    ) -> Result<Option<Vec<u32>>, Unfit> {
-        self.images.learn(&mut cache.answers.executor.identities, world, renaming)?;
+    ) -> Result<Option<Vec<ContentNumber>>, Unfit> {
+        self.images.learn(&mut cache.executor_mut().identities, world, renaming)?;
         let renamed = self.images.image(world, renaming).ok_or(Unfit::System)?;
-        Ok(fill_and_check(cache, RENAMED, &renamed, true)?.then_some(renamed))
+        match fill_and_check(cache, RENAMED, &renamed, QueryScope::All)? {
+            AnswerSource::Executed => Ok(Some(renamed)),
+            AnswerSource::Cached => Ok(None),
+        }
     }
 }
 
-/// Fills the cache for a world, and returns true if that executed something. If any finding so far speaks against
-/// symmetry, the error starts the search again without the reduction.
+/// The origin of the answers in a world.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum AnswerSource {
+    /// The cache had them all.
+    Cached,
+    /// A command was executed, or a rule evaluated.
+    Executed,
+}
+
+/// Fills the cache for a world. If any finding so far speaks against symmetry, the error starts the search again
+/// without the reduction.
 pub(super) fn fill_and_check(
     cache: &mut AnswerCache<'_>,
     id: WorldId,
-    world: &[u32],
-    takes_steps: bool,
-) -> Result<bool, Unfit> {
+    world: &[ContentNumber],
+    scope: QueryScope,
+) -> Result<AnswerSource, Unfit> {
     let before = work_done(cache);
     let world = cache.identities().with_contents(world);
-    cache.fill(id, &world, takes_steps)?;
+    cache.fill(id, &world, scope)?;
 
-    for (key, finding) in &cache.answers.executor.findings {
+    for (key, finding) in &cache.executor().findings {
         if let Some(reason) = asymmetry(*key, finding) {
             return Err(Unfit::Symmetry(SymmetryMode::Off(vec![reason])));
         }
     }
-    Ok(work_done(cache) > before)
+    Ok(if work_done(cache) > before { AnswerSource::Executed } else { AnswerSource::Cached })
 }
 
 /// Returns the reason to end the reduction, if a finding gives one.

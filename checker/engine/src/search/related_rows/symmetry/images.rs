@@ -28,12 +28,13 @@ mod signature;
 use super::atoms::{Atom, Labels};
 use super::labelling::{CanonicalImage, ContentSignature, Labeller, LabellingGap};
 use super::renamings::Renamings;
-use crate::search::related_rows::identities::{Content, Identities, Identity, Unfit};
+use crate::search::related_rows::identities::{Content, ContentNumber, Identities, Identity};
+use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::{CommandIndex, InFlightCommand};
 use crate::support::fast_map::Map;
 use crate::task::Task;
 use redundancy::atoms_in_input;
-use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::CommandId;
 use signature::signature;
 use std::sync::Arc;
@@ -45,7 +46,7 @@ const MAX_IMAGES: usize = 1 << 20;
 const BYTES_PER_IMAGE: usize = 64;
 
 /// The number of the content without a row and without commands in flight.
-const EMPTY: u32 = 0;
+const EMPTY: ContentNumber = 0;
 
 /// The entry of the cache for one content.
 struct CachedContent {
@@ -67,45 +68,45 @@ impl CachedContent {
 struct ContentImage {
     identity: Identity,
     /// Its number among the contents of `identity`.
-    number: u32,
+    number: ContentNumber,
 }
 
 /// The known images of all contents.
 pub(super) struct ContentImages<'a> {
     task: &'a Task,
     pub(super) renamings: Renamings,
-    /// The index of each command of the bound, if commands can be in flight.
-    commands: Map<&'a (CommandId, Input), CommandIndex>,
+    /// The index of each command of the bound, to rename those in flight. It is empty if none can be in flight.
+    command_indices: Map<&'a (CommandId, Input), CommandIndex>,
     /// The atoms in the inputs of each command of the bound.
     command_atoms: Vec<Vec<Atom>>,
     /// The cache, indexed by the identity and then by the number of the content.
     contents: Vec<Vec<CachedContent>>,
     /// The number of cached images.
-    count: usize,
+    image_count: usize,
 }
 
 impl<'a> ContentImages<'a> {
     pub(super) fn new(task: &'a Task, renamings: Renamings) -> Self {
         let has_late = task.late.iter().any(|late| *late > 0);
-        let commands =
+        let command_indices =
             if has_late { task.commands.iter().zip((0..).map(CommandIndex::new)).collect() } else { Map::default() };
         let command_atoms = task.commands.iter().map(|(id, input)| atoms_in_input(&renamings, *id, input)).collect();
-        Self { task, renamings, commands, command_atoms, contents: Vec::new(), count: 0 }
+        Self { task, renamings, command_indices, command_atoms, contents: Vec::new(), image_count: 0 }
     }
 
     /// Returns a cheap guess at the representative of a world's class. The guess is always in that class.
-    pub(super) fn first_image(&self, world: &[u32]) -> Result<Vec<u32>, LabellingGap> {
+    pub(super) fn first_image(&self, world: &[ContentNumber]) -> Result<Vec<ContentNumber>, LabellingGap> {
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, |labels| self.image(world, labels)).first_image()
     }
 
     /// Returns the representative of a world's class.
-    pub(super) fn canonical_image(&self, world: &[u32]) -> Result<CanonicalImage, LabellingGap> {
+    pub(super) fn canonical_image(&self, world: &[ContentNumber]) -> Result<CanonicalImage, LabellingGap> {
         let image = |labels: &Labels| self.image(world, labels);
         Labeller::new(&self.renamings.blocks, self.signatures(world)?, image).canonical_image()
     }
 
     /// Returns the signatures of all contents of a world that are not empty.
-    fn signatures(&self, world: &[u32]) -> Result<Vec<&ContentSignature>, LabellingGap> {
+    fn signatures(&self, world: &[ContentNumber]) -> Result<Vec<&ContentSignature>, LabellingGap> {
         let mut signatures = Vec::with_capacity(world.len());
         for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
             let content = self.cached(identity, *number).ok_or(LabellingGap::Signature)?;
@@ -115,7 +116,7 @@ impl<'a> ContentImages<'a> {
     }
 
     /// Renames a world; `None` if the image of a content is unknown.
-    pub(super) fn image(&self, world: &[u32], labels: &Labels) -> Option<Vec<u32>> {
+    pub(super) fn image(&self, world: &[ContentNumber], labels: &Labels) -> Option<Vec<ContentNumber>> {
         let mut image = vec![EMPTY; world.len()];
         let mut own_labels = Vec::with_capacity(8);
         for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
@@ -129,12 +130,17 @@ impl<'a> ContentImages<'a> {
     }
 
     #[inline]
-    fn cached(&self, identity: usize, number: u32) -> Option<&CachedContent> {
+    fn cached(&self, identity: usize, number: ContentNumber) -> Option<&CachedContent> {
         self.contents.get(identity)?.get(number as usize)
     }
 
     /// Caches the signatures of a world's contents and their images for these labels. Numbers each new content.
-    pub(super) fn learn(&mut self, identities: &mut Identities, world: &[u32], labels: &Labels) -> Result<(), Unfit> {
+    pub(super) fn learn(
+        &mut self,
+        identities: &mut Identities,
+        world: &[ContentNumber],
+        labels: &Labels,
+    ) -> Result<(), Unfit> {
         self.contents.resize_with(world.len(), Vec::new);
         for (identity, number) in identities.all().zip(world).filter(|(_, number)| **number != EMPTY) {
             self.add_entries_up_to(identities, identity, *number);
@@ -144,14 +150,14 @@ impl<'a> ContentImages<'a> {
             if !content.images.contains_key(&own_labels) {
                 let image = self.rename(identities, identity, *number, labels)?;
                 self.contents[usize::from(identity)][*number as usize].images.insert(own_labels, image);
-                self.count += 1;
+                self.image_count += 1;
             }
         }
         Ok(())
     }
 
     /// Gives a content an entry with its signature. Entries are indexed by number, so all earlier contents get one too.
-    fn add_entries_up_to(&mut self, identities: &Identities, identity: Identity, last: u32) {
+    fn add_entries_up_to(&mut self, identities: &Identities, identity: Identity, last: ContentNumber) {
         let entries = &mut self.contents[usize::from(identity)];
         for number in (0..=last).skip(entries.len()) {
             let content = identities.content(identity, number);
@@ -165,7 +171,7 @@ impl<'a> ContentImages<'a> {
         &self,
         identities: &mut Identities,
         identity: Identity,
-        number: u32,
+        number: ContentNumber,
         labels: &Labels,
     ) -> Result<ContentImage, Unfit> {
         let (entity, key) = identities.key(identity);
@@ -174,19 +180,17 @@ impl<'a> ContentImages<'a> {
         let renamed_identity = identities.find(*entity, &renamed_key).ok_or(Unfit::System)?;
 
         let original = identities.content(identity, number);
+        let rename_row = |row: &Arc<Row>| Arc::new(self.renamings.renamed_row(*entity, row, labels));
         let mut in_flight = Vec::new();
         for issued in &original.in_flight {
             let command = self.rename_command(issued.command_index(), labels).ok_or(Unfit::System)?;
-            let basis = issued.basis.as_ref().map(|row| Arc::new(self.renamings.renamed_row(*entity, row, labels)));
+            let basis = issued.basis.as_ref().map(rename_row);
             in_flight.push(InFlightCommand { is_gone: issued.is_gone, ..InFlightCommand::new(command, basis) });
         }
         in_flight.sort();
 
-        let content = Content {
-            row: original.row.as_ref().map(|row| Arc::new(self.renamings.renamed_row(*entity, row, labels))),
-            in_flight,
-        };
-        Ok(ContentImage { identity: renamed_identity, number: identities.number(renamed_identity, content)? })
+        let content = Content { row: original.row.as_ref().map(rename_row), in_flight };
+        Ok(ContentImage { identity: renamed_identity, number: identities.intern(renamed_identity, content)? })
     }
 
     /// Returns the same command with renamed inputs; `None` if the bound lacks it.
@@ -196,19 +200,19 @@ impl<'a> ContentImages<'a> {
         let Value::Record(input) = self.renamings.renamed(&self.renamings.inputs[id.0], &input, labels) else {
             return None;
         };
-        self.commands.get(&(*id, Input(input.to_vec()))).copied()
+        self.command_indices.get(&(*id, Input(input.to_vec()))).copied()
     }
 
     /// Forgets the images if they are many. A content with many atoms has more than any memory can hold.
     pub(super) fn trim(&mut self) {
-        if self.count > MAX_IMAGES {
+        if self.image_count > MAX_IMAGES {
             self.contents.iter_mut().flatten().for_each(|content| content.images = Map::default());
-            self.count = 0;
+            self.image_count = 0;
         }
     }
 
     /// Estimates the memory of the images, in bytes.
     pub(super) fn bytes(&self) -> usize {
-        self.count * BYTES_PER_IMAGE
+        self.image_count * BYTES_PER_IMAGE
     }
 }

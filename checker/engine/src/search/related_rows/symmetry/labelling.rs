@@ -50,7 +50,7 @@ use super::atoms::{Atom, Labels};
 use cells::{AtomCells, CellSizes};
 use count::AutomorphismCount;
 use orbits::AtomOrbits;
-use refinement::CellRefiner;
+use refinement::{CellRefiner, Refined};
 use std::ops::Range;
 
 /// The maximum number of rounds of refinement for one world. Sixty equal pairs of rows need a third of them.
@@ -141,14 +141,14 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
             return Err(LabellingGap::TooExpensive);
         }
         match self.refiner.refine(&mut cells) {
-            Some(cell) => self.branch(&cells, cell),
-            None => self.leaf_or_branch(&cells),
+            Refined::Linked(cell) => self.branch(&cells, cell),
+            Refined::Unlinked => self.leaf_or_branch(&cells),
         }
     }
 
     /// Goes from a node to its first child for as long as refinement leaves a choice, and returns the labels there.
     fn descend(&mut self, mut cells: AtomCells) -> Labels {
-        while let Some(cell) = self.refiner.refine(&mut cells) {
+        while let Refined::Linked(cell) = self.refiner.refine(&mut cells) {
             cells.individualise(cell, 0);
         }
         cells.labels()

@@ -20,25 +20,22 @@ const MIN_RENAMINGS: u64 = 100;
 pub(in crate::search::related_rows) enum SymmetryMode {
     /// The search has not been large enough to ask.
     Undecided,
-    /// The reduction is used, after the largest set of interchangeable values was halved this many times to save work.
-    On(usize),
+    /// The reduction is used, after the largest set of interchangeable values was halved `splits` times to save work.
+    On { splits: usize },
     /// It is not used, for these reasons.
     Off(Vec<String>),
 }
 
 impl SymmetryMode {
-    /// Replaces `Undecided` by `On` or `Off` once a search has found enough worlds. Returns true if this call has
-    /// switched the reduction on.
-    pub(in crate::search::related_rows) fn decide(&mut self, task: &Task, found: WorldId) -> bool {
-        if !matches!(self, Self::Undecided) || !task.wants_symmetry(found.into()) {
-            return false;
+    /// Returns the mode for an undecided search that has found this many worlds. It is `Undecided` while they are few.
+    pub(in crate::search::related_rows) fn for_size(task: &Task, found: WorldId) -> Self {
+        if !task.wants_symmetry(found.into()) {
+            return Self::Undecided;
         }
-
-        *self = match check_reduction(task) {
-            Ok(()) => Self::On(0),
+        match check_reduction(task) {
+            Ok(()) => Self::On { splits: 0 },
             Err(reasons) => Self::Off(reasons),
-        };
-        matches!(self, Self::On(_))
+        }
     }
 }
 

@@ -10,15 +10,17 @@
 //! For example, the representatives on a path have sold no seat, then seat 3, and then the seats 1 and 2. No step leads
 //! from the second to the third. The real path sells seat 1 and then seat 2, and so visits the same classes.
 //!
-//! A world is given as the numbers of its rows' contents, so a representative is a list of `u32`. The worlds of a real
-//! path need not be among the visited ones, and so all have the placeholder id `RENAMED`.
+//! The worlds of a real path need not be among the visited ones, and so all have the placeholder id `RENAMED`.
 
 use super::code::{RENAMED, fill_and_check};
 use super::{Reduction, SymmetryMode};
-use crate::rules::RuleRef;
-use crate::search::related_rows::cache::AnswerCache;
-use crate::search::related_rows::execute::{Executor, FindingKey, LocalAction};
-use crate::search::related_rows::identities::{Unfit, Unpacked};
+use crate::rules::{RuleId, RuleRef};
+use crate::search::related_rows::cache::{AnswerCache, QueryScope};
+use crate::search::related_rows::execute::{Executor, LocalAction};
+use crate::search::related_rows::findings::FindingKey;
+use crate::search::related_rows::identities::ContentNumber;
+use crate::search::related_rows::layout::Unpacked;
+use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::PathStep;
 use selvedge_spec::internal::sort_by_key;
 use selvedge_spec::ir::RuleBody;
@@ -29,11 +31,11 @@ impl Reduction<'_> {
     pub(super) fn real_path(
         &mut self,
         cache: &mut AnswerCache<'_>,
-        representatives: &[Vec<u32>],
+        representatives: &[Vec<ContentNumber>],
         key: FindingKey,
     ) -> Result<Vec<PathStep>, Unfit> {
         let (mut path, world) = self.real_steps(cache, representatives)?;
-        let executor = &mut cache.answers.executor;
+        let executor = cache.executor_mut();
         let action = repeat_finding(executor, &world, key)?;
         path.extend(action.map(|action| path_step(executor, &world, action, None)));
         Ok(path)
@@ -43,13 +45,13 @@ impl Reduction<'_> {
     pub(super) fn real_steps(
         &mut self,
         cache: &mut AnswerCache<'_>,
-        representatives: &[Vec<u32>],
+        representatives: &[Vec<ContentNumber>],
     ) -> Result<(Vec<PathStep>, Unpacked), Unfit> {
         let mut world = cache.identities().with_contents(&representatives[0]);
         let mut path = Vec::new();
         for next in &representatives[1..] {
             let (action, after) = self.step_into(cache, &world, next)?;
-            path.push(path_step(&cache.answers.executor, &world, action, Some(&after)));
+            path.push(path_step(cache.executor(), &world, action, Some(&after)));
             world = after;
         }
         Ok((path, world))
@@ -60,18 +62,18 @@ impl Reduction<'_> {
         &mut self,
         cache: &mut AnswerCache<'_>,
         world: &Unpacked,
-        representative: &[u32],
+        representative: &[ContentNumber],
     ) -> Result<(LocalAction, Unpacked), Unfit> {
         // The cache may lack the steps from this world, so they are executed first.
-        let takes_steps = true;
-        fill_and_check(cache, RENAMED, world.contents(), takes_steps)?;
-        let mut successors = cache.successors(RENAMED, world)?;
-        let executor = &mut cache.answers.executor;
-        sort_by_key(&mut successors, |(_, transition)| executor.transitions[*transition as usize].action);
-        for (after, transition) in successors {
-            let after = executor.identities.unpack(after.words());
-            if self.learn_representative(&mut executor.identities, after.contents())? == representative {
-                return Ok((executor.transitions[transition as usize].action, after));
+        fill_and_check(cache, RENAMED, world.contents(), QueryScope::All)?;
+        let mut steps = cache.successors(RENAMED, world)?;
+        let Executor { identities, transitions, .. } = cache.executor_mut();
+        sort_by_key(&mut steps, |step| transitions[step.transition].action);
+
+        for step in steps {
+            let after = identities.unpack(step.target.words());
+            if self.learn_representative(identities, after.contents())? == representative {
+                return Ok((transitions[step.transition].action, after));
             }
         }
         Err(not_real())
@@ -85,25 +87,44 @@ fn repeat_finding(
     world: &Unpacked,
     key: FindingKey,
 ) -> Result<Option<LocalAction>, Unfit> {
-    let task = executor.task;
     // The findings of the search are set aside, so that they do not hide the repeated one.
-    let findings = std::mem::take(&mut executor.findings);
-    if let Some(action) = findings[&key].witness.action() {
-        // The real step has the same declared command, with renamed inputs.
-        let (declared, _) = task.commands[action.command().get()];
-        for command in (0..task.commands.len()).filter(|command| task.commands[*command].0 == declared) {
-            executor.command(command, RENAMED, world)?;
-            if executor.findings.contains_key(&key) {
-                break;
-            }
+    let of_search = std::mem::take(&mut executor.findings);
+    match of_search[&key].witness.action() {
+        Some(action) => execute_until_found(executor, world, action, key)?,
+        None => evaluate_rule(executor, world, key.rule),
+    }
+    let mut in_real_world = std::mem::replace(&mut executor.findings, of_search);
+
+    let repeated = in_real_world.remove(&key).ok_or_else(not_real)?;
+    Ok(repeated.witness.action())
+}
+
+/// Executes the declared command of an action with one input after another, until the executor has this finding. The
+/// real step is among these, because a renaming changes only the inputs.
+fn execute_until_found(
+    executor: &mut Executor<'_>,
+    world: &Unpacked,
+    action: LocalAction,
+    key: FindingKey,
+) -> Result<(), Unfit> {
+    let commands = &executor.task.commands;
+    let (declared, _) = commands[action.command().get()];
+    for command in (0..commands.len()).filter(|command| commands[*command].0 == declared) {
+        executor.command(command, RENAMED, world)?;
+        if executor.findings.contains_key(&key) {
+            break;
         }
-    } else if let RuleRef::Declared(index) = key.rule.rule()
-        && let RuleBody::World(body) = &task.system.rules[index].body
+    }
+    Ok(())
+}
+
+/// Evaluates a rule if it is a declared one over worlds. The executor keeps the finding.
+fn evaluate_rule(executor: &mut Executor<'_>, world: &Unpacked, rule: RuleId) {
+    if let RuleRef::Declared(index) = rule.rule()
+        && let RuleBody::World(body) = &executor.task.system.rules[index].body
     {
         executor.rule(index, body, RENAMED, world);
     }
-    let repeated = std::mem::replace(&mut executor.findings, findings).remove(&key);
-    Ok(repeated.ok_or_else(not_real)?.witness.action())
 }
 
 /// Returns the error that starts the search again without the reduction.

@@ -3,27 +3,22 @@
 //! A *sort* is a set of keys, fields and inputs between which the declaration copies or compares values. Its id
 //! is a `PlaceNumber`. A `ValueShape` gives the sort of each part of a value.
 //!
-//! Two values of a sort are *interchangeable* if no expression tells them apart, and swapping them maps the commands of
-//! the bound and its first worlds to themselves. That is an equivalence, because the swap of `a` and `c` is a product of
-//! those of `a` and `b` and of `b` and `c`. Its classes with several values are the *blocks*, and their values the
-//! *atoms*. Swaps generate all permutations, so each permutation within blocks is a symmetry: a *renaming*.
-//!
-//! For example, a bound has the seats 1 to 4, and a guard names `Seat[1]`. Then 2, 3 and 4 form a block, with 3! = 6
-//! renamings. If the only first world has sold seat 4 and no other, the block has just 2 and 3.
+//! A *block* is a set of values of one sort of which any two can be swapped, and these values are its *atoms*. Swaps
+//! generate all permutations, so each permutation within blocks is a symmetry: a *renaming*. For example, a block of the
+//! seats 2, 3 and 4 gives 3! = 6 renamings.
 //!
 //! A renaming is stored as `Labels`. The *label* of an atom is the atom that replaces it.
 
 use super::atoms::{Atom, Labels, MAX_ATOMS};
-use super::shapes::{PlaceNumber, SortLimits, ValueShape, record_to_row, row_to_record};
+use super::bound_items::{BoundItems, Occurrences, Partition, items_of};
+use super::shapes::{PlaceNumber, ValueShape, record_to_row, row_to_record};
 use super::uses::ValueUses;
-use crate::support::fast_map::{Map, Set};
+use crate::support::fast_map::Map;
 use crate::task::Task;
 use selvedge_spec::internal::sort_by_key;
-use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, System};
-use std::collections::BTreeMap;
+use selvedge_spec::interpret::{Row, Value};
+use selvedge_spec::ir::{EntityId, System};
 use std::ops::Range;
-use std::sync::Arc;
 
 /// The blocks of a bounded system.
 #[derive(Debug)]
@@ -40,34 +35,6 @@ pub(super) struct Renamings {
     /// For the report: what tells keys apart, for each entity whose keys are not all interchangeable.
     pub(super) obstacles: Vec<String>,
 }
-
-/// A command of a bound, or one of its first worlds.
-#[derive(PartialEq, Eq, Hash)]
-struct BoundItem {
-    kind: BoundItemKind,
-    value: Value,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum BoundItemKind {
-    Command(CommandId),
-    FirstWorld,
-}
-
-/// All items of a bound. A renaming must map this set to itself.
-struct BoundItems<'a> {
-    system: &'a System,
-    /// The shape of the inputs of each command.
-    inputs: Vec<ValueShape>,
-    /// The shape of a first world, as [`world_to_record`] converts it.
-    world: ValueShape,
-    items: &'a [BoundItem],
-    /// The same items, for lookup.
-    all: Set<&'a BoundItem>,
-}
-
-/// The values of a sort, each with the items in which it occurs.
-type Occurrences = BTreeMap<Value, Vec<usize>>;
 
 /// A sort with the values that it has in the bound.
 struct SortInBound {
@@ -88,23 +55,18 @@ impl Renamings {
 
         let rows: Vec<_> = uses.rows.iter().map(|shape| uses.sorts.resolved(shape)).collect();
         let inputs: Vec<_> = uses.inputs.iter().map(|shape| uses.sorts.resolved(shape)).collect();
-        let world = ValueShape::Record(rows.iter().map(|row| ValueShape::Set(Arc::new(row.clone()))).collect());
         let items = items_of(task).ok_or("a first world cannot be read")?;
-        let bound = BoundItems { system, inputs: inputs.clone(), world, items: &items, all: items.iter().collect() };
-        if bound.all.len() < items.len() {
+        let bound = BoundItems::new(system, &items, &rows, &inputs);
+        if bound.has_duplicate() {
             return Err("the bound has a command twice".to_owned());
         }
 
-        // The sorts of keys come first, because the number of atoms is limited.
-        let with_owners = |(sort, values)| SortInBound { sort, values, key_owners: key_owners(system, &rows, sort) };
-        let mut sorts: Vec<SortInBound> = bound.occurrences().into_iter().map(with_owners).collect();
-        sort_by_key(&mut sorts, |sort| sort.key_owners.is_none());
-
+        let sorts = sorts_with_keys_first(system, &bound, &rows);
         let limits = uses.sorts.limits();
         let mut renamings =
             Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };
         for SortInBound { sort, values, key_owners } in sorts.iter().filter(|sort| sort.values.len() > 1) {
-            let (blocks, obstacle) = bound.blocks(*sort, values, &limits[*sort]);
+            let Partition { blocks, obstacle } = bound.partition(*sort, values, &limits[*sort]);
             blocks.iter().for_each(|block| renamings.add_block(*sort, block));
             if let Some(obstacle) = obstacle
                 && let Some(owners) = key_owners
@@ -167,7 +129,10 @@ impl Renamings {
 
     /// Replaces each atom in a value by its label.
     pub(super) fn renamed(&self, shape: &ValueShape, value: &Value, labels: &Labels) -> Value {
-        shape.renamed(value, &|sort, value| Some(self.values[labels[self.atom(sort, value)?].index()].clone()))
+        shape.renamed(value, &|sort, scalar| {
+            let label = labels[self.atom(sort, scalar)?];
+            Some(self.values[label.index()].clone())
+        })
     }
 
     /// Replaces each atom in a row by its label.
@@ -182,114 +147,18 @@ pub(crate) fn have_same_symmetries(left: &Task, right: &Task) -> bool {
     blocks(left) == blocks(right)
 }
 
+/// Lists the sorts that have values in the bound. Those of keys come first, because the number of atoms is limited.
+fn sorts_with_keys_first(system: &System, bound: &BoundItems<'_>, rows: &[ValueShape]) -> Vec<SortInBound> {
+    let with_owners = |(sort, values)| SortInBound { sort, values, key_owners: key_owners(system, rows, sort) };
+    let mut sorts: Vec<SortInBound> = bound.occurrences().into_iter().map(with_owners).collect();
+    sort_by_key(&mut sorts, |sort| sort.key_owners.is_none());
+    sorts
+}
+
 /// Names the declared entities whose keys have a value of this sort. `None` if the sort is in no such key.
 fn key_owners(system: &System, rows: &[ValueShape], sort: PlaceNumber) -> Option<String> {
     let entities = (0..rows.len()).filter(|entity| rows[*entity].row_key().places().contains(&sort));
     let declared = entities.map(EntityId).filter(|entity| !system.is_hidden(*entity));
     let names: Vec<String> = declared.map(|entity| format!("`{}`", system.entity(entity).name)).collect();
     if names.is_empty() { None } else { Some(names.join(" and ")) }
-}
-
-/// Lists the commands and the first worlds of a task as values.
-fn items_of(task: &Task) -> Option<Vec<BoundItem>> {
-    let system = &task.system;
-    let mut items = Vec::new();
-    for (id, input) in task.commands.iter() {
-        items.push(BoundItem { kind: BoundItemKind::Command(*id), value: Value::Record(input.0.as_slice().into()) });
-    }
-    for store in task.first.iter() {
-        let world = task.subject.observe_at(store, system.clock_start).ok()?.rows;
-        items.push(BoundItem { kind: BoundItemKind::FirstWorld, value: world_to_record(system, &world) });
-    }
-    Some(items)
-}
-
-/// Converts a world to a record with one list of rows for each entity.
-fn world_to_record(system: &System, world: &World) -> Value {
-    let entities = (0..system.entities.len()).map(EntityId);
-    Value::Record(entities.map(|entity| Some(Value::List(world.rows(entity).map(row_to_record).collect()))).collect())
-}
-
-impl BoundItems<'_> {
-    fn shape_of(&self, item: &BoundItem) -> &ValueShape {
-        match item.kind {
-            BoundItemKind::Command(id) => &self.inputs[id.0],
-            BoundItemKind::FirstWorld => &self.world,
-        }
-    }
-
-    fn occurrences(&self) -> BTreeMap<PlaceNumber, Occurrences> {
-        let mut sorts: BTreeMap<PlaceNumber, Occurrences> = BTreeMap::new();
-        for (index, item) in self.items.iter().enumerate() {
-            self.shape_of(item).visit(&item.value, 0, &mut |sort, value, _| {
-                let items = sorts.entry(sort).or_default().entry(value.clone()).or_default();
-                if items.last() != Some(&index) {
-                    items.push(index);
-                }
-            });
-        }
-        sorts
-    }
-
-    /// Divides the values of a sort into blocks. Also returns the first thing that tells two values apart.
-    fn blocks<'v>(
-        &self,
-        sort: PlaceNumber,
-        values: &'v Occurrences,
-        limits: &SortLimits<'_>,
-    ) -> (Vec<Vec<&'v Value>>, Option<String>) {
-        let mut blocks: Vec<Vec<&Value>> = Vec::new();
-        let mut obstacle = None;
-        // A value that joins no block is never renamed, which is always sound.
-        'values: for value in values.keys().take(MAX_ATOMS) {
-            if let Some(expression) = limits.expression_about(value) {
-                obstacle.get_or_insert_with(|| expression.to_owned());
-                continue;
-            }
-            // Being interchangeable is an equivalence, so one value of each block suffices for the test.
-            for block in &mut blocks {
-                let difference = if limits.allows_alike(self.system, block[0], value) {
-                    self.changed_by_swap(sort, values, block[0], value)
-                } else {
-                    Some("a range of values".to_owned())
-                };
-                if difference.is_none() {
-                    block.push(value);
-                    continue 'values;
-                }
-                obstacle = obstacle.or(difference);
-            }
-            blocks.push(vec![value]);
-        }
-        (blocks, obstacle)
-    }
-
-    /// Names an item that a swap of two values maps to something that the bound lacks, if there is one.
-    fn changed_by_swap(&self, sort: PlaceNumber, values: &Occurrences, left: &Value, right: &Value) -> Option<String> {
-        let mut items = values[left].iter().chain(&values[right]).map(|index| &self.items[*index]);
-        let changed = items.find(|item| !self.all.contains(&self.swapped(item, sort, left, right)))?;
-        Some(match changed.kind {
-            BoundItemKind::Command(id) => format!("the bound of `{}`", self.system.command(id).name),
-            BoundItemKind::FirstWorld if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
-                "the slot that each message has, or `start` in the bound,".to_owned()
-            }
-            BoundItemKind::FirstWorld => "`start` in the bound".to_owned(),
-        })
-    }
-
-    /// Returns an item in which two values of a sort are exchanged.
-    fn swapped(&self, item: &BoundItem, sort: PlaceNumber, left: &Value, right: &Value) -> BoundItem {
-        let value = self.shape_of(item).renamed(&item.value, &|place, value| {
-            if place != sort {
-                None
-            } else if value == left {
-                Some(right.clone())
-            } else if value == right {
-                Some(left.clone())
-            } else {
-                None
-            }
-        });
-        BoundItem { kind: item.kind, value }
-    }
 }

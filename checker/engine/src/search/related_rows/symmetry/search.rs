@@ -1,21 +1,36 @@
 //! The parts of the search that only symmetry reduction has.
 //!
 //! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class. To find it, the search renames the *content* of each key: its row, and
-//! the commands in flight to it. Threads only read cached results of that, so one thread has to *learn* them first.
+//! visits one *representative* of each class. A *finding* is a world or a step that decides a rule.
 //!
-//! The result of a renaming is an *image*, and the representative is the *canonical* image. A world is stored as bits
-//! (`Packed`, or its `words`), and renamed as a list with the number of each content (`Unpacked`, or its `contents`).
+//! A world is stored as bits (`Packed`), and renamed as a list with the number of each *content*: the row of one key,
+//! with the commands in flight to it. Renamed contents are cached, and one thread has to *learn* them first.
 
-use super::images::ContentImages;
 use super::{Reduction, SymmetryMode};
-use crate::search::related_rows::execute::Executor;
-use crate::search::related_rows::identities::{Identities, Packed, RowKey, Unfit, Unpacked};
+use crate::search::related_rows::cache::{AnswerCache, QueryScope};
+use crate::search::related_rows::findings::FindingKey;
+use crate::search::related_rows::identities::{ContentNumber, Identities, Packed, RowKey};
+use crate::search::related_rows::layout::Unpacked;
+use crate::search::related_rows::unfit::Unfit;
 use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::state_graph::{PathStep, WorldId};
 use crate::task::Task;
-use std::collections::BTreeSet;
+use selvedge_spec::internal::inserted;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The part that symmetry reduction has had in a finished search. The `obstacles` say why it swapped fewer keys, or none.
+pub(in crate::search::related_rows) enum SymmetryResult {
+    Reduced {
+        /// The path to each finding. The search stores a representative in place of the world that a step has reached,
+        /// so its parents form no real path.
+        real_paths: BTreeMap<FindingKey, Vec<PathStep>>,
+        obstacles: Vec<String>,
+    },
+    Unreduced {
+        obstacles: Vec<String>,
+    },
+}
 
 impl<'a> RelatedRows<'a> {
     /// Creates a search. If the mode has the reduction, its first worlds are replaced by their representatives.
@@ -37,49 +52,25 @@ impl<'a> RelatedRows<'a> {
         Ok(Self { level: 0..search.worlds.len(), reduction: Some(reduction), ..search })
     }
 
-    /// Adds everything that threads need to visit a representative: the answers in that world, and the renamed contents
-    /// that they will look up to find the size of its class and the representatives of its successors.
-    ///
-    /// | a thread looks up | which is cached by |
-    /// |---|---|
-    /// | the answers of the commands and rules | `Reduction::fill` |
-    /// | the images that give the size of the class, and the redundant steps | `Reduction::learn` |
-    /// | the images that give the representative of a successor | `Reduction::learn_successor` |
-    ///
-    /// The last two must cover all lookups of [`Reducer::reduce`](super::Reducer::reduce), which otherwise gives no
-    /// result for this world.
-    pub(in crate::search::related_rows) fn fill_class(&mut self, id: WorldId, world: &Unpacked) -> Result<(), Unfit> {
-        let Some(reduction) = &mut self.reduction else { return Ok(()) };
+    /// Ends a search in this mode. Finding the real paths may still show that the code under check is not symmetric.
+    pub(in crate::search::related_rows) fn finish_symmetry(
+        &mut self,
+        mode: &SymmetryMode,
+    ) -> Result<SymmetryResult, Unfit> {
+        let ways = if self.reduction.is_some() { self.representatives_to_findings() } else { BTreeMap::new() };
+        let Some(reduction) = &mut self.reduction else {
+            let obstacles = match mode {
+                SymmetryMode::Off(reasons) => reasons.clone(),
+                SymmetryMode::Undecided | SymmetryMode::On { .. } => Vec::new(),
+            };
+            return Ok(SymmetryResult::Unreduced { obstacles });
+        };
 
-        // After a limit, the search only evaluates the rules.
-        let takes_steps = self.stop.is_none();
-        reduction.fill(&mut self.cache, id, world.contents(), takes_steps)?;
-        let successors = if takes_steps { self.cache.successors(id, world)? } else { Vec::new() };
-
-        let Executor { identities, transitions, .. } = &mut self.cache.answers.executor;
-        // The canonical image is this world again, but it comes with the swaps that leave the world unchanged.
-        let canonical = reduction.learn(identities, world.contents(), ContentImages::canonical_image)?;
-        for (successor, transition) in successors {
-            // If two seats are alike, selling the second leads into the same class as selling the first. Threads skip
-            // such a step.
-            if !reduction.images.is_redundant(&canonical, &transitions[transition as usize]) {
-                reduction.learn_successor(identities, &self.worlds, successor.words())?;
-            }
+        let mut real_paths = BTreeMap::new();
+        for (key, representatives) in ways {
+            real_paths.insert(key, reduction.real_path(&mut self.cache, &representatives, key)?);
         }
-        Ok(())
-    }
-
-    /// Finds a real path to each finding. That may still show that the code under check is not symmetric.
-    pub(in crate::search::related_rows) fn find_real_paths(&mut self) -> Result<(), Unfit> {
-        let Some(mut reduction) = self.reduction.take() else { return Ok(()) };
-        let findings = self.executor().findings.iter();
-        for (key, last) in findings.map(|(key, finding)| (*key, finding.world)).collect::<Vec<_>>() {
-            let representatives = self.representatives_to(last);
-            let path = reduction.real_path(&mut self.cache, &representatives, key)?;
-            reduction.paths.insert(key, path);
-        }
-        self.reduction = Some(reduction);
-        Ok(())
+        Ok(SymmetryResult::Reduced { real_paths, obstacles: reduction.obstacles() })
     }
 
     /// Finds a real path to some world of the same class as this one.
@@ -93,14 +84,37 @@ impl<'a> RelatedRows<'a> {
         Some(path)
     }
 
+    fn representatives_to_findings(&self) -> BTreeMap<FindingKey, Vec<Vec<ContentNumber>>> {
+        let findings = self.executor().findings.iter();
+        inserted(findings.map(|(key, finding)| (*key, self.representatives_to(finding.world))))
+    }
+
     /// Lists the representatives on the way to one, each as the numbers of its contents.
-    fn representatives_to(&self, last: WorldId) -> Vec<Vec<u32>> {
+    fn representatives_to(&self, last: WorldId) -> Vec<Vec<ContentNumber>> {
         let classes = self.steps_to(last).into_iter().map(|(from, _)| from).chain([last]);
         classes.map(|id| self.unpacked(id).contents().to_vec()).collect()
     }
 }
 
 impl Reduction<'_> {
+    /// Caches everything that threads need to visit a representative: the answers in that world, and the renamed
+    /// contents that give the size of its class and the representatives of its successors.
+    pub(in crate::search::related_rows) fn fill_class(
+        &mut self,
+        cache: &mut AnswerCache<'_>,
+        worlds: &VisitedWorlds,
+        id: WorldId,
+        world: &Unpacked,
+        scope: QueryScope,
+    ) -> Result<(), Unfit> {
+        self.fill_and_test_code(cache, id, world.contents(), scope)?;
+        let steps = match scope {
+            QueryScope::All => cache.successors(id, world)?,
+            QueryScope::WithoutCommands => Vec::new(),
+        };
+        self.learn_for_reduce(cache.executor_mut(), worlds, world, &steps)
+    }
+
     /// Returns the representative of a packed world, and learns the images that this needs.
     fn packed_representative(&mut self, identities: &mut Identities, words: &[u64]) -> Result<Packed, Unfit> {
         let world = identities.unpack(words);
@@ -113,7 +127,7 @@ impl Reduction<'_> {
 mod tests {
     use super::*;
     use crate::explored::Method;
-    use crate::search::related_rows::search_all;
+    use crate::search::related_rows::attempts::search_all;
     use crate::search::schedules::seats;
     use selvedge_tests::schedules::on_all;
     use std::sync::Arc;
@@ -124,9 +138,9 @@ mod tests {
     fn split_blocks_give_more_classes_and_the_same_answers() {
         on_all(|| {
             let task = seats(3).interpreted_task(1, &Arc::default());
-            let explore = |mut mode: SymmetryMode| {
-                let search = search_all(&task, Purpose::Rulings, &mut mode);
-                let found = search.expect("the system fits").result(mode).expect("no contradiction");
+            let explore = |mode: SymmetryMode| {
+                let mut finished = search_all(&task, Purpose::Rulings, mode).expect("the system fits");
+                let found = finished.search.result(finished.symmetry).expect("no contradiction");
                 let rulings: Vec<_> =
                     found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();
                 ((found.worlds, found.steps, found.depth, rulings), found.method)
@@ -134,7 +148,7 @@ mod tests {
             let (expected, _) = explore(SymmetryMode::Off(Vec::new()));
             let mut visited = 0;
             for splits in 0..=4 {
-                let (answers, Method::Classes { classes, .. }) = explore(SymmetryMode::On(splits)) else {
+                let (answers, Method::Classes { classes, .. }) = explore(SymmetryMode::On { splits }) else {
                     panic!("the search has no reduction")
                 };
                 assert!(answers == expected && classes > visited, "{splits} splits: {classes} classes, {answers:?}");

@@ -22,7 +22,7 @@ use selvedge_spec::ir::{CommandId, EntityId};
 pub(crate) struct RowSorter {
     renamings: Renamings,
     /// The renaming that erases names: it maps all atoms of a block to the first.
-    blurring: Labels,
+    erase_names: Labels,
     /// The index of each command of the bound.
     commands: Map<(CommandId, Value), usize>,
 }
@@ -41,30 +41,18 @@ impl RowSorter {
             return Err(renamings.obstacles.first().map_or("the bound has no keys to swap", String::as_str).to_owned());
         }
 
-        let mut blurring = Labels::same();
+        let mut erase_names = Labels::same();
         for block in blocks(&renamings) {
-            block.iter().for_each(|atom| blurring[*atom] = block[0]);
+            block.iter().for_each(|atom| erase_names[*atom] = block[0]);
         }
 
         let commands = task.commands.iter().map(|(id, input)| (*id, Value::Record(input.0.as_slice().into())));
-        Ok(Self { renamings, blurring, commands: commands.zip(0..).collect() })
+        Ok(Self { renamings, erase_names, commands: commands.zip(0..).collect() })
     }
 
     /// Returns the renaming that sorts these rows; `None` if they are sorted.
     pub(crate) fn sort(&self, rows: impl Iterator<Item = (EntityId, Row)>) -> Option<Renaming<'_>> {
-        let mut ranks = [0_u64; TABLE_LEN];
-        for (entity, row) in rows {
-            let shape = &self.renamings.rows[entity.0];
-            let row = row_to_record(&row);
-            let content = hash((entity, self.renamings.renamed(shape, &row, &self.blurring)));
-            // `role` is a hash of `content` and of the position of the value in the row.
-            shape.visit(&row, content, &mut |sort, value, role| {
-                if let Some(atom) = self.renamings.atom(sort, value) {
-                    ranks[atom.index()] = ranks[atom.index()].wrapping_add(role);
-                }
-            });
-        }
-
+        let ranks = self.ranks(rows);
         let mut labels = Labels::same();
         let mut is_sorted = true;
         for block in blocks(&self.renamings) {
@@ -74,6 +62,24 @@ impl RowSorter {
             sorted.into_iter().zip(block).for_each(|(atom, label)| labels[atom] = label);
         }
         if is_sorted { None } else { Some(Renaming { sorter: self, labels }) }
+    }
+
+    /// Computes the rank of each atom.
+    #[inline]
+    fn ranks(&self, rows: impl Iterator<Item = (EntityId, Row)>) -> [u64; TABLE_LEN] {
+        let mut ranks = [0_u64; TABLE_LEN];
+        for (entity, row) in rows {
+            let shape = &self.renamings.rows[entity.0];
+            let row = row_to_record(&row);
+            let content = hash((entity, self.renamings.renamed(shape, &row, &self.erase_names)));
+            // `role` is a hash of `content` and of the position of the value in the row.
+            shape.visit(&row, content, &mut |sort, value, role| {
+                if let Some(atom) = self.renamings.atom(sort, value) {
+                    ranks[atom.index()] = ranks[atom.index()].wrapping_add(role);
+                }
+            });
+        }
+        ranks
     }
 }
 

@@ -19,16 +19,15 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod expressions;
 mod scope;
 
-use super::shapes::{Sorts, ValueShape};
+use super::shapes::ValueShape;
+use super::sorts::Sorts;
 use scope::UseScope;
-use selvedge_spec::internal::Aggregate;
-use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Comparison, Effect, Elements, Emission, EntityId, EventId, Expr, ListEdit,
-    ListQuery, Lookup, Outcome, Path, Query, RelatedChange, Root, Rule, RuleBody, Slot, Step, StepBody, System, Target,
-    ValueExpr, View,
+    Assignment, Command, CommandId, Comparison, Effect, Emission, EntityId, EventId, Outcome, Query, RelatedChange,
+    Rule, RuleBody, StepBody, System, Target, View,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeMap;
@@ -47,32 +46,32 @@ pub(super) struct ValueUses<'a> {
     pub(super) unknown: Option<String>,
 }
 
-/// The value of an expression.
-enum UsedValue {
-    At(ValueShape),
-    Constant(Value),
-}
-
-/// A value that no renaming changes.
-const COMPUTED: UsedValue = UsedValue::At(ValueShape::Fixed);
-
 impl<'a> ValueUses<'a> {
-    /// Analyses everything that a search evaluates, except liveness rules.
+    /// Analyses everything that a search evaluates, except liveness rules. `checks_code` is false if the system under
+    /// check is the interpreter itself.
     pub(super) fn new(system: &'a System, checks_code: bool) -> Self {
         let mut sorts = Sorts::default();
         let entities = system.entities.iter();
         let rows = entities.map(|it| sorts.add_record(system, std::iter::once(&it.key).chain(&it.fields))).collect();
         let inputs = system.commands.iter().map(|command| sorts.add_record(system, &command.inputs)).collect();
         let mut uses = Self { system, sorts, rows, inputs, payloads: BTreeMap::new(), unknown: None };
-        for (entity, row) in system.entities.iter().zip(&uses.rows) {
-            for (index, fact) in entity.facts.iter().flatten().flat_map(|facts| facts.fields.iter().enumerate()) {
-                uses.sorts.add_fact(row.row_field(index), fact);
-            }
-        }
+
+        uses.facts();
         system.commands.iter().enumerate().for_each(|(index, command)| uses.command(CommandId(index), command));
         system.views.iter().for_each(|view| uses.view(view, checks_code));
         system.rules.iter().for_each(|rule| uses.rule(rule));
         uses
+    }
+
+    /// Records what the static analysis has proved about each field in each state.
+    fn facts(&mut self) {
+        for (entity, row) in self.system.entities.iter().zip(&self.rows) {
+            for of_state in entity.facts.iter().flatten() {
+                for (index, fact) in of_state.fields.iter().enumerate() {
+                    self.sorts.add_fact(row.row_field(index), fact);
+                }
+            }
+        }
     }
 
     fn scope(&self, item: &'a str, entity: Option<EntityId>, command: Option<CommandId>) -> UseScope<'a> {
@@ -111,24 +110,15 @@ impl<'a> ValueUses<'a> {
             self.unknown = Some(scope.quote("reads"));
         }
         self.sorts.join(&self.key(*entity), self.inputs[id.0].field(*key_input), &|| scope.quote("on"));
-        for outcome in outcomes {
-            let Outcome {
-                guard,
-                effect,
-                sets,
-                also,
-                emits,
-                more_emits,
-                name: _,
-                docs: _,
-                wire: _,
-                guard_at: _,
-                clears: _,
-            } = outcome;
-            guard.iter().for_each(|guard| self.condition(guard, &scope));
-            self.change(*entity, effect, sets, emits.iter().chain(more_emits), &scope);
-            also.iter().for_each(|also| self.related_change(also, &scope));
-        }
+        outcomes.iter().for_each(|outcome| self.outcome(*entity, outcome, &scope));
+    }
+
+    fn outcome(&mut self, entity: EntityId, outcome: &'a Outcome, scope: &UseScope<'a>) {
+        let Outcome { guard, effect, sets, also, emits, more_emits, name: _, docs: _, wire: _, guard_at: _, clears: _ } =
+            outcome;
+        guard.iter().for_each(|guard| self.condition(guard, scope));
+        self.change(entity, effect, sets, emits.iter().chain(more_emits), scope);
+        also.iter().for_each(|also| self.related_change(also, scope));
     }
 
     fn related_change(&mut self, also: &'a RelatedChange, scope: &UseScope<'a>) {
@@ -203,182 +193,5 @@ impl<'a> ValueUses<'a> {
             // Liveness rules are checked without the reduction, and rules about coverage read no value.
             RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
         }
-    }
-
-    fn copy_fields(&mut self, record: &ValueShape, fields: &'a [ValueExpr], scope: &UseScope<'a>) {
-        fields.iter().enumerate().for_each(|(index, field)| self.copy(record.field(index), field, scope));
-    }
-
-    /// Records that a value is written to these places.
-    fn copy(&mut self, target: &ValueShape, source: &'a ValueExpr, scope: &UseScope<'a>) {
-        let text = || scope.quote(&scope.printer.source(source));
-        let value = match source {
-            ValueExpr::Absent => return,
-            ValueExpr::Literal(literal) => UsedValue::Constant(literal.into()),
-            ValueExpr::Path(path) => UsedValue::At(self.path(path, scope)),
-            ValueExpr::Number(number) => self.value(number, scope),
-            ValueExpr::Record(_, fields) => return self.copy_fields(target, fields, scope),
-            ValueExpr::List(list, edits) => {
-                for (edit, element) in edits {
-                    match (target, edit) {
-                        (ValueShape::List(elements), ListEdit::Append | ListEdit::Remove)
-                        | (ValueShape::Set(elements), ListEdit::Insert | ListEdit::Remove) => {
-                            self.copy(elements, element, scope);
-                        }
-                        _ => {
-                            self.sorts.fix(target, &text);
-                            self.copy(&ValueShape::Fixed, element, scope);
-                        }
-                    }
-                }
-                return self.copy(target, list, scope);
-            }
-        };
-        self.equate(&UsedValue::At(target.clone()), &value, &text);
-    }
-
-    /// Records that a renaming must treat two values alike. Equating a value with [`COMPUTED`] fixes its sorts.
-    fn equate(&mut self, left: &UsedValue, right: &UsedValue, text: &dyn Fn() -> String) {
-        match (left, right) {
-            (UsedValue::At(left), UsedValue::At(right)) => self.sorts.join(left, right, text),
-            (UsedValue::At(shape), UsedValue::Constant(value)) | (UsedValue::Constant(value), UsedValue::At(shape)) => {
-                self.sorts.pin(shape, value, text);
-            }
-            (UsedValue::Constant(_), UsedValue::Constant(_)) => {}
-        }
-    }
-
-    fn condition(&mut self, condition: &'a Expr, scope: &UseScope<'a>) {
-        let value = self.value(condition, scope);
-        self.equate(&value, &COMPUTED, &|| scope.quote_expr(condition));
-    }
-
-    /// Records the uses within an expression, and returns its value.
-    fn value(&mut self, expr: &'a Expr, scope: &UseScope<'a>) -> UsedValue {
-        let text = || scope.quote_expr(expr);
-
-        match expr {
-            Expr::Literal(literal) => return UsedValue::Constant(literal.into()),
-            Expr::Path(path) => return UsedValue::At(self.path(path, scope)),
-            Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
-                let left = self.value(left, scope);
-                let right = self.value(right, scope);
-                self.equate(&left, &right, &text);
-            }
-            Expr::Compare(_, left, right) | Expr::Arithmetic(_, left, right) | Expr::Implies(left, right) => {
-                self.fix_operands(&[left, right], scope, &text);
-            }
-            Expr::Convert(_, inner) | Expr::Not(inner) => self.fix_operands(&[inner], scope, &text),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.condition(part, scope)),
-            // These tests are harmless, but their paths may look up a row by a key.
-            Expr::Is(path, _) => drop(self.path(path, scope)),
-            Expr::In(root, _) | Expr::Exists(root, _) => drop(self.row(root, scope)),
-            Expr::Gone => {}
-            Expr::Quantified { entity, body, all: _ } => self.condition(body, &scope.bind(*entity)),
-            Expr::Count(rows) => self.condition(&rows.condition, &scope.bind(rows.entity)),
-            Expr::Unique(path, rows) | Expr::Sum(path, rows) => {
-                let inner = scope.bind(rows.entity);
-                self.condition(&rows.condition, &inner);
-                let values = self.path(path, &inner);
-                if Aggregate::is_number(expr) {
-                    self.sorts.fix(&values, &text);
-                }
-            }
-            Expr::Elements(elements) => {
-                let inner =
-                    UseScope { enclosing: scope.enclosing.or(Some((expr, scope.bound.len()))), ..scope.clone() };
-                self.elements(elements, inner, &text);
-            }
-            Expr::Time(time) => self.fix_operands(&time.operands().collect::<Vec<_>>(), scope, &text),
-            Expr::Record(..) => self.unknown = Some(text()),
-        }
-
-        COMPUTED
-    }
-
-    /// Records that an operation may tell any two values of its operands apart.
-    fn fix_operands(&mut self, operands: &[&'a Expr], scope: &UseScope<'a>, text: &dyn Fn() -> String) {
-        for operand in operands {
-            let value = self.value(operand, scope);
-            self.equate(&value, &COMPUTED, text);
-        }
-    }
-
-    fn elements(&mut self, elements: &'a Elements, mut scope: UseScope<'a>, text: &dyn Fn() -> String) {
-        let Elements { query, list, condition } = elements;
-        let list = self.path(list, &scope);
-        scope.elements.push(match &list {
-            ValueShape::List(element) | ValueShape::Set(element) => (**element).clone(),
-            ValueShape::Fixed | ValueShape::Scalar(_) | ValueShape::Record(_) => ValueShape::Fixed,
-        });
-        self.condition(condition, &scope);
-        match (query, &list) {
-            (ListQuery::All | ListQuery::Some | ListQuery::Count, ValueShape::List(_) | ValueShape::Set(_))
-            | (ListQuery::First, ValueShape::List(_)) => {}
-            (ListQuery::Sum(summand), _) => {
-                let summand = self.path(summand, &scope);
-                self.sorts.fix(&summand, text);
-            }
-            // The first element of a set is its smallest, and texts differ in their lengths.
-            _ => self.sorts.fix(&list, text),
-        }
-    }
-
-    /// Returns the places of a path's value. The result is [`ValueShape::Fixed`] only if no renaming changes the value
-    /// that the path reads.
-    fn path(&mut self, path: &'a Path, scope: &UseScope<'a>) -> ValueShape {
-        let mut shape = self.row(&path.root, scope);
-        for step in &path.steps {
-            shape = match *step {
-                Step::Slot(Slot::State) => ValueShape::Fixed,
-                Step::Slot(Slot::Key) => shape.row_key().clone(),
-                Step::Slot(Slot::Field(field)) => shape.row_field(field.0).clone(),
-                Step::Input(index) | Step::Field(index) => shape.field(index).clone(),
-                Step::Element => shape,
-            };
-        }
-        shape
-    }
-
-    /// Returns the places of the row, the inputs or the element at which a path starts.
-    fn row(&mut self, root: &'a Root, scope: &UseScope<'a>) -> ValueShape {
-        let shape = match root {
-            Root::Input => scope.command.map(|command| &self.inputs[command.0]),
-            Root::Row | Root::Before | Root::After | Root::Basis => scope.entity.map(|entity| &self.rows[entity.0]),
-            Root::Bound(depth) => scope.bound.get(*depth).map(|entity| &self.rows[entity.0]),
-            Root::Element(depth) => scope.elements.get(*depth),
-            Root::Other(lookup) => {
-                self.lookup(lookup, scope);
-                Some(&self.rows[lookup.entity.0])
-            }
-            Root::Key(entity, key) => {
-                self.copy_key(&self.key(*entity), key, scope);
-                Some(&self.rows[entity.0])
-            }
-        };
-        shape.cloned().unwrap_or_else(|| {
-            self.unknown = Some(scope.quote(&scope.printer.root(root)));
-            ValueShape::Fixed
-        })
-    }
-
-    /// Relates a key that is not read as a whole, or a field of it, to the places of the keys of its entity.
-    fn copy_key(&mut self, target: &ValueShape, key: &'a Expr, scope: &UseScope<'a>) {
-        let Expr::Record(_, fields) = key else {
-            let value = self.value(key, scope);
-            return self.equate(&UsedValue::At(target.clone()), &value, &|| scope.quote_expr(key));
-        };
-
-        for (index, field) in fields.iter().enumerate() {
-            if let Some(field) = field {
-                self.copy_key(target.field(index), field, scope);
-            }
-        }
-    }
-
-    fn lookup(&mut self, lookup: &'a Lookup, scope: &UseScope<'a>) {
-        let Lookup { entity, key } = lookup;
-        let value = self.path(key, scope);
-        self.sorts.join(&self.key(*entity), &value, &|| scope.quote(&scope.printer.path(key)));
     }
 }

@@ -12,10 +12,10 @@
 //! not. Neither is a command that names both seats.
 
 use super::ContentImages;
-use crate::search::related_rows::execute::Transition;
 use crate::search::related_rows::symmetry::atoms::Atom;
 use crate::search::related_rows::symmetry::labelling::CanonicalImage;
 use crate::search::related_rows::symmetry::renamings::Renamings;
+use crate::search::related_rows::transitions::Transition;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::CommandId;
 
@@ -35,6 +35,6 @@ impl ContentImages<'_> {
 pub(super) fn atoms_in_input(renamings: &Renamings, command: CommandId, input: &Input) -> Vec<Atom> {
     let input = Value::Record(input.0.as_slice().into());
     let mut atoms = Vec::new();
-    renamings.inputs[command.0].visit(&input, 0, &mut |sort, value, _| atoms.extend(renamings.atom(sort, value)));
+    renamings.inputs[command.0].visit_scalars(&input, |sort, value| atoms.extend(renamings.atom(sort, value)));
     atoms
 }

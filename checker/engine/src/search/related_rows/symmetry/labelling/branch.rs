@@ -59,7 +59,8 @@ impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
 
         for (index, atom) in atoms.iter().enumerate().skip(1) {
             // The children of one orbit have the same least image (2), so the first stands for all.
-            if atoms[..index].iter().any(|earlier| orbits.are_united(*earlier, *atom)) {
+            let has_earlier_of_orbit = atoms[..index].iter().any(|earlier| orbits.are_united(*earlier, *atom));
+            if has_earlier_of_orbit {
                 continue;
             }
 

@@ -127,6 +127,7 @@ impl AtomCells {
             let positions = self.positions(whole);
             self.atom_at[positions].sort_unstable_by_key(|atom| hash(*atom));
 
+            // `part` is the new cell that is being filled. It gets its size when the next one begins.
             let mut part = whole;
             for position in start + 1..end {
                 let atom = self.atom_at[usize::from(position)];

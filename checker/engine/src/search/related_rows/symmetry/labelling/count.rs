@@ -35,21 +35,27 @@ impl AutomorphismCount {
     pub(super) fn class_size(&self, blocks: &[Range<usize>]) -> u128 {
         let largest_block = blocks.iter().map(Range::len).max().unwrap_or(0);
         let mut exponents = vec![0i32; largest_block + 1];
-        blocks.iter().flat_map(|block| 1..=block.len()).for_each(|factor| exponents[factor] += 1);
+        let factors_of_renamings = blocks.iter().flat_map(|block| 1..=block.len());
+        factors_of_renamings.for_each(|factor| exponents[factor] += 1);
         self.factors.iter().for_each(|factor| exponents[usize::from(*factor)] -= 1);
-
-        // From the top, each composite number passes its exponent on to two factors, until only primes have one.
-        let mut size = 1u128;
-        for number in (2..exponents.len()).rev() {
-            let exponent = exponents[number];
-            if let Some(divisor) = (2..=number.isqrt()).find(|divisor| number.is_multiple_of(*divisor)) {
-                exponents[divisor] += exponent;
-                exponents[number / divisor] += exponent;
-            } else {
-                let exponent = u32::try_from(exponent).expect("the order of a subgroup divides that of its group");
-                size = size.saturating_mul((number as u128).saturating_pow(exponent));
-            }
-        }
-        size
+        product_of_powers(exponents)
     }
+}
+
+/// Multiplies each index to the power of its element. Exponents may be negative, but the product is an integer.
+#[inline]
+fn product_of_powers(mut exponents: Vec<i32>) -> u128 {
+    // From the top, each composite number passes its exponent on to two factors, until only primes have one.
+    let mut product = 1u128;
+    for number in (2..exponents.len()).rev() {
+        let exponent = exponents[number];
+        if let Some(divisor) = (2..=number.isqrt()).find(|divisor| number.is_multiple_of(*divisor)) {
+            exponents[divisor] += exponent;
+            exponents[number / divisor] += exponent;
+        } else {
+            let exponent = u32::try_from(exponent).expect("the order of a subgroup divides that of its group");
+            product = product.saturating_mul((number as u128).saturating_pow(exponent));
+        }
+    }
+    product
 }

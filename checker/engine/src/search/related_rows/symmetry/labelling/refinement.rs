@@ -15,6 +15,14 @@
 use super::ContentSignature;
 use super::cells::{AtomCells, CellId};
 
+/// The state of a node after refinement.
+pub(super) enum Refined {
+    /// This is the first cell with a linked atom. The search has to try each of its atoms.
+    Linked(CellId),
+    /// No content has two open atoms.
+    Unlinked,
+}
+
 /// The refinement for all nodes in the search tree of one world.
 pub(super) struct CellRefiner<'a> {
     signatures: Vec<&'a ContentSignature>,
@@ -34,52 +42,67 @@ impl<'a> CellRefiner<'a> {
         self.rounds
     }
 
-    /// Refines the cells until none splits, and returns the first cell with a linked atom. `None` guarantees that no
-    /// content has two open atoms.
+    /// Refines the cells until none splits.
     #[inline]
-    pub(super) fn refine(&mut self, cells: &mut AtomCells) -> Option<CellId> {
+    pub(super) fn refine(&mut self, cells: &mut AtomCells) -> Refined {
         loop {
             self.rounds += 1;
             let first_linked = self.hash_atoms(cells);
             let has_split = cells.split(&self.hashes);
-            // Without a link, no hash depends on another open atom, so a further round would split nothing.
-            if first_linked.is_none() || !has_split {
-                return first_linked;
+            match first_linked {
+                // Without a link, no hash depends on another open atom, so a further round would split nothing.
+                None => return Refined::Unlinked,
+                Some(cell) if !has_split => return Refined::Linked(cell),
+                Some(_) => {}
             }
         }
     }
 
-    /// Computes the hash of each open atom, and returns the first cell with a linked atom.
+    /// Computes the hash of each open atom, and returns the first cell with a linked atom. Hashes are added up, because
+    /// the order of contents and of their atoms depends on names.
     #[inline]
     fn hash_atoms(&mut self, cells: &AtomCells) -> Option<CellId> {
         self.hashes.fill(0);
         let mut first_linked = CellId::BEYOND_ALL;
-        for ContentSignature { rest, atoms } in &self.signatures {
-            // Hashes are added up, because the order of contents and of their atoms depends on names.
-            let mut content_hash = *rest;
-            let mut open_atoms = 0;
-            let mut first_open = CellId::BEYOND_ALL;
-            for (atom, roles) in atoms {
-                let cell = cells.cell_of(*atom);
-                content_hash = content_hash.wrapping_add(mix(*roles, cell.number()));
-                if cells.is_open(cell) {
-                    open_atoms += 1;
-                    first_open = first_open.min(cell);
-                }
-            }
-            if open_atoms == 0 {
+        for signature in &self.signatures {
+            let content = ContentInCells::new(signature, cells);
+            if content.open_atoms == 0 {
                 continue;
             }
 
-            for (atom, roles) in atoms {
+            for (atom, roles) in &signature.atoms {
                 let hash = &mut self.hashes[atom.index()];
-                *hash = hash.wrapping_add(mix(*roles, content_hash));
+                *hash = hash.wrapping_add(mix(*roles, content.hash));
             }
-            if open_atoms > 1 {
-                first_linked = first_linked.min(first_open);
+            if content.open_atoms > 1 {
+                first_linked = first_linked.min(content.first_open);
             }
         }
         if first_linked == CellId::BEYOND_ALL { None } else { Some(first_linked) }
+    }
+}
+
+/// A content in which each atom is replaced by its cell.
+struct ContentInCells {
+    hash: u64,
+    open_atoms: u32,
+    /// The first cell of an open atom, or [`CellId::BEYOND_ALL`].
+    first_open: CellId,
+}
+
+impl ContentInCells {
+    #[inline]
+    fn new(signature: &ContentSignature, cells: &AtomCells) -> Self {
+        let mut content = Self { hash: signature.rest, open_atoms: 0, first_open: CellId::BEYOND_ALL };
+        for (atom, roles) in &signature.atoms {
+            let cell = cells.cell_of(*atom);
+            content.hash = content.hash.wrapping_add(mix(*roles, cell.number()));
+            if cells.is_open(cell) {
+                content.open_atoms += 1;
+                content.first_open = content.first_open.min(cell);
+            }
+        }
+        content
     }
 }
 

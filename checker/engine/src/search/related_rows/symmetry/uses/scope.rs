@@ -9,16 +9,22 @@ use crate::search::related_rows::symmetry::shapes::ValueShape;
 use selvedge_spec::ir::{CommandId, EntityId, Expr};
 use selvedge_spec::print::Printer;
 
+/// The outermost expression over the elements of a list around a scope, such as `all e in self.items: e < 3`. The
+/// printer can name `e` only as a part of that expression, so the whole is quoted in place of `e < 3`.
+#[derive(Clone, Copy)]
+pub(super) struct OverElements<'a> {
+    expr: &'a Expr,
+    /// The number of rows that are bound outside of it.
+    bound_rows: usize,
+}
+
 /// The meaning of the names with which a path can begin, and the means to quote an expression.
 #[derive(Clone)]
 pub(super) struct UseScope<'a> {
     /// The name of the command, the view or the rule.
     pub(super) item: &'a str,
     pub(super) printer: Printer<'a>,
-    /// Within an expression over the elements of a list, such as `all e in self.items: e < 3`: the outermost such
-    /// expression, and the length that `bound` had there. The printer can name `e` only as a part of that expression,
-    /// so the whole is quoted in place of `e < 3`.
-    pub(super) enclosing: Option<(&'a Expr, usize)>,
+    pub(super) enclosing: Option<OverElements<'a>>,
     /// The entity of the row that `self`, `before`, `after` and `basis` name.
     pub(super) entity: Option<EntityId>,
     /// The command whose inputs are in scope.
@@ -29,7 +35,13 @@ pub(super) struct UseScope<'a> {
     pub(super) elements: Vec<ValueShape>,
 }
 
-impl UseScope<'_> {
+impl<'a> UseScope<'a> {
+    /// Returns the scope within an expression over the elements of a list.
+    pub(super) fn within(&self, expr: &'a Expr) -> Self {
+        let outermost = self.enclosing.unwrap_or(OverElements { expr, bound_rows: self.bound.len() });
+        Self { enclosing: Some(outermost), ..self.clone() }
+    }
+
     /// Returns the scope within a quantifier over the rows of an entity.
     pub(super) fn bind(&self, entity: EntityId) -> Self {
         let bound = [&self.bound[..], &[entity]].concat();
@@ -44,7 +56,7 @@ impl UseScope<'_> {
     /// Quotes an expression of this scope, or the `enclosing` one if there is one.
     pub(super) fn quote_expr(&self, expr: &Expr) -> String {
         match self.enclosing {
-            Some((enclosing, depth)) => self.quote(&self.print_with_rows(enclosing, &self.bound[..depth])),
+            Some(outer) => self.quote(&self.print_with_rows(outer.expr, &self.bound[..outer.bound_rows])),
             None => self.quote(&self.print_with_rows(expr, &self.bound)),
         }
     }
