@@ -90,7 +90,8 @@ impl EntityReads {
 
 /// Returns an entity that no command creates and on which a rule depends. A built-in rule (`None`) depends on all.
 ///
-/// Such an entity has only the first rows of one bound, so a proof that depends on it says nothing about another number.
+/// Such an entity has only the first rows of one bound, so a proof that depends on it says nothing about another
+/// number.
 pub(crate) fn fixed_entity(system: &System, rule: Option<&Rule>) -> Option<EntityId> {
     let mut reads = EntityReads::default();
     match rule.map(|rule| &rule.body) {

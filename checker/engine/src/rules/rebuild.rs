@@ -1,5 +1,5 @@
-//! The built-in rule `events_rebuild_rows`: a row's events suffice to compute its new content, in the columns that views
-//! show. The first event describes the change, and a consumer must not mistake a later one for another change.
+//! The built-in rule `events_rebuild_rows`: a row's events suffice to compute its new content, in the columns that
+//! views show. The first event describes the change, and a consumer must not mistake a later one for another change.
 //!
 //! For example, an outcome stores its input `amount` in a field that a view shows. If its event does not carry the
 //! amount, a consumer of the events cannot keep that view, and the rule is violated.

@@ -30,13 +30,18 @@ type ErasedRow = Arc<dyn ErasedWorld>;
 pub(super) struct KnownRows {
     /// Both forms of each row, found by the hash of the typed one.
     decoded: HashTable<(ErasedRow, DecodedRow)>,
-    /// For each entity, the typed form of each row. The list is empty until [`KnownRows::learn`] is called.
+    /// For each entity, the typed form of each row.
     typed: Vec<Map<Arc<Row>, ErasedRow>>,
 }
 
 impl KnownRows {
     fn find<R: TypedRow>(&self, row: &R) -> Option<&DecodedRow> {
         self.decoded.find(hash(row), |(typed, _)| typed.as_ref().equals(row)).map(|(_, decoded)| decoded)
+    }
+
+    /// Returns true once [`KnownRows::learn`] has given each entity its map.
+    fn has_learnt_a_store(&self) -> bool {
+        !self.typed.is_empty()
     }
 
     /// Returns the typed form of a row, if it is known.
@@ -47,7 +52,7 @@ impl KnownRows {
     /// Reads the rows and views of a store; `None` if it has an unknown row, or if no macro generated it.
     pub(super) fn observe(&self, system: &System, store: &impl Store) -> Option<Observed> {
         // The first check of the wire format also covers the names of the views, even if there are no rows.
-        if self.typed.is_empty() {
+        if !self.has_learnt_a_store() {
             return None;
         }
         let observed = Observed { rows: World::empty(system), views: vec![Vec::new(); system.views.len()] };
@@ -83,7 +88,7 @@ impl RowVisitor for RowReader<'_> {
                 rows.put_shared(*entity, Arc::clone(row));
             }
             Some(DecodedRow::Shown(view, row)) => views[*view].push(row.clone()),
-            _ => self.observed = None,
+            Some(DecodedRow::Stored(..)) | None => self.observed = None,
         }
     }
 }

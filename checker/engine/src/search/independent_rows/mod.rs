@@ -60,8 +60,8 @@ impl Exact {
             .explore()
     }
 
-    /// Searches again, to the depth of the nearest violation. Each row has stopped at its own violation, so at different
-    /// depths, but paths are the shortest only if all stop at the same depth.
+    /// Searches again, to the depth of the nearest violation. Each row has stopped at its own violation, so at
+    /// different depths, but paths are the shortest only if all stop at the same depth.
     fn search_to_violation(task: &Task, depth: u32) -> Result<Explored, String> {
         let limits = Limits { depth: Some(depth), fail_fast: false, ..task.limits };
         let mut explored = Self::search(&Task { limits, ..task.clone() })?;
@@ -124,7 +124,8 @@ impl ProductSearch<'_> {
     }
 }
 
-/// Computes the number of combinations at each depth. The depth of a combination is the sum of its local worlds' depths.
+/// Computes the number of combinations at each depth. The depth of a combination is the sum of its local worlds'
+/// depths.
 ///
 /// For example, two rows with 1 world at the depth 0 and 2 at the depth 1 give `[1, 4, 4]`.
 fn count_levels(rows: &[RowStateSpace]) -> Vec<u64> {

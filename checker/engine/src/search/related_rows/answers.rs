@@ -7,9 +7,9 @@
 //! A query's *term* is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world, and
 //! asks for the answer to that *value*. Only a new value of the key creates an answer.
 //!
-//! The key determines the interpreter's answer. Code under check could depend on more, so [`Retests`] executes it again.
-//! After any error the table is inconsistent and must be dropped. Queries and answers are only appended, because the
-//! leaves of the diagrams keep their indices.
+//! The key determines the interpreter's answer. Code under check could depend on more, so [`Retests`] executes it
+//! again. After any error the table is inconsistent and must be dropped. Queries and answers are only appended, because
+//! the leaves of the diagrams keep their indices.
 //!
 //! For example, a query has one probe, and worlds come in this order:
 //!
@@ -17,7 +17,7 @@
 //! key   probe   consequence
 //! k1    p1      executed with the interpreter in lock-step: a new answer
 //! k1    p2      the code is executed again, and must repeat that answer
-//! k1    p1      the answer is only looked up
+//! k1    p1      the answer is looked up; the caller may still ask for `execute_again`
 //! ```
 
 mod retesting;

@@ -18,8 +18,8 @@ use crate::task::Task;
 use selvedge_spec::ir::{Effect, EntityId, Lookup, RelatedChange, Root, Step, Target};
 use std::collections::BTreeSet;
 
-/// The largest number of times that a search begins, to learn the keys that commands compute. Each beginning derives all
-/// terms anew, and a counter that names rows would bring only one key each time.
+/// The largest number of times that a search begins, to learn the keys that commands compute. Each beginning derives
+/// all terms anew, and a counter that names rows would bring only one key each time.
 const MAX_ATTEMPTS: usize = 64;
 
 /// An attempt that has visited all worlds, or has met a limit.

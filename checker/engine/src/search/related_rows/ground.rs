@@ -16,11 +16,13 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+mod paths;
+
 use crate::search::related_rows::identities::{Identities, Identity};
-use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm, Terms, narrow};
+use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm, Terms};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{
-    CommandId, Comparison, Elements, EntityId, Expr, ListQuery, Lookup, Path, Root, Rows, Slot, Step, System, ValueExpr,
+    CommandId, Comparison, Elements, EntityId, Expr, ListQuery, Path, Rows, Slot, System, ValueExpr,
 };
 
 /// A row that a step may change.
@@ -107,50 +109,72 @@ impl<'a> Grounder<'a> {
 
     /// Grounds a condition or an operand.
     pub(super) fn expr(&mut self, expr: &Expr) -> GroundTerm {
-        let (operator, operands) = match expr {
-            Expr::Literal(literal) => return self.terms.value(Some(literal.into())),
-            Expr::Path(path) => return self.present(path),
-            Expr::Convert(_, inner) => return self.expr(inner),
-            Expr::Elements(elements) => return self.over_elements(elements),
+        match expr {
+            Expr::Literal(literal) => self.terms.value(Some(literal.into())),
+            Expr::Path(path) => self.present(path),
+            Expr::Convert(_, inner) => self.expr(inner),
             // `Gone` can be true only for the basis of a command in flight. Where there can be one, `step_rules` does
             // not ground the rule, but takes the whole world as the key.
-            Expr::Gone => return GroundTerm::FALSE,
+            Expr::Gone => GroundTerm::FALSE,
             Expr::Time(_) => unreachable!("this search gets no declaration with time"),
-            Expr::Is(path, true) => (GroundOp::IsSome, vec![self.path(path)]),
-            Expr::Is(path, false) => (GroundOp::Not, vec![self.expr(&Expr::Is(path.clone(), true))]),
-            Expr::Exists(root, true) => return self.exists(root),
-            Expr::Exists(root, false) => (GroundOp::Not, vec![self.exists(root)]),
+            Expr::Is(path, wants_some) => {
+                let value = self.path(path);
+                let is_some = self.terms.apply(GroundOp::IsSome, &[value]);
+                if *wants_some { is_some } else { self.not(is_some) }
+            }
+            Expr::Exists(root, wants_row) => {
+                let exists = self.exists(root);
+                if *wants_row { exists } else { self.not(exists) }
+            }
             Expr::In(root, states) => {
                 let state = self.column(root, Slot::State);
-                let tests = states.iter().map(|wanted| self.equals(state, Value::Variant(wanted.0)));
-                (GroundOp::Any, tests.collect())
+                let tests: Vec<_> = states.iter().map(|wanted| self.equals(state, Value::Variant(wanted.0))).collect();
+                self.terms.apply(GroundOp::Any, &tests)
             }
-            Expr::Compare(how, left, right) => (GroundOp::Compare(*how), vec![self.expr(left), self.expr(right)]),
-            Expr::Arithmetic(how, left, right) => (GroundOp::Arithmetic(*how), vec![self.expr(left), self.expr(right)]),
+            Expr::Compare(how, left, right) => self.binary(GroundOp::Compare(*how), left, right),
+            Expr::Arithmetic(how, left, right) => self.binary(GroundOp::Arithmetic(*how), left, right),
             Expr::Record(_, fields) => {
-                let fields =
-                    fields.iter().map(|field| field.as_ref().map_or(GroundTerm::ABSENT, |field| self.expr(field)));
-                (GroundOp::Record, fields.collect())
+                let ground = |field: &Option<Expr>| field.as_ref().map_or(GroundTerm::ABSENT, |field| self.expr(field));
+                let fields: Vec<_> = fields.iter().map(ground).collect();
+                self.terms.apply(GroundOp::Record, &fields)
             }
-            Expr::Not(inner) => (GroundOp::Not, vec![self.expr(inner)]),
-            Expr::All(parts) => (GroundOp::All, parts.iter().map(|part| self.expr(part)).collect()),
-            Expr::Any(parts) => (GroundOp::Any, parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::Not(inner) => {
+                let inner = self.expr(inner);
+                self.not(inner)
+            }
+            Expr::All(parts) => self.junction(GroundOp::All, parts),
+            Expr::Any(parts) => self.junction(GroundOp::Any, parts),
             Expr::Implies(premise, conclusion) => {
                 let premise = self.expr(premise);
-                (GroundOp::Any, vec![self.terms.apply(GroundOp::Not, &[premise]), self.expr(conclusion)])
+                let operands = [self.not(premise), self.expr(conclusion)];
+                self.terms.apply(GroundOp::Any, &operands)
             }
             Expr::Quantified { all, entity, body } => {
+                let without_row = GroundTerm::truth(*all);
                 let operands = self.each_row(*entity, |this, _, exists| {
                     let body = this.expr(body);
-                    this.branch(exists, body, GroundTerm::truth(*all))
+                    this.branch(exists, body, without_row)
                 });
-                (if *all { GroundOp::All } else { GroundOp::Any }, operands)
+                self.terms.apply(if *all { GroundOp::All } else { GroundOp::Any }, &operands)
             }
-            Expr::Count(rows) => (GroundOp::Sum, self.selected(rows, |this| this.terms.number(1))),
-            Expr::Sum(path, rows) => (GroundOp::Sum, self.selected(rows, |this| this.present(path))),
-            Expr::Unique(path, rows) => (GroundOp::Unique, self.selected(rows, |this| this.present(path))),
-        };
+            Expr::Count(rows) => self.over_rows(GroundOp::Sum, rows, |this| this.terms.number(1)),
+            Expr::Sum(path, rows) => self.over_rows(GroundOp::Sum, rows, |this| this.present(path)),
+            Expr::Unique(path, rows) => self.over_rows(GroundOp::Unique, rows, |this| this.present(path)),
+            Expr::Elements(elements) => self.over_elements(elements),
+        }
+    }
 
+    fn not(&mut self, condition: GroundTerm) -> GroundTerm {
+        self.terms.apply(GroundOp::Not, &[condition])
+    }
+
+    fn binary(&mut self, operator: GroundOp, left: &Expr, right: &Expr) -> GroundTerm {
+        let operands = [self.expr(left), self.expr(right)];
+        self.terms.apply(operator, &operands)
+    }
+
+    fn junction(&mut self, operator: GroundOp, parts: &[Expr]) -> GroundTerm {
+        let operands: Vec<_> = parts.iter().map(|part| self.expr(part)).collect();
         self.terms.apply(operator, &operands)
     }
 
@@ -228,146 +252,15 @@ impl<'a> Grounder<'a> {
         results
     }
 
-    /// Grounds a value for each identity. It is absent unless the row exists and satisfies the condition.
-    /// [`GroundOp::Sum`] and [`GroundOp::Unique`] skip an absent operand.
-    fn selected(&mut self, rows: &Rows, value: impl Fn(&mut Self) -> GroundTerm) -> Vec<GroundTerm> {
-        self.each_row(rows.entity, |this, _, exists| {
+    /// Applies [`GroundOp::Sum`] or [`GroundOp::Unique`] to a value for each identity. Both skip an absent operand, so
+    /// the value is absent unless the row exists and satisfies the condition.
+    fn over_rows(&mut self, operator: GroundOp, rows: &Rows, value: impl Fn(&mut Self) -> GroundTerm) -> GroundTerm {
+        let operands = self.each_row(rows.entity, |this, _, exists| {
             let condition = this.expr(&rows.condition);
             let value = value(this);
             let selected = this.branch(condition, value, GroundTerm::ABSENT);
             this.branch(exists, selected, GroundTerm::ABSENT)
-        })
-    }
-
-    /// Grounds a path whose value must be present.
-    pub(super) fn present(&mut self, path: &Path) -> GroundTerm {
-        let value = self.path(path);
-        // `Present` can fail, which blocks simplifications. So it is left out in the common cases in which the value is
-        // never absent. In any other such case, as for a required field of `self`, it is redundant but correct.
-        let is_never_absent = match (&path.root, path.steps.as_slice()) {
-            (Root::Bound(depth), [Step::Slot(Slot::Field(field))]) => {
-                let entity = self.system.entity(self.identities.entity(self.bound[*depth]));
-                !entity.field(*field).optional
-            }
-            (_, [Step::Slot(Slot::Key | Slot::State)]) => true,
-            _ => false,
-        };
-        if is_never_absent { value } else { self.terms.apply(GroundOp::Present, &[value]) }
-    }
-
-    /// Grounds a path whose value may be absent. Its first step reads a value from the root, and each further step
-    /// reads a field of the record so far.
-    fn path(&mut self, path: &Path) -> GroundTerm {
-        let mut value = GroundTerm::ERROR;
-        for step in &path.steps {
-            value = match step {
-                // `input.address`
-                Step::Input(index) => {
-                    self.input.map_or(GroundTerm::ERROR, |input| self.terms.value(input.0[*index].clone()))
-                }
-                // `self.address`
-                Step::Slot(slot) => self.slot(&path.root, *slot),
-                // `item`, in a condition on the elements of a list
-                Step::Element => self.element(&path.root),
-                // `.city`, after any of these
-                Step::Field(index) => self.terms.apply(GroundOp::Field(*index), &[value]),
-            };
-        }
-        value
-    }
-
-    /// Grounds the element of a list that a root names. The term fails for any other root.
-    fn element(&mut self, root: &Root) -> GroundTerm {
-        let Root::Element(depth) = root else { return GroundTerm::ERROR };
-        self.terms.apply(GroundOp::Element(narrow(*depth)), &[])
-    }
-
-    /// Grounds the key, the state or a field of the row that a root names. The term fails if there is no such row.
-    fn slot(&mut self, root: &Root, slot: Slot) -> GroundTerm {
-        match (root, slot) {
-            // These two roots are values and no rows, so they stand for themselves: an element of a list, and the key
-            // `self.node + 1` in `Node[self.node + 1]`.
-            (Root::Element(_), _) => self.element(root),
-            (Root::Key(_, key), _) => self.expr(key),
-            // Each operand of a quantifier is about one identity, so its key is a constant.
-            (Root::Bound(depth), Slot::Key) => {
-                self.terms.value(Some(self.identities.key_value(self.bound[*depth]).clone()))
-            }
-            (_, _) => {
-                let exists = self.exists(root);
-                let column = self.column(root, slot);
-                self.branch(exists, column, GroundTerm::ERROR)
-            }
-        }
-    }
-
-    /// Grounds the condition that a root names a row. A quantifier only binds rows that exist.
-    fn exists(&mut self, root: &Root) -> GroundTerm {
-        if matches!(root, Root::Bound(_)) {
-            GroundTerm::TRUE
-        } else {
-            self.read_at(root, GroundOp::Exists, GroundTerm::FALSE)
-        }
-    }
-
-    pub(super) fn column(&mut self, root: &Root, slot: Slot) -> GroundTerm {
-        self.read_at(root, |identity| GroundOp::Column(identity, slot), GroundTerm::ABSENT)
-    }
-
-    /// Reads from the identity that a root names. The result is `missing` if it names none.
-    fn read_at(&mut self, root: &Root, operator: impl Fn(Identity) -> GroundOp, missing: GroundTerm) -> GroundTerm {
-        match (root, self.row) {
-            (Root::Bound(depth), _) => self.read_after_writes(operator(self.bound[*depth])),
-            // These roots name the row before the step, so they ignore `writes`.
-            (Root::Row | Root::Before | Root::Basis, Some(row)) => self.terms.apply(operator(row), &[]),
-            (Root::After, Some(row)) => self.read_after_writes(operator(row)),
-            (Root::Other(lookup), _) => self.read_by_key(lookup, operator, missing),
-            (Root::Row | Root::Before | Root::After | Root::Basis, None)
-            | (Root::Input | Root::Key(..) | Root::Element(_), _) => missing,
-        }
-    }
-
-    /// Reads from the identity that a lookup names: `If(key == 1, read(1), If(key == 2, read(2), missing))`.
-    fn read_by_key(
-        &mut self,
-        lookup: &Lookup,
-        operator: impl Fn(Identity) -> GroundOp,
-        missing: GroundTerm,
-    ) -> GroundTerm {
-        let (key, candidates) = self.candidates(lookup);
-        // The branches are equal, but the condition makes the term fail if the key does. Without candidates, nothing
-        // else would evaluate the key.
-        let has_key = self.terms.apply(GroundOp::IsSome, &[key]);
-        let mut result = self.branch(has_key, missing, missing);
-
-        for LookupTarget { identity, when } in candidates.into_iter().rev() {
-            let value = self.read_after_writes(operator(identity));
-            result = self.branch(when, value, result);
-        }
-        result
-    }
-
-    /// Returns the key of a lookup, and the identities that it can name.
-    pub(super) fn candidates(&mut self, lookup: &Lookup) -> (GroundTerm, Vec<LookupTarget>) {
-        let key = self.present(&lookup.key);
-        let mut candidates = Vec::new();
-        for identity in self.identities.of_entity(lookup.entity) {
-            let when = self.equals(key, self.identities.key_value(identity).clone());
-            if when != GroundTerm::FALSE {
-                candidates.push(LookupTarget { identity, when });
-            }
-        }
-        (key, candidates)
-    }
-
-    /// Reads from an identity after the changes in [`Grounder::writes`].
-    fn read_after_writes(&mut self, read: GroundOp) -> GroundTerm {
-        let mut value = self.terms.apply(read, &[]);
-        for write in &self.writes {
-            if let Some((_, written)) = write.values.iter().rfind(|(target, _)| *target == read) {
-                value = self.terms.apply(GroundOp::If, &[write.when, *written, value]);
-            }
-        }
-        value
+        });
+        self.terms.apply(operator, &operands)
     }
 }

@@ -68,6 +68,14 @@ enum RowInKey {
     OnlyState,
 }
 
+impl RowInKey {
+    /// Returns the least that an outcome needs.
+    fn needed_by(outcome: &Outcome) -> Self {
+        let is_stuttering = !outcome.changes_rows() && outcome.emissions().next().is_none();
+        if is_stuttering { Self::OnlyState } else { Self::ForThisOutcome }
+    }
+}
+
 /// An outcome of a command that addresses a certain row.
 #[derive(Clone, Copy)]
 struct AddressedOutcome {
@@ -136,13 +144,7 @@ impl<'a> Grounder<'a> {
         let mut of_answering_outcome = GroundTerm::ERROR;
         for (position, outcome) in command.outcomes.iter().enumerate().rev() {
             let guard = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
-            let row_in_key = if always_has_row {
-                RowInKey::ForAllOutcomes
-            } else if is_stuttering(outcome) {
-                RowInKey::OnlyState
-            } else {
-                RowInKey::ForThisOutcome
-            };
+            let row_in_key = if always_has_row { RowInKey::ForAllOutcomes } else { RowInKey::needed_by(outcome) };
             let addressed = AddressedOutcome { command: id, outcome: OutcomeId(position), row, row_in_key };
 
             let mut parts = self.outcome_key(settings, addressed);
@@ -235,10 +237,6 @@ impl<'a> Grounder<'a> {
         }
         values
     }
-}
-
-fn is_stuttering(outcome: &Outcome) -> bool {
-    !outcome.changes_rows() && outcome.emissions().next().is_none()
 }
 
 /// Returns false if a rule over steps is about another command or another outcome.

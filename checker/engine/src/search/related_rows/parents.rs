@@ -22,9 +22,9 @@ impl BitPlace {
     }
 }
 
-/// A list of parents. They never decrease, so the sums of a world's number and its parent's are all different, and a set
-/// of bits can hold them. Read from the lowest bit, that is a unary code: a 0 advances the parent, and a 1 assigns it
-/// to the next world.
+/// A list of parents. They never decrease, so the sums of a world's number and its parent's are all different, and a
+/// set of bits can hold them. Read from the lowest bit, that is a unary code: a 0 advances the parent, and a 1 assigns
+/// it to the next world.
 #[derive(Debug, Default)]
 pub(super) struct Parents {
     len: WorldId,

@@ -16,7 +16,7 @@
 
 use crate::search::related_rows::ground::Grounder;
 use crate::search::related_rows::terms::{Combiner, GroundOp, GroundTerm};
-use selvedge_spec::ir::{Command, Comparison, EntityId, Expr, Outcome, Path, Root, Slot, Target, ValueExpr};
+use selvedge_spec::ir::{Command, Comparison, Elements, EntityId, Expr, Outcome, Path, Root, Slot, Target, ValueExpr};
 
 impl Grounder<'_> {
     /// Returns the probes of a command with this key: for each guard that is evaluated, for the effects of the outcome
@@ -40,13 +40,8 @@ impl Grounder<'_> {
 
             let of_effects = self.operands_of_effects(outcome, key);
             let is_answering = self.branch(is_reached, holds, GroundTerm::FALSE);
-            for (when, operands) in [(is_reached, of_guard), (is_answering, of_effects)] {
-                // The first element alone, the state or the key, distinguishes no more worlds than the key.
-                if operands.len() > 1 {
-                    let operands = self.tuple(&operands);
-                    probes.push(self.branch(when, operands, GroundTerm::ABSENT));
-                }
-            }
+            probes.extend(self.conditional_probe(is_reached, &of_guard));
+            probes.extend(self.conditional_probe(is_answering, &of_effects));
 
             let fails = self.terms.apply(GroundOp::Not, &[holds]);
             is_reached = self.terms.apply(GroundOp::All, &[is_reached, fails]);
@@ -55,6 +50,16 @@ impl Grounder<'_> {
         // order.
         probes.push(self.tuple(&of_order));
         probes
+    }
+
+    /// Returns a probe that has these parts where a condition holds, and is absent elsewhere. The first part is the
+    /// state or the key. Alone, it would distinguish no more worlds than the key, so there is then no probe.
+    fn conditional_probe(&mut self, when: GroundTerm, parts: &[GroundTerm]) -> Option<GroundTerm> {
+        if parts.len() <= 1 {
+            return None;
+        }
+        let parts = self.tuple(parts);
+        Some(self.branch(when, parts, GroundTerm::ABSENT))
     }
 
     /// Lists the key, the operands of the numbers that an outcome computes, and those of the conditions of `also each`.
@@ -97,11 +102,7 @@ impl Grounder<'_> {
             Expr::Quantified { entity, body, .. } => {
                 values.push(self.operands_of_rows(GroundOp::Set, *entity, body, None));
             }
-            Expr::Elements(elements) => values.push(self.each_element(Combiner::Tuple, &elements.list, |this| {
-                let mut of_element = Vec::from_iter(elements.summand().map(|path| this.present(path)));
-                this.operands(&elements.condition, &mut of_element);
-                this.tuple(&of_element)
-            })),
+            Expr::Elements(elements) => values.push(self.operands_of_elements(elements)),
             Expr::Count(rows) => {
                 values.push(self.operands_of_rows(GroundOp::Multiset, rows.entity, &rows.condition, None));
             }
@@ -109,6 +110,15 @@ impl Grounder<'_> {
                 values.push(self.operands_of_rows(GroundOp::Multiset, rows.entity, &rows.condition, Some(path)));
             }
         }
+    }
+
+    /// Collects the summand, if there is one, and the operands of the condition for each element of a list.
+    fn operands_of_elements(&mut self, elements: &Elements) -> GroundTerm {
+        self.each_element(Combiner::Tuple, &elements.list, |this| {
+            let mut values = Vec::from_iter(elements.summand().map(|path| this.present(path)));
+            this.operands(&elements.condition, &mut values);
+            this.tuple(&values)
+        })
     }
 
     /// Collects the operands of a condition, and the value of a path, for each row of an entity. `collect` is

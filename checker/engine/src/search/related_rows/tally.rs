@@ -6,7 +6,8 @@ use crate::rules::compiled::CompiledRules;
 use crate::state_graph::RuleSet;
 use crate::support::fast_map::Map;
 
-/// The contribution of some queries to the report in one world: their number of steps, and the rules that they exercise.
+/// The contribution of some queries to the report in one world: their number of steps, and the rules that they
+/// exercise.
 #[derive(Clone, Debug)]
 pub(super) struct QueryTally {
     pub(super) steps: u64,

@@ -3,8 +3,8 @@
 //! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
 //! the commands in flight to it.
 //!
-//! Terms are hash-consed, so equal terms have equal numbers. The module `simplify` builds them, and `residual` evaluates
-//! them, one identity at a time.
+//! Terms are hash-consed, so equal terms have equal numbers. The module `simplify` builds them, and `residual`
+//! evaluates them, one identity at a time.
 
 use crate::search::related_rows::identities::Identity;
 use crate::search::related_rows::projections::Columns;

@@ -1,8 +1,8 @@
 //! Chooses the inputs with which the pages of a view are read. An *input* has a value, or none, for each parameter.
 //!
-//! A view compares its parameters with columns. The inputs take their values from these columns, so that each comparison
-//! both holds and fails wherever the rows allow that. A column belongs to the view's own row, to a row that the view
-//! *looks up* by key, or to one that it *searches* with a quantifier. The last two are *related* rows.
+//! A view compares its parameters with columns. The inputs take their values from these columns, so that each
+//! comparison both holds and fails wherever the rows allow that. A column belongs to the view's own row, to a row that
+//! the view *looks up* by key, or to one that it *searches* with a quantifier. The last two are *related* rows.
 //!
 //! For example, a view selects by `owner` and an optional `colour`, and the rows are (ann, red) and (ben, blue). It is
 //! read for both owners, each with red, with blue and without a colour.
@@ -107,8 +107,8 @@ fn from_own_row(path: &Path) -> Path {
     Path { root, steps: path.steps.clone() }
 }
 
-/// The candidates from one row of the view and from its related rows. A parameter takes its first candidate, and those of
-/// the view's own row come first.
+/// The candidates from one row of the view and from its related rows. A parameter takes its first candidate, and those
+/// of the view's own row come first.
 struct CandidateValues<'a> {
     own: &'a [Candidate<'a>],
     related: Vec<Candidate<'a>>,
@@ -133,8 +133,8 @@ impl CandidateValues<'_> {
         Input(values.map(Some).collect())
     }
 
-    /// Builds the value of the parameter, or the field of one, whose path has these steps. If no candidate supplies it, a
-    /// record is built field by field, and any other type gets its simplest legal value.
+    /// Builds the value of the parameter, or the field of one, whose path has these steps. If no candidate supplies it,
+    /// a record is built field by field, and any other type gets its simplest legal value.
     fn value(&self, system: &System, ty: &Type, steps: &mut Vec<Step>) -> Value {
         let first = self.own.iter().chain(&self.related).find(|candidate| candidate.parameter.steps == *steps);
         if let Some(Candidate { value: Some(value), .. }) = first {

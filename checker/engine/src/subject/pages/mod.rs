@@ -1,8 +1,8 @@
 //! Compares the pages of views with the interpreter.
 //!
-//! A view with a *query* takes parameters, and is read page by page. It is read for each of the [`inputs`] that the rows
-//! suggest, in pages of one and of two rows. The result depends only on the rows of the entities that the view names, so
-//! each set of such rows is compared once.
+//! A view with a *query* takes parameters, and is read page by page. It is read for each of the [`inputs`] that the
+//! rows suggest, in pages of one and of two rows. The result depends only on the rows of the entities that the view
+//! names, so each set of such rows is compared once.
 
 mod inputs;
 

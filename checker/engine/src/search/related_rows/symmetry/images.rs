@@ -71,6 +71,12 @@ struct ContentImage {
     number: ContentNumber,
 }
 
+/// Iterates over the contents of a world that are not empty, each as the index of its identity and its number.
+#[inline]
+fn non_empty(world: &[ContentNumber]) -> impl Iterator<Item = (usize, ContentNumber)> {
+    world.iter().copied().enumerate().filter(|(_, number)| *number != EMPTY)
+}
+
 /// The known images of all contents.
 pub(super) struct ContentImages<'a> {
     task: &'a Task,
@@ -108,8 +114,8 @@ impl<'a> ContentImages<'a> {
     /// Returns the signatures of all contents of a world that are not empty.
     fn signatures(&self, world: &[ContentNumber]) -> Result<Vec<&ContentSignature>, LabellingGap> {
         let mut signatures = Vec::with_capacity(world.len());
-        for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
-            let content = self.cached(identity, *number).ok_or(LabellingGap::Signature)?;
+        for (identity, number) in non_empty(world) {
+            let content = self.cached(identity, number).ok_or(LabellingGap::Signature)?;
             signatures.push(&content.signature);
         }
         Ok(signatures)
@@ -119,8 +125,8 @@ impl<'a> ContentImages<'a> {
     pub(super) fn image(&self, world: &[ContentNumber], labels: &Labels) -> Option<Vec<ContentNumber>> {
         let mut image = vec![EMPTY; world.len()];
         let mut own_labels = Vec::with_capacity(8);
-        for (identity, number) in world.iter().enumerate().filter(|(_, number)| **number != EMPTY) {
-            let content = self.cached(identity, *number)?;
+        for (identity, number) in non_empty(world) {
+            let content = self.cached(identity, number)?;
             own_labels.clear();
             own_labels.extend(content.own_labels(labels));
             let renamed = content.images.get(own_labels.as_slice())?;

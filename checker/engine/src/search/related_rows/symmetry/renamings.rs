@@ -4,8 +4,8 @@
 //! is a `PlaceNumber`. A `ValueShape` gives the sort of each part of a value.
 //!
 //! A *block* is a set of values of one sort of which any two can be swapped, and these values are its *atoms*. Swaps
-//! generate all permutations, so each permutation within blocks is a symmetry: a *renaming*. For example, a block of the
-//! seats 2, 3 and 4 gives 3! = 6 renamings.
+//! generate all permutations, so each permutation within blocks is a symmetry: a *renaming*. For example, a block of
+//! the seats 2, 3 and 4 gives 3! = 6 renamings.
 //!
 //! A renaming is stored as `Labels`. The *label* of an atom is the atom that replaces it.
 

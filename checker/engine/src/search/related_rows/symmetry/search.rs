@@ -19,7 +19,8 @@ use crate::task::Task;
 use selvedge_spec::internal::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The part that symmetry reduction has had in a finished search. The `obstacles` say why it swapped fewer keys, or none.
+/// The part that symmetry reduction has had in a finished search. The `obstacles` say why it swapped fewer keys, or
+/// none.
 pub(in crate::search::related_rows) enum SymmetryResult {
     Reduced {
         /// The path to each finding. The search stores a representative in place of the world that a step has reached,

@@ -1,7 +1,8 @@
 //! The *shape* of a value: the places within it, with records and lists taken apart.
 //!
-//! A *place* is a key, a field or an input whose values a renaming may swap. For example, a row of `Booking` with a key,
-//! a field `seats: List<Int>` and a field `is_paid: Bool` has the shape `Record[Scalar(0), List(Scalar(2)), Fixed]`.
+//! A *place* is a key, a field or an input whose values a renaming may swap. For example, a row of `Booking` with a
+//! key, a field `seats: List<Int>` and a field `is_paid: Bool` has the shape
+//! `Record[Scalar(0), List(Scalar(2)), Fixed]`.
 
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Row, Value};
@@ -74,8 +75,8 @@ impl ValueShape {
         self.visit(value, 0, &mut |place, scalar, _| visit(place, scalar));
     }
 
-    /// Calls `visit` with the place and the value of each scalar, and with its *role*: a hash of `role` and of the way to
-    /// the scalar. No renaming changes a role, because all elements of a set have the same.
+    /// Calls `visit` with the place and the value of each scalar, and with its *role*: a hash of `role` and of the way
+    /// to the scalar. No renaming changes a role, because all elements of a set have the same.
     pub(super) fn visit(&self, value: &Value, role: u64, visit: &mut impl FnMut(PlaceNumber, &Value, u64)) {
         match (self, value) {
             (Self::Scalar(place), _) => visit(*place, value, role),

@@ -16,13 +16,7 @@
 //!    so it keeps the cells. And `a` in its child has the same label as `b` in its child, so it maps `a` to `b`.
 //! 2. *The children of one orbit have the same least image.* The tree does not depend on names, so an automorphism that
 //!    maps `a` to `b` maps the leaves below one child to leaves below the other, with the same images.
-//! 3. The loop in [`Labeller::branch`] keeps three things true of the atoms that it has passed:
-//!    - `least` has the image and the count for the child of `chosen`, and none of their children has a smaller image.
-//!    - `orbits` unites only atoms of one orbit. That holds for the orbits from any child too, because an automorphism
-//!      of a child is one of the node.
-//!    - Each of them that is in the orbit of `chosen` is united with it. If such an atom is skipped, it is united with
-//!      an earlier one of that orbit. Otherwise its child shows the image of `least` by (2), and (1) unites it. When
-//!      `chosen` changes, its image is smaller than all before, so by (2) no earlier atom is in its orbit.
+//! 3. *The loop in [`Labeller::branch`] keeps the invariants of [`PassedChildren`].*
 //! 4. So in the end the atoms that are united with `chosen` are exactly its orbit. The automorphisms of its child are
 //!    those of the node that keep `chosen`. By the orbit-stabiliser theorem, the node has their number times the size
 //!    of the orbit. The counts of the other children are not needed.
@@ -45,21 +39,60 @@
 //! Otherwise it is 6 × 2 for the orbit `{a b}`. Both give 12.
 
 use super::cells::{AtomCells, CellId};
-use super::{Labeller, LabellingGap, SearchedSubtree};
-use crate::search::related_rows::symmetry::atoms::{Labels, to_byte};
+use super::orbits::AtomOrbits;
+use super::{CanonicalImage, Labeller, LabellingGap, SearchedSubtree};
+use crate::search::related_rows::symmetry::atoms::{Atom, Labels, to_byte};
 use std::cmp::Ordering;
+
+/// The result for the atoms that the loop has passed.
+///
+/// Each of them that is in the orbit of `chosen` is united with it. If such an atom is skipped, it is united with an
+/// earlier one of that orbit. Otherwise its child shows the image of `least` by (2), and (1) unites it. When `chosen`
+/// changes, its image is smaller than all before, so by (2) no earlier atom is in its orbit.
+struct PassedChildren {
+    /// An atom whose child has the least image of all passed ones.
+    chosen: Atom,
+    /// That image, with the count of automorphisms of that child.
+    least: CanonicalImage,
+    /// It unites only atoms of one orbit. That holds for the orbits from any child too, because an automorphism of a
+    /// child is one of the node.
+    orbits: AtomOrbits,
+}
+
+impl PassedChildren {
+    /// Adds the result of the search below the child of an atom.
+    #[inline]
+    fn add(&mut self, atom: Atom, child: SearchedSubtree) {
+        self.orbits.merge(&child.orbits);
+        match child.least.image.cmp(&self.least.image) {
+            Ordering::Less => {
+                self.chosen = atom;
+                self.least = child.least;
+            }
+            Ordering::Equal => self.orbits.add_automorphism(&self.least.labels, &child.least.labels),
+            Ordering::Greater => {}
+        }
+    }
+
+    /// Returns the result for the node, once all atoms of its cell are passed (4).
+    #[inline]
+    fn finish(mut self, atoms: &[Atom]) -> SearchedSubtree {
+        let orbit_size = atoms.iter().filter(|atom| self.orbits.are_united(**atom, self.chosen)).count();
+        self.least.automorphisms.multiply(to_byte(orbit_size));
+        SearchedSubtree { least: self.least, orbits: self.orbits }
+    }
+}
 
 impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
     /// Searches below a node that has a child for each atom of `cell`.
     pub(super) fn branch(&mut self, cells: &AtomCells, cell: CellId) -> Result<SearchedSubtree, LabellingGap> {
         let atoms = cells.atoms_in(cell);
-        // Until the loop ends, `least.automorphisms` counts those of the child of `chosen`.
-        let mut chosen = atoms[0];
-        let SearchedSubtree { mut least, mut orbits } = self.search(cells.child(cell, 0))?;
+        let SearchedSubtree { least, orbits } = self.search(cells.child(cell, 0))?;
+        let mut passed = PassedChildren { chosen: atoms[0], least, orbits };
 
         for (index, atom) in atoms.iter().enumerate().skip(1) {
             // The children of one orbit have the same least image (2), so the first stands for all.
-            let has_earlier_of_orbit = atoms[..index].iter().any(|earlier| orbits.are_united(*earlier, *atom));
+            let has_earlier_of_orbit = atoms[..index].iter().any(|earlier| passed.orbits.are_united(*earlier, *atom));
             if has_earlier_of_orbit {
                 continue;
             }
@@ -67,27 +100,12 @@ impl<F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'_, F> {
             // An equal image puts the atom into the orbit of `chosen` (1). One descent often shows that, and saves
             // the search.
             let labels = self.descend(cells.child(cell, index));
-            if self.image(&labels)? == least.image {
-                orbits.add_automorphism(&least.labels, &labels);
-                continue;
-            }
-
-            let child = self.search(cells.child(cell, index))?;
-            orbits.merge(&child.orbits);
-            match child.least.image.cmp(&least.image) {
-                Ordering::Less => {
-                    // The count of this child replaces the earlier one, together with the image.
-                    chosen = *atom;
-                    least = child.least;
-                }
-                Ordering::Equal => orbits.add_automorphism(&least.labels, &child.least.labels),
-                Ordering::Greater => {}
+            if self.image(&labels)? == passed.least.image {
+                passed.orbits.add_automorphism(&passed.least.labels, &labels);
+            } else {
+                passed.add(*atom, self.search(cells.child(cell, index))?);
             }
         }
-
-        // The node has as many automorphisms as the child of `chosen`, times the size of that atom's orbit (4).
-        let orbit_size = atoms.iter().filter(|atom| orbits.are_united(**atom, chosen)).count();
-        least.automorphisms.multiply(to_byte(orbit_size));
-        Ok(SearchedSubtree { least, orbits })
+        Ok(passed.finish(atoms))
     }
 }

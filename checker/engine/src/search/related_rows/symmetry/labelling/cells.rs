@@ -118,31 +118,37 @@ impl AtomCells {
 
     /// Sorts each cell by the hashes of its atoms, and splits it where they differ. Returns true if a cell has split.
     pub(super) fn split(&mut self, hash_of_atom: &[u64]) -> bool {
-        let hash = |atom: Atom| hash_of_atom[atom.index()];
         let mut has_split = false;
         let mut start = 0;
         while start < self.atom_count {
-            let whole = CellId { start };
-            let end = start + self.sizes[whole];
-            let positions = self.positions(whole);
-            self.atom_at[positions].sort_unstable_by_key(|atom| hash(*atom));
-
-            // `part` is the new cell that is being filled. It gets its size when the next one begins.
-            let mut part = whole;
-            for position in start + 1..end {
-                let atom = self.atom_at[usize::from(position)];
-                let previous = self.atom_at[usize::from(position - 1)];
-                if hash(atom) != hash(previous) {
-                    self.sizes[part] = position - part.start;
-                    part = CellId { start: position };
-                    has_split = true;
-                }
-                self.cell_of[atom.index()] = part;
-            }
-            self.sizes[part] = end - part.start;
-            start = end;
+            let cell = CellId { start };
+            start += self.sizes[cell];
+            has_split |= self.split_cell(cell, hash_of_atom);
         }
         has_split
+    }
+
+    /// Does the same for one cell. For example, `{a b c}` with the hashes 7, 2 and 7 becomes `{b} {a c}`.
+    #[inline]
+    fn split_cell(&mut self, whole: CellId, hash_of_atom: &[u64]) -> bool {
+        let hash = |atom: Atom| hash_of_atom[atom.index()];
+        let end = whole.start + self.sizes[whole];
+        let positions = self.positions(whole);
+        self.atom_at[positions].sort_unstable_by_key(|atom| hash(*atom));
+
+        // `part` is the cell that is being filled. It gets its size when the next one begins.
+        let mut part = whole;
+        for position in whole.start + 1..end {
+            let atom = self.atom_at[usize::from(position)];
+            let previous = self.atom_at[usize::from(position - 1)];
+            if hash(atom) != hash(previous) {
+                self.sizes[part] = position - part.start;
+                part = CellId { start: position };
+            }
+            self.cell_of[atom.index()] = part;
+        }
+        self.sizes[part] = end - part.start;
+        part != whole
     }
 
     /// Splits an open cell in two: first the atom with this index in [`AtomCells::atoms_in`], and then all others.
