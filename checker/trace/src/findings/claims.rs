@@ -16,7 +16,7 @@ use crate::follow::standing::{Standing, Standings};
 use crate::follow::timeline::{Timeline, Tolerance};
 use crate::follow::track::assumptions::Assumptions;
 use crate::options::TraceOptions;
-use crate::read::problems::LineProblem;
+use crate::read::flaw::Cause;
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::ir::{CommandId, Rule, RuleKind, System};
@@ -333,13 +333,13 @@ fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
     if advice.is_some_and(|advice| !advice.options.is_empty()) {
         return "no line is valid with these options".to_owned();
     }
-    match LineProblem::of(problem) {
-        LineProblem::AmbiguousDate => "no line is valid without `--date-order`".to_owned(),
-        LineProblem::MissingField(field) => format!(
+    match &traced.summary.first_cause {
+        Some(Cause::AmbiguousDate) => "no line is valid without `--date-order`".to_owned(),
+        Some(Cause::MissingField(field)) => format!(
             "no line is valid without `{field}`: add `--column {field}=COLUMN`, or check a copy of the declaration that lacks it"
         ),
-        LineProblem::Mismatch => "no line is valid: is it the log of another system?".to_owned(),
-        LineProblem::Other => format!("no line is valid: {problem}"),
+        Some(Cause::Mismatch) => "no line is valid: is it the log of another system?".to_owned(),
+        Some(Cause::Other) | None => format!("no line is valid: {problem}"),
     }
 }
 

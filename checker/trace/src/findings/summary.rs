@@ -8,14 +8,14 @@ use crate::follow::knowledge::{Knowledge, Moves, StateChange};
 use crate::follow::symbolic::RowRef;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
-use crate::read::parse::UNDECLARED_STATE;
+use crate::read::flaw::{Cause, Flaw};
 use crate::read::reading::text_of;
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Entity, EntityId, System};
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest number of kinds of lines that were not checked. Their words quote the log, so each may be new.
 const MAX_UNCHECKED_KINDS: usize = 100;
@@ -30,6 +30,9 @@ pub struct LogSummary {
     pub(crate) deviating_lines: u64,
     /// The number of unreadable lines after which every row was unknown.
     pub(crate) lines_that_hide_all_rows: u64,
+    /// The cause for the first line that was not checked.
+    #[serde(skip)]
+    pub(crate) first_cause: Option<Cause>,
     /// The kinds of findings, the most frequent first.
     pub(crate) kinds: Vec<FindingKind>,
     pub(crate) entities: Vec<EntityTotals>,
@@ -142,6 +145,8 @@ pub(crate) struct Counter<'a> {
     /// The positions of the kinds of each row that has deviated.
     deviating: Map<RowId, Vec<usize>>,
     last_deviating_line: u64,
+    /// The names of the rules for which offending rows are counted.
+    rules_with_rows: BTreeSet<String>,
 }
 
 impl<'a> Counter<'a> {
@@ -154,6 +159,7 @@ impl<'a> Counter<'a> {
             rows: Set::default(),
             deviating: Map::default(),
             last_deviating_line: 0,
+            rules_with_rows: BTreeSet::new(),
         }
     }
 
@@ -196,6 +202,9 @@ impl<'a> Counter<'a> {
                 kind.undeclared = deviation.undeclared;
             }
             LogFinding::OffendingRows { line, rule, rows } => {
+                if !rows.is_empty() {
+                    self.rules_with_rows.insert(rule.clone());
+                }
                 for row in rows {
                     let report = self.report(*line, FindingClass::BrokenRule, Some(row), breaks(rule), breaks(rule));
                     self.count(report, Some(row));
@@ -203,14 +212,15 @@ impl<'a> Counter<'a> {
             }
             // A rule about each row is counted by `OffendingRows`. A rule over several rows has only this finding.
             LogFinding::Broken(Broken { line, rule, is_hazard: false }) => {
-                if self.summary.kinds.iter().all(|kind| kind.example.kind != breaks(rule)) {
+                if !self.rules_with_rows.contains(rule) {
                     let words = format!("first line that {}", breaks(rule));
                     self.count(self.report(*line, FindingClass::BrokenRule, None, words.clone(), words), None);
                 }
             }
-            LogFinding::Unchecked(line, problem) => {
-                let kind = self.unchecked_kind(problem);
-                self.count(self.report(*line, FindingClass::Unchecked, None, kind, problem.clone()), None);
+            LogFinding::Unchecked(line, flaw) => {
+                self.summary.first_cause.get_or_insert_with(|| flaw.cause.clone());
+                let kind = self.unchecked_kind(flaw);
+                self.count(self.report(*line, FindingClass::Unchecked, None, kind, flaw.words.clone()), None);
             }
             LogFinding::Broken(_)
             | LogFinding::Overdue(_)
@@ -221,9 +231,9 @@ impl<'a> Counter<'a> {
     }
 
     /// Names the kind of a line that was not checked. Beyond [`MAX_UNCHECKED_KINDS`], all new kinds share one name.
-    fn unchecked_kind(&mut self, problem: &str) -> String {
+    fn unchecked_kind(&mut self, flaw: &Flaw) -> String {
         // Each undeclared state is a kind of its own, even if it is a number.
-        let mut kind = if problem.contains(UNDECLARED_STATE) { problem.to_owned() } else { without_numbers(problem) };
+        let mut kind = if flaw.has_undeclared_state { flaw.words.clone() } else { without_numbers(&flaw.words) };
         let id = KindId { class: FindingClass::Unchecked, entity: None, words: kind.clone() };
         if !self.positions.contains_key(&id) {
             self.unchecked_kinds += 1;

@@ -93,8 +93,8 @@ impl Traced {
                     self.further_unexplained.push((line, deviation.why));
                 }
             }
-            LogFinding::Unchecked(line, words) if self.unreadable.len() < MAX_PROBLEMS => {
-                self.unreadable.push((line, words));
+            LogFinding::Unchecked(line, flaw) if self.unreadable.len() < MAX_PROBLEMS => {
+                self.unreadable.push((line, flaw.words));
             }
             LogFinding::Unchecked(..) => self.further_unreadable += 1,
             LogFinding::Broken(broken) => self.broken.push(broken),

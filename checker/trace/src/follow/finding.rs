@@ -2,6 +2,7 @@
 
 use super::why::Deviation;
 use crate::line::RowId;
+use crate::read::flaw::Flaw;
 use serde::Serialize;
 
 /// A declared rule that a log violates, or a hazard that occurs in it.
@@ -21,7 +22,7 @@ pub(crate) enum LogFinding {
     /// No run of the declaration produces the line.
     Unexplained(u64, Box<Deviation>),
     /// The line is invalid or could not be decided.
-    Unchecked(u64, String),
+    Unchecked(u64, Flaw),
     /// The first line that breaks a rule or meets a hazard.
     Broken(Broken),
     /// Any line at which rows break a rule about each row alone.
@@ -34,4 +35,11 @@ pub(crate) enum LogFinding {
     Doubted(String, String),
     /// The line fits the declaration only if the log lacks some lines before it, which `--gaps` permits.
     Gap,
+}
+
+impl LogFinding {
+    /// A line that was not checked, for a reason that has no further advice.
+    pub(crate) fn unchecked(line: u64, words: impl Into<String>) -> Self {
+        Self::Unchecked(line, Flaw::from(words.into()))
+    }
 }

@@ -1,5 +1,6 @@
 //! Reads dates, in digits or with the English name of the month.
 
+use super::flaw::{Cause, Flaw};
 use super::spelling::DateOrder;
 use crate::line::LineTime;
 use jiff::civil::Date;
@@ -24,8 +25,19 @@ const MONTHS: [&str; 12] = [
 pub(crate) const AMBIGUOUS: &str =
     "may begin with the day or the month: say which with `--date-order dmy` or `--date-order mdy`";
 
+/// The error for a date with two readings.
+#[derive(PartialEq, Eq)]
+pub(crate) struct AmbiguousDate;
+
+impl AmbiguousDate {
+    /// The flaw of a value with such a date. `shown` is that value, as a report quotes it.
+    pub(super) fn flaw(shown: &str) -> Flaw {
+        Flaw::new(Cause::AmbiguousDate, format!("{shown} {AMBIGUOUS}"))
+    }
+}
+
 /// Reads a date without a time. Returns `None` for any other text, and fails if the date has two readings.
-pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>, &'static str> {
+pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>, AmbiguousDate> {
     // Most texts are instants, which show at once that they are no dates.
     match text.as_bytes() {
         // Other numbers of eight digits are too common.
@@ -51,7 +63,7 @@ pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>,
         Some(DateOrder::Mdy) => month_first(),
         // Nobody puts the month first in a date with dots.
         _ if order.is_some() || text.contains('.') => day_first(),
-        _ if day_first().or_else(month_first).is_some() => return Err(AMBIGUOUS),
+        _ if day_first().or_else(month_first).is_some() => return Err(AmbiguousDate),
         _ => None,
     })
 }

@@ -9,6 +9,7 @@
 //! {"ID": "7", "state": "PAID", "note": null, "host": "a"}   ->   {"id": 7, "state": "Paid"}
 //! ```
 
+use super::flaw::Flaw;
 use super::members::parsed;
 use super::reading::{Reading, stored_states, text_of};
 use super::spelling::{self, is_same_name, is_slip};
@@ -70,8 +71,8 @@ impl<'a> Key<'a> {
     }
 }
 
-/// An error is a key or a value that is ambiguous or cannot be read, in words.
-type Converted = Result<(), String>;
+/// An error is a key or a value that is ambiguous or cannot be read.
+type Converted = Result<(), Flaw>;
 
 impl PassedOver {
     pub(crate) fn is_empty(&self) -> bool {
@@ -303,7 +304,7 @@ impl PassedOver {
         self.convert_keys(object, &fields.clone().map(Key::of).chain(extra_key.map(Key::required)))?;
         for field in fields.clone() {
             let Some(value) = object.get_mut(&field.wire) else { continue };
-            self.convert_field(reading, field, value).map_err(|problem| format!("{}: {problem}", field.wire))?;
+            self.convert_field(reading, field, value).map_err(|flaw| flaw.within(&field.wire))?;
         }
         Ok(())
     }
@@ -322,11 +323,13 @@ impl PassedOver {
             let value = object.remove(&found).unwrap_or_default();
             let mut fitting = known.clone().filter(|key| key.is_spelled(&found)).map(|key| key.wire);
             match (fitting.next(), fitting.next()) {
-                (Some(first), Some(second)) => return Err(format!("the key `{found}` may be `{first}` or `{second}`")),
+                (Some(first), Some(second)) => {
+                    return Err(format!("the key `{found}` may be `{first}` or `{second}`").into());
+                }
                 // A leading `_` marks a key of the database, such as `_id`, if the declared one is there too.
                 (Some(wire), _) if !(found.starts_with('_') && object.contains_key(wire)) => {
                     if *object.entry(wire).or_insert_with(|| value.clone()) != value {
-                        return Err(format!("the key `{wire}` occurs again as `{found}`, with another value"));
+                        return Err(format!("the key `{wire}` occurs again as `{found}`, with another value").into());
                     }
                     self.note_spelling(&found, wire);
                 }
@@ -348,7 +351,9 @@ impl PassedOver {
                 }
                 None if let Some(found) = unknown.iter().find(|found| is_slip(found, key.wire)) => {
                     let wire = key.wire;
-                    return Err(format!("`{found}` is unknown: did you mean `{wire}`? If not, add `\"{wire}\": null`"));
+                    return Err(
+                        format!("`{found}` is unknown: did you mean `{wire}`? If not, add `\"{wire}\": null`").into()
+                    );
                 }
                 _ => {}
             }

@@ -6,7 +6,7 @@
 //! | split a line into keys and values | `members`, `forms`, `csv` |
 //! | decide which key is what, and which lines count | `line_key`, `mapping`, `table`, `keyless`, `selection` |
 //! | find the command or the row in a line | `envelope`, `shape`, `style`, `suspect` |
-//! | decode it, or say what is wrong | `parse`, `lenient`, `unread`, `problems` |
+//! | decode it, or say what is wrong | `parse`, `lenient`, `unread`, `flaw` |
 //!
 //! `plain` and `columns` are short cuts for the most common lines.
 //!
@@ -16,6 +16,7 @@ mod columns;
 pub(crate) mod csv;
 pub(crate) mod dates;
 pub(crate) mod envelope;
+pub(crate) mod flaw;
 pub(crate) mod forms;
 mod gzip;
 pub(crate) mod keyless;
@@ -26,7 +27,6 @@ pub(crate) mod members;
 pub(crate) mod parse;
 mod plain;
 mod precision;
-pub(crate) mod problems;
 pub(crate) mod reading;
 pub(crate) mod records;
 pub(crate) mod selection;

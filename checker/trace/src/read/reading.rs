@@ -1,6 +1,7 @@
 //! Finds the declared name or the instant for which a text of a log stands, given the user's options.
 
-use super::dates;
+use super::dates::{self, AmbiguousDate};
+use super::flaw::Flaw;
 use super::mapping::Mapping;
 use super::spelling::{self, is_same_name};
 use crate::line::LineTime;
@@ -32,15 +33,16 @@ impl<'a> Reading<'a> {
         Self { zone: Some(&UTC), ..self }
     }
 
-    pub(crate) fn instant(self, json: &Json) -> Result<jiff::Timestamp, String> {
+    pub(crate) fn instant(self, json: &Json) -> Result<jiff::Timestamp, Flaw> {
         spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
     }
 
     /// Reads the `at` of a line. A date without a time stands for any instant of that day.
-    pub(crate) fn moment(self, text: &str) -> Result<LineTime, String> {
+    pub(crate) fn moment(self, text: &str) -> Result<LineTime, Flaw> {
         let order = self.mapping.date_order;
-        let problem = |words: &str| format!("{} {words}", spelling::abridged(&Json::from(text).to_string(), 60));
-        let Some(date) = dates::date(text, order).map_err(problem)? else {
+        let shown = || spelling::abridged(&Json::from(text).to_string(), 60);
+        let problem = |words: &str| Flaw::from(format!("{} {words}", shown()));
+        let Some(date) = dates::date(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))? else {
             return spelling::instant(text, self.zone, order).map(|last| LineTime { last, span: 0 });
         };
 

@@ -1,6 +1,7 @@
 //! Recognises names, instants and integers in the spellings that other programs give them.
 
-use super::dates;
+use super::dates::{self, AmbiguousDate};
+use super::flaw::Flaw;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::Field;
 use serde_json::Value as Json;
@@ -117,37 +118,35 @@ pub(crate) fn array(text: &str) -> Option<Vec<Json>> {
 ///
 /// # Errors
 /// If it is none or is ambiguous, with the value and the cause.
-pub(crate) fn instant(
-    text: &str,
-    zone: Option<&TimeZone>,
-    order: Option<DateOrder>,
-) -> Result<jiff::Timestamp, String> {
+pub(crate) fn instant(text: &str, zone: Option<&TimeZone>, order: Option<DateOrder>) -> Result<jiff::Timestamp, Flaw> {
     let shown = || abridged(&Json::from(text).to_string(), 60);
     if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
-        return since_epoch(text).ok_or_else(|| format!("the unit of {text:.60} is unclear: write it in RFC 3339"));
+        return since_epoch(text)
+            .ok_or_else(|| format!("the unit of {text:.60} is unclear: write it in RFC 3339").into());
     }
     if let Ok(instant) = text.parse() {
         return Ok(instant);
     }
 
-    let usual = in_usual_form(text, order).map_err(|problem| format!("{} {problem}", shown()))?;
+    let usual = in_usual_form(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))?;
     if let Ok(instant) = usual.parse() {
         return Ok(instant);
     }
 
     // A date alone would be read as midnight, and a name in brackets would be ignored.
     let is_local = usual.contains(':') && !usual.contains('[');
-    match (usual.parse::<jiff::civil::DateTime>(), zone) {
+    let instant = match (usual.parse::<jiff::civil::DateTime>(), zone) {
         (Ok(local), Some(zone)) if is_local => zone.to_ambiguous_timestamp(local).unambiguous().map_err(|_| {
             format!("{} occurs twice or never in this time zone, because the clocks change: add an offset", shown())
         }),
         (Ok(_), None) if is_local => Err(format!("{} has no time zone: name it with `--time-zone`", shown())),
         _ => Err(format!("{} is not an instant in RFC 3339", shown())),
-    }
+    };
+    instant.map_err(Flaw::from)
 }
 
 /// Writes the date of an instant with the year first, and its time on the 24-hour clock.
-fn in_usual_form(text: &str, order: Option<DateOrder>) -> Result<String, &'static str> {
+fn in_usual_form(text: &str, order: Option<DateOrder>) -> Result<String, AmbiguousDate> {
     let text = text.replace(" UTC", "Z").replace(" +", "+").replace(" -", "-");
     let Some((start, rest)) = text.split_once(':') else { return Ok(text) };
     let Some((date, hour)) = start.rsplit_once([' ', 'T']) else { return Ok(text) };

@@ -37,10 +37,10 @@ impl LogReader<'_> {
     }
 
     /// Reports an unreadable line, and hands it on with the row that it is about.
-    fn take_unreadable(&mut self, number: u64, Problem { words, row, at }: Problem, end: RecordEnd) {
+    fn take_unreadable(&mut self, number: u64, Problem { flaw, row, at }: Problem, end: RecordEnd) {
         let is_cut = end == RecordEnd::Cut;
-        let prefix = if is_cut { "the log ends in the middle of a line: " } else { "" };
-        self.search.findings.push(LogFinding::Unchecked(number, format!("{prefix}{words}")));
+        let flaw = if is_cut { flaw.within("the log ends in the middle of a line") } else { flaw };
+        self.search.findings.push(LogFinding::Unchecked(number, flaw));
 
         // A line without its end may have lost the end of its key.
         let row = if is_cut { None } else { row };
@@ -62,11 +62,8 @@ impl LogReader<'_> {
                     // Without its quotes, a line may still show its row. Then all others stay known.
                     let plain = text.replace('"', "");
                     let cells = header.members(&plain).ok().flatten();
-                    Err(Problem {
-                        words,
-                        row: cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells))),
-                        at: None,
-                    })
+                    let row = cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells)));
+                    Err(Problem::about(row, words))
                 }
             },
             None => self.lines.read(number, &text),
@@ -78,11 +75,7 @@ impl LogReader<'_> {
 
         // The line was decoded only to learn its row.
         let row = row_of(system, decoded);
-        Some(Err(Problem {
-            words: "it is not UTF-8: convert the log, for example with `iconv`".to_owned(),
-            row,
-            at: None,
-        }))
+        Some(Err(Problem::about(row, "it is not UTF-8: convert the log, for example with `iconv`".to_owned())))
     }
 
     /// Refuses a line such as `{"msg": "done", "deleted": 3}` if row 3 may exist and no command can delete it.
@@ -103,7 +96,7 @@ impl LogReader<'_> {
         }
 
         let words = "no command deletes such a row: if `deleted` is a count, add `--column deleted=`; if it is a key, `--column deleted=deleted`";
-        Err(Problem { words: words.to_owned(), row: Some((entity, key.clone())), at: None })
+        Err(Problem::about(Some((entity, key.clone())), words.to_owned()))
     }
 }
 

@@ -33,7 +33,7 @@ impl LogReader<'_> {
         {
             missing.push(format!("no line has a state or a row in the column `{column}`: correct `--before`"));
         }
-        self.search.findings.extend(missing.into_iter().map(|words| LogFinding::Unchecked(last, words)));
+        self.search.findings.extend(missing.into_iter().map(|words| LogFinding::unchecked(last, words)));
     }
 
     /// Evaluates the rules on the rows that the log leaves.

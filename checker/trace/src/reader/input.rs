@@ -103,7 +103,7 @@ impl LogReader<'_> {
             Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {last_checked}")),
             Ending::Cut(error) => {
                 self.coverage.stop = Some(format!("the log is cut after line {last_checked}"));
-                self.search.findings.push(LogFinding::Unchecked(last_number + 1, error.to_string()));
+                self.search.findings.push(LogFinding::unchecked(last_number + 1, error.to_string()));
                 self.settle(last_checked, notify);
             }
             Ending::Failed(error) => return Err(error),

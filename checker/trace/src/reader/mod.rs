@@ -179,7 +179,7 @@ impl LogReader<'_> {
         self.coverage.changes +=
             u64::from(matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_))));
         let problem = self.chronology.add(line);
-        self.search.findings.extend(problem.map(|problem| LogFinding::Unchecked(line.number, problem)));
+        self.search.findings.extend(problem.map(|problem| LogFinding::unchecked(line.number, problem)));
 
         if let LogRecord::Command(exchange) = &line.record {
             self.coverage.commands += 1;
@@ -251,7 +251,7 @@ impl LogReader<'_> {
             if let LogFinding::Unexplained(line, deviation) = &finding
                 && let Some(doubt) = self.doubt_about(deviation)
             {
-                finding = LogFinding::Unchecked(*line, format!("not decided: {doubt}"));
+                finding = LogFinding::unchecked(*line, format!("not decided: {doubt}"));
             }
             notify(&finding);
             self.counter.add(&finding);

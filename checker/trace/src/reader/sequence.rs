@@ -26,8 +26,8 @@ impl LogReader<'_> {
             self.note_hidden_steps(&line);
             let has_window = self.timeline.place(&mut line);
             if !has_window {
-                let problem = "it has no `at`, and the declaration reads `now`".to_owned();
-                self.search.findings.push(LogFinding::Unchecked(line.number, problem));
+                let problem = "it has no `at`, and the declaration reads `now`";
+                self.search.findings.push(LogFinding::unchecked(line.number, problem));
             }
         }
         if line.may_tie {

@@ -68,7 +68,7 @@ impl LogReader<'_> {
                 Some(_) => "`--sort` cannot place a date among times of day: add its time",
                 None => "`--sort` needs its `at`: fill it in, or name it with `--column at=COLUMN`",
             };
-            self.search.findings.push(LogFinding::Unchecked(line.number, problem.to_owned()));
+            self.search.findings.push(LogFinding::unchecked(line.number, problem));
             line.record = LogRecord::Unreadable(row.clone());
         }
 

@@ -251,7 +251,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
             explanation(&mut out, &deviation.why, "  ");
             out
         }
-        LogFinding::Unchecked(number, problem) => format!("line {number}: {problem}\n"),
+        LogFinding::Unchecked(number, flaw) => format!("line {number}: {}\n", flaw.words),
         LogFinding::Broken(rule) => broken(rule) + "\n",
         LogFinding::Overdue(words) | LogFinding::Misdelivered(words) => format!("{words}\n"),
         LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),

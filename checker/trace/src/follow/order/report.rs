@@ -36,7 +36,7 @@ impl Histories<'_> {
         }
         findings.extend(match doubt {
             None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
-            Some(doubt) => Some(LogFinding::Unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
+            Some(doubt) => Some(LogFinding::unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
         });
     }
 
@@ -51,7 +51,7 @@ impl Histories<'_> {
         // The minimum is `None` if any history has no such line.
         if let Some(line) = self.all.iter().map(|history| history.tracker.first_undecided_line).min().flatten() {
             let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
-            findings.push(LogFinding::Unchecked(line, words.to_owned()));
+            findings.push(LogFinding::unchecked(line, words));
             self.all.iter_mut().for_each(|history| history.tracker.first_undecided_line = None);
         }
     }

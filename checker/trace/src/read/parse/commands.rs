@@ -6,12 +6,12 @@
 //! The decoder's `parts` are the values under the keys of a line, such as `command` and `reply`. `parts.others` has all
 //! other members. `passed_over` converts other spellings to the wire format, and notes them for the report.
 
-use super::values::with_value;
+use super::wire_errors::flaw_of;
 use super::{Decoder, Problem};
 use crate::line::{Exchange, LogRecord, RowId};
+use crate::read::flaw::Flaw;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members, parsed};
-use crate::read::problems::not_a;
 use crate::read::spelling::{LONGEST_VALUE, abridged};
 use crate::read::{table, unread};
 use selvedge_spec::interpret::Input;
@@ -28,9 +28,9 @@ impl Decoder<'_> {
             return self.exchange(id, input, reply);
         }
 
-        let json = parsed(system, text).map_err(|problem| self.not_a_command(&problem))?;
+        let json = parsed(system, text).map_err(|words| self.not_a_command(words.into()))?;
         let row = self.addressed_row(text);
-        let (id, input) = self.command_of_json(json).map_err(|words| Problem::about(row, words))?;
+        let (id, input) = self.command_of_json(json).map_err(|flaw| Problem::about(row, flaw))?;
         self.exchange(id, input, reply)
     }
 
@@ -54,10 +54,10 @@ impl Decoder<'_> {
         let row = self.row_id(command.entity, &command.inputs[command.key_input], &members);
 
         let inputs: Vec<_> = command.inputs.iter().collect();
-        let object = self.json_object(members, &inputs).map_err(|problem| self.not_a_command(&problem));
+        let object = self.json_object(members, &inputs).map_err(|words| self.not_a_command(words.into()));
         let (id, input) = object
             .and_then(|object| self.command_of_json(Map::from_iter([(command.name.text.clone(), object)]).into()))
-            .map_err(|words| Problem::about(row, words))?;
+            .map_err(|flaw| Problem::about(row, flaw))?;
         let reply = self.parts.take_unless_null(LineKey::Reply, &mut self.passed_over);
         self.exchange(id, input, reply)
     }
@@ -75,22 +75,23 @@ impl Decoder<'_> {
 
         let quoted = Json::from(name).to_string();
         let detail = format!("{}{}", abridged(&quoted, LONGEST_VALUE), self.propose_command(name));
-        Problem::about(row, not_a("command", &system.name, detail))
+        Problem::about(row, Flaw::from(detail).not_a("command", &system.name))
     }
 
-    fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), String> {
+    fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), Flaw> {
         let converted = self.passed_over.convert_command(self.reading, &mut json);
         let command = converted
-            .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| with_value(&error, &json)));
+            .and_then(|()| wire::decode_command(self.reading.system, &json).map_err(|error| flaw_of(&error, &json)));
 
-        command.map_err(|problem| {
+        command.map_err(|flaw| {
             let name = json.as_object().and_then(|object| object.keys().next());
-            self.not_a_command(&(problem + &name.map_or_else(String::new, |name| self.propose_command(name))))
+            let proposal = name.map_or_else(String::new, |name| self.propose_command(name));
+            self.not_a_command(flaw.followed_by(&proposal))
         })
     }
 
-    fn not_a_command(&self, problem: &str) -> String {
-        self.with_unknown_keys(&not_a("command", &self.reading.system.name, problem))
+    fn not_a_command(&self, flaw: Flaw) -> Flaw {
+        self.with_unknown_keys(flaw.not_a("command", &self.reading.system.name))
     }
 
     /// Proposes a command whose name is similar to an unknown one. The text is empty if there is none.
@@ -103,7 +104,7 @@ impl Decoder<'_> {
     fn exchange(&mut self, id: CommandId, input: Input, reply: Option<Member>) -> Result<LogRecord, Problem> {
         let command = self.reading.system.command(id);
         let entity = command.entity;
-        let about_row = |words| Problem::about(input.0[command.key_input].clone().map(|key| (entity, key)), words);
+        let about_row = |flaw: Flaw| Problem::about(input.0[command.key_input].clone().map(|key| (entity, key)), flaw);
 
         let reply = match reply {
             Some(reply) => self.reply(&reply.text()).map(Some),
@@ -112,7 +113,8 @@ impl Decoder<'_> {
         let reply = reply.map_err(about_row)?;
         if let Some(reply) = reply.as_ref().filter(|reply| reply.command != id) {
             let answered = &self.reading.system.command(reply.command).name;
-            return Err(about_row(format!("the command is `{}`, and the reply belongs to `{answered}`", command.name)));
+            let words = format!("the command is `{}`, and the reply belongs to `{answered}`", command.name);
+            return Err(about_row(words.into()));
         }
 
         let is_uncertain = self.take_effect(reply.is_none()).map_err(about_row)?;
@@ -121,26 +123,27 @@ impl Decoder<'_> {
     }
 
     /// Reads an object with an outcome under another key than `reply`, such as `response`.
-    fn misplaced_reply(&mut self) -> Result<Option<Reply>, String> {
+    fn misplaced_reply(&mut self) -> Result<Option<Reply>, Flaw> {
         let Some((key, text)) = unread::object_with_outcome(&self.parts.others) else {
-            return unread::refuse_outcome(self.reading.system, &self.parts.others).map(|()| None);
+            unread::refuse_outcome(self.reading.system, &self.parts.others)?;
+            return Ok(None);
         };
 
         self.passed_over.keys.remove(&key);
         self.passed_over.note_spelling(&key, "reply");
-        self.reply(&text).map(Some).map_err(|problem| format!("`{key}`: {problem}"))
+        self.reply(&text).map(Some).map_err(|flaw| flaw.within(format_args!("`{key}`")))
     }
 
-    fn reply(&mut self, text: &str) -> Result<Reply, String> {
+    fn reply(&mut self, text: &str) -> Result<Reply, Flaw> {
         let system = self.reading.system;
         if let Some(reply) = self.decode_strictly(text, |json| wire::decode_reply(system, json)) {
             return Ok(reply);
         }
 
-        let reply = parsed(system, text).and_then(|mut json| {
+        let reply = parsed(system, text).map_err(Flaw::from).and_then(|mut json| {
             self.passed_over.convert_reply(self.reading, &mut json)?;
-            wire::decode_reply(system, &json).map_err(|error| with_value(&error, &json))
+            wire::decode_reply(system, &json).map_err(|error| flaw_of(&error, &json))
         });
-        reply.map_err(|problem| self.with_unknown_keys(&not_a("reply", &system.name, problem)))
+        reply.map_err(|flaw| self.with_unknown_keys(flaw.not_a("reply", &system.name)))
     }
 }

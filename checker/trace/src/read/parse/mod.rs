@@ -15,6 +15,7 @@
 //! | `rows` | decodes a row, or a deletion |
 //! | `before` | decodes the column that `--before` names |
 //! | `values` | has the steps that commands and rows have in common |
+//! | `wire_errors` | makes a flaw of an error of the strict decoder |
 //!
 //! After an invalid line, the check forgets the row that the line is about, or all rows if that is unknown. So a
 //! [`Problem`] names its row wherever the line has a valid key. For example, `{"row": {"id": 7, "state": "Nonsense"}}`
@@ -25,7 +26,9 @@ mod commands;
 mod parts;
 mod rows;
 mod values;
+mod wire_errors;
 
+use super::flaw::Flaw;
 use super::lenient::PassedOver;
 use super::line_key::LineKey;
 use super::members::{Member, Members};
@@ -39,9 +42,6 @@ use parts::Parts;
 /// The description of a valid line, for error messages.
 pub(crate) const EXPECTED: &str = r#"a line is {"command": ..., "reply": ...}, {"row": ...} or {"deleted": ...}, with "entity" in the last two if there are several"#;
 
-/// The words by which a problem shows that a row has a state which is not declared.
-pub(crate) const UNDECLARED_STATE: &str = ": state: one of ";
-
 /// The content of a valid line.
 pub(crate) struct Decoded {
     pub(crate) record: LogRecord,
@@ -52,14 +52,14 @@ pub(crate) struct Decoded {
 
 /// The reason why a line is invalid, with its row and its time as far as these are clear.
 pub(crate) struct Problem {
-    pub(crate) words: String,
+    pub(crate) flaw: Flaw,
     pub(crate) row: Option<RowId>,
     pub(crate) at: Option<LineTime>,
 }
 
 impl Problem {
-    fn about(row: Option<RowId>, words: String) -> Self {
-        Self { words, row, at: None }
+    pub(crate) fn about(row: Option<RowId>, flaw: impl Into<Flaw>) -> Self {
+        Self { flaw: flaw.into(), row, at: None }
     }
 }
 
@@ -67,6 +67,12 @@ impl Problem {
 impl From<String> for Problem {
     fn from(words: String) -> Self {
         Self::about(None, words)
+    }
+}
+
+impl From<Flaw> for Problem {
+    fn from(flaw: Flaw) -> Self {
+        Self::about(None, flaw)
     }
 }
 
@@ -84,8 +90,8 @@ pub(crate) fn decode<'a>(
 
     match (record, at) {
         (Ok(record), Ok(at)) => Ok(Decoded { record, at, passed_over: decoder.passed_over }),
-        (Ok(record), Err(words)) => {
-            Err(Problem::about(record.row(reading.system).map(|(entity, key)| (entity, key.clone())), words))
+        (Ok(record), Err(flaw)) => {
+            Err(Problem::about(record.row(reading.system).map(|(entity, key)| (entity, key.clone())), flaw))
         }
         (Err(problem), at) => Err(Problem { at: at.ok().flatten(), ..problem }),
     }
@@ -121,7 +127,7 @@ impl<'a> Decoder<'a> {
 
     /// Sets aside the members with a fixed meaning, such as `at`, as `parts`. Unless the line is labelled, a declared
     /// field or input wins over that meaning: a field called `at` stays a field.
-    fn fill_parts(&mut self, members: Members<'a>, shape: RecordShape) -> Result<(), String> {
+    fn fill_parts(&mut self, members: Members<'a>, shape: RecordShape) -> Result<(), Flaw> {
         let Self { reading, parts, passed_over } = self;
         match shape {
             RecordShape::Labelled => parts.add(members, |_| false, passed_over),
@@ -160,23 +166,25 @@ impl<'a> Decoder<'a> {
             (None, Some(row), None, None) => self.labelled_row(&row),
             (None, None, Some(key), None) => self.labelled_deletion(&key),
             _ => {
-                Err(format!("{}: {EXPECTED}", self.with_unknown_keys("it does not contain exactly one record")).into())
+                let flaw = self.with_unknown_keys("it does not contain exactly one record".to_owned().into());
+                Err(flaw.followed_by(&format!(": {EXPECTED}")).into())
             }
         }
     }
 
-    fn take_time(&mut self) -> Result<Option<LineTime>, String> {
+    fn take_time(&mut self) -> Result<Option<LineTime>, Flaw> {
         let Some(at) = self.parts.take(LineKey::At).filter(|at| !at.is_null()) else { return Ok(None) };
-        let at = at.json(self.reading.system, None).and_then(|at| self.reading.moment(&text_of(&at)));
-        at.map(Some).map_err(|problem| format!("`at`: {problem}"))
+        let json = at.json(self.reading.system, None).map_err(Flaw::from);
+        let at = json.and_then(|json| self.reading.moment(&text_of(&json)));
+        at.map(Some).map_err(|flaw| flaw.within("`at`"))
     }
 
     /// Returns true if the line has `"effect": "unknown"`. Unless `may_be_unknown`, that is an error.
-    fn take_effect(&mut self, may_be_unknown: bool) -> Result<bool, String> {
+    fn take_effect(&mut self, may_be_unknown: bool) -> Result<bool, Flaw> {
         match self.parts.take_text(LineKey::Effect)?.as_deref() {
             None => Ok(false),
             Some("unknown") if may_be_unknown => Ok(true),
-            Some(_) => Err("`effect` can only be \"unknown\", for a command without a reply".to_owned()),
+            Some(_) => Err("`effect` can only be \"unknown\", for a command without a reply".to_owned().into()),
         }
     }
 }

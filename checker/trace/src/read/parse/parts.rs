@@ -12,10 +12,10 @@
 //! | `take_object` | is absent, and noted as passed over | is absent, and noted as an unknown key |
 //! | `take_text` | is absent | is an error |
 
+use crate::read::flaw::Flaw;
 use crate::read::lenient::PassedOver;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members};
-use crate::read::problems::not_a;
 use std::borrow::Cow;
 
 #[derive(Default)]
@@ -34,7 +34,7 @@ impl<'a> Parts<'a> {
         members: Members<'a>,
         is_declared: impl Fn(&str) -> bool,
         passed_over: &mut PassedOver,
-    ) -> Result<(), String> {
+    ) -> Result<(), Flaw> {
         for (key, member) in members.0 {
             let line_key = match LineKey::of(&key) {
                 Some(line_key) if !is_declared(&key) => line_key,
@@ -45,7 +45,7 @@ impl<'a> Parts<'a> {
             };
 
             if self.by_key[line_key as usize].replace(member).is_some() {
-                return Err(not_a("line", "a log", format!("it has `{}` twice", line_key.name())));
+                return Err(not_a_line(format!("it has `{}` twice", line_key.name())));
             }
             if key != line_key.name() {
                 passed_over.note_spelling(&key, line_key.name());
@@ -73,10 +73,14 @@ impl<'a> Parts<'a> {
         object
     }
 
-    pub(super) fn take_text(&mut self, key: LineKey) -> Result<Option<Cow<'a, str>>, String> {
+    pub(super) fn take_text(&mut self, key: LineKey) -> Result<Option<Cow<'a, str>>, Flaw> {
         match self.take(key).filter(|member| !member.is_null()) {
-            Some(member) if !member.is_text() => Err(not_a("line", "a log", format!("`{}` is no string", key.name()))),
+            Some(member) if !member.is_text() => Err(not_a_line(format!("`{}` is no string", key.name()))),
             member => Ok(member.map(|member| member.text())),
         }
     }
+}
+
+fn not_a_line(detail: String) -> Flaw {
+    Flaw::from(detail).not_a("line", "a log")
 }

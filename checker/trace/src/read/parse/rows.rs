@@ -9,12 +9,12 @@
 //!
 //! A [`Problem`] names its row if the key is valid, so that the other rows stay known.
 
-use super::values::with_value;
+use super::wire_errors::flaw_of_row;
 use super::{Decoder, Problem};
 use crate::line::{LogRecord, ObservedRow};
+use crate::read::flaw::Flaw;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members, Quotes};
-use crate::read::problems::not_a;
 use crate::read::reading::Reading;
 use crate::read::spelling::is_same_name;
 use crate::read::{table, unread};
@@ -77,8 +77,9 @@ impl<'a> Decoder<'a> {
         let id = self.take_entity()?;
         let entity = system.entity(id);
 
-        let key = key.json(system, Some(&entity.key)).and_then(|json| self.field_value(&entity.key, json));
-        let key = key.map_err(|problem| format!("it is not an identity of {}: {problem}", entity.name))?;
+        let json = key.json(system, Some(&entity.key)).map_err(Flaw::from);
+        let key = json.and_then(|json| self.field_value(&entity.key, json));
+        let key = key.map_err(|flaw| flaw.within(format_args!("it is not an identity of {}", entity.name)))?;
         self.observation(id, key, None)
     }
 
@@ -107,9 +108,9 @@ impl<'a> Decoder<'a> {
         Err(format!("it marks a deletion, and has no key of {}", entity.name).into())
     }
 
-    fn take_entity(&mut self) -> Result<EntityId, String> {
+    fn take_entity(&mut self) -> Result<EntityId, Flaw> {
         let name = self.parts.take_text(LineKey::Entity)?;
-        self.reading.entity(name.as_deref())
+        Ok(self.reading.entity(name.as_deref())?)
     }
 
     /// Decodes the text of a JSON object, such as `{"id": 7, "state": "Paid"}`.
@@ -144,21 +145,33 @@ impl<'a> Decoder<'a> {
         table::rename(entity, &mut members, mapping);
         mark_needless_quotes(&mut members);
 
-        let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
-        let row = self.json_object(members.clone(), &fields).and_then(|mut json| {
-            self.passed_over.convert_row(self.reading, entity, &mut json)?;
-            wire::decode_row(system, id, &json).map_err(|error| with_value(&error, &json))
-        });
-        let row = row.map_err(|problem| self.with_unknown_keys(&not_a("row", &entity.name, problem)));
+        self.checked_row(id, &members).map_err(|flaw| Problem::about(self.row_id(id, &entity.key, &members), flaw))
+    }
+
+    /// Decodes members that have their declared names, and checks that they show the row after its change.
+    fn checked_row(&mut self, id: EntityId, members: &Members) -> Result<Row, Flaw> {
+        let entity = self.reading.system.entity(id);
+        let row =
+            self.lenient_row(id, members).map_err(|flaw| self.with_unknown_keys(flaw.not_a("row", &entity.name)))?;
 
         // If a column such as `new_state` has another state, then this is the row before the change.
-        let row = row.and_then(|row| unread::refuse_later_state(entity, row.state, &members).map(|()| row));
-        row.map_err(|words| Problem::about(self.row_id(id, &entity.key, &members), words))
+        unread::refuse_later_state(entity, row.state, members)?;
+        Ok(row)
+    }
+
+    fn lenient_row(&mut self, id: EntityId, members: &Members) -> Result<Row, Flaw> {
+        let system = self.reading.system;
+        let entity = system.entity(id);
+        let fields: Vec<_> = entity.fields.iter().chain([&entity.key]).collect();
+
+        let mut json = self.json_object(members.clone(), &fields)?;
+        self.passed_over.convert_row(self.reading, entity, &mut json)?;
+        wire::decode_row(system, id, &json).map_err(|error| flaw_of_row(&error, &json))
     }
 
     /// Makes the record of a valid row, or of a deletion if `row` is `None`.
     fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, Problem> {
-        let about_row = |words| Problem::about(Some((entity, key.clone())), words);
+        let about_row = |flaw: Flaw| Problem::about(Some((entity, key.clone())), flaw);
         // Only a command may have an unknown `effect`, so any `effect` here is an error.
         let may_be_unknown = false;
         self.take_effect(may_be_unknown).map_err(about_row)?;

@@ -3,11 +3,12 @@
 //! A text in the wire format is decoded directly, by `decode_strictly`. Any other takes the *lenient way*: it becomes a
 //! JSON value, the module `lenient` converts that to the wire format, and the result passes the same strict decoder.
 
-use super::{Decoder, UNDECLARED_STATE};
+use super::Decoder;
 use crate::line::RowId;
+use crate::read::flaw::{Cause, Flaw};
 use crate::read::lenient::unknown_keys;
 use crate::read::members::Members;
-use crate::read::spelling::{LONGEST_VALUE, abridged, is_field, is_same_name};
+use crate::read::spelling::{is_field, is_same_name};
 use crate::read::table;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::interpret::wire::{self, WireError};
@@ -58,9 +59,9 @@ impl Decoder<'_> {
     }
 
     /// Decodes the value of one field in the lenient way.
-    pub(super) fn field_value(&mut self, field: &Field, mut json: Json) -> Result<Value, String> {
+    pub(super) fn field_value(&mut self, field: &Field, mut json: Json) -> Result<Value, Flaw> {
         self.passed_over.convert_field(self.reading, field, &mut json)?;
-        wire::decode_value(self.reading.system, &field.ty, &json).map_err(|error| error.to_string())
+        wire::decode_value(self.reading.system, &field.ty, &json).map_err(|error| error.to_string().into())
     }
 
     /// Decodes only the key among the members. Returns `None` unless they have it once, and it is valid.
@@ -77,20 +78,17 @@ impl Decoder<'_> {
         Some((entity, self.field_value(key, json).ok()?))
     }
 
-    /// Adds the unknown keys to a problem, because one of them may be misspelt.
-    pub(super) fn with_unknown_keys(&self, problem: &str) -> String {
-        if self.passed_over.keys.is_empty() || problem.contains(UNDECLARED_STATE) {
-            return problem.to_owned();
+    /// Adds the unknown keys to a flaw, because one of them may be misspelt.
+    pub(super) fn with_unknown_keys(&self, flaw: Flaw) -> Flaw {
+        if self.passed_over.keys.is_empty() || flaw.has_undeclared_state {
+            return flaw;
         }
-        format!("{problem} ({})", unknown_keys(&self.passed_over))
-    }
-}
 
-/// An error that says what is expected, with the text or the number that was found instead.
-pub(super) fn with_value(error: &WireError, json: &Json) -> String {
-    let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
-    match found.filter(|found| error.words.ends_with("expected") && (found.is_string() || found.is_number())) {
-        Some(found) => format!("{error}, not {}", abridged(&found.to_string(), LONGEST_VALUE)),
-        None => error.to_string(),
+        // One of these keys may be the field that seems to be missing.
+        let cause = match flaw.cause {
+            Cause::MissingField(_) => Cause::Mismatch,
+            other => other,
+        };
+        Flaw { cause, ..flaw }.followed_by(&format!(" ({})", unknown_keys(&self.passed_over)))
     }
 }
