@@ -58,7 +58,7 @@ pub(crate) struct LogLine {
     /// True if the line is read as a deletion, but may only report a count, as `"deleted": 3` may.
     pub(crate) may_be_count: bool,
 
-    // `Timeline::place` sets these from the earlier lines, if the declaration reads the clock.
+    // `Windows::place` sets these from the earlier lines, if the declaration reads the clock.
     /// The instants at which the steps of the line may have happened. A row may have changed at any time since its
     /// previous line: if it is shown at 10:00 and at 10:05, the second line has the window from 10:00 to 10:05.
     pub(crate) window: Window,
@@ -200,6 +200,11 @@ pub(crate) struct ObservedRow {
 }
 
 impl ObservedRow {
+    /// The state, or `None` if the row is absent.
+    pub(crate) fn state(&self) -> Option<StateId> {
+        self.row.as_ref().map(|row| row.state)
+    }
+
     /// Describes how the row contradicts the facts of its state.
     pub(crate) fn contradiction(&self, system: &System) -> Option<String> {
         contradiction(system.entity(self.entity), self.row.as_ref()?)

@@ -2,7 +2,7 @@
 //! made of the log with these options. No guess changes them.
 
 use super::sample::LogColumn;
-use crate::findings::claims::LogCoverage;
+use crate::findings::coverage::LogCoverage;
 use crate::options::TraceOptions;
 use crate::read::reading::Reading;
 use crate::read::spelling::is_same_name;

@@ -54,7 +54,7 @@ pub(crate) use sample::Sample;
 
 use crate::findings::Traced;
 use crate::findings::advice::{Advice, ColumnValues};
-use crate::findings::claims::LogCoverage;
+use crate::findings::coverage::LogCoverage;
 use crate::options::TraceOptions;
 use crate::read::reading::Reading;
 use hints::Hints;

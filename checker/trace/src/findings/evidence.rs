@@ -1,7 +1,7 @@
 //! The only ground on which the check of a log establishes anything.
 
 use super::Traced;
-use super::claims::LogCoverage;
+use super::coverage::LogCoverage;
 use selvedge_engine::checklist::Finding;
 
 /// A token that permits [`Finding::Established`]. Finding no fault means something only if the check has seen the whole

@@ -2,7 +2,10 @@
 
 pub(crate) mod advice;
 pub(crate) mod claims;
+pub(crate) mod counter;
+pub(crate) mod coverage;
 mod evidence;
+mod lines_entry;
 mod rule_gaps;
 pub(crate) mod summary;
 mod traced;

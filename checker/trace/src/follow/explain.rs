@@ -19,7 +19,7 @@ mod paths;
 
 pub(crate) use cause::{ChangeCause, own_change};
 
-use super::index::IndexPlans;
+use super::index::{FilterReach, IndexPlans};
 use super::knowledge::Knowledge;
 use super::symbolic::{RowRef, Satisfiable, Solver, TermEvaluator, Variables};
 use crate::line::{Exchange, ObservedRow, Window};
@@ -59,7 +59,7 @@ impl<'a> Explainer<'a> {
         for command in &system.commands {
             let mut index_count = 0;
             for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-                index_count += plans.add(guard, false).len();
+                index_count += plans.add(guard, FilterReach::OwnRow).len();
             }
             let changes_one_row = command.outcomes.iter().all(|outcome| outcome.also.is_empty());
 
@@ -98,7 +98,7 @@ impl<'a> Explainer<'a> {
     /// The causes that lead from the state of `before` to the observed state.
     pub(crate) fn causes_of_move(&self, before: RowRef, seen: &ObservedRow) -> impl Iterator<Item = &ChangeCause<'a>> {
         let from = before.state();
-        let to = seen.row.as_ref().map(|row| row.state);
+        let to = seen.state();
         self.causes(seen.entity)
             .iter()
             .filter(move |cause| TermEvaluator::can_lead(self.system, cause.change, from, to))

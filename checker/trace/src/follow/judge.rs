@@ -7,112 +7,23 @@
 //! The judge only returns [`RuleFailure`]s. They hold for one explanation of the log, so `track` and `order` decide
 //! what follows from them.
 //!
-//! A rule over several rows has a *budget* of rows that it may read. If that runs out, the rule is put in doubt and
-//! *paused* until later steps have filled the budget again. A skipped rule must never count as kept.
+//! A rule over several rows has a budget of rows that it may read. A skipped rule must never count as kept, so one
+//! whose budget runs out is put in doubt.
 
-use super::index::{IndexPlans, Meter, Reads};
+mod budget;
+mod watched;
+
+pub(crate) use watched::{RuleSubject, Watched};
+
+use super::index::{IndexPlans, Meter};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
 use super::symbolic::{RowRef, Term, TermEvaluator};
 use crate::line::{RowId, Window};
+use budget::Metered;
 use selvedge_spec::interpret::{Input, Row};
-use selvedge_spec::ir::{Change, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, StepBody, System};
 use std::cell::Cell;
-use std::ops::Range;
-
-/// The initial budget of a rule, in rows. A paused rule resumes when its budget is back at this level.
-const BUDGET: usize = 20_000_000;
-
-/// The number of rows that each step adds to a rule's budget.
-const BUDGET_PER_STEP: usize = 1_000;
-
-/// The number of rows that a rule may read after the last line.
-const LAST_BUDGET: usize = 100_000_000;
-
-/// The part of a log on which a rule is evaluated.
-#[derive(Clone, Copy)]
-pub(crate) enum RuleSubject<'a> {
-    /// Each row of an entity alone, with the body of the rule's quantifier.
-    Row(EntityId, &'a Expr),
-    Step(&'a StepBody),
-    World(&'a Expr),
-}
-
-impl<'a> RuleSubject<'a> {
-    /// `None` if no log can break the rule.
-    pub(crate) fn of(rule: &'a Rule) -> Option<Self> {
-        match &rule.body {
-            _ if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) => None,
-            // One row alone can break `always all`, or satisfy the `some` of a forbidden condition.
-            RuleBody::World(Expr::Quantified { all, entity, body })
-                if *all == (rule.kind == RuleKind::Always) && !Reads::of(body, &[*entity]).has_other_rows() =>
-            {
-                Some(Self::Row(*entity, body))
-            }
-            RuleBody::World(body) => Some(Self::World(body)),
-            // A log does not show the row on which a command was issued.
-            RuleBody::Step(body) if !body.reads_basis() => Some(Self::Step(body)),
-            _ => None,
-        }
-    }
-}
-
-/// A rule or a hazard that a log can break or meet.
-#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a rule")]
-pub(crate) struct Watched<'a> {
-    /// The position in the declaration.
-    pub(crate) id: usize,
-    pub(crate) subject: RuleSubject<'a>,
-    pub(crate) is_hazard: bool,
-    /// True if it reads several rows.
-    pub(crate) relates: bool,
-    /// True if it can become broken while no row changes.
-    reads_clock: bool,
-    /// The value of the condition that breaks it.
-    breaking_value: bool,
-    reads: Reads,
-    /// The positions of the indexes for its aggregates.
-    indexes: Range<usize>,
-    /// The number of rows that it may still read.
-    budget: Cell<usize>,
-    /// True while a budget that ran out fills up again.
-    is_paused: Cell<bool>,
-}
-
-impl<'a> Watched<'a> {
-    /// Adds the indexes of a rule to `plans`. Returns `None` if no log can break it.
-    fn new(id: usize, rule: &'a Rule, plans: &mut IndexPlans<'a>) -> Option<Self> {
-        let subject = RuleSubject::of(rule)?;
-        let (reads, indexes) = match subject {
-            RuleSubject::Row(..) => (Reads::default(), 0..0),
-            RuleSubject::Step(StepBody { condition, .. }) | RuleSubject::World(condition) => {
-                (Reads::of(condition, &[]), plans.add(condition, true))
-            }
-        };
-        Some(Watched {
-            id,
-            subject,
-            is_hazard: rule.kind == RuleKind::Hazard,
-            relates: matches!(subject, RuleSubject::World(_)) || reads.has_other_rows(),
-            reads_clock: matches!(subject, RuleSubject::Row(_, body) | RuleSubject::World(body) if body.reads_clock()),
-            breaking_value: rule.kind != RuleKind::Always,
-            reads,
-            indexes,
-            budget: BUDGET.into(),
-            is_paused: false.into(),
-        })
-    }
-
-    /// Returns true if the report counts every row that breaks the rule, and not only the first line.
-    pub(crate) fn is_counted(&self) -> bool {
-        !self.relates && !self.is_hazard
-    }
-
-    /// Returns true if a declared change of some row can decide whether the rule is broken.
-    pub(crate) fn may_notice(&self, change: Change) -> bool {
-        self.reads.may_notice(change)
-    }
-}
 
 /// A rule that an evaluation did not find kept.
 #[derive(Clone)]
@@ -146,6 +57,33 @@ pub(crate) struct JudgedStep<'a> {
     pub(crate) command: Option<AnsweredCommand<'a>>,
 }
 
+impl JudgedStep<'_> {
+    /// Returns true if a rule is about this step.
+    fn is_covered_by(&self, rule: &StepBody) -> bool {
+        let creates_or_deletes = self.before.is_absent() || self.after.is_absent();
+        if rule.entity != self.entity || (creates_or_deletes && !rule.covers_absent_rows()) {
+            return false;
+        }
+
+        match (rule.command, self.command) {
+            (None, _) => true,
+            // If the log hides the command of a step, `RuleGap` reports that.
+            (Some(_), None) => false,
+            (Some(wanted), Some(command)) => {
+                command.id == wanted && rule.outcome.is_none_or(|outcome| outcome == command.outcome)
+            }
+        }
+    }
+
+    /// The input of the command, which only a rule about that command can read.
+    fn input_for(&self, rule: &StepBody) -> Vec<Term> {
+        match (rule.command, self.command) {
+            (Some(_), Some(command)) => command.input.0.iter().map(Term::from).collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
 /// A command with the outcome that has answered it.
 #[derive(Clone, Copy)]
 pub(crate) struct AnsweredCommand<'a> {
@@ -159,17 +97,31 @@ pub(crate) struct Judge<'a> {
     pub(crate) rules: Vec<Watched<'a>>,
     /// The result of each rule so far, for the whole log. A rule is broken there only if every explanation breaks it.
     pub(crate) standings: Standings<'a>,
-    /// The instants of the step of the current line. The tracker sets this field and `span` before each line.
-    pub(crate) window: Cell<Window>,
-    /// The length of the line's day in milliseconds if it has only a date, and else 0.
-    pub(crate) span: Cell<i64>,
+    /// The time of the line that any tracker has turned to last. Rules take `now` from it.
+    pub(crate) clock: Cell<LineClock>,
+}
+
+/// The time of a line, as the rules read it.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct LineClock {
+    /// The instants of its step.
+    pub(crate) window: Window,
+    /// The length of its day in milliseconds if it has only a date, and else 0.
+    pub(crate) span: i64,
+}
+
+impl LineClock {
+    /// The instants at which the rows may have been as the line shows them.
+    fn shown_window(self) -> Window {
+        self.window.end(self.span)
+    }
 }
 
 impl<'a> Judge<'a> {
     /// Creates a judge, and adds the indexes of its rules to `plans`.
     pub(crate) fn new(system: &'a System, plans: &mut IndexPlans<'a>) -> Self {
         let rules = system.rules.iter().enumerate().filter_map(|(id, rule)| Watched::new(id, rule, plans)).collect();
-        Self { system, rules, standings: Standings::new(system), window: Cell::default(), span: Cell::default() }
+        Self { system, rules, standings: Standings::new(system), clock: Cell::default() }
     }
 
     /// The rules that read several rows.
@@ -193,34 +145,26 @@ impl<'a> Judge<'a> {
                 knowledge.indexes.drop_range(rule.indexes.clone());
                 continue;
             }
-            if rule.budget.get() < BUDGET {
-                rule.budget.update(|rows| rows + BUDGET_PER_STEP);
-            } else {
-                rule.is_paused.set(false);
-            }
+            rule.budget.refill();
             self.metered(rule, line, |meter| knowledge.refresh_indexes(self.system, rule.indexes.clone(), meter));
         }
     }
 
     /// Lets each rule that ran out of its budget be evaluated once more. The next `prepare` ends its pause.
     pub(crate) fn grant_last_budget(&self) {
-        self.relating().for_each(|rule| rule.budget.set(LAST_BUDGET));
+        self.relating().for_each(|rule| rule.budget.grant_last());
     }
 
     /// Does work within the budget of a rule. If that is not enough, the rule is in doubt and there is no result.
     fn metered<T>(&self, rule: &Watched, line: u64, work: impl FnOnce(&Meter) -> T) -> Option<T> {
-        if rule.is_paused.get() {
-            return None;
+        match rule.budget.spend(work) {
+            Metered::Done(result) => Some(result),
+            Metered::RanOut => {
+                self.standings.mark_doubted(rule.id, line, Doubt::Cost);
+                None
+            }
+            Metered::Paused => None,
         }
-        let meter = Meter::new(rule.budget.get());
-        let result = work(&meter);
-        rule.budget.set(meter.left().unwrap_or(0));
-        if meter.left().is_none() {
-            rule.is_paused.set(true);
-            self.standings.mark_doubted(rule.id, line, Doubt::Cost);
-            return None;
-        }
-        Some(result)
     }
 
     /// Returns `None` if the rule is kept, is out of budget, or is broken already and needs no further finding.
@@ -240,17 +184,32 @@ impl<'a> Judge<'a> {
             evaluator.holds(condition)
         };
 
-        let is_broken = match value {
-            Term::Bool(value) if value == rule.breaking_value => true,
-            Term::Bool(_) => return None,
-            _ => false,
-        };
-        Some(RuleFailure { rule, is_broken, row: None })
+        match value {
+            Term::Bool(value) if value == rule.breaking_value => Some(RuleFailure { rule, is_broken: true, row: None }),
+            Term::Bool(_) => None,
+            _ => Some(RuleFailure::unknown(rule)),
+        }
     }
 
-    /// The instants at which the rows may have been as the current line shows them.
-    fn shown_window(&self) -> Window {
-        self.window.get().end(self.span.get())
+    /// An evaluator for rules, which have no input and no addressed row. Without `rows`, all rows are unknown.
+    fn evaluator<'e>(&'e self, rows: Option<&'e Knowledge<'e>>, window: Window) -> TermEvaluator<'e> {
+        TermEvaluator::new(self.system, rows, &[], RowRef::Unknown).during(window)
+    }
+
+    /// The rules about each row of an entity alone, with their conditions.
+    fn row_rules(&self, entity: EntityId) -> impl Iterator<Item = (&Watched<'a>, &'a Expr)> {
+        self.rules.iter().filter_map(move |rule| match rule.subject {
+            RuleSubject::Row(quantified, body) if quantified == entity => Some((rule, body)),
+            RuleSubject::Row(..) | RuleSubject::Step(_) | RuleSubject::World(_) => None,
+        })
+    }
+
+    /// The rules about all rows together, with their conditions.
+    fn world_rules(&self) -> impl Iterator<Item = (&Watched<'a>, &'a Expr)> {
+        self.rules.iter().filter_map(|rule| match rule.subject {
+            RuleSubject::World(body) => Some((rule, body)),
+            RuleSubject::Row(..) | RuleSubject::Step(_) => None,
+        })
     }
 
     /// Evaluates the rules about each row alone.
@@ -258,12 +217,9 @@ impl<'a> Judge<'a> {
         if row.is_absent() {
             return;
         }
-        let outside = TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(self.shown_window());
-        for rule in &self.rules {
-            let RuleSubject::Row(quantified, body) = rule.subject else { continue };
-            if quantified != entity {
-                continue;
-            }
+
+        let outside = self.evaluator(None, self.clock.get().shown_window());
+        for (rule, body) in self.row_rules(entity) {
             if row.is_unknown() {
                 failures.push(RuleFailure::unknown(rule));
             } else {
@@ -282,59 +238,39 @@ impl<'a> Judge<'a> {
         row: &Row,
         failures: &mut Failures<'a>,
     ) {
-        for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
-            if let RuleSubject::Row(quantified, body) = rule.subject
-                && quantified == entity
-            {
-                let outside = TermEvaluator::new(self.system, None, &[], RowRef::Unknown).during(Window::at(instant));
-                let failure = self.evaluate(rule, line, &outside.with_bound(RowRef::Known(row)), body);
-                failures.extend(failure.map(|failure| failure.with_row(entity, RowRef::Known(row))));
-            }
+        let row = RowRef::Known(row);
+        let outside = self.evaluator(None, Window::at(instant));
+        for (rule, body) in self.row_rules(entity).filter(|(rule, _)| rule.reads_clock) {
+            let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
+            failures.extend(failure.map(|failure| failure.with_row(entity, row)));
         }
     }
 
     /// Evaluates the rules over several rows that read `now`, on a world that has stayed as it is until an instant.
     pub(crate) fn idle_world(&'a self, line: u64, instant: i64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        for rule in self.rules.iter().filter(|rule| rule.reads_clock) {
-            if let RuleSubject::World(body) = rule.subject {
-                let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown);
-                failures.extend(self.evaluate(rule, line, &world.during(Window::at(instant)), body));
-            }
+        let world = self.evaluator(Some(knowledge), Window::at(instant));
+        for (rule, body) in self.world_rules().filter(|(rule, _)| rule.reads_clock) {
+            failures.extend(self.evaluate(rule, line, &world, body));
         }
     }
 
     /// Evaluates the rules about a step of a row. `knowledge` is the world after the step.
     pub(crate) fn step(&'a self, line: u64, knowledge: &Knowledge, step: JudgedStep, failures: &mut Failures<'a>) {
-        let JudgedStep { entity, before, after, command } = step;
-
+        let JudgedStep { entity, before, after, .. } = step;
         for rule in &self.rules {
             let RuleSubject::Step(body) = rule.subject else { continue };
-            if body.entity != entity {
+            if !step.is_covered_by(body) {
                 continue;
             }
-            if (before.is_absent() || after.is_absent()) && !body.covers_absent_rows() {
-                continue;
-            }
-
-            let mut input = Vec::new();
-            if let Some(wanted) = body.command {
-                // A rule about one command skips steps without a command. If the log hides it, `RuleGap` reports that.
-                let Some(command) = command else { continue };
-                let applies = command.id == wanted && body.outcome.is_none_or(|outcome| outcome == command.outcome);
-                if !applies {
-                    continue;
-                }
-                input = command.input.0.iter().map(Term::from).collect();
-            }
-
             if before.is_unknown() || after.is_unknown() {
                 failures.push(RuleFailure::unknown(rule));
                 continue;
             }
 
+            let input = step.input_for(body);
             let evaluator = TermEvaluator::new(self.system, Some(knowledge), &input, before)
                 .with_after(after)
-                .during(self.window.get());
+                .during(self.clock.get().window);
             let row = if after.is_absent() { before } else { after };
             let failure = self.evaluate(rule, line, &evaluator, &body.condition);
             failures.extend(failure.map(|failure| failure.with_row(entity, row)));
@@ -343,11 +279,9 @@ impl<'a> Judge<'a> {
 
     /// Evaluates the rules over several rows.
     pub(crate) fn world(&'a self, line: u64, knowledge: &Knowledge, failures: &mut Failures<'a>) {
-        let world = TermEvaluator::new(self.system, Some(knowledge), &[], RowRef::Unknown).during(self.shown_window());
-        for rule in &self.rules {
-            if let RuleSubject::World(body) = rule.subject {
-                failures.extend(self.evaluate(rule, line, &world, body));
-            }
+        let world = self.evaluator(Some(knowledge), self.clock.get().shown_window());
+        for (rule, body) in self.world_rules() {
+            failures.extend(self.evaluate(rule, line, &world, body));
         }
     }
 }

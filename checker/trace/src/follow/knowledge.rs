@@ -7,8 +7,7 @@
 //! shipped makes it partial: its state is known, and its other fields are variables. A line that shows the whole row
 //! puts it into `world`, and its deletion into `absent`.
 //!
-//! - The true content of a row must stay among its possibilities. So the limits on memory only ever forget.
-//! - `note_change` comes before each change of a row, because the indexes and the moves need its old content.
+//! The true content of a row must stay among its possibilities. So the limits on memory only ever forget.
 //!
 //! *Parking* is a shortcut for systems in which no row depends on another. Their tracker calls [`Knowledge::focus`]
 //! before each line, so that `world` has at most the row of that line, and all other known rows are in `parked`. A
@@ -16,10 +15,11 @@
 //! through `world` or `possibilities`, which would take it for absent.
 
 use super::index::{IndexPlans, Indexes};
+use super::moves::{Moves, StateChange};
 use super::symbolic::{Possibility, RowRef, Variables};
 use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{EntityId, StateId, System};
+use selvedge_spec::ir::{EntityId, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -29,17 +29,6 @@ const MAX_POSSIBILITIES: usize = 64;
 
 /// The greatest number of keys of an entity that are remembered as absent where other keys are unknown.
 const MAX_ABSENT: usize = 100_000;
-
-/// A change of a row from one state to another. `None` is the absence of the row.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct StateChange {
-    pub(crate) entity: EntityId,
-    pub(crate) from: Option<StateId>,
-    pub(crate) to: Option<StateId>,
-}
-
-/// The number of times that each change was made.
-pub(crate) type Moves = BTreeMap<StateChange, u64>;
 
 #[derive(Clone)]
 pub(crate) struct Knowledge<'a> {
@@ -71,6 +60,16 @@ struct EntityKnowledge {
 }
 
 impl EntityKnowledge {
+    /// Only an open entity lists absent keys. Dropping them makes those rows unknown, which accuses no line.
+    fn list_as_absent(&mut self, key: &Value) {
+        if self.absent.len() == MAX_ABSENT {
+            self.absent.clear();
+        }
+        if self.is_open {
+            self.absent.insert(key.clone());
+        }
+    }
+
     /// `known` is the row with this key among those whose whole content is known.
     fn row<'r>(&'r self, key: &Value, known: Option<&'r Row>) -> RowRef<'r> {
         if let Some(row) = known {
@@ -83,6 +82,23 @@ impl EntityKnowledge {
             RowRef::Unknown
         } else {
             RowRef::Absent
+        }
+    }
+}
+
+/// The new content of a row.
+enum Content {
+    Known(Row),
+    Partial(Rc<[Possibility]>),
+    Absent,
+}
+
+impl Content {
+    fn row(&self) -> RowRef<'_> {
+        match self {
+            Self::Known(row) => RowRef::Known(row),
+            Self::Partial(possibilities) => seen_from_outside(possibilities),
+            Self::Absent => RowRef::Absent,
         }
     }
 }
@@ -126,7 +142,9 @@ impl<'a> Knowledge<'a> {
         match from.row(entity, key) {
             RowRef::Known(row) => self.put(entity, key, Some(row.clone())),
             RowRef::Absent => self.put(entity, key, None),
-            _ => self.put_partial(entity, key, from.possibilities(system, entity, key)),
+            RowRef::Unknown | RowRef::Symbolic(_) | RowRef::Foreign(_) => {
+                self.replace(entity, key, Content::Partial(from.possibilities(system, entity, key)));
+            }
         }
         self.set_uid(entity, key, from.uid(entity, key));
         self.moves = moves;
@@ -214,23 +232,7 @@ impl<'a> Knowledge<'a> {
 
     /// Records the whole content of a row, or its absence.
     pub(crate) fn put(&mut self, entity: EntityId, key: &Value, row: Option<Row>) {
-        self.note_change(entity, key, row.as_ref().into());
-        let of_entity = &mut self.entities[entity.0];
-        of_entity.partial.remove(key);
-        if let Some(row) = row {
-            of_entity.absent.remove(key);
-            return self.world.put(entity, row);
-        }
-
-        self.world.remove(entity, key);
-        of_entity.uids.remove(key);
-        // Only an open entity lists absent keys. Dropping them makes those rows unknown, which accuses no line.
-        if of_entity.absent.len() == MAX_ABSENT {
-            of_entity.absent.clear();
-        }
-        if of_entity.is_open {
-            of_entity.absent.insert(key.clone());
-        }
+        self.replace(entity, key, row.map_or(Content::Absent, Content::Known));
     }
 
     /// Records that the row is one of these. Each must be satisfiable.
@@ -244,12 +246,18 @@ impl<'a> Knowledge<'a> {
         match &distinct[..] {
             [only] if only.row.is_none() || only.constant().is_some() => self.put(entity, key, only.constant()),
             all if all.is_empty() || all.len() > MAX_POSSIBILITIES => self.forget(system, entity, key),
-            _ => self.put_partial(entity, key, distinct.into()),
+            _ => self.replace(entity, key, Content::Partial(distinct.into())),
         }
     }
 
     pub(crate) fn forget(&mut self, system: &System, entity: EntityId, key: &Value) {
-        self.put_partial(entity, key, anything(system, entity, key));
+        self.replace(entity, key, Content::Partial(anything(system, entity, key)));
+    }
+
+    /// Makes every row unknown, as with `--midway`. The moves are only for the summary, and stay.
+    pub(crate) fn forget_all(&mut self, system: &System, plans: &'a IndexPlans<'a>) {
+        let midway = true;
+        *self = Self { moves: std::mem::take(&mut self.moves), ..Self::new(system, plans, midway) };
     }
 
     /// Records that rows with unknown keys may have been created.
@@ -263,6 +271,33 @@ impl<'a> Knowledge<'a> {
         of_entity.absent.clear();
     }
 
+    /// Moves a row to the place for its new content. Every change of a single row ends here.
+    fn replace(&mut self, entity: EntityId, key: &Value, content: Content) {
+        self.note_change(entity, key, content.row());
+
+        let of_entity = &mut self.entities[entity.0];
+        match content {
+            Content::Known(row) => {
+                of_entity.partial.remove(key);
+                of_entity.absent.remove(key);
+                self.world.put(entity, row);
+            }
+            Content::Partial(possibilities) => {
+                self.world.remove(entity, key);
+                of_entity.absent.remove(key);
+                of_entity.uids.remove(key);
+                of_entity.partial.insert(key.clone(), possibilities);
+            }
+            Content::Absent => {
+                self.world.remove(entity, key);
+                of_entity.partial.remove(key);
+                of_entity.uids.remove(key);
+                of_entity.list_as_absent(key);
+            }
+        }
+    }
+
+    /// Updates the moves and the indexes for a row that still has its old content.
     fn note_change(&mut self, entity: EntityId, key: &Value, after: RowRef) {
         let before = self.entities[entity.0].row(key, self.world.row(entity, key));
         let is_known = !before.is_unknown() && !after.is_unknown();
@@ -273,21 +308,6 @@ impl<'a> Knowledge<'a> {
         if !self.indexes.is_empty() {
             self.indexes.change(entity, key, before, after);
         }
-    }
-
-    fn put_partial(&mut self, entity: EntityId, key: &Value, possibilities: Rc<[Possibility]>) {
-        self.note_change(entity, key, seen_from_outside(&possibilities));
-        let of_entity = &mut self.entities[entity.0];
-        self.world.remove(entity, key);
-        of_entity.absent.remove(key);
-        of_entity.uids.remove(key);
-        of_entity.partial.insert(key.clone(), possibilities);
-    }
-}
-
-pub(crate) fn add_moves(sum: &mut Moves, more: &Moves) {
-    for (change, count) in more {
-        *sum.entry(*change).or_default() += count;
     }
 }
 

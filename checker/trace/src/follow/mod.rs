@@ -19,6 +19,7 @@ pub(crate) mod index;
 pub(crate) mod judge;
 pub(crate) mod knowledge;
 pub(crate) mod messages;
+pub(crate) mod moves;
 mod order;
 pub(crate) mod search;
 pub(crate) mod standing;

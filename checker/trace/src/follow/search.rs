@@ -17,7 +17,8 @@
 //! (`SearchPurpose::ForRules`).
 
 use super::LogFinding;
-use super::knowledge::{Knowledge, Moves, add_moves};
+use super::knowledge::Knowledge;
+use super::moves::{Moves, add_moves};
 use super::order::{Histories, LentRows};
 use super::track::assumptions::Assumptions;
 use super::track::{SearchPurpose, TraceSetup, Tracker};

@@ -11,12 +11,15 @@
 //! that of the first booking, the step is partial. After the third line it is complete. If another outcome cancels the
 //! show alone, the first line is a complete step too.
 
-use super::explain::{ChangeCause, Explainer, own_change};
+mod assumed;
+
+use super::explain::{ChangeCause, Explainer};
 use super::knowledge::Knowledge;
-use super::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, UnknownParts, Variables};
+use super::symbolic::{Possibility, Satisfiable, Solver, Term, TermEvaluator, UnknownParts, Variables};
 use crate::line::{ObservedRow, Window};
-use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{EntityId, RelatedChange, Target};
+use assumed::AssumedStep;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::EntityId;
 
 /// The steps that leave all observed rows.
 #[derive(Clone, Copy)]
@@ -133,99 +136,4 @@ fn addressed_rows(
 
     rows.retain(|row| cause.command.answers.at(row.content.row().state()).contains(&cause.outcome_id));
     rows
-}
-
-/// An outcome on one addressed row, with any input.
-struct AssumedStep<'a> {
-    knowledge: &'a Knowledge<'a>,
-    shown: &'a [ObservedRow],
-    cause: &'a ChangeCause<'a>,
-    evaluator: TermEvaluator<'a>,
-    /// `None` if the key is one that no line has shown.
-    addressed_key: Option<Value>,
-    addressed_content: &'a Possibility,
-}
-
-impl AssumedStep<'_> {
-    /// The condition under which the outcome answers, and leaves each shown row as its line has it.
-    fn explains_shown_lines(&self) -> Term {
-        Term::all(self.shown.iter().map(|seen| self.when_leaves(seen.entity, &seen.key, seen.row.as_ref())))
-            .and(|| self.evaluator.answers(self.cause.command, self.cause.outcome_id))
-            .and(|| self.addressed_content.condition.clone())
-    }
-
-    /// The condition under which no `also` of the outcome changes a row that needs a further line.
-    fn other_rows_are_settled(&self) -> Term {
-        Term::all(self.cause.outcome().also.iter().map(|also| self.targets_are_settled(also)))
-    }
-
-    /// The condition under which the step leaves `after` in a known row.
-    fn when_leaves(&self, entity: EntityId, key: &Value, after: Option<&Row>) -> Term {
-        let before = self.knowledge.world.row(entity, key);
-        let outcome = self.cause.outcome();
-        if entity == self.cause.command.entity && self.addressed_key.as_ref() == Some(key) {
-            return self.evaluator.when_leaves(own_change(self.cause.command, outcome), before.into(), after);
-        }
-
-        // Either some `also` selects the row and leaves `after`, or none selects it and it stays as it was.
-        let mut untouched = Term::Bool(before == after);
-        let mut changed = Vec::new();
-        for also in outcome.also.iter().filter(|also| also.entity() == entity) {
-            let Selection { is_selected, in_clause } = self.evaluator.select(also, &key.into(), before.into());
-            untouched = untouched.and(|| is_selected.clone().negated());
-            changed.push(is_selected.and(|| in_clause.when_leaves(also.change(), before.into(), after)));
-        }
-        Term::any(changed.into_iter().chain([untouched]))
-    }
-
-    /// The condition under which a row needs no further line.
-    fn is_settled(&self, entity: EntityId, key: &Value) -> Term {
-        if self.shown.iter().any(|seen| seen.entity == entity && seen.key == *key) {
-            Term::Bool(true)
-        } else if self.knowledge.knows_row(entity, key) {
-            self.when_leaves(entity, key, self.knowledge.world.row(entity, key))
-        } else {
-            Term::Unknown
-        }
-    }
-
-    /// The condition under which the addressed row needs no further line.
-    fn addressed_is_settled(&self) -> Term {
-        let command = self.cause.command;
-        match &self.addressed_key {
-            Some(key) => self.is_settled(command.entity, key),
-            // All rows are known and none has the key, so the row was absent. It needs a line unless it stays so.
-            None if self.knowledge.knows(command.entity) => self.evaluator.when_leaves(
-                own_change(command, self.cause.outcome()),
-                self.addressed_content.row(),
-                None,
-            ),
-            None => Term::Unknown,
-        }
-    }
-
-    /// The condition under which the rows that `also` changes need no further line.
-    fn targets_are_settled(&self, also: &RelatedChange) -> Term {
-        let entity = also.entity();
-        if let Target::One(lookup) = &also.target {
-            let key = self.evaluator.path(&lookup.key);
-            if let Some(key) = key.value() {
-                return self.is_settled(entity, &key);
-            }
-            if also.effect.creates() {
-                // A created row needs a line, so the key must be that of a shown row.
-                let shown = self.shown.iter().filter(|seen| seen.entity == entity);
-                let is_shown = shown.map(|seen| key.equals(&(&seen.key).into()));
-                return Term::any(is_shown.chain([self.for_unlisted_rows(entity, false)]));
-            }
-        }
-        // The clause may select any row that exists.
-        let rows = self.knowledge.world.rows(entity);
-        Term::all(rows.map(|row| self.is_settled(entity, &row.key)).chain([self.for_unlisted_rows(entity, true)]))
-    }
-
-    /// The value of a condition on the rows that are not listed: `if_none` if there are none, and else unknown.
-    fn for_unlisted_rows(&self, entity: EntityId, if_none: bool) -> Term {
-        if self.knowledge.knows(entity) { Term::Bool(if_none) } else { Term::Unknown }
-    }
 }

@@ -9,6 +9,7 @@ use crate::advice::advise;
 use crate::findings::Traced;
 use crate::findings::claims::Claims;
 use crate::follow::LogFinding;
+use crate::follow::judge::LineClock;
 use crate::read::csv::Header;
 use crate::read::reading::Reading;
 
@@ -42,10 +43,9 @@ impl LogReader<'_> {
         let is_reordered = self.setup.options.reordered > 0;
         // Both searches share the judge, so it is prepared first. A rule that was too costly gets one more try.
         judge.grant_last_budget();
-        // The judge takes `now` from its `window`: the instants at which the line that was tried last may have
-        // happened. With `--reordered`, that need not be the latest line.
+        // The judge's clock is that of the line that was tried last. With `--reordered`, that need not be the latest.
         if is_reordered {
-            judge.window.set(self.timeline.until_latest());
+            judge.clock.update(|clock| LineClock { window: self.timeline.windows.until_latest(), ..clock });
         }
 
         // This is asked before `Search::finish`, which ends the last step.
@@ -54,7 +54,7 @@ impl LogReader<'_> {
         // Time alone can break a rule that reads `now`. If an order must not stay open for an hour, one that has had no
         // line since 9:00 breaks it in a log that ends at 11:00. That needs an instant that no wrong clock can have
         // shifted, and it comes before `Search::finish`, which reports the breaches.
-        if let Some(instant) = self.timeline.last_true_instant() {
+        if let Some(instant) = self.timeline.windows.last_true_instant() {
             self.search.judge_idle_at_end(instant);
         }
         self.search.finish();
@@ -96,7 +96,7 @@ impl LogReader<'_> {
 }
 
 /// Makes the result after the last line: the totals, the advice, and then the checklist, which depends on both.
-pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
+pub(super) fn conclude(mut reader: LogReader, reading: Reading) -> Traced {
     let judge = reader.setup.judge;
     let options = reader.setup.options;
     let may_need_options = reader.may_need_options();
@@ -115,7 +115,16 @@ pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) 
         advise(&sample, reading, options, &coverage, &mut traced);
     }
 
-    let checklist = claims.conclude(&traced, &coverage, &judge.standings, &timeline, &messages);
+    let claims = Claims {
+        system: reading.system,
+        options,
+        traced: &traced,
+        coverage: &coverage,
+        standings: &judge.standings,
+        timeline: &timeline,
+        messages: &messages,
+    };
+    let checklist = claims.checklist();
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
     Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }

@@ -31,8 +31,8 @@ mod sorting;
 
 use crate::advice::Sample;
 use crate::findings::Traced;
-use crate::findings::claims::{Claims, LogCoverage};
-use crate::findings::summary::Counter;
+use crate::findings::counter::Counter;
+use crate::findings::coverage::LogCoverage;
 use crate::follow::LogFinding;
 use crate::follow::chronology::Chronology;
 use crate::follow::messages::{Messages, has_own_event};
@@ -94,7 +94,6 @@ pub(crate) fn trace_live(
     watch: &Watch,
     notify: &mut dyn FnMut(&LogFinding),
 ) -> io::Result<Traced> {
-    let claims = Claims::new(system, options);
     let tools = Tools::new(system);
     // `for_tied_rows` is present if rows are related. With it, the search orders a tie row by row if it is too large.
     let Setups { main, for_rules, for_tied_rows } = tools.setups(options);
@@ -126,7 +125,7 @@ pub(crate) fn trace_live(
     };
 
     reader.read_all(log, watch, notify)?;
-    Ok(finish::conclude(reader, claims, reading))
+    Ok(finish::conclude(reader, reading))
 }
 
 /// A row that a line has left absent.

@@ -9,6 +9,7 @@
 
 use super::LogReader;
 use crate::follow::LogFinding;
+use crate::follow::timeline::MissingInstant;
 use crate::line::{LogLine, LogRecord, Window, positions_by_row};
 use std::rc::Rc;
 
@@ -24,8 +25,7 @@ impl LogReader<'_> {
         if !matches!(line.record, LogRecord::Unreadable(_)) {
             self.count_line(&line);
             self.note_hidden_steps(&line);
-            let has_window = self.timeline.place(&mut line);
-            if !has_window {
+            if let Err(MissingInstant) = self.timeline.windows.place(&mut line) {
                 let problem = "it has no `at`, and the declaration reads `now`";
                 self.search.findings.push(LogFinding::unchecked(line.number, problem));
             }
@@ -66,16 +66,16 @@ impl LogReader<'_> {
     /// Hands a line or a tie to the searches. Overdue timers and messages are sought before it, on the old rows, and
     /// after it, on the new ones.
     fn add_to_searches(&mut self, lines: &[Rc<LogLine>]) {
-        let mut overdue = self.timeline.before(&lines[0], self.search.certain());
-        overdue.extend(self.messages.before(&lines[0]));
+        let mut overdue = self.timeline.take_overdue_before(&lines[0], self.search.certain());
+        overdue.extend(self.messages.take_overdue_before(&lines[0]));
         match lines {
             [line] => self.search.add(line),
             _ => self.search.add_tie(lines),
         }
 
         for line in lines {
-            overdue.extend(self.messages.after(line, self.search.certain()));
-            overdue.extend(self.timeline.after(line, self.search.certain()));
+            overdue.extend(self.messages.add_line(line, self.search.certain()));
+            overdue.extend(self.timeline.add_line(line, self.search.certain()));
             if let Some(search) = &mut self.for_rules {
                 search.add(line);
             }

@@ -24,6 +24,21 @@ pub(crate) enum Summary<'a> {
     Keys,
 }
 
+/// A part of a condition, with the value that it must have.
+#[derive(Clone, Copy)]
+pub(crate) struct Conjunct<'a> {
+    pub(crate) expr: &'a Expr,
+    pub(crate) wanted: bool,
+}
+
+/// The rows that a filter may read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FilterReach {
+    OwnRow,
+    /// One change can then move many rows in an index, so the caller has to limit the work.
+    AnyRow,
+}
+
 /// An equality between a value of the indexed row and one from outside the aggregate.
 pub(crate) struct IndexJoin<'a> {
     pub(crate) row_side: &'a Expr,
@@ -35,8 +50,7 @@ pub(crate) struct IndexPlan<'a> {
     pub(crate) entity: EntityId,
     /// The number of enclosing aggregates.
     pub(crate) depth: usize,
-    /// Conditions, each with the value that it must have.
-    pub(crate) filters: Vec<(&'a Expr, bool)>,
+    pub(crate) filters: Vec<Conjunct<'a>>,
     pub(crate) joins: Vec<IndexJoin<'a>>,
     pub(crate) summary: Summary<'a>,
     pub(super) reads: Reads,
@@ -53,11 +67,10 @@ pub(crate) struct IndexPlans<'a> {
 }
 
 impl<'a> IndexPlans<'a> {
-    /// Plans the aggregates of a condition, and returns their positions. With `may_relate`, filters may read other rows;
-    /// one change can then move many rows in an index, so the caller has to limit the work.
-    pub(crate) fn add(&mut self, condition: &'a Expr, may_relate: bool) -> Range<usize> {
+    /// Plans the aggregates of a condition, and returns their positions.
+    pub(crate) fn add(&mut self, condition: &'a Expr, reach: FilterReach) -> Range<usize> {
         let first = self.all.len();
-        self.add_within(condition, &[], may_relate);
+        self.add_within(condition, &[], reach);
         first..self.all.len()
     }
 
@@ -69,27 +82,27 @@ impl<'a> IndexPlans<'a> {
         self.positions.get(&std::ptr::from_ref(aggregate).addr()).copied()
     }
 
-    fn add_within(&mut self, expr: &'a Expr, outer: &[EntityId], may_relate: bool) {
+    fn add_within(&mut self, expr: &'a Expr, outer: &[EntityId], reach: FilterReach) {
         let Some(aggregate) = Aggregate::of(expr) else {
             // An aggregate inside a condition on a list may read the element, which no index knows.
             if !matches!(expr, Expr::Elements(_)) {
-                expr.for_each_child(|child, _| self.add_within(child, outer, may_relate));
+                expr.for_each_child(|child, _| self.add_within(child, outer, reach));
             }
             return;
         };
         let first = self.all.len();
         let depth = outer.len();
         let scope = [outer, &[aggregate.entity]].concat();
-        self.add_within(aggregate.condition, &scope, may_relate);
+        self.add_within(aggregate.condition, &scope, reach);
 
-        let context = AggregateContext { scope: &scope, depth, may_relate };
+        let context = AggregateContext { scope: &scope, depth, reach };
         let mut filters = Vec::new();
         let mut joins = Vec::new();
         let mut is_covered = aggregate.value.is_none_or(|path| context.is_indexable(&Reads::of_path(path, &scope)));
-        for (conjunct, wanted) in conjuncts(aggregate.condition, aggregate.wanted) {
-            if context.is_indexable(&Reads::of(conjunct, &scope)) {
-                filters.push((conjunct, wanted));
-            } else if let Some(join) = context.as_join(conjunct, wanted) {
+        for conjunct in conjuncts(aggregate.condition, aggregate.wanted) {
+            if context.is_indexable(&Reads::of(conjunct.expr, &scope)) {
+                filters.push(conjunct);
+            } else if let Some(join) = context.as_join(conjunct) {
                 joins.push(join);
             } else {
                 is_covered = false;
@@ -118,14 +131,14 @@ struct AggregateContext<'s> {
     scope: &'s [EntityId],
     /// The number of enclosing aggregates.
     depth: usize,
-    /// True if the place of a row in the index may depend on other rows.
-    may_relate: bool,
+
+    reach: FilterReach,
 }
 
 impl AggregateContext<'_> {
     /// Returns true if an expression with these reads can be computed for each row before any lookup.
     fn is_indexable(&self, reads: &Reads) -> bool {
-        !reads.has_outer(self.depth) && (self.may_relate || !reads.has_other_rows())
+        !reads.has_outer(self.depth) && (self.reach == FilterReach::AnyRow || !reads.has_other_rows())
     }
 
     /// Returns true if an expression with these reads can be the key of a lookup. That is evaluated without the row,
@@ -134,8 +147,8 @@ impl AggregateContext<'_> {
         !reads.has_row(self.depth) && !reads.has_aggregate
     }
 
-    fn as_join<'a>(&self, conjunct: &'a Expr, wanted: bool) -> Option<IndexJoin<'a>> {
-        for (row_side, outer_side) in equated(conjunct, wanted)? {
+    fn as_join<'a>(&self, conjunct: Conjunct<'a>) -> Option<IndexJoin<'a>> {
+        for (row_side, outer_side) in equated(conjunct)? {
             if self.is_indexable(&Reads::of(row_side, self.scope))
                 && self.is_lookup_key(&Reads::of(outer_side, self.scope))
             {
@@ -146,8 +159,8 @@ impl AggregateContext<'_> {
     }
 }
 
-/// Conditions with their values that together say that `condition` has the value `wanted`.
-fn conjuncts(condition: &Expr, wanted: bool) -> Vec<(&Expr, bool)> {
+/// The conjuncts that together say that `condition` has the value `wanted`.
+fn conjuncts(condition: &Expr, wanted: bool) -> Vec<Conjunct<'_>> {
     match (condition, wanted) {
         (Expr::Not(inner), _) => conjuncts(inner, !wanted),
         (Expr::All(parts), true) | (Expr::Any(parts), false) => {
@@ -156,13 +169,13 @@ fn conjuncts(condition: &Expr, wanted: bool) -> Vec<(&Expr, bool)> {
         (Expr::Implies(premise, conclusion), false) => {
             [conjuncts(premise, true), conjuncts(conclusion, false)].concat()
         }
-        _ => vec![(condition, wanted)],
+        _ => vec![Conjunct { expr: condition, wanted }],
     }
 }
 
 /// The sides of a conjunct that says that they are equal, in both orders.
-fn equated(conjunct: &Expr, wanted: bool) -> Option<[(&Expr, &Expr); 2]> {
-    match (conjunct, wanted) {
+fn equated(conjunct: Conjunct<'_>) -> Option<[(&Expr, &Expr); 2]> {
+    match (conjunct.expr, conjunct.wanted) {
         (Expr::Compare(Comparison::Eq, left, right), true) | (Expr::Compare(Comparison::Ne, left, right), false) => {
             Some([(left, right), (right, left)])
         }

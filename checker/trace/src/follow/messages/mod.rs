@@ -15,65 +15,46 @@
 //! would be a misdelivery.
 
 mod delays;
+mod delivery;
 mod queues;
 
 use super::knowledge::Knowledge;
 use super::timeline::{LineInstant, Tolerance, instant};
 use crate::line::{Exchange, LogLine, LogRecord};
 use delays::{Delays, Excuse, can_reject};
+use delivery::{Answer, MessageDelivery};
 use queues::{Message, Misdelivery, Origin, Queues};
 use selvedge_core::internal::deliveries;
-use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::interpret::{Input, Value, step_at};
+use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::ir::{Command, CommandId, EventId, System};
 use selvedge_spec::print::duration;
 use std::collections::BTreeMap;
 
-/// A command that a message sends.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct MessageDelivery {
-    command: CommandId,
-    input: Input,
-}
-
-impl MessageDelivery {
-    /// The command and the row, in words.
-    fn name(&self, system: &System) -> Option<String> {
-        Some(format!("`{}` for {}", system.command(self.command).name, self.row_name(system)?))
-    }
-
-    /// The entity and the key that it addresses, in words.
-    fn row_name(&self, system: &System) -> Option<String> {
-        let command = system.command(self.command);
-        let entity = system.entity(command.entity);
-        let key = wire::encode_value(system, &entity.key.ty, self.input.0[command.key_input].as_ref()?);
-        Some(format!("{} {key}", entity.name))
-    }
-
-    /// Returns true if the command would reject it on these rows; `None` if that depends on something unknown.
-    fn would_be_rejected(&self, system: &System, now: LineInstant, rows: Option<&Knowledge>) -> Option<bool> {
-        let rows = rows.filter(|rows| rows.knows_all())?;
-        let step = step_at(system, &rows.world, self.command, &self.input, now.shown).ok()?;
-        Some(step.error.is_some())
-    }
-}
-
 /// The outbox according to the lines so far, and the faults that they have shown.
 pub(crate) struct Messages<'a> {
     system: &'a System,
-    /// False if the log cannot show which messages wait.
-    is_tracking: bool,
+    tracking: Tracking,
     queues: Queues,
     delays: Delays<'a>,
-    /// The first line whose events are unknown. Nothing is tracked from there on.
-    lost_at: Option<u64>,
     /// The first line without an instant. No delay is watched from there on.
     timeless_at: Option<u64>,
     /// The first delivery that is out of order or has no message, in words.
     pub(crate) misdelivery: Option<String>,
-    is_misdelivery_reported: bool,
+    /// The same words, until `take_misdelivery` hands them out.
+    unreported_misdelivery: Option<String>,
     /// The first overdue message of each command, in words.
     pub(crate) overdue: BTreeMap<CommandId, String>,
+}
+
+/// The extent to which the log shows which messages wait. Unless it is `On`, no message is queued or watched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tracking {
+    /// The system has no messages, or the log does not have all steps in their order.
+    Off,
+    On,
+    /// The events of the line with this number are unknown.
+    LostAt(u64),
 }
 
 impl<'a> Messages<'a> {
@@ -90,22 +71,24 @@ impl<'a> Messages<'a> {
             }
         }
 
+        let has_messages = system.commands.iter().any(has_own_event);
         Self {
             system,
-            is_tracking: is_whole && system.commands.iter().any(has_own_event),
+            tracking: if is_whole && has_messages { Tracking::On } else { Tracking::Off },
             queues: Queues::default(),
             delays: Delays::new(system, watched),
-            lost_at: None,
+
             timeless_at: None,
             misdelivery: None,
-            is_misdelivery_reported: false,
+            unreported_misdelivery: None,
             overdue: BTreeMap::new(),
         }
     }
 
     /// Says why not all messages of a command were watched, if that is so.
-    pub(crate) fn gap(&self, command: CommandId) -> Option<String> {
-        if let Some(line) = self.timeless_at.or(self.lost_at) {
+    pub(crate) fn gap_in_delay(&self, command: CommandId) -> Option<String> {
+        let lost_at = if let Tracking::LostAt(line) = self.tracking { Some(line) } else { None };
+        if let Some(line) = self.timeless_at.or(lost_at) {
             return Some(format!("evaluated only before line {line}, which does not show its events or its instant"));
         }
 
@@ -119,7 +102,7 @@ impl<'a> Messages<'a> {
 
     /// Says why the order of some deliveries was not checked, if that is so.
     pub(crate) fn gap_in_order(&self) -> Option<String> {
-        if let Some(line) = self.lost_at {
+        if let Tracking::LostAt(line) = self.tracking {
             return Some(format!("evaluated only before line {line}, which does not show its events"));
         }
         let words = "not evaluated for a message that waits together with an equal one, or also goes to another system";
@@ -128,16 +111,11 @@ impl<'a> Messages<'a> {
 
     /// Returns the first misdelivery, once.
     pub(crate) fn take_misdelivery(&mut self) -> Option<String> {
-        if self.is_misdelivery_reported {
-            return None;
-        }
-        let words = self.misdelivery.as_ref()?;
-        self.is_misdelivery_reported = true;
-        Some(words.clone())
+        self.unreported_misdelivery.take()
     }
 
-    /// Finds the messages that were not delivered in time before a command.
-    pub(crate) fn before(&mut self, line: &LogLine) -> Vec<String> {
+    /// Describes the messages that were not delivered in time before a command, and stops watching them.
+    pub(crate) fn take_overdue_before(&mut self, line: &LogLine) -> Vec<String> {
         let mut found = Vec::new();
         if !self.delays.is_watching() || !matches!(line.record, LogRecord::Command(_)) {
             return found;
@@ -152,8 +130,8 @@ impl<'a> Messages<'a> {
 
     /// Takes the message that a line accepts, and those that it emits. `rows` are the rows after the line, if all
     /// explanations of the log agree on them. Returns the description of an overdue message, if the line shows one.
-    pub(crate) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
-        if !self.is_tracking {
+    pub(crate) fn add_line(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Option<String> {
+        if self.tracking != Tracking::On {
             return None;
         }
         let exchange = match &line.record {
@@ -168,12 +146,14 @@ impl<'a> Messages<'a> {
             self.lose_track(line.number);
             return None;
         };
-        // A line without an instant ends the watch of all delays, after which any instant serves.
-        let now = LineInstant::of(self.system, line).unwrap_or_else(|| {
+
+        let instant = LineInstant::of(self.system, line);
+        if instant.is_none() {
             self.timeless_at.get_or_insert(line.number);
             self.delays.stop_watching();
-            LineInstant::default()
-        });
+        }
+        // Only delays depend on the instant, so any serves once none is watched.
+        let now = instant.unwrap_or_default();
 
         let is_delivery = reply.error.is_none() && has_own_event(self.system.command(exchange.command));
         let overdue = if is_delivery { self.take_delivery(exchange, line.number, now, rows) } else { None };
@@ -195,6 +175,7 @@ impl<'a> Messages<'a> {
         let overdue = if is_overdue { self.report_overdue(&delivery, line, now) } else { None };
         if self.misdelivery.is_none() {
             self.misdelivery = self.describe_misdelivery(&delivery, line);
+            self.unreported_misdelivery.clone_from(&self.misdelivery);
         }
 
         self.queues.accept(&delivery, now.latest, &mut self.delays);
@@ -204,7 +185,7 @@ impl<'a> Messages<'a> {
     /// Returns true if a delivery is accepted late, while the only other delivery of its message is still rejected.
     ///
     /// For example, a message sends `Notify`, which cannot reject, and `Charge`, which can. They should run in one
-    /// transaction, so a rejected `Charge` would delay `Notify` too, and `before` reports neither. But now a line
+    /// transaction, so a rejected `Charge` would delay `Notify` too, and neither is watched. But then a line
     /// accepts `Notify` an hour late, although `Charge` would still reject. So the logged program runs them apart, and
     /// `Notify` had no reason to wait.
     fn is_late_without_sibling(&self, delivery: &MessageDelivery, now: LineInstant, rows: Option<&Knowledge>) -> bool {
@@ -217,7 +198,7 @@ impl<'a> Messages<'a> {
 
         let message = self.queues.first_in_queue_of(delivery);
         let siblings: Vec<_> = message.iter().filter(|other| *other != delivery).collect();
-        matches!(siblings[..], [sibling] if sibling.would_be_rejected(self.system, now, rows) == Some(true))
+        matches!(siblings[..], [sibling] if sibling.answer(self.system, now, rows) == Answer::Rejected)
     }
 
     /// Queues the messages of the events in a reply, each at the row that has emitted it.
@@ -253,7 +234,7 @@ impl<'a> Messages<'a> {
     /// may have no line, so they may have been tried in time.
     fn excuse_rejectable(&mut self, now: LineInstant, rows: Option<&Knowledge>) {
         for delivery in self.delays.rejectable().clone() {
-            if delivery.would_be_rejected(self.system, now, rows) != Some(false) {
+            if delivery.answer(self.system, now, rows) != Answer::Accepted {
                 self.delays.end(&delivery, self.queues.owed_since(&delivery));
                 self.delays.note_excuse(delivery.command, Excuse::Rejectable);
             }
@@ -262,20 +243,11 @@ impl<'a> Messages<'a> {
 
     /// Stops tracking at a line that may have emitted or accepted any message.
     pub(crate) fn lose_track(&mut self, line: u64) {
-        if !self.is_tracking {
-            return;
+        if self.tracking == Tracking::On {
+            self.tracking = Tracking::LostAt(line);
+            self.queues = Queues::default();
+            self.delays.stop_watching();
         }
-
-        // The faults found so far stay. All else starts anew without tracking: the queues are empty, and no delay is
-        // watched. That drops the excuses too, but `gap` and `gap_in_order` now give a line as their reason.
-        *self = Self {
-            lost_at: Some(line),
-            timeless_at: self.timeless_at,
-            misdelivery: self.misdelivery.take(),
-            is_misdelivery_reported: self.is_misdelivery_reported,
-            overdue: std::mem::take(&mut self.overdue),
-            ..Self::new(self.system, false)
-        };
     }
 
     /// Describes why the outbox cannot make this delivery now, if that is so.

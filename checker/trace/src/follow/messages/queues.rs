@@ -69,20 +69,44 @@ struct Placed {
     owed_since: Option<i64>,
 }
 
+/// The deliveries of hidden messages, as a multiset.
+#[derive(Default)]
+struct HiddenDeliveries {
+    copies: BTreeMap<MessageDelivery, u64>,
+    was_ever_used: bool,
+}
+
+impl HiddenDeliveries {
+    fn contains(&self, delivery: &MessageDelivery) -> bool {
+        self.copies.contains_key(delivery)
+    }
+
+    fn add(&mut self, delivery: MessageDelivery) {
+        *self.copies.entry(delivery).or_default() += 1;
+        self.was_ever_used = true;
+    }
+
+    fn remove_one(&mut self, delivery: &MessageDelivery) {
+        match self.copies.get_mut(delivery) {
+            Some(1) => _ = self.copies.remove(delivery),
+            Some(copies) => *copies -= 1,
+            None => {}
+        }
+    }
+}
+
 /// The deliveries that wait. Each is either in `placed`, and then in the queue that this names, or in `hidden`.
 #[derive(Default)]
 pub(super) struct Queues {
     by_origin: BTreeMap<Origin, VecDeque<Queued>>,
     placed: BTreeMap<MessageDelivery, Placed>,
-    /// The deliveries of hidden messages, each with its number of copies.
-    hidden: BTreeMap<MessageDelivery, u64>,
-    has_hidden_any: bool,
+    hidden: HiddenDeliveries,
 }
 
 impl Queues {
     /// Returns true if a delivery was ever hidden. The order of such a delivery is not checked.
     pub(super) fn has_hidden_any(&self) -> bool {
-        self.has_hidden_any
+        self.hidden.was_ever_used
     }
 
     /// The instant from which a delivery is owed, if it is.
@@ -98,7 +122,7 @@ impl Queues {
 
     /// Says why the outbox cannot make this delivery now, if that is so.
     pub(super) fn misdelivery(&self, delivery: &MessageDelivery) -> Option<Misdelivery<'_>> {
-        if self.hidden.contains_key(delivery) {
+        if self.hidden.contains(delivery) {
             return None;
         }
         let Some((origin, position)) = self.place_of(delivery) else { return Some(Misdelivery::NotWaiting) };
@@ -108,30 +132,41 @@ impl Queues {
 
     /// Adds a message that the row of `origin` has emitted at the instant `now`.
     pub(super) fn emit(&mut self, origin: &Origin, message: Message, now: i64, delays: &mut Delays) {
-        let Message { deliveries, goes_outside, is_unordered } = message;
+        let has_equal = self.hide_equals_of(&message.deliveries, delays);
+        if has_equal || message.goes_outside {
+            self.push_hidden(origin, &message, delays);
+        } else if message.is_unordered {
+            self.push_shown(&Origin::Unordered(message.deliveries.clone()), message.deliveries, now, delays);
+        } else {
+            self.push_shown(origin, message.deliveries, now, delays);
+        }
+    }
+
+    /// Hides each waiting message that has one of these deliveries. Returns true if there is any, hidden or not.
+    fn hide_equals_of(&mut self, deliveries: &[MessageDelivery], delays: &mut Delays) -> bool {
         let mut has_equal = false;
-        for delivery in &deliveries {
-            if self.placed.contains_key(delivery) || self.hidden.contains_key(delivery) {
+        for delivery in deliveries {
+            if self.placed.contains_key(delivery) || self.hidden.contains(delivery) {
                 self.hide_message_of(delivery, delays);
                 delays.note_excuse(delivery.command, Excuse::Equal);
                 has_equal = true;
             }
         }
+        has_equal
+    }
 
-        if goes_outside || has_equal {
-            deliveries.iter().for_each(|delivery| self.count_hidden(delivery.clone()));
-            if needs_mark(is_unordered, delays) {
-                self.push_mark(origin);
-            }
+    fn push_hidden(&mut self, origin: &Origin, message: &Message, delays: &mut Delays) {
+        if needs_mark(message.is_unordered, delays) {
+            self.push_mark(origin);
+        }
+
+        for delivery in &message.deliveries {
+            self.hidden.add(delivery.clone());
             // A delivery that has an equal keeps that excuse. The others depend on a part of their message that the
             // log does not show.
             if delays.is_watching() {
-                deliveries.iter().for_each(|delivery| delays.note_excuse(delivery.command, Excuse::HeldBack));
+                delays.note_excuse(delivery.command, Excuse::HeldBack);
             }
-        } else if is_unordered {
-            self.push_shown(&Origin::Unordered(deliveries.clone()), deliveries, now, delays);
-        } else {
-            self.push_shown(origin, deliveries, now, delays);
         }
     }
 
@@ -171,18 +206,13 @@ impl Queues {
         }
     }
 
-    fn count_hidden(&mut self, delivery: MessageDelivery) {
-        *self.hidden.entry(delivery).or_default() += 1;
-        self.has_hidden_any = true;
-    }
-
     /// Hides the waiting message with this delivery, unless it is hidden already.
     fn hide_message_of(&mut self, delivery: &MessageDelivery, delays: &mut Delays) {
         let Some((origin, position)) = self.place_of(delivery) else { return };
         for delivery in self.take_message(&origin, position, delays) {
             self.unplace(&delivery, delays);
             delays.note_excuse(delivery.command, Excuse::Equal);
-            self.count_hidden(delivery);
+            self.hidden.add(delivery);
         }
     }
 
@@ -208,11 +238,7 @@ impl Queues {
 
     /// Removes a delivery that is accepted at the instant `now`, and its message if that has no other.
     pub(super) fn accept(&mut self, delivery: &MessageDelivery, now: i64, delays: &mut Delays) {
-        match self.hidden.get_mut(delivery) {
-            Some(1) => _ = self.hidden.remove(delivery),
-            Some(copies) => *copies -= 1,
-            None => {}
-        }
+        self.hidden.remove_one(delivery);
 
         // A hidden delivery has no place, and neither has one that does not wait.
         let Some((origin, position)) = self.place_of(delivery) else { return };

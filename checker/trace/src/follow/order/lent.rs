@@ -8,7 +8,7 @@
 //! *lent*: it has histories of its own, and the shared tracker forgets it. Once a later line shows its price, those
 //! histories agree again, and the row is *taken back*.
 
-use super::Histories;
+use super::{Histories, Losses};
 use crate::follow::LogFinding;
 use crate::line::{LogLine, LogRecord, RowId};
 use std::collections::BTreeMap;
@@ -57,11 +57,9 @@ impl<'a> LentRows<'a> {
         let Some(mut of_row) = self.by_row.remove(&row) else { return false };
 
         of_row.add_in_order(line, findings);
-        // Both flags say that the histories may lack the true content of the row, because an order was not tried or a
-        // history was dropped. A line that shows the whole row ends that doubt.
+        // A lost history may have had the true content of the row. That does not matter once a line shows all of it.
         if matches!(line.record, LogRecord::Row(_)) {
-            of_row.has_untried_ties = false;
-            of_row.is_cut = false;
+            of_row.losses = Losses::default();
         }
         self.keep_or_take_back(row, of_row, shared);
         true
@@ -80,7 +78,7 @@ impl<'a> LentRows<'a> {
         if of_row.certain().is_some() {
             take_back(&row, of_row, shared);
         } else {
-            shared.all[0].tracker.lend(&row, of_row.first());
+            shared.first_mut().lend(&row, of_row.first());
             self.by_row.insert(row, of_row);
         }
     }
@@ -89,5 +87,5 @@ impl<'a> LentRows<'a> {
 /// Ends the histories of one row, and copies the best of them into the shared tracker.
 fn take_back<'a>(row: &RowId, mut of_row: Histories<'a>, shared: &mut Histories<'a>) {
     of_row.conclude();
-    shared.all[0].tracker.take_back(row, of_row.first());
+    shared.first_mut().take_back(row, of_row.first());
 }

@@ -9,32 +9,15 @@
 //! but its guard finds no free van. Another order of the rows may have left one, so its line is only "not decided".
 
 use super::Histories;
-use super::permutations::Permutations;
+use super::each_row::{OrderDependentRows, RowResult, RowSearch};
 use crate::follow::LogFinding;
 use crate::follow::judge::RuleSubject;
 use crate::follow::standing::Doubt;
 use crate::follow::track::TraceSetup;
-use crate::line::{LogLine, LogRecord, RowId, positions_by_row};
-use std::collections::BTreeMap;
+use crate::line::{LogLine, LogRecord};
 
 /// The greatest number of times that a likely order returns to the lines that did not fit.
 const MAX_PASSES: usize = 8;
-
-/// The result of searching the orders of one row's lines, whatever the other rows are.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum RowResult {
-    /// Some orders fit, and all of them leave the same known content.
-    OneContent,
-    /// Some orders fit, but the content that they leave is not certain.
-    UncertainContent,
-    /// No order fits.
-    Refuted,
-    /// Not all orders were tried.
-    NotSearched,
-}
-
-/// The results for the rows whose steps may depend on the order. That excludes a row whose only line shows its content.
-type OrderDependentRows = BTreeMap<RowId, RowResult>;
 
 impl<'a> Histories<'a> {
     /// Applies the lines of a tie in a likely order, and reports those that are left over. If rows are related,
@@ -51,19 +34,17 @@ impl<'a> Histories<'a> {
         let can_search_alone = has_only_rows || self.setup.loses_only_its_row();
         let alone = if can_search_alone { row_setup } else { None };
 
-        let dependent = self.order_each_row(&mut lines, alone);
+        let dependent = RowSearch { histories: self, alone }.order_each_row(&mut lines);
         let left_over = self.take_fitting_lines(lines, &logged_order);
         let has_misplaced_line = self.report_left_over(left_over, &dependent, alone, findings);
         self.doubt_breaches(&dependent, has_only_rows);
         self.report_common(findings);
 
-        // `has_untried_ties` says that another order may have left other rows. It is set last, because it puts only
-        // later lines in doubt. A row needs no such doubt if its only line shows it, if no order fits it, or if all
-        // orders leave one content and none of its lines was accepted out of place. A step that still lacks lines needs
-        // it too: another order may have completed that step, or left another one open.
-        let has_uncertain_row =
-            dependent.values().any(|result| matches!(result, RowResult::UncertainContent | RowResult::NotSearched));
-        self.has_untried_ties |= has_uncertain_row || has_misplaced_line || self.is_within_step();
+        // Another order may have left other rows. That is noted last, because it puts only later lines in doubt.
+        let has_uncertain_row = dependent.values().any(|result| result.depends_on_order());
+        // Another order may have completed a step that still lacks lines, or left another one open.
+        let has_open_step = self.is_within_step();
+        self.losses.by_untried_tie |= has_uncertain_row || has_misplaced_line || has_open_step;
     }
 
     /// Reports and accepts the lines that do not fit. Returns true if one of them may be misplaced: it is accepted
@@ -88,9 +69,7 @@ impl<'a> Histories<'a> {
             let is_refuted = match (row, result) {
                 (_, Some(result)) => result == RowResult::Refuted,
                 // The row has only this line, so `order_each_row` has not searched it.
-                (Some(row), None) => {
-                    self.search_row(&row, &[line], alone).is_some_and(|found| found.complete.is_empty())
-                }
+                (Some(row), None) => RowSearch { histories: self, alone }.refutes(&row, line),
                 (None, None) => false,
             };
 
@@ -98,51 +77,6 @@ impl<'a> Histories<'a> {
             self.report_and_accept(line, doubt, findings);
         }
         has_misplaced_line
-    }
-
-    /// Puts the lines of each row into an order that fits the row alone.
-    fn order_each_row(&self, lines: &mut [&LogLine], alone: Option<&'a TraceSetup<'a>>) -> OrderDependentRows {
-        let mut dependent = OrderDependentRows::new();
-        for positions in positions_by_row(self.setup.system, lines.iter().copied()) {
-            let row_lines: Vec<_> = positions.iter().map(|position| lines[*position]).collect();
-            let Some(row) = row_lines[0].row_id(self.setup.system) else { continue };
-            // A single line that shows the whole row leaves that row in any order.
-            if matches!(row_lines[..], [LogLine { record: LogRecord::Row(_), .. }]) {
-                continue;
-            }
-
-            let Some(found) = self.search_row(&row, &row_lines, alone) else {
-                dependent.insert(row, RowResult::NotSearched);
-                continue;
-            };
-            let Some(best) = found.complete.iter().min_by_key(|order| order.tracker.rank()) else {
-                dependent.insert(row, RowResult::Refuted);
-                continue;
-            };
-
-            // The row keeps its positions in the tie, and its lines fill them in the best order.
-            for (in_tie, in_row) in positions.iter().zip(&best.positions) {
-                lines[*in_tie] = row_lines[*in_row];
-            }
-            let (entity, key) = &row;
-            let is_certain = best.tracker.knowledge.knows_row(*entity, key)
-                && found.complete.iter().all(|other| other.tracker.has_same_rows(&best.tracker));
-            dependent.insert(row, if is_certain { RowResult::OneContent } else { RowResult::UncertainContent });
-        }
-        dependent
-    }
-
-    /// Searches the orders of one row's lines in the setup `alone`. Returns `None` if there is no such setup, or if not
-    /// all orders were tried.
-    fn search_row(
-        &self,
-        row: &RowId,
-        lines: &[&LogLine],
-        alone: Option<&'a TraceSetup<'a>>,
-    ) -> Option<Permutations<'a>> {
-        let alone = alone?;
-        let starts = self.all.iter().map(|history| history.tracker.of_row(alone, row));
-        Some(Permutations::search(alone, starts, lines)).filter(|found| !found.is_cut)
     }
 
     /// Applies the lines that fit, in several passes, and returns the others. Notes a reordering if all fit, but not as

@@ -4,7 +4,7 @@
 //! leaves, and the lines that it has not explained yet.
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
-//! history must set `is_cut` or `has_untried_ties`. Both findings are then "not decided".
+//! history must note that in [`Losses`]. Both findings are then "not decided".
 //!
 //! For example, a command `Pay` of unknown effect gives two histories, in which the order is `Open` and `Paid`. If the
 //! next line ships the order, only the second explains it, and the first is dropped.
@@ -15,9 +15,11 @@
 //! | `reordered` | adds a line that may be too early, with `--reordered` |
 //! | `ties` | adds a *tie*, which is a run of lines with one instant, without `--reordered` |
 //! | `permutations`, `likely_order` | try all orders of a tie, or one if that costs too much |
+//! | `each_row` | orders the lines of each row alone, for the likely order |
 //! | `lent` | keeps the histories of an independent row apart |
 //! | `report` | reports what is true of every history |
 
+mod each_row;
 mod lent;
 mod likely_order;
 mod permutations;
@@ -30,12 +32,12 @@ pub(crate) use lent::LentRows;
 use super::LogFinding;
 use super::knowledge::Knowledge;
 use super::standing::Doubt;
-use super::track::{FirstBreach, LineResult, TraceSetup, Tracker};
+use super::track::{Branching, FirstBreach, LineResult, TraceSetup, Tracker};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 use std::rc::Rc;
 
-/// The greatest number of histories that are followed at the same time. Dropping a further one sets `is_cut`.
+/// The greatest number of histories that are followed at the same time. A further one is dropped.
 const MAX_HISTORIES: usize = 500;
 
 /// A command of unknown effect doubles the histories: it was executed or not. With more histories than this, each
@@ -54,10 +56,29 @@ struct History<'a> {
 pub(crate) struct Histories<'a> {
     setup: &'a TraceSetup<'a>,
     all: Vec<History<'a>>,
-    /// True if a limit on the histories or their rows has dropped or skipped a history, which may be the true one.
-    is_cut: bool,
+    losses: Losses,
+}
+
+/// The ways in which the true history may have been lost.
+#[derive(Clone, Copy, Default)]
+struct Losses {
+    /// True if a limit on the histories or their rows has dropped or skipped a history.
+    by_limit: bool,
     /// True if lines with equal instants had an order that was not tried, and that may have left other rows.
-    has_untried_ties: bool,
+    by_untried_tie: bool,
+}
+
+impl Losses {
+    /// The reason that the report gives instead of an accusation, if there is a loss.
+    fn doubt(self) -> Option<Doubt> {
+        if self.by_untried_tie {
+            Some(Doubt::TooManyTies)
+        } else if self.by_limit {
+            Some(Doubt::TooManyOrders)
+        } else {
+            None
+        }
+    }
 }
 
 impl<'a> Histories<'a> {
@@ -66,17 +87,18 @@ impl<'a> Histories<'a> {
     }
 
     fn starting_with(setup: &'a TraceSetup<'a>, tracker: Tracker<'a>) -> Self {
-        Self { setup, all: vec![History { tracker, waiting: Vec::new() }], is_cut: false, has_untried_ties: false }
+        Self { setup, all: vec![History::of(tracker)], losses: Losses::default() }
     }
 
+    /// Returns true if a limit has dropped or skipped a history.
     pub(crate) fn is_cut(&self) -> bool {
-        self.is_cut
+        self.losses.by_limit
     }
 
     /// The rows, if all explanations agree on them.
     pub(crate) fn certain(&self) -> Option<&Knowledge<'a>> {
         match &self.all[..] {
-            [only] if !self.is_cut && !self.has_untried_ties => Some(&only.tracker.knowledge),
+            [only] if self.losses.doubt().is_none() => Some(&only.tracker.knowledge),
             _ => None,
         }
     }
@@ -84,6 +106,10 @@ impl<'a> Histories<'a> {
     /// The explanation that follows the log most closely.
     pub(crate) fn first(&self) -> &Tracker<'a> {
         &self.all[0].tracker
+    }
+
+    fn first_mut(&mut self) -> &mut Tracker<'a> {
+        &mut self.all[0].tracker
     }
 
     /// Returns true if every explanation needs further lines for its last step.
@@ -110,28 +136,22 @@ impl<'a> Histories<'a> {
             sort_by_key(&mut self.all, |history| history.tracker.rank());
         }
 
-        // This is `None` if some history keeps all rules.
-        let first_breaches: Option<Vec<_>> = self.all.iter().map(|history| history.tracker.first_breach).collect();
-        for FirstBreach { rule, line } in first_breaches.into_iter().flatten() {
-            self.setup.judge.standings.mark_doubted(
-                rule,
-                line,
-                self.doubt_from_earlier_lines().unwrap_or(Doubt::OneOfSeveral),
-            );
+        if self.some_history_keeps_all_rules() {
+            return;
         }
+        let doubt = self.doubt_from_earlier_lines().unwrap_or(Doubt::OneOfSeveral);
+        for FirstBreach { rule, line } in self.all.iter().filter_map(|history| history.tracker.first_breach) {
+            self.setup.judge.standings.mark_doubted(rule, line, doubt);
+        }
+    }
+
+    fn some_history_keeps_all_rules(&self) -> bool {
+        self.all.iter().any(|history| history.tracker.first_breach.is_none())
     }
 
     /// The reason why the histories may lack the true one.
     fn doubt_from_earlier_lines(&self) -> Option<Doubt> {
-        if self.setup.has_lost_line.get() {
-            Some(Doubt::UnreadableLine)
-        } else if self.has_untried_ties {
-            Some(Doubt::TooManyTies)
-        } else if self.is_cut {
-            Some(Doubt::TooManyOrders)
-        } else {
-            None
-        }
+        if self.setup.has_lost_line.get() { Some(Doubt::UnreadableLine) } else { self.losses.doubt() }
     }
 
     /// Adds a line of a log in which no line is too early.
@@ -142,20 +162,20 @@ impl<'a> Histories<'a> {
         self.report_common(findings);
     }
 
-    /// Returns true if there is room for a second history after a command of unknown effect.
-    fn may_branch(&self) -> bool {
-        self.all.len() <= MAX_DOUBLED
+    /// Allows a second history after a command of unknown effect, if there is room for it.
+    fn branching(&self) -> Branching {
+        if self.all.len() <= MAX_DOUBLED { Branching::Allowed } else { Branching::Forbidden }
     }
 
     /// Keeps the histories that explain a line. If none does, it keeps all and returns false. A tracker does not apply
     /// a line that it cannot explain, so the line can then be tried again later.
     fn try_line(&mut self, line: &LogLine) -> bool {
-        let may_branch = self.may_branch();
+        let branching = self.branching();
         let mut branches = Vec::new();
-        let failed = self.all.extract_if(.., |history| match history.tracker.check_line(line, may_branch) {
+        let failed = self.all.extract_if(.., |history| match history.tracker.check_line(line, branching) {
             LineResult::Explained => false,
             LineResult::Ambiguous(tracker) => {
-                branches.push(History { tracker: *tracker, waiting: Vec::new() });
+                branches.push(History::of(*tracker));
                 false
             }
             LineResult::Unexplained => true,
@@ -182,12 +202,17 @@ impl<'a> Histories<'a> {
         } else if self.all.len() < MAX_HISTORIES {
             self.all.push(history);
         } else {
-            self.is_cut = true;
+            self.losses.by_limit = true;
         }
     }
 }
 
-impl History<'_> {
+impl<'a> History<'a> {
+    /// A history in which no line waits.
+    fn of(tracker: Tracker<'a>) -> Self {
+        Self { tracker, waiting: Vec::new() }
+    }
+
     fn is_same(&self, other: &Self) -> bool {
         let number = |line: &Rc<LogLine>| line.number;
         self.waiting.iter().map(number).eq(other.waiting.iter().map(number))

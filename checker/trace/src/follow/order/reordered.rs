@@ -8,12 +8,12 @@
 //! new parcel, but line 2 does, which gives a second history in which only line 1 waits. There it fits, which gives a
 //! third. Only that one has explained line 1, so the other two are dropped.
 //!
-//! Each limit in this file sets `is_cut` when it loses a history. From then on, an unexplained line or a broken rule is
-//! reported as not decided.
+//! Each limit in this file sets `losses.by_limit` when it loses a history. From then on, an unexplained line or a broken
+//! rule is reported as not decided.
 
 use super::{Histories, History, MAX_HISTORIES};
 use crate::follow::LogFinding;
-use crate::follow::track::{LineResult, SearchPurpose};
+use crate::follow::track::{Branching, LineResult, SearchPurpose};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::System;
@@ -31,7 +31,7 @@ const MAX_REORDERED: usize = MAX_HISTORIES / 2;
 /// The greatest number of histories that remain after a search.
 const MAX_KEPT: usize = MAX_HISTORIES / 4;
 
-impl Histories<'_> {
+impl<'a> Histories<'a> {
     /// Adds a line that may be too early.
     pub(crate) fn add_waiting(&mut self, line: &Rc<LogLine>) {
         self.all.iter_mut().for_each(|history| history.waiting.push(Rc::clone(line)));
@@ -41,13 +41,10 @@ impl Histories<'_> {
     /// Keeps the histories in which that succeeds, and reports the line if there are none.
     pub(crate) fn explain(&mut self, number: u64, findings: &mut Vec<LogFinding>) {
         if self.is_search_too_costly() {
-            // One history goes on, if possible one that keeps all rules.
-            self.is_cut = true;
-            sort_by_key(&mut self.all, |history| history.tracker.first_breach.is_some());
-            self.all.truncate(1);
-            self.all[0].explain_as_they_come(self.setup.system);
+            self.follow_one_order();
         } else {
             self.search_orders(number);
+            self.keep_closest(number);
         }
 
         if self.all.iter().any(|history| history.has_explained(number)) {
@@ -63,76 +60,82 @@ impl Histories<'_> {
         self.report_common(findings);
     }
 
+    /// Goes on with one history, if possible one that keeps all rules.
+    fn follow_one_order(&mut self) {
+        self.losses.by_limit = true;
+        sort_by_key(&mut self.all, |history| history.tracker.first_breach.is_some());
+        self.all.truncate(1);
+        self.all[0].explain_as_they_come(self.setup.system);
+    }
+
     fn is_search_too_costly(&self) -> bool {
         let rows = self.first().knowledge.size();
         match self.setup.purpose {
             // After a cut this search can only doubt a rule, which is not worth trying further orders.
-            SearchPurpose::ForRules => self.is_cut || rows > MAX_ROWS_FOR_RULES,
+            SearchPurpose::ForRules => self.losses.by_limit || rows > MAX_ROWS_FOR_RULES,
             SearchPurpose::Everything | SearchPurpose::EachRow => rows > MAX_ROWS,
         }
     }
 
     /// Adds the histories that result from explaining waiting lines in any order, up to the line of this number.
     fn search_orders(&mut self, number: u64) {
-        let may_branch = self.may_branch();
+        let branching = self.branching();
         let most_waiting = self.all.iter().map(|history| history.waiting.len()).max().unwrap_or_default();
         // Breadth-first: equal histories have equally many waiting lines, so they are merged before they are continued.
         for count in (1..=most_waiting).rev() {
-            let mut open = Vec::new();
-            for (index, history) in self.all.iter().enumerate() {
-                if history.waiting.len() == count && !history.has_explained(number) {
-                    open.push(index);
-                }
-            }
-            self.advance(&open, count, may_branch);
+            let is_open = |history: &History| history.waiting.len() == count && !history.has_explained(number);
+            let open: Vec<_> = (0..self.all.len()).filter(|index| is_open(&self.all[*index])).collect();
+            self.advance(&open, count, branching);
         }
+    }
 
-        // The histories that follow the order of the log most closely come first.
+    /// Puts the histories first that follow the order of the log most closely, and keeps at most [`MAX_KEPT`].
+    fn keep_closest(&mut self, number: u64) {
         sort_by_key(&mut self.all, |history| {
             (!history.has_explained(number), std::cmp::Reverse(history.waiting.len()))
         });
         // Only histories that have explained the line count against the limit, because `explain` drops the others.
         if self.all.get(MAX_KEPT).is_some_and(|history| history.has_explained(number)) {
-            self.is_cut = true;
+            self.losses.by_limit = true;
             self.all.truncate(MAX_KEPT);
         }
     }
 
     /// Adds the histories that explain one more line than those at the indexes `open`. In each of those, `count` lines
     /// wait. The indexes stay valid, because `insert` only merges or appends.
-    fn advance(&mut self, open: &[usize], count: usize, may_branch: bool) {
+    fn advance(&mut self, open: &[usize], count: usize, branching: Branching) {
         // Every history tries its oldest line first, so that a limit drops the orders that differ from the log.
         for position in 0..count {
             for &index in open {
-                let is_full = self.all.len() == MAX_HISTORIES;
-                if is_full || (position > 0 && self.all.len() >= MAX_REORDERED) {
-                    self.is_cut = true;
+                let limit = if position == 0 { MAX_HISTORIES } else { MAX_REORDERED };
+                if self.all.len() >= limit {
+                    self.losses.by_limit = true;
                     return;
                 }
-                if !may_come_first(self.setup.system, &self.all[index].waiting, position) {
-                    continue;
+                if may_come_first(self.setup.system, &self.all[index].waiting, position) {
+                    self.insert_if_explained(self.all[index].clone(), position, branching);
                 }
-
-                let mut next = self.all[index].clone();
-                let line = next.waiting.remove(position);
-                match next.tracker.check_line(&line, may_branch) {
-                    LineResult::Explained => {}
-                    LineResult::Ambiguous(branch) => {
-                        self.insert(History { tracker: *branch, waiting: next.waiting.clone() });
-                    }
-                    LineResult::Unexplained => continue,
-                }
-                self.insert(next);
             }
         }
     }
 
+    /// Adds the results of explaining the waiting line at a position of a history, if there are any.
+    fn insert_if_explained(&mut self, mut next: History<'a>, position: usize, branching: Branching) {
+        let line = next.waiting.remove(position);
+        match next.tracker.check_line(&line, branching) {
+            LineResult::Explained => {}
+            LineResult::Ambiguous(branch) => {
+                self.insert(History { tracker: *branch, waiting: next.waiting.clone() });
+            }
+            LineResult::Unexplained => return,
+        }
+        self.insert(next);
+    }
+
     /// Returns true if the histories can be dropped: they have no waiting line, no row, and no doubt to report. With
-    /// `--reordered` there are no ties, so only `is_cut` can be such a doubt.
+    /// `--reordered` there are no ties, so only a limit can have lost a history.
     pub(crate) fn is_empty(&self) -> bool {
-        !self.is_cut
-            && self.all.iter().all(History::is_empty)
-            && self.all.iter().any(|history| history.tracker.first_breach.is_none())
+        !self.losses.by_limit && self.all.iter().all(History::is_empty) && self.some_history_keeps_all_rules()
     }
 }
 
@@ -158,7 +161,10 @@ impl History<'_> {
     fn apply_first_fitting(&mut self, system: &System) -> Option<usize> {
         (0..self.waiting.len()).find(|&position| {
             may_come_first(system, &self.waiting, position)
-                && !matches!(self.tracker.check_line(&self.waiting[position], false), LineResult::Unexplained)
+                && !matches!(
+                    self.tracker.check_line(&self.waiting[position], Branching::Forbidden),
+                    LineResult::Unexplained
+                )
         })
     }
 }

@@ -9,9 +9,9 @@
 
 use super::Histories;
 use crate::follow::LogFinding;
-use crate::follow::judge::RuleSubject;
+use crate::follow::judge::{RuleSubject, Watched};
 use crate::follow::standing::Doubt;
-use crate::follow::track::Acceptance;
+use crate::follow::track::{Acceptance, Breach};
 use crate::line::LogLine;
 use selvedge_core::internal::sort_by_key;
 
@@ -22,7 +22,8 @@ impl Histories<'_> {
         // The closest history is in no unfinished step, and has the fewest lines that still wait for an explanation.
         sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
         self.all.truncate(1);
-        let tracker = &mut self.all[0].tracker;
+
+        let tracker = self.first_mut();
         tracker.start_machine(line);
         let why = tracker.why(line);
         // The histories that were dropped may have kept these rules.
@@ -48,51 +49,57 @@ impl Histories<'_> {
 
     /// Reports the first line that the solver could not decide, if every history has such a line.
     fn report_undecided(&mut self, findings: &mut Vec<LogFinding>) {
-        // The minimum is `None` if any history has no such line.
-        if let Some(line) = self.all.iter().map(|history| history.tracker.first_undecided_line).min().flatten() {
-            let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
-            findings.push(LogFinding::unchecked(line, words));
-            self.all.iter_mut().for_each(|history| history.tracker.first_undecided_line = None);
+        let lines = self.all.iter().map(|history| history.tracker.first_undecided_line);
+        if lines.clone().any(|line| line.is_none()) {
+            return;
         }
+        let Some(line) = lines.flatten().min() else { return };
+
+        let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
+        findings.push(LogFinding::unchecked(line, words));
+        self.all.iter_mut().for_each(|history| history.tracker.first_undecided_line = None);
     }
 
     /// Reports the rules that every history breaks, and removes those breaches from the histories.
     fn report_breaches(&mut self, findings: &mut Vec<LogFinding>) {
-        if self.all[0].tracker.breaches.is_empty() {
+        if self.first().breaches.is_empty() {
             return;
         }
 
         let judge = self.setup.judge;
         for rule in &judge.rules {
-            let by_history = self.all.iter().map(|history| history.tracker.breaches.get(&rule.id).cloned());
-            let Some(breaches) = by_history.collect::<Option<Vec<_>>>() else { continue };
-            for history in &mut self.all {
-                history.tracker.breaches.remove(&rule.id);
+            let Some(Breach { line, doubt, rows }) = self.take_common_breach(rule) else { continue };
+            if let Some(doubt) = doubt.or(self.doubt_of_search(rule)) {
+                judge.standings.mark_doubted(rule.id, line, doubt);
+                continue;
             }
 
-            // An unreadable line or an untried order puts a breach in doubt, and a hazard in doubt is not reported. But
-            // in a log without commands, a hazard about one row can be seen in a single line, whatever the others say.
-            let is_hazard_of_one_row = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..));
-            let is_seen_in_one_line = is_hazard_of_one_row && !self.setup.has_commands();
-            let doubt_of_search = if is_seen_in_one_line { None } else { self.doubt_from_earlier_lines() };
-            let doubt = breaches.iter().find_map(|breach| breach.doubt).or(doubt_of_search);
-            let line = breaches.iter().map(|breach| breach.line).max().unwrap_or_default();
-            match doubt {
-                Some(doubt) => judge.standings.mark_doubted(rule.id, line, doubt),
-                None => judge.standings.mark_broken(rule.id, line),
-            }
-
-            // Unless the rule is a hazard or reads several rows, the report counts each row that breaks it.
-            if doubt.is_none() && rule.is_counted() {
-                let is_common = |row: &&_| breaches.iter().all(|breach| breach.rows.contains(*row));
-                let rows = breaches[0].rows.iter().filter(is_common).cloned().collect();
-                findings.push(LogFinding::OffendingRows {
-                    line,
-                    rule: self.setup.system.rules[rule.id].name.text.clone(),
-                    rows,
-                });
+            judge.standings.mark_broken(rule.id, line);
+            if rule.is_counted() {
+                let rule = self.setup.system.rules[rule.id].name.text.clone();
+                findings.push(LogFinding::OffendingRows { line, rule, rows: rows.into_iter().collect() });
             }
         }
+    }
+
+    /// If every history breaks a rule, removes these breaches and returns what they have in common.
+    fn take_common_breach(&mut self, rule: &Watched) -> Option<Breach> {
+        if !self.all.iter().all(|history| history.tracker.breaches.contains_key(&rule.id)) {
+            return None;
+        }
+
+        let mut breaches = self.all.iter_mut().filter_map(|history| history.tracker.breaches.remove(&rule.id));
+        let mut common = breaches.next()?;
+        breaches.for_each(|other| common.weaken_to(&other));
+        Some(common)
+    }
+
+    /// The reason why a history that keeps the rule may have been lost.
+    fn doubt_of_search(&self, rule: &Watched) -> Option<Doubt> {
+        // In a log without commands, a hazard about one row can be seen in a single line, whatever the others say.
+        let is_hazard_of_one_row = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..));
+        let is_seen_in_one_line = is_hazard_of_one_row && !self.setup.has_commands();
+        if is_seen_in_one_line { None } else { self.doubt_from_earlier_lines() }
     }
 }
 

@@ -1,21 +1,11 @@
 //! Explains a *tie*: lines with one instant, which may have happened in any order.
 //!
 //! All orders are searched if that is affordable, and each that fits becomes a *history*: a possible explanation of the
-//! log, whose `tracker` has the rows that it leaves. Otherwise `likely_order` follows one. A history also has `waiting`
-//! lines, but only with `--reordered`, where there are no ties. So that list is always empty here.
+//! log, whose `tracker` has the rows that it leaves. Otherwise `likely_order` follows one.
 //!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
 //! sequence that fits, report the first line that is left over, and search the remaining lines again.
-//!
-//! Three flags say that the true order may be lost. The first is about one search, and the other two outlast the tie.
-//! Either of those turns later accusations into "not decided".
-//!
-//! | flag | meaning |
-//! |---|---|
-//! | `found.is_cut` | This search ran out of tries before it had tried all orders. |
-//! | `self.is_cut` | A history that fits was dropped, at this tie or earlier, because there were too many. |
-//! | `self.has_untried_ties` | An order of some tie was not followed. The report then names ties as the reason. |
 
 use super::permutations::{MAX_LINES, Permutation, Permutations};
 use super::{Histories, History};
@@ -49,18 +39,20 @@ impl<'a> Histories<'a> {
             if lines.len() > MAX_LINES || self.first().knowledge.size() > MAX_ROWS {
                 return self.follow_likely_order(lines, row_setup, findings);
             }
-            let found =
-                Permutations::search(self.setup, self.all.iter().map(|history| history.tracker.clone()), &lines);
+
+            let starts = self.all.iter().map(|history| history.tracker.clone());
+            let found = Permutations::search(self.setup, starts, &lines);
             if found.is_cut && prefers_likely_order(&found, row_setup.is_some()) {
                 return self.follow_likely_order(lines, row_setup, findings);
             }
 
-            self.has_untried_ties |= found.is_cut;
+            self.losses.by_untried_tie |= found.is_cut;
             // A search that is not cut has a longest order, even if that has no line. So a history always remains.
             match found.longest {
                 Some(longest) if found.complete.is_empty() => {
                     lines = self.continue_with_longest(longest, &lines);
-                    self.report_and_accept(lines.remove(0), self.doubt_from_earlier_lines(), findings);
+                    let first_left_over = lines.remove(0);
+                    self.report_and_accept(first_left_over, self.doubt_from_earlier_lines(), findings);
                 }
                 _ => {
                     self.continue_with_all(found.complete);
@@ -75,7 +67,7 @@ impl<'a> Histories<'a> {
     fn continue_with_longest<'l>(&mut self, longest: Permutation<'a>, lines: &[&'l LogLine]) -> Vec<&'l LogLine> {
         let Permutation { tracker, positions } = longest;
         self.all.clear();
-        self.all.push(History { tracker, waiting: Vec::new() });
+        self.all.push(History::of(tracker));
         (0..lines.len()).filter(|position| !positions.contains(position)).map(|position| lines[position]).collect()
     }
 
@@ -83,11 +75,10 @@ impl<'a> Histories<'a> {
     fn continue_with_all(&mut self, orders: Vec<Permutation<'a>>) {
         self.all.clear();
         for Permutation { tracker, .. } in orders {
-            self.insert(History { tracker, waiting: Vec::new() });
+            self.insert(History::of(tracker));
         }
-        // `insert` sets `self.is_cut` if it has no room for an order. With that flag alone, the report would blame
-        // `--reordered` instead of the ties.
-        self.has_untried_ties |= self.is_cut;
+        // If `insert` had no room for an order, the report has to blame the ties, and not `--reordered`.
+        self.losses.by_untried_tie |= self.losses.by_limit;
     }
 }
 
@@ -95,7 +86,7 @@ impl<'a> Histories<'a> {
 ///
 /// - If it has found no order of all lines, there is nothing to keep. Nor may a line be accused, because an untried
 ///   order may fit.
-/// - If it has found some, keeping them sets `has_untried_ties`. With related rows, the likely order may avoid that: it
+/// - If it has found some, keeping them counts as a loss. With related rows, the likely order may avoid that: it
 ///   searches each row alone, which needs fewer tries. Otherwise the tie has only one row, so the orders are kept.
 fn prefers_likely_order(cut_search: &Permutations, are_rows_related: bool) -> bool {
     cut_search.complete.is_empty() || are_rows_related

@@ -1,15 +1,16 @@
 //! Comparisons of terms. Where it is possible, a comparison of a computed number becomes one of its variable.
 //!
 //! The solver can refute comparisons of variables with constants, but little arithmetic. Each rewrite must be an
-//! equivalence, because its result may be negated. The order of the arms in `compare` matters: cases and absent values
-//! are resolved first, and a constant is then moved to the right, where the later arms expect it.
+//! equivalence, because its result may be negated.
 //!
 //! For example, `x * 3 + 1 < 11` becomes `x * 3 < 10`, then `x * 3 <= 9`, and then `x <= 3`.
 
-use super::term::{Operator, Term, Variable, VariableDomain, each_case};
+use super::limits::Limits;
+use super::term::{Operator, Term, each_case};
 use super::time::TimeOperator;
-use selvedge_spec::ir::Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
+use selvedge_spec::ir::Arithmetic::{Add, Div, Max, Min, Mul, Sub};
 use selvedge_spec::ir::Comparison::{self, Eq, Ge, Gt, Le, Lt, Ne};
+use std::cmp::Ordering;
 
 impl Term {
     /// The condition that two values are equal, or both absent.
@@ -18,49 +19,52 @@ impl Term {
     }
 
     pub(super) fn compare(&self, comparison: Comparison, other: &Self) -> Self {
-        let is_equality = matches!(comparison, Eq | Ne);
-        let negated_if_ne = |equal: Self| if comparison == Eq { equal } else { equal.negated() };
-
         match (self, other) {
             (Self::Int(left), Self::Int(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Bool(left), Self::Bool(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Constant(left), Self::Constant(right)) => Self::Bool(comparison.holds(left.cmp(right))),
             (Self::Unknown, _) | (_, Self::Unknown) => Self::Unknown,
-            // `Cases` lists pairs of a condition and the value that the term has under it.
+
+            // A case may be absent, so cases come before absent values.
             (Self::Node(Operator::Cases, cases), _) => Self::any(
                 each_case(cases).map(|[condition, value]| condition.clone().and(|| value.compare(comparison, other))),
             ),
             (_, Self::Node(Operator::Cases, _)) => other.compare(comparison.mirrored(), self),
             (Self::Absent, Self::Absent) => Self::Bool(comparison == Eq),
             (Self::Absent, _) | (_, Self::Absent) => Self::Bool(comparison == Ne),
+
             (Self::Node(Operator::Time(TimeOperator::Instant), number), _) => {
                 Self::compare_converted(&number[0], comparison, other)
             }
             _ if self.is_constant() && !other.is_constant() => other.compare(comparison.mirrored(), self),
-            (Self::Variable(left), Self::Variable(right)) if left == right => {
-                Self::Bool(matches!(comparison, Eq | Le | Ge))
-            }
+            _ => self.compare_present(comparison, other),
+        }
+    }
+
+    /// Compares two values that are present and have no cases. If only one is a constant, it is `other`.
+    fn compare_present(&self, comparison: Comparison, other: &Self) -> Self {
+        let is_equality = matches!(comparison, Eq | Ne);
+        let negated_if_ne = |equal: Self| if comparison == Eq { equal } else { equal.negated() };
+        let ordered_as = |ordering| Self::Bool(comparison.holds(ordering));
+
+        match (self, other) {
+            (Self::Variable(left), Self::Variable(right)) if left == right => ordered_as(Ordering::Equal),
             (Self::Node(Operator::Record, fields), _) if is_equality => {
                 let equalities = fields.iter().enumerate().map(|(index, field)| field.equals(&other.field(index)));
                 negated_if_ne(Self::all(equalities))
             }
-            (_, Self::Bool(value)) if is_equality => {
-                negated_if_ne(if *value { self.clone() } else { self.clone().negated() })
-            }
+            (_, Self::Bool(true)) if is_equality => negated_if_ne(self.clone()),
+            (_, Self::Bool(false)) if is_equality => negated_if_ne(self.clone().negated()),
             (_, Self::Int(number)) => self.compare_number(comparison, *number),
-            _ if self.is_below(other) => Self::Bool(matches!(comparison, Lt | Le | Ne)),
-            _ if other.is_below(self) => Self::Bool(matches!(comparison, Gt | Ge | Ne)),
+            _ if Limits::of(self).are_below(Limits::of(other)) => ordered_as(Ordering::Less),
+            _ if Limits::of(other).are_below(Limits::of(self)) => ordered_as(Ordering::Greater),
             _ => Self::Node(Operator::Compare(comparison), [self.clone(), other.clone()].into()),
         }
     }
 
     fn compare_number(&self, comparison: Comparison, number: i128) -> Self {
-        // The result changes only at `number`. If it is the same there and at both limits, it is so in the whole range.
-        let (low, high) = self.range();
-        let [least, nearest, greatest] =
-            [low, number.clamp(low, high), high].map(|value| comparison.holds(value.cmp(&number)));
-        if least == nearest && nearest == greatest {
-            return Self::Bool(least);
+        if let Some(result) = Limits::of(self).decide(comparison, number) {
+            return Self::Bool(result);
         }
 
         let solved = match self {
@@ -111,34 +115,4 @@ impl Term {
             _ => None,
         }
     }
-
-    /// Returns true if all values of a number are less than those of another, as for instants on different days.
-    fn is_below(&self, other: &Self) -> bool {
-        let (_, high) = self.range();
-        let (low, _) = other.range();
-        high < low
-    }
-
-    /// Inclusive limits of a number.
-    fn range(&self) -> (i128, i128) {
-        match self {
-            Self::Int(number) => (*number, *number),
-            Self::AtLeast(number) => (*number, i128::MAX),
-            Self::Variable(Variable { domain: VariableDomain::Int(low, high), .. }) => ((*low).into(), (*high).into()),
-            Self::Node(Operator::Arithmetic(Rem), sides) => {
-                let (_, greatest_divisor) = sides[1].range();
-                (0, greatest_divisor - 1)
-            }
-            Self::Node(Operator::Arithmetic(Add), sides) if let [left, Self::Int(offset)] = &sides[..] => {
-                let (low, high) = left.range();
-                (shifted(low, *offset), shifted(high, *offset))
-            }
-            _ => (i128::MIN, i128::MAX),
-        }
-    }
-}
-
-/// Adds an offset to the limit of a range. The extremes of `i128` stand for infinity, and stay.
-fn shifted(limit: i128, offset: i128) -> i128 {
-    if matches!(limit, i128::MIN | i128::MAX) { limit } else { limit.saturating_add(offset) }
 }

@@ -6,15 +6,20 @@
 //! The solver is our own, because an external one would be too slow for each line. If the log has shown all rows that a
 //! command reads, the interpreter executes it instead, unless an index answers its guards faster.
 
+mod bindings;
 mod candidates;
 mod compare;
 mod evaluate;
+mod junction;
+mod limits;
 mod row;
 mod solve;
 mod term;
 mod time;
+mod variables;
 
 pub(crate) use evaluate::{Selection, TermEvaluator};
-pub(crate) use row::{Possibility, RowRef, Variables};
+pub(crate) use row::{Possibility, RowRef};
 pub(crate) use solve::{Satisfiable, Solver, UnknownParts};
 pub(crate) use term::Term;
+pub(crate) use variables::Variables;

@@ -7,9 +7,10 @@
 //! For example, the fields `[x, y]` with the condition `x == 3 && y > 0 && z < 5` are normalised to `[3, v0]` with
 //! `v0 > 0`: `x` is determined, and `z` does not concern the row.
 
-use super::term::{Split, Term, Variable, VariableDomain};
+use super::bindings::Split;
+use super::term::{Term, Variable};
 use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{Comparison, Entity, Fact, Field, Known, Presence, Slot, StateId, System, Type, TypeKind};
+use selvedge_spec::ir::{Slot, StateId};
 
 /// The greatest size of a field's term that is kept from line to line.
 const LARGEST_FIELD: usize = 64;
@@ -17,14 +18,25 @@ const LARGEST_FIELD: usize = 64;
 /// The greatest number of conditions on a row that are kept from line to line.
 const MAX_CONDITIONS: usize = 16;
 
-/// The first id of new variables. The variables of a stored [`Possibility`] count from 0.
-const FIRST_NEW: u32 = 1 << 16;
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct SymbolicRow {
     pub(super) key: Term,
     pub(super) state: StateId,
     pub(super) fields: Vec<Term>,
+}
+
+impl SymbolicRow {
+    fn variables(&self) -> Vec<Variable> {
+        let mut variables = Vec::new();
+        self.fields.iter().for_each(|field| field.add_variables(&mut variables));
+        variables
+    }
+
+    fn bind(&mut self, bindings: &[(Variable, Term)]) {
+        for field in &mut self.fields {
+            *field = field.bind(bindings);
+        }
+    }
 }
 
 /// A possible content of a row, or its absence.
@@ -125,30 +137,31 @@ impl Possibility {
     pub(crate) fn normalised(self) -> Self {
         let Self { row: Some(mut row), mut condition } = self else { return Self::certain(None) };
         loop {
-            let bindings = &condition.bindings();
-            if bindings.is_empty() {
+            let determined = condition.bindings();
+            if determined.is_empty() {
                 break;
             }
-            condition = condition.bind(bindings);
-            row.fields.iter_mut().for_each(|field| *field = field.bind(bindings));
+            condition = condition.bind(&determined);
+            row.bind(&determined);
         }
 
-        // The conjuncts that are dropped share no variable with the rest and are satisfiable, so they exclude no row.
-        let mut variables = Vec::new();
-        row.fields.iter().for_each(|field| field.add_variables(&mut variables));
-        let Split { variables, dependent: parts, .. } = condition.split(variables);
+        // The `rest` shares no variable with the row and is satisfiable, so it excludes no row.
+        let Split { variables, dependent, rest: _ } = condition.split(row.variables());
 
-        let renamed: Vec<_> =
+        let renumbered: Vec<_> =
             (0..).zip(variables).map(|(id, old)| (old, Term::Variable(Variable { id, ..old }))).collect();
-        row.fields.iter_mut().for_each(|field| *field = field.bind(&renamed));
-        let distinct = parts.iter().enumerate().filter(|(index, part)| !parts[..*index].contains(part));
-        Self { row: Some(row), condition: Term::all(distinct.map(|(_, part)| part.bind(&renamed))) }
+        row.bind(&renumbered);
+        let conjuncts = without_repetitions(&dependent).map(|part| part.bind(&renumbered));
+        Self { row: Some(row), condition: Term::all(conjuncts) }
     }
 
     /// Forgets large terms and the oldest conditions, so that memory does not grow with the log.
     pub(crate) fn bounded(mut self) -> Self {
         let fields = self.row.iter_mut().flat_map(|row| &mut row.fields);
-        fields.filter(|field| field.size() > LARGEST_FIELD).for_each(|field| *field = Term::Unknown);
+        for field in fields.filter(|field| field.size() > LARGEST_FIELD) {
+            *field = Term::Unknown;
+        }
+
         let parts = self.condition.conjuncts();
         if parts.len() > MAX_CONDITIONS {
             self.condition = Term::all(parts[parts.len() - MAX_CONDITIONS..].iter().cloned());
@@ -157,88 +170,6 @@ impl Possibility {
     }
 }
 
-/// A source of new variables.
-pub(crate) struct Variables<'a> {
-    system: &'a System,
-    next: u32,
-}
-
-impl<'a> Variables<'a> {
-    pub(crate) fn new(system: &'a System) -> Self {
-        Self { system, next: FIRST_NEW }
-    }
-
-    /// Any value of a field.
-    pub(crate) fn field(&mut self, field: &Field) -> Term {
-        let value = self.value(&field.ty);
-        if field.optional { self.variable(VariableDomain::Bool).choose(value, Term::Absent) } else { value }
-    }
-
-    /// The absence of a row, and for each state any row that satisfies its facts.
-    pub(crate) fn any_row(&mut self, entity: &Entity, key: &Term) -> Vec<Possibility> {
-        let fields: Vec<Term> = entity.fields.iter().map(|field| self.field(field)).collect();
-        let rows = entity.state_ids().filter_map(|state| {
-            let facts = entity.facts[state.0].as_ref()?.fields.iter().zip(&fields);
-            let condition = Term::all(facts.map(|(fact, field)| satisfies(fact, field)));
-            Some(Possibility { row: Some(SymbolicRow { key: key.clone(), state, fields: fields.clone() }), condition })
-        });
-        std::iter::once(Possibility::certain(None)).chain(rows).collect()
-    }
-
-    fn value(&mut self, ty: &Type) -> Term {
-        let system = self.system;
-        if let Some(length) = system.text_length(ty) {
-            return self.variable(VariableDomain::Text(length.low, length.high));
-        }
-
-        let domain = match ty {
-            Type::Bool => VariableDomain::Bool,
-            Type::Int => VariableDomain::Int(i64::MIN, i64::MAX),
-            Type::Timestamp => VariableDomain::Instant,
-            Type::String => VariableDomain::Text(0, i64::MAX),
-            Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
-            Type::Ref(entity) => return self.value(system.identity(*entity)),
-            Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => VariableDomain::Int(range.low, range.high),
-                TypeKind::Newtype(base, None) => return self.value(base),
-                TypeKind::Enum(variants) => VariableDomain::Enum(variants.len()),
-                TypeKind::External(_) => VariableDomain::Opaque,
-                TypeKind::Record(fields) => {
-                    return Term::record(fields.iter().map(|field| self.field(field)).collect());
-                }
-            },
-        };
-        self.variable(domain)
-    }
-
-    fn variable(&mut self, domain: VariableDomain) -> Term {
-        self.next += 1;
-        Term::Variable(Variable { id: self.next, domain })
-    }
-}
-
-/// The condition under which a value satisfies a fact.
-fn satisfies(fact: &Fact, value: &Term) -> Term {
-    let limit = |comparison, limit: i64| value.compare(comparison, &Term::Int(limit.into()));
-    let allowed = match &fact.value {
-        Known::Any => Term::Bool(true),
-        Known::Bool(known) => value.equals(&Term::Bool(*known)),
-        Known::Int(set) => Term::any(set.ranges.iter().map(|&(low, high)| {
-            if low == high {
-                limit(Comparison::Eq, low)
-            } else {
-                limit(Comparison::Ge, low).and(|| limit(Comparison::Le, high))
-            }
-        })),
-        Known::Enum(set) => Term::any(set.iter().map(|index| value.equals(&Term::Constant(Value::Variant(*index))))),
-        Known::Record(facts) => {
-            Term::all(facts.iter().enumerate().map(|(index, fact)| satisfies(fact, &value.field(index))))
-        }
-    };
-    let absent = value.equals(&Term::Absent);
-    match fact.presence {
-        Presence::Absent => absent,
-        Presence::Present => Term::all([absent.negated(), allowed]),
-        Presence::Either => Term::any([absent, allowed]),
-    }
+fn without_repetitions(parts: &[Term]) -> impl Iterator<Item = &Term> {
+    parts.iter().enumerate().filter(|(index, part)| !parts[..*index].contains(part)).map(|(_, part)| part)
 }

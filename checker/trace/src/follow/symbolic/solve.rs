@@ -7,8 +7,9 @@
 //! For example, in `x == 3 && y > x && z != 0`, `x` is determined, which leaves `y > 3 && z != 0`. These two conjuncts
 //! share no variable, so each is solved alone. `z = -1` and `y = 4` satisfy them, and the answer is `Yes`.
 
+use super::bindings::Split;
 use super::candidates::{Candidates, has_few_values, only_compares, values_to_try};
-use super::term::{Operator, Split, Term, Variable};
+use super::term::{Operator, Term, Variable};
 
 /// The number of parts of terms that the solver reads for one line.
 const BUDGET: usize = 2_000_000;

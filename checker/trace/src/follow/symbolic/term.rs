@@ -1,11 +1,12 @@
 //! Terms over variables. Every constructor folds constants, so a term without variables is a value.
 //!
-//! Nodes are built only by these constructors and those in `compare` and `time`. The solver relies on their normal
-//! form: negations are pushed inwards, nested `All` and `Any` are flat, and a constant is the right operand of a
-//! comparison, an addition or a multiplication.
+//! Nodes are built only by these constructors and those in `junction`, `compare` and `time`. The solver relies on
+//! their normal form: negations are pushed inwards, nested `All` and `Any` are flat, and a constant is the right
+//! operand of a comparison, an addition or a multiplication.
 //!
 //! For example, `(1 + x) - 3` is built as `x + -2`, and `!(x < 3 && true && b)` as `x >= 3 || !b`.
 
+use super::junction::Junction;
 use super::time::TimeOperator;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Arithmetic, Comparison};
@@ -61,14 +62,6 @@ pub(crate) enum Operator {
     Arithmetic(Arithmetic),
     Sum,
     Time(TimeOperator),
-}
-
-/// The conjuncts of a condition, in two groups that share no variable.
-pub(super) struct Split {
-    /// The variables that were asked for, and then the others that `dependent` mentions.
-    pub(super) variables: Vec<Variable>,
-    pub(super) dependent: Vec<Term>,
-    pub(super) rest: Vec<Term>,
 }
 
 /// The condition and the value of each case, given the parts of an [`Operator::Cases`].
@@ -129,12 +122,12 @@ impl Term {
 
     /// The conjunction. It reads no part after a false one.
     pub(crate) fn all(parts: impl IntoIterator<Item = Self>) -> Self {
-        Self::chain(true, parts.into_iter())
+        Junction::All.of(parts.into_iter())
     }
 
     /// The disjunction. It reads no part after a true one.
     pub(crate) fn any(parts: impl IntoIterator<Item = Self>) -> Self {
-        Self::chain(false, parts.into_iter())
+        Junction::Any.of(parts.into_iter())
     }
 
     pub(crate) fn and(self, other: impl FnOnce() -> Self) -> Self {
@@ -143,34 +136,6 @@ impl Term {
             Self::Bool(true) => other(),
             _ => Self::all([self, other()]),
         }
-    }
-
-    /// The conjunction if `is_all`, else the disjunction. A part equal to `is_all` is neutral; its opposite decides.
-    pub(super) fn chain(is_all: bool, mut parts: impl Iterator<Item = Self>) -> Self {
-        // Most chains have only constants.
-        while let Some(part) = parts.next() {
-            match part {
-                Self::Bool(value) if value == is_all => {}
-                Self::Bool(value) => return Self::Bool(value),
-                first => return Self::flattened(is_all, &mut std::iter::once(first).chain(parts)),
-            }
-        }
-        Self::Bool(is_all)
-    }
-
-    fn flattened(is_all: bool, parts: &mut dyn Iterator<Item = Self>) -> Self {
-        let operator = if is_all { Operator::All } else { Operator::Any };
-        let mut kept = Vec::new();
-        for part in parts {
-            match part {
-                Self::Bool(value) if value == is_all => {}
-                Self::Bool(_) => return part,
-                Self::Node(inner, parts) if inner == operator => kept.extend_from_slice(&parts),
-                part if kept.last() == Some(&part) => {}
-                part => kept.push(part),
-            }
-        }
-        if kept.len() > 1 { Self::Node(operator, kept.into()) } else { kept.pop().unwrap_or(Self::Bool(is_all)) }
     }
 
     pub(super) fn cases(cases: impl IntoIterator<Item = (Self, Self)>) -> Self {
@@ -249,28 +214,6 @@ impl Term {
         if kept.len() == 1 { kept.remove(0) } else { Self::Node(Operator::Sum, kept.into()) }
     }
 
-    /// Replaces the variables for which `value` returns a term.
-    pub(super) fn substitute(&self, value: &dyn Fn(Variable) -> Option<Self>) -> Self {
-        let (operator, parts) = match self {
-            Self::Variable(variable) => return value(*variable).unwrap_or(Self::Variable(*variable)),
-            Self::Node(operator, parts) => (*operator, parts),
-            _ => return self.clone(),
-        };
-        let part = |index: usize| parts[index].substitute(value);
-        let each = (0..parts.len()).map(part);
-        match operator {
-            Operator::Record => Self::record(each.collect()),
-            Operator::Cases => Self::cases((0..parts.len()).step_by(2).map(|index| (part(index), part(index + 1)))),
-            Operator::Compare(comparison) => part(0).compare(comparison, &part(1)),
-            Operator::Not => part(0).negated(),
-            Operator::All => Self::all(each),
-            Operator::Any => Self::any(each),
-            Operator::Arithmetic(operator) => Self::compute(operator, part(0), part(1)),
-            Operator::Sum => Self::sum(each),
-            Operator::Time(operator) => Self::time(operator, each.collect()),
-        }
-    }
-
     /// Calls `visit` for the term and all of its parts.
     pub(super) fn visit(&self, visit: &mut impl FnMut(&Self)) {
         visit(self);
@@ -283,66 +226,5 @@ impl Term {
         let mut size = 0;
         self.visit(&mut |_| size += 1);
         size
-    }
-
-    /// Adds the variables that the list does not have yet.
-    pub(super) fn add_variables(&self, variables: &mut Vec<Variable>) {
-        self.visit(&mut |part| match part {
-            Self::Variable(variable) if !variables.contains(variable) => variables.push(*variable),
-            _ => {}
-        });
-    }
-
-    pub(super) fn conjuncts(&self) -> &[Self] {
-        match self {
-            Self::Node(Operator::All, parts) => parts,
-            _ => std::slice::from_ref(self),
-        }
-    }
-
-    /// The variables to which this condition leaves a single value.
-    pub(super) fn bindings(&self) -> Vec<(Variable, Self)> {
-        self.conjuncts().iter().filter_map(Self::as_binding).collect()
-    }
-
-    /// The variable and its value, if the condition is `x`, `!x` or `x == constant`.
-    fn as_binding(&self) -> Option<(Variable, Self)> {
-        match self {
-            Self::Variable(variable) => Some((*variable, Self::Bool(true))),
-            Self::Node(operator, parts) => match (operator, &parts[..]) {
-                (Operator::Not, [Self::Variable(variable)]) => Some((*variable, Self::Bool(false))),
-                (Operator::Compare(Comparison::Eq), [Self::Variable(variable), value]) if value.is_constant() => {
-                    Some((*variable, value.clone()))
-                }
-                _ => None,
-            },
-            _ => None,
-        }
-    }
-
-    pub(super) fn bind(&self, bindings: &[(Variable, Self)]) -> Self {
-        self.substitute(&|wanted| bindings.iter().find(|(bound, _)| *bound == wanted).map(|(_, value)| value.clone()))
-    }
-
-    /// Splits a condition into the conjuncts that depend on these variables, also through other conjuncts, and the rest.
-    pub(super) fn split(&self, mut variables: Vec<Variable>) -> Split {
-        // Repeat until a pass adds no variable.
-        let mut count = 0;
-        while count < variables.len() {
-            count = variables.len();
-            for part in self.conjuncts() {
-                if part.mentions_any(&variables) {
-                    part.add_variables(&mut variables);
-                }
-            }
-        }
-        let (dependent, rest) = self.conjuncts().iter().cloned().partition(|part| part.mentions_any(&variables));
-        Split { variables, dependent, rest }
-    }
-
-    fn mentions_any(&self, variables: &[Variable]) -> bool {
-        let mut is_found = false;
-        self.visit(&mut |part| is_found |= matches!(part, Self::Variable(variable) if variables.contains(variable)));
-        is_found
     }
 }

@@ -7,7 +7,7 @@
 //! For example, `self.sent + 1s <= now` is `Millis(sent) + 1000 <= now`. If `now` is 5000, that becomes
 //! `Millis(sent) <= 4000`, and then a comparison of `sent` with the timestamp of 4000, which the solver can decide.
 
-use super::term::{Operator, Term, Variable, VariableDomain, each_case};
+use super::term::{Operator, Term, Variable, each_case};
 use crate::line::Window;
 use selvedge_instant::millis::{FIRST, LAST, add_months, next_in_cycle};
 use selvedge_spec::interpret::Value;
@@ -18,9 +18,10 @@ use std::cmp::Ordering;
 impl Window {
     /// The value of `now` in a step, in millis. Steps with different numbers have different variables.
     pub(super) fn now_millis(self, step: u32) -> Term {
-        // These ids count down from the top, far from those of inputs and fields.
-        let variable = Variable { id: u32::MAX - step, domain: VariableDomain::Int(self.first, self.last) };
-        self.exact().map_or(Term::Variable(variable), |now| Term::Int(now.into()))
+        match self.exact() {
+            Some(now) => Term::Int(now.into()),
+            None => Term::Variable(Variable::now(step, self)),
+        }
     }
 }
 

@@ -1,8 +1,7 @@
-//! Follows the time of a log, and finds overdue timers. For each line, the reader calls `place`, then `before` with the
-//! old rows, and then `after` with the new rows. A log may fit several runs, and the `rows` are `None` unless all of
-//! these agree on them.
+//! Follows the time of a log, and finds overdue timers. A log may fit several runs, and the `rows` are `None`
+//! unless all of these agree on them.
 //!
-//! `windows` does the work of `place`: it says when the steps of a line may have read the clock. `instants` says how
+//! `windows` says when the steps of a line may have read the clock. `instants` says how
 //! far a timestamp may be from the truth, for example by the *skew* of an actor's clock.
 //!
 //! All instants are milliseconds. The *limit* of a timer is the last instant at which the bounds allow it to fire.
@@ -12,37 +11,30 @@
 //! A command of the same actor with the timestamp 10:01:08 may have run at 10:01:03, so it proves nothing. One with
 //! 10:01:11 shows that the timer is overdue.
 
+mod deadlines;
 mod instants;
 mod windows;
 
 pub(crate) use instants::{LineInstant, Tolerance, instant};
+pub(crate) use windows::MissingInstant;
 
 use super::knowledge::Knowledge;
-use crate::line::{LogLine, LogRecord, Window};
+use crate::line::{LogLine, LogRecord};
 use crate::options::TraceOptions;
-use selvedge_spec::interpret::{self, Value, wire};
+use deadlines::{Deadline, Deadlines, RowTimer};
+use selvedge_spec::interpret::{self, wire};
 use selvedge_spec::ir::{CommandId, System};
 use selvedge_spec::print::duration;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use windows::Windows;
-
-/// The timer of a command for the row with a key.
-type RowTimer = (CommandId, Value);
-
-struct TimerDeadline {
-    due: i64,
-    limit: i64,
-}
 
 /// The clock of a log, and the timers that are pending.
 pub(crate) struct Timeline<'a> {
     system: &'a System,
-    windows: Windows<'a>,
+    pub(crate) windows: Windows<'a>,
     /// The commands whose delay is watched, each with the time by which it may be late.
     watched: BTreeMap<CommandId, Tolerance>,
-    timers: BTreeMap<RowTimer, TimerDeadline>,
-    /// The same timers by their limits, until `before` has found the limit passed.
-    by_limit: BTreeSet<(i64, RowTimer)>,
+    deadlines: Deadlines,
     /// The first overdue timer of each command, in words.
     pub(crate) overdue: BTreeMap<CommandId, String>,
     /// The first line after which the timers of a row were not known.
@@ -60,8 +52,7 @@ impl<'a> Timeline<'a> {
             system,
             windows: Windows::new(system, lag, options.reordered > 0),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
-            timers: BTreeMap::new(),
-            by_limit: BTreeSet::new(),
+            deadlines: Deadlines::default(),
             overdue: BTreeMap::new(),
             unknown: None,
         }
@@ -72,34 +63,16 @@ impl<'a> Timeline<'a> {
         !self.watched.is_empty()
     }
 
-    /// Sets the `window` of a line: the instants at which its steps may have read the clock. For a command it also sets
-    /// `waited_until`: the earliest instant of its step, if all earlier steps were certainly over by then. Returns
-    /// false if the line needs an instant and has none.
-    pub(crate) fn place(&mut self, line: &mut LogLine) -> bool {
-        self.windows.place(line)
-    }
-
-    /// The instant of the latest line, if no clock can be wrong.
-    pub(crate) fn last_true_instant(&self) -> Option<i64> {
-        self.windows.last_true_instant()
-    }
-
-    /// All instants up to that of the latest line.
-    pub(crate) fn until_latest(&self) -> Window {
-        self.windows.until_latest()
-    }
-
     /// Finds the timers that have not fired in time before a command. Only a log of commands shows every step, so
     /// only there does the lack of a line prove that a timer has not fired.
-    pub(crate) fn before(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
+    pub(crate) fn take_overdue_before(&mut self, line: &LogLine, old_rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let LogRecord::Command(_) = line.record else { return found };
         let Some(now) = LineInstant::of(self.system, line) else { return found };
 
-        while self.by_limit.first().is_some_and(|(limit, _)| *limit < now.earliest) {
-            let Some((_, timer)) = self.by_limit.pop_first() else { break };
+        while let Some(timer) = self.deadlines.next_expired(now.earliest) {
             // An `also` may have changed the row.
-            self.update(&timer, line.number, now, rows);
+            self.update(&timer, line.number, now, old_rows);
             found.extend(self.report_if_overdue(&timer, line.number, now));
         }
         found
@@ -107,55 +80,49 @@ impl<'a> Timeline<'a> {
 
     /// Updates the timers of a line's row, and describes those that are overdue. A row that is only observed may have
     /// changed long before its next line, so its timer is overdue only if a line shows that it is still pending.
-    pub(crate) fn after(&mut self, line: &LogLine, rows: Option<&Knowledge>) -> Vec<String> {
+    pub(crate) fn add_line(&mut self, line: &LogLine, new_rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let Some(now) = LineInstant::of(self.system, line) else { return found };
         let Some((entity, key)) = line.record.row(self.system) else { return found };
 
         let commands = self.watched.keys().filter(|id| self.system.command(**id).entity == entity);
-        let timers: Vec<RowTimer> = commands.map(|id| (*id, key.clone())).collect();
+        let timers: Vec<RowTimer> = commands.map(|id| RowTimer { command: *id, key: key.clone() }).collect();
         for timer in &timers {
-            let (command, _) = timer;
             // A timer that is due again after its own step starts anew.
-            if matches!(&line.record, LogRecord::Command(exchange) if exchange.command == *command) {
-                self.remove(timer);
+            if matches!(&line.record, LogRecord::Command(exchange) if exchange.command == timer.command) {
+                self.deadlines.remove(timer);
             }
-            self.update(timer, line.number, now, rows);
+            self.update(timer, line.number, now, new_rows);
             found.extend(self.report_if_overdue(timer, line.number, now));
         }
         found
     }
 
-    fn remove(&mut self, timer: &RowTimer) {
-        if let Some(TimerDeadline { limit, .. }) = self.timers.remove(timer) {
-            self.by_limit.remove(&(limit, timer.clone()));
-        }
-    }
-
     /// Computes a timer from its row. If a line sets a timer that is due already, its delay counts from that line.
     fn update(&mut self, timer: &RowTimer, line: u64, now: LineInstant, rows: Option<&Knowledge>) {
-        let (command, key) = timer;
+        let RowTimer { command, key } = timer;
         let entity = self.system.command(*command).entity;
         let rows = rows.filter(|rows| rows.knows_row(entity, key));
         if rows.is_none() {
             self.unknown.get_or_insert(line);
         }
+
         let row = rows.and_then(|rows| rows.world.row(entity, key));
         let due = row.and_then(|row| interpret::due_at(self.system, *command, row).ok()?);
-        if due != self.timers.get(timer).map(|deadline| deadline.due) {
-            self.remove(timer);
-            let Some(due) = due else { return };
+        let Some(due) = due else { return self.deadlines.remove(timer) };
+
+        let is_unchanged = self.deadlines.get(timer).is_some_and(|deadline| deadline.due == due);
+        if !is_unchanged {
             let limit = self.watched[command].limit(due.max(now.latest));
-            self.timers.insert(timer.clone(), TimerDeadline { due, limit });
-            self.by_limit.insert((limit, timer.clone()));
+            self.deadlines.set(timer, Deadline { due, limit });
         }
     }
 
     /// Describes a timer that is overdue, if it is the first of its command.
     fn report_if_overdue(&mut self, timer: &RowTimer, line: u64, now: LineInstant) -> Option<String> {
-        let (id, key) = timer;
-        let TimerDeadline { due, limit } = self.timers.get(timer)?;
-        let is_in_time = now.earliest <= *limit;
+        let RowTimer { command: id, key } = timer;
+        let Deadline { due, limit } = self.deadlines.get(timer)?;
+        let is_in_time = now.earliest <= limit;
         if is_in_time || self.overdue.contains_key(id) {
             return None;
         }
@@ -168,7 +135,7 @@ impl<'a> Timeline<'a> {
             entity.name,
             wire::encode_value(self.system, &entity.key.ty, key),
             duration(now.earliest - due),
-            instant(*due),
+            instant(due),
             self.watched[id].words(),
         );
         self.overdue.insert(*id, words.clone());

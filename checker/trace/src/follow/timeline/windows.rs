@@ -22,12 +22,15 @@ use std::collections::BTreeMap;
 struct LastLine {
     /// Its instant. For a date, that is the start of the day.
     start_of_span: i64,
-    /// The same instant of the line that is known to come before it.
+    /// The `start_of_span` of an earlier line of the row, which is known to come before this one.
     predecessor: Option<i64>,
 }
 
+/// The error for a line without an instant, if the declaration reads the clock.
+pub(crate) struct MissingInstant;
+
 /// The timestamps so far, which limit the window of the next line.
-pub(super) struct Windows<'a> {
+pub(crate) struct Windows<'a> {
     system: &'a System,
     /// True if a command or a rule reads `now`.
     reads_clock: bool,
@@ -59,12 +62,12 @@ impl<'a> Windows<'a> {
         }
     }
 
-    /// Sets the `window` and `waited_until` of a line. Returns false if it needs an instant and has none.
-    pub(super) fn place(&mut self, line: &mut LogLine) -> bool {
+    /// Sets the `window` and `waited_until` of a line. Lines must come in their order of time.
+    pub(crate) fn place(&mut self, line: &mut LogLine) -> Result<(), MissingInstant> {
         if !self.reads_clock {
-            return true;
+            return Ok(());
         }
-        let Some(timestamp) = millis(line) else { return false };
+        let timestamp = millis(line).ok_or(MissingInstant)?;
 
         // `waited_until` needs the span of this line, but only the timestamps of the lines before it.
         self.longest_span = self.longest_span.max(line.span);
@@ -76,9 +79,9 @@ impl<'a> Windows<'a> {
             // A command of unknown effect may have been executed at any later instant.
             LogRecord::Command(exchange) if exchange.is_uncertain => Window { first, ..Window::ALL },
             LogRecord::Row(seen) => self.next_window_of_row(seen, timestamp, line.span),
-            _ => Window { first, last: timestamp },
+            LogRecord::Command(_) | LogRecord::Unreadable(_) => Window { first, last: timestamp },
         };
-        true
+        Ok(())
     }
 
     /// For a command, an instant at which the rows were still as the earlier lines have left them. A rule that reads
@@ -95,7 +98,7 @@ impl<'a> Windows<'a> {
         let error = self.clock_error();
         // Without any error, `earliest` is the instant of the step itself, which follows all earlier steps.
         let is_after_all_steps = error == 0 || self.greatest_shown.is_some_and(|latest| latest + error <= earliest);
-        is_after_all_steps.then_some(earliest)
+        if is_after_all_steps { Some(earliest) } else { None }
     }
 
     /// Returns the window of a line that shows a row, and remembers its instant for the row's next line.
@@ -130,12 +133,12 @@ impl<'a> Windows<'a> {
     }
 
     /// The instant of the latest line, if no clock can be wrong.
-    pub(super) fn last_true_instant(&self) -> Option<i64> {
+    pub(crate) fn last_true_instant(&self) -> Option<i64> {
         if self.clock_error() == 0 { self.greatest_shown } else { None }
     }
 
     /// All instants up to that of the latest line.
-    pub(super) fn until_latest(&self) -> Window {
+    pub(crate) fn until_latest(&self) -> Window {
         self.greatest_shown.map_or(Window::ALL, |last| Window { last, ..Window::ALL })
     }
 }

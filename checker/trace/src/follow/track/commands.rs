@@ -11,7 +11,7 @@ mod also;
 mod executions;
 mod interpreted;
 
-use super::{Acceptance, LineResult, SearchPurpose, Tracker};
+use super::{Acceptance, Branching, LineResult, SearchPurpose, Tracker};
 use crate::follow::knowledge::anything;
 use crate::line::Exchange;
 use executions::Execution;
@@ -30,7 +30,7 @@ enum Certainty {
 
 impl<'a> Tracker<'a> {
     /// Checks a command and its reply, and applies it if it is explained.
-    pub(super) fn check_command(&mut self, exchange: &Exchange, may_branch: bool) -> LineResult<'a> {
+    pub(super) fn check_command(&mut self, exchange: &Exchange, branching: Branching) -> LineResult<'a> {
         // A command begins a new step, so the rows that waited for the end of a step are stored.
         if self.pending.has_sightings() {
             self.store_pending_lines();
@@ -40,7 +40,7 @@ impl<'a> Tracker<'a> {
         self.judge_idle_before_command(exchange);
 
         let system = self.setup.system;
-        let branches = exchange.is_uncertain && may_branch && self.needs_branches();
+        let branches = exchange.is_uncertain && branching == Branching::Allowed && self.needs_branches();
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
         let certainty = if exchange.is_uncertain && !branches { Certainty::MaybeExecuted } else { Certainty::Executed };
 

@@ -6,10 +6,11 @@
 
 use super::Tracker;
 use super::rules::LineKind;
+use crate::follow::explain::own_change;
 use crate::follow::standing::Doubt;
 use crate::follow::symbolic::TermEvaluator;
 use crate::line::ObservedRow;
-use selvedge_spec::ir::{Change, Outcome, System, Target};
+use selvedge_spec::ir::{Change, Command, Outcome, System, Target};
 
 impl Tracker<'_> {
     /// Evaluates the rules on the rows after the last line, including those that waited for the end of a step.
@@ -24,7 +25,10 @@ impl Tracker<'_> {
         for failure in self.finish_step() {
             let rule = failure.rule;
             let may_be_repaired = possibly_missing.iter().any(|change| rule.may_notice(*change));
-            let doubt = self.doubt(rule, LineKind::Row).or(may_be_repaired.then_some(Doubt::UnfinishedStep));
+            let doubt = match self.doubt(rule, LineKind::Row) {
+                None if may_be_repaired => Some(Doubt::UnfinishedStep),
+                doubt => doubt,
+            };
             self.record_one(failure, doubt);
         }
     }
@@ -36,27 +40,37 @@ fn accompanying_changes<'a>(system: &'a System, seen: &ObservedRow) -> Vec<Chang
     let mut others = Vec::new();
     for command in &system.commands {
         for outcome in &command.outcomes {
-            let changes = || outcome.changes(command.entity).enumerate();
-            for (seen_position, _) in changes().filter(|(_, change)| can_produce(system, *change, seen)) {
-                for (position, change) in changes() {
-                    if position != seen_position || changes_several_rows(outcome, seen_position) {
-                        others.push(change);
-                    }
-                }
+            let changes = outcome_changes(command, outcome);
+            for shown in changes.iter().filter(|shown| can_produce(system, shown.change, seen)) {
+                let accompanying =
+                    changes.iter().filter(|other| !std::ptr::eq(*other, shown) || shown.has_several_rows);
+                others.extend(accompanying.map(|other| other.change));
             }
         }
     }
     others
 }
 
-/// Returns true if a change leads to the observed state of a row from any state, or from its absence.
-fn can_produce(system: &System, change: Change, seen: &ObservedRow) -> bool {
-    let to = seen.row.as_ref().map(|row| row.state);
-    let mut starts = system.entity(seen.entity).state_ids().map(Some).chain([None]);
-    change.entity == seen.entity && starts.any(|from| TermEvaluator::can_lead(system, change, from, to))
+struct OutcomeChange<'a> {
+    change: Change<'a>,
+    /// True for an `also each`.
+    has_several_rows: bool,
 }
 
-/// Returns true if the change at this position is that of an `also each`. Change 0 is that of the addressed row.
-fn changes_several_rows(outcome: &Outcome, position: usize) -> bool {
-    position > 0 && matches!(outcome.also[position - 1].target, Target::Each { .. })
+fn outcome_changes<'a>(command: &Command, outcome: &'a Outcome) -> Vec<OutcomeChange<'a>> {
+    let mut changes = vec![OutcomeChange { change: own_change(command, outcome), has_several_rows: false }];
+    for also in &outcome.also {
+        changes.push(OutcomeChange {
+            change: also.change(),
+            has_several_rows: matches!(also.target, Target::Each { .. }),
+        });
+    }
+    changes
+}
+
+/// Returns true if a change leads to the observed state of a row from any state, or from its absence.
+fn can_produce(system: &System, change: Change, seen: &ObservedRow) -> bool {
+    let to = seen.state();
+    let mut starts = system.entity(seen.entity).state_ids().map(Some).chain([None]);
+    change.entity == seen.entity && starts.any(|from| TermEvaluator::can_lead(system, change, from, to))
 }

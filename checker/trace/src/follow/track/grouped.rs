@@ -17,7 +17,7 @@ use super::rules::LineKind;
 use super::{LineResult, Tracker};
 use crate::follow::judge::{Failures, JudgedStep};
 use crate::follow::symbolic::Satisfiable;
-use crate::follow::whole_step;
+use crate::follow::whole_step::{self, WholeStep};
 use crate::line::{ObservedRow, RowId};
 
 impl<'a> Tracker<'a> {
@@ -77,33 +77,30 @@ impl<'a> Tracker<'a> {
     /// Adds a line to those of the current step. The step may end with it, or change further rows.
     fn continue_step(&mut self, seen: &ObservedRow) -> LineResult<'a> {
         self.pending.push_step_line(seen.clone());
-        let found = whole_step::search(self.setup.explainer, &self.knowledge, self.pending.step_lines(), self.window);
-
-        // `complete` says whether a step has exactly these lines, and `partial` whether one has these and more.
-        match (found.complete, found.partial) {
-            (Satisfiable::No, Satisfiable::No) => {
-                self.pending.retract_step_line();
-                LineResult::Unexplained
-            }
-            (Satisfiable::No, partial) => {
-                self.record_row_rules(seen);
-                self.note_if_undecided(partial);
-                LineResult::Explained
-            }
-            (complete, Satisfiable::No) => {
-                self.record_row_rules(seen);
-                self.end_step(complete);
-                LineResult::Explained
-            }
-            // This tracker ends the step, and a copy waits for its further lines.
-            (complete, partial) => {
-                self.record_row_rules(seen);
-                let mut unfinished = Box::new(self.clone());
-                unfinished.note_if_undecided(partial);
-                self.end_step(complete);
-                LineResult::Ambiguous(unfinished)
-            }
+        let WholeStep { complete, partial } =
+            whole_step::search(self.setup.explainer, &self.knowledge, self.pending.step_lines(), self.window);
+        let may_end = complete != Satisfiable::No;
+        let may_go_on = partial != Satisfiable::No;
+        if !may_end && !may_go_on {
+            self.pending.retract_step_line();
+            return LineResult::Unexplained;
         }
+
+        self.record_row_rules(seen);
+        if may_end && may_go_on {
+            // This tracker ends the step, and a copy waits for its further lines.
+            let mut unfinished = Box::new(self.clone());
+            unfinished.note_if_undecided(partial);
+            self.end_step(complete);
+            return LineResult::Ambiguous(unfinished);
+        }
+
+        if may_end {
+            self.end_step(complete);
+        } else {
+            self.note_if_undecided(partial);
+        }
+        LineResult::Explained
     }
 
     /// Ends the current step and records the rules that it breaks. `answer` is the solver's for that step.

@@ -67,7 +67,7 @@ impl Tracker<'_> {
 impl Breach {
     /// Keeps only what is also true of another breach of the same rule. The result is in doubt if either is, and has
     /// the later line, because only from there on have both explanations broken the rule.
-    fn weaken_to(&mut self, other: &Self) {
+    pub(crate) fn weaken_to(&mut self, other: &Self) {
         self.doubt = self.doubt.or(other.doubt);
         self.line = self.line.max(other.line);
         self.rows.retain(|row| other.rows.contains(row));

@@ -37,9 +37,11 @@ mod setup;
 mod start;
 mod transactions;
 
+pub(crate) use rules::Breach;
 pub(crate) use setup::{SearchPurpose, TraceSetup};
 
 use super::index::Meter;
+use super::judge::LineClock;
 use super::knowledge::Knowledge;
 use super::symbolic::Satisfiable;
 use super::why::{self, Deviation};
@@ -47,7 +49,6 @@ use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use assumptions::Assumptions;
 use before::LogHabits;
 use pending::PendingLines;
-use rules::Breach;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
@@ -60,6 +61,15 @@ pub(crate) enum Acceptance {
     Gap,
     /// The line remains unexplained.
     Forced,
+}
+
+/// The way in which a tracker takes a command of unknown effect.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Branching {
+    /// The line may be [ambiguous](LineResult::Ambiguous), with a second tracker that has not executed the command.
+    Allowed,
+    /// One tracker keeps both cases among the possible contents of its rows.
+    Forbidden,
 }
 
 /// The result of checking a line.
@@ -146,8 +156,8 @@ impl<'a> Tracker<'a> {
         self.tied_rows.clear();
     }
 
-    /// Checks a line, and updates the rows if it is explained. With `may_branch`, a command of unknown effect is ambiguous.
-    pub(crate) fn check_line(&mut self, line: &LogLine, may_branch: bool) -> LineResult<'a> {
+    /// Checks a line, and updates the rows if it is explained.
+    pub(crate) fn check_line(&mut self, line: &LogLine, branching: Branching) -> LineResult<'a> {
         self.turn_to(line);
         self.checked_lines += 1;
         self.waited_until = if self.setup.shows_each_step(line.number) { line.waited_until } else { None };
@@ -162,7 +172,7 @@ impl<'a> Tracker<'a> {
             }
             // The lines of one step are consecutive, so no command can come between them.
             LogRecord::Command(_) if self.is_within_step() => LineResult::Unexplained,
-            LogRecord::Command(exchange) => self.check_command(exchange, may_branch),
+            LogRecord::Command(exchange) => self.check_command(exchange, branching),
         }
     }
 
@@ -171,8 +181,7 @@ impl<'a> Tracker<'a> {
     fn turn_to(&mut self, line: &LogLine) {
         self.line = line.number;
         self.window = self.window_of(line);
-        self.setup.judge.window.set(self.window);
-        self.setup.judge.span.set(line.span);
+        self.setup.judge.clock.set(LineClock { window: self.window, span: line.span });
     }
 
     /// Makes the rows ready for a line to read them. The order matters: `start_machine` reads the row that `focus` has
@@ -226,10 +235,7 @@ impl<'a> Tracker<'a> {
         {
             self.knowledge.forget(setup.system, *entity, key);
         } else {
-            // Every row becomes unknown, as with `--midway`. The counts of moves are only for the summary, and stay.
-            let moves = std::mem::take(&mut self.knowledge.moves);
-            self.knowledge = Knowledge::new(setup.system, setup.plans, true);
-            self.knowledge.moves = moves;
+            self.knowledge.forget_all(setup.system, setup.plans);
             self.pending = PendingLines::default();
         }
     }

@@ -9,7 +9,7 @@
 //! which wait for the end of a step of several rows.
 
 use super::{TraceSetup, Tracker};
-use crate::follow::knowledge::add_moves;
+use crate::follow::moves::add_moves;
 use crate::line::RowId;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;

@@ -164,8 +164,7 @@ impl<'a> Tracker<'a> {
             return;
         }
         // Nobody sees the rows within a transaction, and its other commands may still repair the rule.
-        if self.transactions.is_deferring() && matches!(rule.subject, RuleSubject::World(_)) {
-            self.transactions.defer_breach(rule.id, self.line);
+        if matches!(rule.subject, RuleSubject::World(_)) && self.transactions.try_defer(rule.id, self.line) {
             return;
         }
 

@@ -58,9 +58,6 @@ pub(crate) struct TraceSetup<'a> {
     /// other trackers follow them.
     pub(super) are_other_rows_unknown: bool,
     /// True if the lines are in order, and nothing reads another row than that of the line.
-    ///
-    /// Other rows are read by a command or a rule that relates rows, by a rule that reads `now` (on all rows, after the
-    /// last line), and by the watch for overdue timers (`due`) and messages (`from`). `new` excludes each of these.
     pub(super) reads_one_row: bool,
     pub(super) is_machine: bool,
     /// The budget for ordering lines with equal instants. Each such line adds to it, and each try of a line costs 1.
@@ -92,11 +89,7 @@ impl<'a> TraceSetup<'a> {
             options,
             purpose,
             are_other_rows_unknown: purpose == SearchPurpose::EachRow || options.hides_steps(),
-            reads_one_row: options.reordered == 0
-                && !explainer.relates_rows()
-                && judge.relating().next().is_none()
-                && !judge.reads_clock()
-                && explainer.system.commands.iter().all(|command| command.due.is_none() && command.from.is_none()),
+            reads_one_row: options.reordered == 0 && !reads_other_rows(explainer, judge),
             is_machine: is_machine(explainer.system),
             tries_left: FIRST_TRIES.into(),
             first_command: Cell::new(None),
@@ -145,4 +138,14 @@ impl<'a> TraceSetup<'a> {
         // The line has waited while later ones were read, and the command may be one of those.
         line < first_command
     }
+}
+
+/// Returns true if the check may read another row than that of the current line.
+fn reads_other_rows(explainer: &Explainer, judge: &Judge) -> bool {
+    let are_rows_related = explainer.relates_rows() || judge.relating().next().is_some();
+    // A rule that reads `now` is evaluated on all rows after the last line.
+    let judges_idle_rows = judge.reads_clock();
+    let watches_timers_or_messages =
+        explainer.system.commands.iter().any(|command| command.due.is_some() || command.from.is_some());
+    are_rows_related || judges_idle_rows || watches_timers_or_messages
 }

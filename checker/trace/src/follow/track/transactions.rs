@@ -18,18 +18,19 @@ type DeferredBreaches = BTreeMap<usize, u64>;
 pub(super) struct Transactions {
     /// For each command, the number of open transactions that lack its line.
     lacking: BTreeMap<CommandId, u64>,
-    /// True from a line that leaves its transaction open until the next call of `add` or `leave`.
-    is_deferring: bool,
-    /// The breaches that were deferred during that time.
-    deferred: DeferredBreaches,
+    /// The breaches since the last line, if that has left its transaction open. Otherwise none is deferred.
+    deferred: Option<DeferredBreaches>,
 }
 
 impl Transactions {
     /// Returns true if both defer and doubt the same breaches from here on.
     pub(super) fn is_same(&self, other: &Self) -> bool {
-        self.lacking == other.lacking
-            && self.is_deferring == other.is_deferring
-            && self.deferred.keys().eq(other.deferred.keys())
+        let defers_same_rules = match (&self.deferred, &other.deferred) {
+            (Some(ours), Some(theirs)) => ours.keys().eq(theirs.keys()),
+            (None, None) => true,
+            (Some(_), None) | (None, Some(_)) => false,
+        };
+        self.lacking == other.lacking && defers_same_rules
     }
 
     /// Returns true if any transaction lacks a line, even if other lines have come since.
@@ -39,7 +40,7 @@ impl Transactions {
 
     /// Returns true if the last line has left its transaction open, so that breaches are deferred.
     pub(super) fn is_deferring(&self) -> bool {
-        self.is_deferring
+        self.deferred.is_some()
     }
 
     /// Returns true if an open transaction needs a line of this command.
@@ -47,21 +48,21 @@ impl Transactions {
         self.lacking.contains_key(&command)
     }
 
-    /// Holds back the breach of a rule over several rows, because a sibling may still repair it.
-    pub(super) fn defer_breach(&mut self, rule: usize, line: u64) {
-        self.deferred.entry(rule).or_insert(line);
+    /// Holds back the breach of a rule over several rows, if a sibling may still repair it. Returns true then.
+    pub(super) fn try_defer(&mut self, rule: usize, line: u64) -> bool {
+        let Some(deferred) = &mut self.deferred else { return false };
+        deferred.entry(rule).or_insert(line);
+        true
     }
 
     /// Stops deferring, and returns the deferred breaches. The transaction stays open: its other lines may follow.
     pub(super) fn leave(&mut self) -> DeferredBreaches {
-        self.is_deferring = false;
-        std::mem::take(&mut self.deferred)
+        self.deferred.take().unwrap_or_default()
     }
 
     /// Records the line of a command. Drops the deferred breaches, since the rules are evaluated again after the line.
     pub(super) fn add(&mut self, system: &System, exchange: &Exchange) {
-        self.is_deferring = false;
-        self.deferred.clear();
+        self.deferred = None;
         let Some(event) = system.command(exchange.command).from.as_ref().and_then(|from| from.event) else { return };
         // A rejected attempt is rolled back, so its message still waits. Only the accepted attempt counts.
         if exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()) {
@@ -82,6 +83,9 @@ impl Transactions {
                 self.lacking.insert(exchange.command, count - 1);
             }
         }
-        self.is_deferring = siblings.any(|sibling| self.awaits(sibling));
+
+        if siblings.any(|sibling| self.awaits(sibling)) {
+            self.deferred = Some(DeferredBreaches::new());
+        }
     }
 }

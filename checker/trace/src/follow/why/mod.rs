@@ -15,7 +15,8 @@ pub(crate) use replies::other_reply;
 pub(crate) use rows::{no_step, other_start, unfinished_step};
 
 use super::explain::{ChangeCause, Explainer};
-use super::knowledge::{Knowledge, StateChange};
+use super::knowledge::Knowledge;
+use super::moves::StateChange;
 use super::symbolic::TermEvaluator;
 use super::timeline::instant;
 use crate::line::{RowId, Window};

@@ -10,7 +10,7 @@ use crate::follow::timeline::instant;
 use crate::line::{Exchange, Window};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::ir::{Expr, OutcomeId, Root};
+use selvedge_spec::ir::{Command, Expr, OutcomeId, Root, System};
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;
 
@@ -27,45 +27,17 @@ pub(crate) fn other_reply(
     let key = exchange.key(system);
     let name = &command.name;
     let was = possible_states(system, knowledge, command.entity, key);
-    let new_deviation = |end_of_kind: &str, words| {
-        Deviation::new(system, command.entity, key, format!("`{name}` on {was}{end_of_kind}"), words)
+    let new_deviation = |Wording { end_of_kind, found }| {
+        Deviation::new(system, command.entity, key, format!("`{name}` on {was}{end_of_kind}"), found)
     };
 
-    let Some(logged) = &exchange.reply else {
-        if exchange.has_succeeded && command.due.is_some() {
-            let words = format!("`{name}` is not due, or is rejected, on a row that was {was}");
-            return new_deviation(", which is not due or is rejected", words);
-        }
-        if exchange.has_succeeded {
-            let words = format!("the declaration rejects `{name}` on a row that was {was}");
-            return new_deviation(", which the declaration rejects", words);
-        }
-        let words = format!("no outcome of `{name}` answers on a row that was {was}");
-        return new_deviation(", which has no outcome", words);
-    };
-
-    let logged_reply = wire::encode_reply(system, logged);
-    let logged_name = &command.outcome(logged.outcome).wire;
+    let Some(logged) = &exchange.reply else { return new_deviation(without_reply(command, exchange, &was)) };
     let required = if is_known { explainer.interpret(knowledge, exchange, window).ok() } else { None };
-    let Some(required) = required else {
-        let words = format!("it was {was}, and no row that fits the earlier lines gives the reply {logged_reply}");
-        return new_deviation(&format!(" answers `{logged_name}`"), words);
-    };
+    let Some(required) = required else { return new_deviation(impossible_reply(system, logged, &was)) };
 
     let required_outcome = command.outcome(required.outcome);
-    let mut deviation = if logged.outcome == required.outcome {
-        let required_reply = wire::encode_reply(system, &Reply::from_step(exchange.command, &required));
-        let words = format!("the reply is {logged_reply}, but the declaration requires {required_reply}");
-        new_deviation(&format!(" answers `{logged_name}` with another event or error"), words)
-    } else {
-        let required_name = &required_outcome.wire;
-        let words = format!(
-            "the outcome of `{name}` on a row that was {was} is `{logged_name}`, but the declaration requires \
-             `{required_name}`"
-        );
-        new_deviation(&format!(" answers `{logged_name}` instead of `{required_name}`"), words)
-    };
-
+    let mut deviation =
+        new_deviation(wrong_reply(system, logged, &Reply::from_step(exchange.command, &required), &was));
     let why = &mut deviation.why;
     if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key), window) {
         let _ = write!(why.found, ": {words}");
@@ -75,6 +47,60 @@ pub(crate) fn other_reply(
     let to = state_name_after(system, own_change(command, required_outcome), from);
     why.instead.extend(to.map(|to| Instead { to, by: vec![format!("{name}.{}", required_outcome.name)] }));
     deviation
+}
+
+/// The words of a deviation. Each function that makes them takes `was`, the states that the row may have had.
+struct Wording {
+    /// The words that follow the command and these states in its `kind`.
+    end_of_kind: String,
+    found: String,
+}
+
+fn without_reply(command: &Command, exchange: &Exchange, was: &str) -> Wording {
+    let name = &command.name;
+    let wording = |end_of_kind: &str, found| Wording { end_of_kind: end_of_kind.to_owned(), found };
+    if !exchange.has_succeeded {
+        wording(", which has no outcome", format!("no outcome of `{name}` answers on a row that was {was}"))
+    } else if command.due.is_some() {
+        wording(
+            ", which is not due or is rejected",
+            format!("`{name}` is not due, or is rejected, on a row that was {was}"),
+        )
+    } else {
+        wording(", which the declaration rejects", format!("the declaration rejects `{name}` on a row that was {was}"))
+    }
+}
+
+/// Describes a reply if the required one is not known.
+fn impossible_reply(system: &System, logged: &Reply, was: &str) -> Wording {
+    let reply = wire::encode_reply(system, logged);
+    let outcome = &system.command(logged.command).outcome(logged.outcome).wire;
+    Wording {
+        end_of_kind: format!(" answers `{outcome}`"),
+        found: format!("it was {was}, and no row that fits the earlier lines gives the reply {reply}"),
+    }
+}
+
+fn wrong_reply(system: &System, logged: &Reply, required: &Reply, was: &str) -> Wording {
+    let command = system.command(required.command);
+    let logged_name = &command.outcome(logged.outcome).wire;
+    if logged.outcome == required.outcome {
+        let [logged, required] = [logged, required].map(|reply| wire::encode_reply(system, reply));
+        return Wording {
+            end_of_kind: format!(" answers `{logged_name}` with another event or error"),
+            found: format!("the reply is {logged}, but the declaration requires {required}"),
+        };
+    }
+
+    let name = &command.name;
+    let required_name = &command.outcome(required.outcome).wire;
+    Wording {
+        end_of_kind: format!(" answers `{logged_name}` instead of `{required_name}`"),
+        found: format!(
+            "the outcome of `{name}` on a row that was {was} is `{logged_name}`, but the declaration requires \
+             `{required_name}`"
+        ),
+    }
 }
 
 /// Describes the first false part of an outcome's guard, with the numbers that it compares. `None` if there is none, or

@@ -12,7 +12,8 @@
 use super::closest::{Mismatch, closest_cause};
 use super::{Deviation, Instead, outcome_name, possible_states, state_name, state_name_after, value_text};
 use crate::follow::explain::{ChangeCause, Explainer};
-use crate::follow::knowledge::{Knowledge, StateChange};
+use crate::follow::knowledge::Knowledge;
+use crate::follow::moves::StateChange;
 use crate::line::{BrokenChain, ObservedRow, Window};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, Field, Presence, StateId, System, Type};
@@ -32,30 +33,54 @@ pub(crate) fn no_step(
     max_steps: u32,
 ) -> Deviation {
     let system = explainer.system;
+    if knowledge.knows_row(seen.entity, &seen.key) {
+        return wrong_change_of_known_row(explainer, knowledge, seen, window, max_steps);
+    }
+    match seen.contradiction(system) {
+        Some(words) => impossible_row(system, seen, &words),
+        None => wrong_change(system, knowledge, seen, max_steps),
+    }
+}
+
+/// Describes a row that contradicts the facts of its state, as `words` say.
+fn impossible_row(system: &System, seen: &ObservedRow, words: &str) -> Deviation {
+    let is = state_name(system, seen.entity, seen.state());
+    let found = format!("no run produces such a row: {words}");
+    Deviation::new(system, seen.entity, &seen.key, format!("{is} as no run leaves it"), found)
+        .with_fields(system, &lacking_fields(system, seen))
+}
+
+/// Describes a change only by its states.
+fn wrong_change(system: &System, knowledge: &Knowledge, seen: &ObservedRow, max_steps: u32) -> Deviation {
     let entity = seen.entity;
     let key = &seen.key;
-    let is_known = knowledge.knows_row(entity, key);
-    let state = seen.row.as_ref().map(|row| row.state);
-    let is = state_name(system, entity, state);
-    if !is_known && let Some(words) = seen.contradiction(system) {
-        let found = format!("no run produces such a row: {words}");
-        return Deviation::new(system, entity, key, format!("{is} as no run leaves it"), found)
-            .with_fields(system, &lacking_fields(system, seen));
-    }
-
+    let is = state_name(system, entity, seen.state());
     let was = possible_states(system, knowledge, entity, key);
     let has_new_uid = seen.uid.as_ref().zip(knowledge.uid(entity, key)).is_some_and(|(new, old)| new != old);
     let uid = if has_new_uid { ", with another `uid`" } else { "" };
+
     let steps = match max_steps {
         0 => "no command of the log leads there".to_owned(),
         1 => "no step leads there".to_owned(),
         max_steps => format!("no {max_steps} steps or fewer lead there"),
     };
     let found = format!("it was {was} and is now {is}{uid}: {steps}");
-    let mut deviation = Deviation::new(system, entity, key, format!("{was} -> {is}{uid}"), found);
-    if !is_known {
-        return deviation;
-    }
+    Deviation::new(system, entity, key, format!("{was} -> {is}{uid}"), found)
+}
+
+/// Also says which changes were possible instead, and how far this one is from a step.
+fn wrong_change_of_known_row(
+    explainer: &Explainer,
+    knowledge: &Knowledge,
+    seen: &ObservedRow,
+    window: Window,
+    max_steps: u32,
+) -> Deviation {
+    let system = explainer.system;
+    let entity = seen.entity;
+    let key = &seen.key;
+    let state = seen.state();
+    let mut deviation = wrong_change(system, knowledge, seen, max_steps);
 
     let before = knowledge.row(entity, key);
     deviation.why.instead = possible_next_states(explainer, entity, before.state());

@@ -11,7 +11,9 @@
 //! show. The *place* of a row is its group, or outside all groups, or unknown.
 
 use super::{QuantifiedRow, RowRef, Term, TermEvaluator};
-use crate::follow::index::{IndexGroup, IndexKey, IndexPlace, IndexPlan, IndexSource, Summary};
+use crate::follow::index::{FreshIndex, IndexGroup, IndexKey, IndexPlace, IndexPlan, IndexSource, Summary};
+use crate::follow::knowledge::Knowledge;
+use crate::follow::symbolic::junction::Junction;
 use selvedge_spec::internal::Aggregate;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
@@ -32,34 +34,46 @@ impl<'a> TermEvaluator<'a> {
         let Some(others) = self.others else {
             return if matches!(expr, Expr::Count(_)) { Term::AtLeast(0) } else { Term::Unknown };
         };
+
         let entity = aggregate.entity;
-        let Some(IndexLookup { summary, group, has_duplicates, is_open }) = self.find(expr, entity) else {
-            self.record(|| IndexSource::AllRows(entity));
-            return self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity));
+        if let Some(lookup) = self.find(expr, entity) {
+            return self.answer_from_index(expr, aggregate, others, &lookup);
+        }
+        self.record(|| IndexSource::AllRows(entity));
+        self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity))
+    }
+
+    fn answer_from_index(
+        &self,
+        expr: &Expr,
+        aggregate: Aggregate,
+        others: &'a Knowledge,
+        lookup: &IndexLookup,
+    ) -> Term {
+        let IndexLookup { summary, group, has_duplicates, is_open } = *lookup;
+        let count = group.map_or(0, |group| group.count);
+        let unless_open = |value| if is_open { Term::Unknown } else { Term::Bool(value) };
+        let with_unknown_rows = |known| {
+            let unknown = if is_open { self.unknown_summand(aggregate) } else { Term::Int(0) };
+            Term::sum([Term::Int(known), unknown])
         };
 
-        let count = group.map_or(0, |group| group.count);
         match summary {
             // The group has the witnesses of `some`, or the counterexamples of `all`.
             Summary::Any if count > 0 => Term::Bool(aggregate.wanted),
+            Summary::Any => unless_open(!aggregate.wanted),
             Summary::Unique(_) if has_duplicates => Term::Bool(false),
-            Summary::Any | Summary::Unique(_) if is_open => Term::Unknown,
-            Summary::Any => Term::Bool(!aggregate.wanted),
-            Summary::Unique(_) => Term::Bool(true),
-            Summary::Count => self.total(aggregate, is_open, count.into()),
-            Summary::Sum(_) => self.total(aggregate, is_open, group.map_or(0, |group| group.sum)),
+            Summary::Unique(_) => unless_open(true),
+            Summary::Count => with_unknown_rows(count.into()),
+            Summary::Sum(_) => with_unknown_rows(group.map_or(0, |group| group.sum)),
             Summary::Keys => {
-                let rows = group.into_iter().flat_map(|group| &group.keys).map(|key| others.row(entity, key));
+                let keys = group.into_iter().flat_map(|group| &group.keys);
+                let known_rows = keys.map(|key| others.row(aggregate.entity, key));
+                let unknown_row = if is_open { Some(RowRef::Unknown) } else { None };
                 let cost = group.map_or(0, |group| group.keys.len());
-                self.scan(expr, aggregate, cost, &mut rows.chain(is_open.then_some(RowRef::Unknown)))
+                self.scan(expr, aggregate, cost, &mut known_rows.chain(unknown_row))
             }
         }
-    }
-
-    /// A count or a sum to which the known rows contribute `known`. If `is_open`, unknown rows may add to it.
-    fn total(&self, aggregate: Aggregate, is_open: bool, known: i128) -> Term {
-        let unknown = if is_open { self.unknown_summand(aggregate) } else { Term::Int(0) };
-        Term::sum([Term::Int(known), unknown])
     }
 
     /// Computes the place of a row in an index.
@@ -71,7 +85,7 @@ impl<'a> TermEvaluator<'a> {
         }
 
         let inner = TermEvaluator { bound: Some(QuantifiedRow { depth: plan.depth, row, outer: self }), ..*self };
-        let filters = plan.filters.iter().map(|(filter, wanted)| inner.holds(filter).equals(&Term::Bool(*wanted)));
+        let filters = plan.filters.iter().map(|filter| inner.holds(filter.expr).equals(&Term::Bool(filter.wanted)));
         match Term::all(filters) {
             Term::Bool(false) => IndexPlace::Outside,
             Term::Bool(true) => inner.place_in_group(plan).unwrap_or(IndexPlace::Unknown),
@@ -99,12 +113,12 @@ impl<'a> TermEvaluator<'a> {
     /// Looks an aggregate up. That needs an index that is up to date, and constants on the outer side of its joins.
     fn find(&self, expr: &Expr, entity: EntityId) -> Option<IndexLookup<'a>> {
         let others = self.others?;
-        let (position, plan, index) = others.indexes.of(expr)?;
+        let FreshIndex { position, plan, groups } = others.indexes.of(expr)?;
         let key = group_key(plan.joins.iter().map(|join| self.term(join.outer_side)))?;
-        let group = index.groups.get(&key);
+        let group = groups.get(&key);
         self.record(|| IndexSource::Group(position, key));
-        let is_open = index.unknown > 0 || others.is_open(entity);
-        Some(IndexLookup { summary: plan.summary, group, has_duplicates: index.duplicates > 0, is_open })
+        let is_open = groups.has_unknown() || others.is_open(entity);
+        Some(IndexLookup { summary: plan.summary, group, has_duplicates: groups.has_duplicates(), is_open })
     }
 
     /// Evaluates an aggregate on each of these rows. `cost` is their number.
@@ -121,7 +135,10 @@ impl<'a> TermEvaluator<'a> {
             (holds, inner)
         });
         match expr {
-            Expr::Quantified { all, .. } => Term::chain(*all, evaluated.map(|(holds, _)| holds)),
+            Expr::Quantified { all, .. } => {
+                let junction = if *all { Junction::All } else { Junction::Any };
+                junction.of(evaluated.map(|(holds, _)| holds))
+            }
             Expr::Unique(path, _) => {
                 unique(evaluated.filter(|(holds, _)| !holds.is(false)).map(|(holds, inner)| (holds, inner.path(path))))
             }

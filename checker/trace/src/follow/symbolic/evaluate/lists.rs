@@ -1,22 +1,17 @@
 //! Operations on lists and sets. Terms have no operators for them, so the result for an unknown list is unknown.
 
 use super::{Term, TermEvaluator};
-use crate::follow::symbolic::term::{Variable, VariableDomain};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, ListEdit, ListQuery, ValueExpr};
-
-/// The length of an unknown text is a variable of its own, whose id is that of the text plus this offset.
-const LENGTH_ID_OFFSET: u32 = 1 << 31;
 
 impl TermEvaluator<'_> {
     /// Evaluates a query over the elements of a list. The length of a text is such a query too.
     pub(super) fn over_elements(&self, over: &Elements) -> Term {
         let list = self.path(&over.list);
-        if let Term::Variable(Variable { id, domain: VariableDomain::Text(shortest, longest) }) = list {
-            return Term::Variable(Variable {
-                id: id + LENGTH_ID_OFFSET,
-                domain: VariableDomain::Int(shortest, longest),
-            });
+        if let Term::Variable(text) = list
+            && let Some(length) = text.length()
+        {
+            return Term::Variable(length);
         }
 
         let Some(items) = list.value().and_then(|list| list.elements()) else { return Term::Unknown };
