@@ -25,9 +25,9 @@ mod render;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::findings::summary::LogSummary;
+    pub use crate::read::dates::DateOrder;
     pub use crate::read::mapping::{Mapping, Pair, Ties};
     pub use crate::read::selection::Condition;
-    pub use crate::read::spelling::DateOrder;
     pub use crate::read::tail::Follower;
     pub use crate::read::zone::time_zone;
     pub use crate::reader::{TraceRequest, trace_stream};

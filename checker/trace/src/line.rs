@@ -10,9 +10,12 @@
 //! | 10:00:05 | 10:00:05 | 0 | 2 s | 10:00:03 and `at` |
 //! | 3 May | the last millisecond of 3 May | a day | a day and 2 s | 23:59:58 on 2 May and `at` |
 
+mod window;
+
+pub(crate) use window::Window;
+
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_engine::support::fast_map::Map;
-use selvedge_instant::millis::{FIRST, LAST};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
@@ -208,40 +211,5 @@ impl ObservedRow {
     /// Describes how the row contradicts the facts of its state.
     pub(crate) fn contradiction(&self, system: &System) -> Option<String> {
         contradiction(system.entity(self.entity), self.row.as_ref()?)
-    }
-}
-
-/// The first and the last millisecond in which a step may have read the clock.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Window {
-    pub(crate) first: i64,
-    pub(crate) last: i64,
-}
-
-/// The window of a line without a time, which has all instants.
-impl Default for Window {
-    fn default() -> Self {
-        Self::ALL
-    }
-}
-
-impl Window {
-    /// All instants.
-    pub(crate) const ALL: Self = Self { first: FIRST, last: LAST };
-
-    pub(crate) fn at(instant: i64) -> Self {
-        Self { first: instant, last: instant }
-    }
-
-    /// The only instant, if there is no other.
-    pub(crate) fn exact(self) -> Option<i64> {
-        (self.first == self.last).then_some(self.last)
-    }
-
-    /// The instants at which the line shows its rows: the last one, and `span` milliseconds before it. A window
-    /// without an end stays as it is, because the time of its line is unknown.
-    pub(crate) fn end(self, span: i64) -> Self {
-        let has_end = self.last != LAST;
-        if has_end { Self { first: self.last - span, ..self } } else { self }
     }
 }

@@ -6,7 +6,7 @@ pub use crate::findings::Traced;
 pub use crate::follow::Broken;
 pub use crate::follow::why::{Instead, Why};
 pub use crate::options::TraceOptions;
-pub use crate::read::lenient::PassedOver;
+pub use crate::read::passed_over::PassedOver;
 pub use crate::render::{json, text};
 
 use crate::read::mapping::Mapping;

@@ -1,10 +1,10 @@
 //! Makes the guesses for a log in which one column has the name of a command, and other columns have its inputs.
 
+use super::column::LogColumn;
 use super::hints::Hints;
 use super::layout::{Layout, Unassigned};
 use super::log::Log;
 use super::related::{self, RelatedLines};
-use super::sample::LogColumn;
 use super::{fields, order, results, values};
 use selvedge_spec::ir::{Command, Field};
 

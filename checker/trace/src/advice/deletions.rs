@@ -5,11 +5,12 @@
 //! A proposal alone leaves the verdict as it is. If some line has the mark, a *doubt* also keeps the check from
 //! establishing anything until the user has decided.
 
+use super::column::{LinePair, LogColumn};
 use super::hints::Hints;
 use super::layout::Layout;
 use super::log::Log;
-use super::sample::{LinePair, LogColumn};
-use crate::read::spelling::{for_shell, is_same_name};
+use crate::read::quoting::for_shell;
+use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::Entity;
 
 /// Words in the name of a column that has the kind of a change.

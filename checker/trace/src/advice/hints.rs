@@ -7,9 +7,9 @@
 //! | note | anything else that is worth knowing | It is shown. The verdict stays as it is. |
 //! | doubt | a sign that the check has misread the log | It keeps the check from establishing anything. |
 
-use super::sample::LogColumn;
+use super::column::LogColumn;
 use crate::read::mapping::Mapping;
-use crate::read::spelling::for_shell;
+use crate::read::quoting::for_shell;
 
 /// The hints so far, each kind in the order in which it is shown.
 pub(super) struct Hints<'a> {

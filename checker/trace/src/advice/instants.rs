@@ -3,11 +3,11 @@
 //! For example, `31/05/2026 9:00` can be read only with the day first, and has no zone. So the log gets
 //! `--date-order dmy --time-zone UTC`.
 
+use super::column::{LinePair, LogColumn};
 use super::hints::Hints;
 use super::log::Log;
-use super::sample::{LinePair, LogColumn};
-use crate::read::dates;
-use crate::read::spelling::{self, DateOrder};
+use crate::read::dates::{self, DateOrder};
+use crate::read::instants;
 use jiff::tz::TimeZone;
 use std::cmp::Ordering;
 
@@ -62,7 +62,7 @@ pub(super) fn guess_form_of_instants(log: &Log, columns: &[&LogColumn], hints: &
 fn needs_zone(log: &Log, text: &str, order: Option<DateOrder>) -> bool {
     (log.reading.reads_clock || !is_date(text))
         && instant(text, order).is_some()
-        && spelling::instant(text, None, order).is_err()
+        && instants::instant(text, None, order).is_err()
 }
 
 /// The order of day and month with which more dates can be read. `None` if both read equally many.
@@ -101,5 +101,5 @@ fn instant(text: &str, order: Option<DateOrder>) -> Option<i128> {
     if let Ok(Some(date)) = dates::date(text, order) {
         return dates::whole_day(date, &TimeZone::UTC).map(|day| day.last.as_nanosecond());
     }
-    spelling::instant(text, Some(&TimeZone::UTC), order).ok().map(jiff::Timestamp::as_nanosecond)
+    instants::instant(text, Some(&TimeZone::UTC), order).ok().map(jiff::Timestamp::as_nanosecond)
 }

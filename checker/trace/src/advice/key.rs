@@ -10,12 +10,12 @@
 //!
 //! `key` is the declared key. `path` is that of the object which has it, such as `row.`, or empty for the line itself.
 
+use super::column::LogColumn;
 use super::field_column::{take_known_column, take_similar_column, within};
 use super::hints::{Hints, column_option};
 use super::key_column::{self, may_be_key};
 use super::layout::{RowKey, Unassigned};
 use super::log::Log;
-use super::sample::LogColumn;
 use crate::read::keyless::ImpliedKey;
 use crate::read::table;
 use selvedge_spec::internal::has_added_key;

@@ -12,12 +12,12 @@
 //! | `id,order.id,state` | not `id` | `order.id`, with a doubt |
 //! | `id,ref,state` | only `ref` | `id`, with the rival `ref` |
 
+use super::column::LogColumn;
 use super::field_column::within;
 use super::hints::column_option;
 use super::layout::Unassigned;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
-use super::sample::LogColumn;
 use crate::read::spelling::{is_field, is_same_name};
 use crate::read::table;
 use selvedge_spec::ir::{Entity, Field};

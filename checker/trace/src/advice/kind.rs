@@ -3,9 +3,9 @@
 //! It compares the column that has a declared state in the most lines with the one that has a declared command in the
 //! most lines. For example, if `status` has a state in 90 lines and `action` has a command in 40, the log has rows.
 
+use super::column::LogColumn;
 use super::log::Log;
 use super::names::STATE_NAMES;
-use super::sample::LogColumn;
 use crate::read::reading::Reading;
 use crate::read::table;
 use selvedge_spec::ir::Entity;

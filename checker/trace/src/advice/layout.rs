@@ -3,8 +3,8 @@
 //! A *pair* is two consecutive lines of one row. If the lines 0 to 3 have the keys `a`, `b`, `a` and `a`, the pairs
 //! are (0, 2) and (2, 3). Most guesses find their evidence in what changes within a pair.
 
+use super::column::{LinePair, LogColumn};
 use super::log::Log;
-use super::sample::{LinePair, LogColumn};
 use std::collections::BTreeMap;
 
 /// The roles of the columns, after the search for the key and the fields.

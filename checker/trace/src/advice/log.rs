@@ -1,7 +1,7 @@
 //! The facts from which all guesses start: the columns of the first lines, the user's options, and what the check has
 //! made of the log with these options. No guess changes them.
 
-use super::sample::LogColumn;
+use super::column::LogColumn;
 use crate::findings::coverage::LogCoverage;
 use crate::options::TraceOptions;
 use crate::read::reading::Reading;

@@ -8,7 +8,7 @@
 //!
 //! | module | has or finds |
 //! |---|---|
-//! | `sample` | the format, and the columns of the first lines |
+//! | `sample`, `column` | the format and the columns of the first lines; one such column |
 //! | `log`, `hints` | the input of all guesses, and their output |
 //! | `layout` | the meanings that the columns have been given |
 //! | `names`, `instants` | the usual names of columns; the instants in a column |
@@ -26,6 +26,7 @@
 //! | `related` | the lines that are about something else |
 //! | `watch` | what only a stream of events from Kubernetes needs |
 
+mod column;
 mod commands;
 mod deletions;
 mod field_column;

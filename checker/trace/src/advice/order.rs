@@ -11,12 +11,12 @@
 //!
 //! `layout.pairs` are the pairs of consecutive lines of each row. A *doubt* keeps the check from establishing anything.
 
+use super::column::LinePair;
 use super::hints::Hints;
 use super::instants::{self, Trend};
 use super::layout::{Layout, RowKey};
 use super::log::Log;
 use super::names::SERIALS;
-use super::sample::LinePair;
 use super::sequence::Sequence;
 use super::time::{self, TimeColumn};
 

@@ -10,13 +10,14 @@
 //! | `table` | `orders`, `rush_orders` | a question about the rival `rush_orders` |
 //! | `type` | `OrderEvent`, `Audit` | a question about the rival `Audit` |
 
+use super::column::{LinePair, LogColumn, words};
 use super::hints::Hints;
 use super::layout::Layout;
 use super::log::Log;
 use super::names::STATE_NAMES;
-use super::sample::{LinePair, LogColumn, words};
 use super::watch;
-use crate::read::spelling::{for_shell, is_same_name};
+use crate::read::quoting::for_shell;
+use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::Entity;
 use std::collections::BTreeSet;
 

@@ -4,10 +4,10 @@
 //! `id,command,result`, that option would accuse each line that says `refused`, so it also gets
 //! `--where result!=refused`. Only the `unassigned` columns are read, to which no earlier guess has given a meaning.
 
+use super::column::LogColumn;
 use super::hints::Hints;
 use super::layout::Unassigned;
 use super::log::Log;
-use super::sample::LogColumn;
 use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::{Outcome, System};
 

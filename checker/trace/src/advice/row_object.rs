@@ -6,10 +6,10 @@
 //! | `{"order": {"id": 1, "status": "Paid"}}` | `order.` | `--column row=order --column state=status` |
 //! | `{"id": 1, "order": {"status": "Paid"}}` | empty | `--column state=order.status` |
 
+use super::column::LogColumn;
 use super::hints::Hints;
 use super::layout::{Layout, Unassigned};
 use super::log::Log;
-use super::sample::LogColumn;
 use super::{fields, key_column};
 use crate::read::envelope::WRAPPERS;
 use crate::read::spelling::is_same_name;

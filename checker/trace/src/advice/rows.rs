@@ -3,11 +3,11 @@
 //! The guesses build on each other. The column of the state shows which object of a line is the row. That object has
 //! the key, which gives the pairs of consecutive lines of each row, and these are the evidence for all the rest.
 
+use super::column::{LinePair, LogColumn};
 use super::hints::{Hints, column_option};
 use super::layout::Unassigned;
 use super::log::Log;
 use super::related::{self, RelatedLines};
-use super::sample::{LinePair, LogColumn};
 use super::states::{self, StateColumns};
 use super::{deletions, order, row_object, values, watch};
 use crate::read::spelling::is_field;

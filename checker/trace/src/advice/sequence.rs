@@ -7,12 +7,12 @@
 //! The three guesses are independent of each other. Their examples show lines of one row, which is `Paid` before it is
 //! `Shipped`.
 
+use super::column::{LinePair, LogColumn};
 use super::hints::{Hints, column_option};
 use super::instants::{Trend, instants_of};
 use super::layout::{Layout, RowKey};
 use super::log::Log;
 use super::names::SERIALS;
-use super::sample::{LinePair, LogColumn};
 use super::time::TimeColumn;
 use std::collections::BTreeSet;
 

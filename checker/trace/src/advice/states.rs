@@ -16,11 +16,11 @@
 //! To *ask* the user withdraws all proposed options. A *doubt* keeps the check from establishing anything, and an
 //! *overriding* one replaces any earlier doubt in the report.
 
+use super::column::{LinePair, LogColumn, words};
 use super::hints::{Hints, column_option};
 use super::layout::Unassigned;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
-use super::sample::{LinePair, LogColumn, words};
 use super::{order, row_object};
 use crate::read::spelling::is_field;
 use selvedge_spec::ir::Entity;

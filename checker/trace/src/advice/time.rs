@@ -8,12 +8,12 @@
 //! The results go to `hints`. `ask` puts a question to the user, and withdraws all proposed options. `doubt` keeps the
 //! check from establishing anything.
 
+use super::column::{LinePair, LogColumn, words};
 use super::hints::{Hints, column_option};
 use super::instants::{Trend, goes_back_in_some_date_order, is_date, may_be_instant};
 use super::layout::Layout;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
-use super::sample::{LinePair, LogColumn, words};
 use crate::read::dates;
 use std::ops::Range;
 

@@ -3,9 +3,9 @@
 //! Each event has a `type`, such as `ADDED` or `MODIFIED`, and the whole resource in `object`. `pairs` are the pairs of
 //! consecutive events of each resource, and `state` is the column with its state.
 
+use super::column::{LinePair, LogColumn};
 use super::hints::Hints;
 use super::log::Log;
-use super::sample::{LinePair, LogColumn};
 use crate::read::spelling::is_field;
 use selvedge_spec::ir::{Entity, StateId};
 

@@ -17,12 +17,50 @@ use crate::follow::messages::{Messages, has_own_event};
 use crate::follow::standing::{Standing, Standings};
 use crate::follow::timeline::{Timeline, Tolerance};
 use crate::options::TraceOptions;
-use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
-/// All that the check has learnt of a log, from which the checklist follows.
-pub(crate) struct Claims<'a> {
+/// The checklist before the log is read. It has every rule already, so that a forgotten one cannot pass.
+pub(crate) struct Claims {
+    list: Checklist,
+    lines_entry: EntryId,
+    /// The rules with their positions in the declaration.
+    rules: Vec<(usize, EntryId)>,
+}
+
+impl Claims {
+    pub(crate) fn new(system: &System) -> Self {
+        let mut list = Checklist::default();
+        let lines_entry = list.add("the lines");
+
+        let rules = system.rules.iter().enumerate().filter(|(_, rule)| is_demand(rule));
+        let rules = rules.map(|(id, rule)| (id, list.add(format!("rule `{}`", rule.name)))).collect();
+        for rule in system.outside_rules().filter(|rule| is_demand(rule)) {
+            let finding = left_out("a log of the service shows nothing outside it");
+            add_entry(&mut list, format!("rule `{}`", rule.name), finding);
+        }
+        Self { list, lines_entry, rules }
+    }
+
+    /// Records a finding for each entry. It also adds the entries for delays, messages, and what the log leaves out.
+    pub(crate) fn conclude(self, log: &CheckedLog) -> Checklist {
+        let Self { mut list, lines_entry, rules } = self;
+        let whole = WholeLog::of(log.traced, log.coverage);
+        list.record(lines_entry, finding_for_lines(log.traced, log.coverage, &whole));
+        for (id, entry) in rules {
+            list.record(entry, log.finding_for_rule(id, &whole));
+        }
+
+        log.add_delays(&mut list, &whole);
+        log.add_order_of_messages(&mut list, &whole);
+        log.add_left_out(&mut list);
+        list
+    }
+}
+
+/// All that the check has learnt of a log.
+pub(crate) struct CheckedLog<'a> {
     pub(crate) system: &'a System,
     pub(crate) options: TraceOptions,
     pub(crate) traced: &'a Traced,
@@ -32,33 +70,10 @@ pub(crate) struct Claims<'a> {
     pub(crate) messages: &'a Messages<'a>,
 }
 
-impl Claims<'_> {
-    /// Lists the entries with their findings. The first is about the lines.
-    pub(crate) fn checklist(&self) -> Checklist {
-        let whole = WholeLog::of(self.traced, self.coverage);
-        let mut list = Checklist::default();
-        add_entry(&mut list, "the lines", finding_for_lines(self.traced, self.coverage, &whole));
-        self.add_rules(&mut list, &whole);
-        self.add_delays(&mut list, &whole);
-        self.add_order_of_messages(&mut list, &whole);
-        self.add_left_out(&mut list);
-        list
-    }
-
-    fn add_rules(&self, list: &mut Checklist, whole: &Result<WholeLog, Finding>) {
-        for (id, rule) in self.system.rules.iter().enumerate().filter(|(_, rule)| is_demand(rule)) {
-            add_entry(
-                list,
-                format!("rule `{}`", rule.name),
-                self.finding_for_rule(rule, self.standings.get(id), whole),
-            );
-        }
-        for rule in self.system.outside_rules().filter(|rule| is_demand(rule)) {
-            add_entry(list, format!("rule `{}`", rule.name), left_out("a log of the service shows nothing outside it"));
-        }
-    }
-
-    fn finding_for_rule(&self, rule: &Rule, standing: Standing, whole: &Result<WholeLog, Finding>) -> Finding {
+impl CheckedLog<'_> {
+    fn finding_for_rule(&self, id: usize, whole: &Result<WholeLog, Finding>) -> Finding {
+        let rule = &self.system.rules[id];
+        let standing = self.standings.get(id);
         let Some(subject) = RuleSubject::of(rule) else {
             let is_eventually = rule.kind == RuleKind::Eventually;
             return left_out(if is_eventually {

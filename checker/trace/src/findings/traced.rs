@@ -3,7 +3,7 @@
 use super::summary::{FindingClass, LogSummary};
 use crate::follow::why::Why;
 use crate::follow::{Broken, LogFinding};
-use crate::read::lenient::PassedOver;
+use crate::read::passed_over::PassedOver;
 use selvedge_engine::checklist::Checklist;
 use selvedge_engine::verdict::Verdict;
 

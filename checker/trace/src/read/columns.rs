@@ -13,10 +13,10 @@
 //! both use; any other goes into both tests.
 
 use super::envelope::WRAPPERS;
-use super::lenient::PassedOver;
 use super::line_key::is_line_key;
-use super::mapping::fields;
+use super::mapping::{fields, first_key_and_whole};
 use super::members::{Member, Members, Quotes};
+use super::passed_over::PassedOver;
 use super::reading::Reading;
 use super::spelling::{is_field, is_same_name, is_slip};
 use super::table;
@@ -66,7 +66,7 @@ fn is_stored_state(entity: &Entity, column: &str) -> bool {
 
 /// Returns true if a column is named after a field or a part of it: as declared, misspelt, or as its table stores it.
 fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
-    column.split('.').take(1).chain([column]).any(|name| is_field(name, field))
+    first_key_and_whole(column).any(|name| is_field(name, field))
         || is_slip(column, &field.wire)
         || table::column(field).is_some_and(|name| is_same_name(name, column))
         || table::stored_parts(system, field).iter().any(|name| is_same_name(name, column))

@@ -1,8 +1,6 @@
-//! Splits the lines of a CSV file into cells, and names them by its header.
-//!
-//! The crate `csv` does not say whether a cell had quotes, which is how databases tell the empty text from an absent
-//! value. And it lets a quote that is not closed take in the rest of the file.
+//! Recognises the header of a CSV file, and names the cells of each line by it.
 
+use super::cells::{Dialect, Misquoted, visit_cells};
 use super::columns::is_relevant;
 use super::keyless::ImpliedKey;
 use super::members::{Member, Members, Quotes};
@@ -16,23 +14,12 @@ pub(crate) const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 /// The header of a CSV file.
 pub(crate) struct Header<'r> {
     reading: Reading<'r>,
-    separator: char,
+    dialect: Dialect,
     pub(crate) columns: Vec<String>,
-    /// True if the names have spaces around them. Then the cells have them too.
-    is_padded: bool,
     /// For each column, true if its cells are read.
     is_read: Vec<bool>,
     /// True if the file has commands. A reply may then be in any column, so a line with an object is read in full.
     has_commands: bool,
-}
-
-/// A fault in the quotes of a cell, with the position of that cell.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Misquoted {
-    /// The quote is not closed in this line.
-    Open(usize),
-    /// The cell has text outside its quotes.
-    Partly(usize),
 }
 
 impl<'r> Header<'r> {
@@ -41,23 +28,22 @@ impl<'r> Header<'r> {
     pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n']);
         let mut columns = Vec::new();
+        let ignoring_spaces = Dialect { separator, is_padded: true };
         let count =
-            visit_cells(line, separator, true, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
+            visit_cells(line, ignoring_spaces, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
 
-        let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
         let is_one_name = !line.is_empty()
             && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
         let has_enough_names = count > 1 || (is_one_name && may_lack_keys(reading));
         let is_json = columns.iter().any(|name| name.contains("\":"));
-        let is_header = has_enough_names && !is_json;
-        is_header.then_some(Self {
-            reading,
-            separator,
-            columns,
-            is_padded,
-            is_read: vec![true; count],
-            has_commands: false,
-        })
+        if !has_enough_names || is_json {
+            return None;
+        }
+
+        // If the names have spaces around them, the cells have them too.
+        let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
+        let dialect = Dialect { separator, is_padded };
+        Some(Self { reading, dialect, columns, is_read: vec![true; count], has_commands: false })
     }
 
     /// Reads a line that names the columns of rows or commands. After other lines, such as a title, it needs more
@@ -110,8 +96,8 @@ impl<'r> Header<'r> {
         self.columns.iter().zip(&self.is_read).filter(|(_, is_read)| !**is_read).map(|(name, _)| name)
     }
 
-    pub(crate) fn count_cells(&self, line: &str) -> Result<usize, Misquoted> {
-        visit_cells(line.trim_end_matches(['\r', '\n']), self.separator, self.is_padded, |_| false, |_, _| {})
+    pub(super) fn count_cells(&self, line: &str) -> Result<usize, Misquoted> {
+        visit_cells(line.trim_end_matches(['\r', '\n']), self.dialect, |_| false, |_, _| {})
     }
 
     /// Returns true if a line is a record by itself, and so does not continue a quote that an earlier line has left
@@ -129,7 +115,7 @@ impl<'r> Header<'r> {
         }
 
         // These pieces keep their quotes, unlike the cells of `visit_cells`.
-        let mut pieces = line.split(self.separator);
+        let mut pieces = line.split(self.dialect.separator);
         let ends_quoted_text = pieces.clone().next().is_some_and(|first| first.ends_with('"'));
         !ends_quoted_text && pieces.any(|piece| self.is_state_or_command(piece))
     }
@@ -140,14 +126,10 @@ impl<'r> Header<'r> {
             || reading.system.entities.iter().any(|entity| reading.state(entity, text).is_some())
     }
 
-    /// The cells of a line that are read. Returns `None` for a line that only shapes the table: an empty row, a ruler
-    /// such as `---+---`, the number of rows as `psql` prints it, or the header again.
+    /// The cells of a line that are read. Returns `None` for a line that only shapes the table, or repeats the header.
     pub(crate) fn members<'a>(&'a self, line: &'a str) -> Result<Option<Members<'a>>, String> {
         let line = line.trim_end_matches(['\r', '\n']);
-        let is_ruler =
-            line.chars().all(|character| character == self.separator || matches!(character, ' ' | '-' | '+' | '"'));
-        let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
-        if is_ruler || (is_count && !line.contains(self.separator)) {
+        if self.only_shapes_table(line) {
             return Ok(None);
         }
 
@@ -155,7 +137,7 @@ impl<'r> Header<'r> {
         let mut members = Vec::new();
         let mut equals_header = true;
         let is_wanted = |index: usize| self.is_read.get(index).is_some_and(|is_read| *is_read || takes_all);
-        let count = visit_cells(line, self.separator, self.is_padded, is_wanted, |index, cell| {
+        let count = visit_cells(line, self.dialect, is_wanted, |index, cell| {
             let name = &self.columns[index];
             equals_header = equals_header && cell.text().trim_matches(['\u{feff}', ' ']) == name;
             members.push((Cow::from(name), cell));
@@ -171,61 +153,18 @@ impl<'r> Header<'r> {
             Err(Misquoted::Partly(index)) => Err(format!("cell {} is only partly in quotes", index + 1)),
         }
     }
+
+    /// Returns true for an empty row, a ruler such as `---+---`, and the number of rows as `psql` prints it.
+    fn only_shapes_table(&self, line: &str) -> bool {
+        let separator = self.dialect.separator;
+        let is_ruler =
+            line.chars().all(|character| character == separator || matches!(character, ' ' | '-' | '+' | '"'));
+        let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
+        is_ruler || (is_count && !line.contains(separator))
+    }
 }
 
 /// Returns true if the log may be that of a single machine, whose lines need no key.
 fn may_lack_keys(reading: Reading) -> bool {
     ImpliedKey::of(reading).is_some()
-}
-
-/// Passes the wanted cells of a line to a function, and counts all. A quote opens a cell only at its start. Such a cell
-/// may have separators and line ends, and `""` for a quote.
-fn visit_cells<'l>(
-    line: &'l str,
-    separator: char,
-    is_padded: bool,
-    is_wanted: impl Fn(usize) -> bool,
-    mut each: impl FnMut(usize, Member<'l>),
-) -> Result<usize, Misquoted> {
-    let mut rest = line;
-    let mut index = 0;
-    loop {
-        if is_padded {
-            rest = rest.trim_start_matches(' ');
-        }
-        let mut quoted = None;
-        if rest.starts_with('"') {
-            let (text, after) = unquoted(rest).ok_or(Misquoted::Open(index))?;
-            quoted = Some(text);
-            rest = after;
-        }
-
-        let end = rest.bytes().position(|byte| char::from(byte) == separator).unwrap_or(rest.len());
-        let plain = if is_padded { rest[..end].trim_end_matches(' ') } else { &rest[..end] };
-        match quoted {
-            Some(_) if !plain.is_empty() => return Err(Misquoted::Partly(index)),
-            _ if !is_wanted(index) => {}
-            Some(text) => each(index, Member::Cell(text, Quotes::Own)),
-            // In `1, "Paid"`, the space keeps the quote from opening the cell, so the quotes would become a part of its
-            // value. That does no harm in a cell that is skipped or only counted.
-            None if plain.starts_with(" \"") => return Err(Misquoted::Partly(index)),
-            None => each(index, Member::Cell(plain.into(), Quotes::None)),
-        }
-
-        index += 1;
-        let Some(after) = rest.get(end + 1..) else { return Ok(index) };
-        rest = after;
-    }
-}
-
-/// The content of the quotes with which a text begins, and all that follows them.
-fn unquoted(text: &str) -> Option<(Cow<'_, str>, &str)> {
-    let (first, mut rest) = text[1..].split_once('"')?;
-    let mut content = Cow::Borrowed(first);
-    while let Some(inner) = rest.strip_prefix('"') {
-        let (part, after) = inner.split_once('"')?;
-        content.to_mut().extend(["\"", part]);
-        rest = after;
-    }
-    Some((content, rest))
 }

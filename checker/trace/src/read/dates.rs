@@ -1,10 +1,18 @@
 //! Reads dates, in digits or with the English name of the month.
 
 use super::flaw::{Cause, Flaw};
-use super::spelling::DateOrder;
 use crate::line::LineTime;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+
+/// The order of day and month in a date that ends with its year.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum DateOrder {
+    /// Day, month, year
+    Dmy,
+    /// Month, day, year
+    Mdy,
+}
 
 const MONTHS: [&str; 12] = [
     "january",
@@ -38,17 +46,11 @@ impl AmbiguousDate {
 
 /// Reads a date without a time. Returns `None` for any other text, and fails if the date has two readings.
 pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>, AmbiguousDate> {
-    // Most texts are instants, which show at once that they are no dates.
-    match text.as_bytes() {
-        // Other numbers of eight digits are too common.
-        [b'2', b'0', _, _, _, _, _, _] if text.bytes().all(|byte| byte.is_ascii_digit()) => {
-            return Ok(text.parse().ok());
-        }
-        // The time since 1970, such as `1767225600`.
-        [_, _, b'0'..=b'9', b'0'..=b'9', b'0'..=b'9', ..] => return Ok(None),
-        // The colon of `2026-01-31T10:00`.
-        bytes if bytes.get(13) == Some(&b':') => return Ok(None),
-        _ => {}
+    if is_compact_date(text) {
+        return Ok(text.parse().ok());
+    }
+    if is_plainly_instant(text) {
+        return Ok(None);
     }
 
     let mut parts = text.split(['-', '/', '.', ' ', ',']).filter(|part| !part.is_empty());
@@ -56,16 +58,38 @@ pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Option<Date>,
     let day_first = || of_parts(third, second, first);
     let month_first = || of_parts(third, first, second);
 
-    Ok(match order {
-        _ if named_month(first).is_some() => month_first(),
-        _ if first.len() == 4 => of_parts(first, second, third),
-        _ if named_month(second).is_some() => day_first(),
-        Some(DateOrder::Mdy) => month_first(),
+    // The form of these dates shows their order.
+    if named_month(first).is_some() {
+        return Ok(month_first());
+    }
+    if first.len() == 4 {
+        return Ok(of_parts(first, second, third));
+    }
+    if named_month(second).is_some() {
+        return Ok(day_first());
+    }
+
+    match order {
+        Some(DateOrder::Mdy) => Ok(month_first()),
+        Some(DateOrder::Dmy) => Ok(day_first()),
         // Nobody puts the month first in a date with dots.
-        _ if order.is_some() || text.contains('.') => day_first(),
-        _ if day_first().or_else(month_first).is_some() => return Err(AmbiguousDate),
-        _ => None,
-    })
+        None if text.contains('.') => Ok(day_first()),
+        None if day_first().or_else(month_first).is_some() => Err(AmbiguousDate),
+        None => Ok(None),
+    }
+}
+
+/// Returns true for `20260131`. Other numbers of eight digits are too common to be taken for dates.
+fn is_compact_date(text: &str) -> bool {
+    text.len() == 8 && text.starts_with("20") && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Recognises the usual instants by a few bytes. Most texts are such instants, so this saves splitting them.
+fn is_plainly_instant(text: &str) -> bool {
+    // The time since 1970, such as `1767225600`, has digits where a date has a separator.
+    let is_number = matches!(text.as_bytes(), [_, _, b'0'..=b'9', b'0'..=b'9', b'0'..=b'9', ..]);
+    let has_colon_after_hour = text.as_bytes().get("2026-01-31T10".len()) == Some(&b':');
+    is_number || has_colon_after_hour
 }
 
 fn of_parts(year: &str, month: &str, day: &str) -> Option<Date> {

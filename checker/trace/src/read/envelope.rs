@@ -1,38 +1,26 @@
-//! Finds the record in a line as loggers, container runtimes and databases write it: behind a prefix, inside a wrapper,
-//! or as a bare row. A line without a record is *ordinary*.
+//! Reads the lines of one log, and remembers what they show about its style.
 //!
-//! A *record* is a command, a row or a deletion. A *wrapper* is a key under which a logger puts the program's output,
-//! and a *bare row* is a line whose own keys are the fields. Ordinary lines are skipped, so a line that only seems to
-//! have a record must be a [`Problem`] instead.
+//! A *record* is a command, a row or a deletion, and a line without one is *ordinary*. A *bare row* is a line whose own
+//! keys are the fields.
 //!
 //! The general way is to split a line into its members, to find its [`RecordShape`], and to decode it with `parse`.
-//! `plain` and `columns` are short cuts, which must give the same record.
-//!
-//! Each of these lines has the same record:
-//!
-//! ```text
-//! {"row": {"id": 1, "state": "Paid"}}                   plain
-//! INFO {"row": {"id": 1, "state": "Paid"}}              behind a prefix
-//! {"fields": {"row": {"id": 1, "state": "Paid"}}}       inside a wrapper
-//! id=1 state=Paid                                       a bare row
-//! ```
+//! This file does so for CSV, and `text` for JSON and logfmt. `plain` and `columns` are short cuts, which must give the
+//! same record.
 
 mod doubts;
+mod text;
 
 use super::columns::RowColumns;
-use super::forms::{Form, content, split};
-use super::lenient::PassedOver;
+use super::forms::Form;
 use super::mapping::Ties;
 use super::members::{Member, Members};
-use super::parse::{self, Decoded, EXPECTED, Problem};
-use super::plain;
+use super::parse::{self, Decoded, Problem};
+use super::passed_over::PassedOver;
 use super::precision::ComputedInstants;
 use super::reading::Reading;
 use super::selection::LineSelection;
-use super::shape::{RecordShape, has_key_and_field, has_labelled_object};
-use super::spelling::is_same_name;
+use super::shape::{RecordShape, has_labelled_object};
 use super::style::LogStyle;
-use super::suspect::{has_remains, shows_row};
 use crate::line::{ClaimedBefore, LineTime, LogLine, LogRecord};
 use doubts::Doubts;
 use selvedge_spec::ir::EntityId;
@@ -42,16 +30,10 @@ use std::collections::BTreeMap;
 /// The keys under which loggers put the program's own output: Docker, `tracing`, structlog, journald, and most others.
 pub(crate) const WRAPPERS: [&str; 6] = ["log", "fields", "event", "MESSAGE", "message", "msg"];
 
-/// The greatest number of wrappers around a record.
-const MAX_WRAPPERS: usize = 4;
-
-/// The keys that describe a record, but are no part of it.
-const ABOUT_RECORD: [&str; 3] = ["at", "uid", "entity"];
-
 /// The record of a line, or `None` for an ordinary one.
 pub(crate) type LineRecord = Result<Option<LogLine>, Problem>;
 
-/// What the columns that `--deletion` and `--before` name say in a line.
+/// The content of the columns that `--deletion` and `--before` name.
 struct ChangeMarks<'m> {
     is_deletion: bool,
     before: Option<Member<'m>>,
@@ -89,23 +71,12 @@ impl<'a> LineReader<'a> {
         }
     }
 
-    /// Reads a line of a file without a header.
-    pub(crate) fn read(&mut self, number: u64, text: &str) -> LineRecord {
-        let Some((record, at)) = plain::read(self.reading, text) else {
-            return self.read_within(number, text, 0, &Members::default());
-        };
-
-        self.style.note_labelled_record();
-        self.style.note_own_key()?;
-        Ok(Some(self.line(number, record, at)))
-    }
-
     /// Reads the cells of a line of CSV.
     pub(crate) fn read_cells<'m>(&mut self, number: u64, mut members: Members<'m>) -> LineRecord
     where
         'a: 'm,
     {
-        if !self.selection.selects(&members)? {
+        if !self.selection.admit(&members)? {
             return Ok(None);
         }
         let marks = self.take_marks(&mut members);
@@ -153,70 +124,6 @@ impl<'a> LineReader<'a> {
             self.has_before |= line.before.is_some();
         }
         Ok(Some(line))
-    }
-
-    /// Reads a text that stands inside `depth` wrappers. `outer` has the `at`, `uid` and `entity` next to them, as far
-    /// as the user has named these with `--column`.
-    fn read_within<'m>(&mut self, number: u64, text: &'m str, depth: usize, outer: &Members<'m>) -> LineRecord
-    where
-        'a: 'm,
-    {
-        let parts = if depth <= MAX_WRAPPERS { split(self.reading, text, depth)? } else { None };
-        let Some((mut members, form)) = parts else {
-            check_ordinary_text(self.reading, text)?;
-            return Ok(None);
-        };
-        if depth == 0 && !self.selection.selects(&members)? {
-            return Ok(None);
-        }
-        // The options name the marks as the log does, so they are taken before any key is renamed.
-        let marks = self.take_marks(&mut members);
-        self.normalise(&mut members, form, outer);
-
-        if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
-            return self.decode(number, members, shape, form, &marks);
-        }
-        if let Some(line) = self.read_wrapped(number, &members, depth)? {
-            return self.with_before(line, &marks);
-        }
-
-        self.check_ordinary(text, &members)?;
-        Ok(None)
-    }
-
-    /// Gives the members of a line their declared names, and adds those of `outer` that it lacks.
-    fn normalise<'m>(&self, members: &mut Members<'m>, form: Form, outer: &Members<'m>)
-    where
-        'a: 'm,
-    {
-        // In logfmt, `at` is often the level. It goes first, because `--column` may give its name to another key.
-        if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
-            members.take("at");
-        }
-        self.reading.mapping.rename_in_line(self.reading.system, members);
-
-        // These come last, because they are renamed already.
-        let inherited: Vec<_> = outer.0.iter().filter(|(key, _)| members.get(key).is_none()).cloned().collect();
-        members.0.extend(inherited);
-    }
-
-    /// Refuses a line in which no record was found, if it seems to have one. `members` are those of its `text`.
-    fn check_ordinary(&self, text: &str, members: &Members) -> Result<(), String> {
-        let Reading { system, mapping, .. } = self.reading;
-        // Among bare rows, `id=1 total=5` is a row that has lost its state.
-        if self.style.has_bare_rows() && has_key_and_field(system, members) {
-            return Err("it has the key and a field of a row, but no `state`".to_owned());
-        }
-
-        // The key in `{"deleted": 3}` counts as the remains of a record. But `--column deleted=` says that it has
-        // another meaning, so the line passes if nothing else in it is suspect.
-        if mapping.denies_column("deleted")
-            && !shows_row(self.reading, text)
-            && !has_remains(system, &text.replace("deleted", ""))
-        {
-            return Ok(());
-        }
-        check_ordinary_text(self.reading, text)
     }
 
     /// Finds the place of the record, if the line itself has one. Adds a key if the log is that of one machine.
@@ -304,7 +211,7 @@ impl<'a> LineReader<'a> {
         LogLine { at: Some(last), lag, span, may_tie, ..LogLine::new(number, record) }
     }
 
-    /// Returns true if a number under `deleted` stands beside a logger's message, and nothing says whose key it is.
+    /// Returns true if a number under `deleted` stands next to a logger's message, and nothing says whose key it is.
     ///
     /// For example, `{"msg": "cleanup", "deleted": 3}` may report three deletions instead of that of row 3. The line is
     /// read as a deletion, but refused later if row 3 may exist and no command can delete it.
@@ -314,36 +221,4 @@ impl<'a> LineReader<'a> {
             && members.get("entity").is_none()
             && self.reading.mapping.column("deleted").is_none()
     }
-
-    /// Reads the one record among the values of wrappers.
-    fn read_wrapped(&mut self, number: u64, members: &Members, depth: usize) -> LineRecord {
-        let mapping = self.reading.mapping;
-        let about = members.0.iter().filter(|(key, _)| ABOUT_RECORD.iter().any(|name| is_same_name(key, name)));
-        let (named, unnamed): (Vec<_>, Vec<_>) = about.cloned().partition(|(key, _)| mapping.column(key).is_some());
-        let named = Members(named);
-
-        let mut found = None;
-        for (key, member) in members.0.iter().filter(|(key, _)| WRAPPERS.contains(&&**key)) {
-            let text = content(key, member)?;
-            let Some(line) = self.read_within(number, &text, depth + 1, &named)? else { continue };
-            if found.is_some() {
-                return Err("it has several records".to_owned().into());
-            }
-            found = Some(line);
-        }
-
-        // A logger may use these keys for its own purposes, so they are listed and not read.
-        if found.is_some() {
-            unnamed.iter().for_each(|(key, _)| self.passed_over.note_key(key));
-        }
-        Ok(found)
-    }
-}
-
-/// Refuses a text in which no record was found, if it has signs of one.
-fn check_ordinary_text(reading: Reading, text: &str) -> Result<(), String> {
-    if has_remains(reading.system, text) || shows_row(reading, text) {
-        return Err(format!("it seems to have a record in another form: {EXPECTED}"));
-    }
-    Ok(())
 }

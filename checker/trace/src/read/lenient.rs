@@ -9,96 +9,21 @@
 //! {"ID": "7", "state": "PAID", "note": null, "host": "a"}   ->   {"id": 7, "state": "Paid"}
 //! ```
 
+mod keys;
+
 use super::flaw::Flaw;
 use super::members::parsed;
+use super::passed_over::PassedOver;
 use super::reading::{Reading, stored_states, text_of};
-use super::spelling::{self, is_same_name, is_slip};
+use super::spelling::{self, is_same_name};
+use keys::Key;
 use selvedge_spec::ir::{ColumnMapping, Entity, Field, Payload, SqlType, Type, TypeKind};
-use serde::Serialize;
 use serde_json::{Map, Value as Json};
-use std::collections::{BTreeMap, BTreeSet};
-
-/// The greatest number of keys or columns that a report or a message lists.
-pub(crate) const MAX_NAMED: usize = 20;
-
-/// The greatest number of unknown keys, and of other spellings, that are remembered.
-pub(crate) const MAX_KEYS: usize = 1_000;
-
-/// The number of characters of such a key that are kept.
-const LONGEST_KEY: usize = 80;
-
-/// The deviations from the wire format that the check has passed over.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct PassedOver {
-    /// The first 1,000 keys that the declaration does not know.
-    pub keys: BTreeSet<String>,
-    /// True if `null` stood for an absent value.
-    pub nulls: bool,
-    /// True if an integer was written like `1.0`.
-    pub floats: bool,
-    /// Keys and names in another spelling, each with the declared one as which it was read.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub spellings: BTreeMap<String, String>,
-    /// Other forms of values that were read, in words.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub forms: BTreeSet<&'static str>,
-}
-
-/// A key that an object may have.
-#[derive(Clone, Copy)]
-struct Key<'a> {
-    wire: &'a str,
-    /// The name in the declaration, which differs from `wire` after `as`.
-    name: &'a str,
-    is_optional: bool,
-}
-
-impl<'a> Key<'a> {
-    fn of(field: &'a Field) -> Self {
-        Self { wire: &field.wire, name: field.name.as_str(), is_optional: field.optional }
-    }
-
-    fn required(wire: &'a str) -> Self {
-        Self { wire, name: wire, is_optional: false }
-    }
-
-    fn optional(wire: &'a str) -> Self {
-        Self { is_optional: true, ..Self::required(wire) }
-    }
-
-    fn is_spelled(self, found: &str) -> bool {
-        is_same_name(found, self.wire) || (self.name != self.wire && is_same_name(found, self.name))
-    }
-}
 
 /// An error is a key or a value that is ambiguous or cannot be read.
 type Converted = Result<(), Flaw>;
 
 impl PassedOver {
-    pub(crate) fn is_empty(&self) -> bool {
-        *self == Self::default()
-    }
-
-    pub(crate) fn note_key(&mut self, key: &str) {
-        if self.keys.len() < MAX_KEYS && !self.keys.contains(key) {
-            self.keys.insert(key.chars().take(LONGEST_KEY).collect());
-        }
-    }
-
-    pub(crate) fn note_spelling(&mut self, found: &str, declared: &str) {
-        if self.spellings.len() < MAX_KEYS && !self.spellings.contains_key(found) {
-            self.spellings.insert(found.chars().take(LONGEST_KEY).collect(), declared.to_owned());
-        }
-    }
-
-    pub(crate) fn add(&mut self, other: &Self) {
-        other.keys.iter().for_each(|key| self.note_key(key));
-        other.spellings.iter().for_each(|(found, declared)| self.note_spelling(found, declared));
-        self.forms.extend(&other.forms);
-        self.nulls |= other.nulls;
-        self.floats |= other.floats;
-    }
-
     pub(crate) fn convert_row(&mut self, reading: Reading, entity: &Entity, json: &mut Json) -> Converted {
         self.convert_object(reading, &entity.fields.iter().chain([&entity.key]), Some("state"), json)?;
         self.convert_state(reading, entity, json.get_mut("state"));
@@ -182,59 +107,66 @@ impl PassedOver {
 
     fn convert_value(&mut self, reading: Reading, ty: &Type, json: &mut Json) -> Converted {
         match ty {
-            Type::Bool if json.is_number() || json.is_string() => {
-                let text = text_of(json);
-                let meant = reading.mapping.meaning(&text, ["true", "false"].into_iter()).unwrap_or(&text);
-                match &*meant.to_ascii_lowercase() {
-                    "t" | "true" | "1" | "1.0" | "yes" => *json = true.into(),
-                    "f" | "false" | "0" | "0.0" | "no" => *json = false.into(),
-                    _ => {}
-                }
-            }
-            Type::Int if json.is_f64() || json.is_string() => {
-                let number = spelling::integer(json)
-                    .ok_or_else(|| format!("{:.60} is not an exact integer", json.to_string()))?;
-                self.floats |= json.is_f64();
-                if json.is_string() {
-                    self.forms.insert("integers written as text");
-                }
-                *json = number.into();
-            }
-            Type::Timestamp if !json.is_null() => {
-                let canonical = Json::from(reading.instant(json)?.to_string());
-                if canonical != *json {
-                    self.forms.insert("instants in other forms");
-                }
-                *json = canonical;
-            }
-            Type::List(ty) | Type::Set(ty) => {
-                if let Json::String(text) = json {
-                    *json = match spelling::array(text) {
-                        Some(elements) => elements.into(),
-                        None => parsed(reading.system, text)?,
-                    };
-                }
-                let mut items = json.as_array_mut().into_iter().flatten();
-                return items.try_for_each(|item| self.convert_value(reading, ty, item));
-            }
-            Type::Ref(entity) => return self.convert_value(reading, reading.system.identity(*entity), json),
+            Type::Bool => convert_bool(reading, json),
+            Type::Int => self.convert_integer(json)?,
+            Type::Timestamp => self.convert_instant(reading, json)?,
+            Type::String | Type::Json => {}
+            Type::List(element) | Type::Set(element) => self.convert_list(reading, element, json)?,
+            Type::Ref(entity) => self.convert_value(reading, reading.system.identity(*entity), json)?,
             Type::Named(id) => match &reading.system.type_def(*id).kind {
-                TypeKind::Newtype(base, _) => return self.convert_value(reading, base, json),
+                TypeKind::Newtype(base, _) => self.convert_value(reading, base, json)?,
                 TypeKind::Record(fields) => {
                     if let Json::String(text) = json {
                         *json = parsed(reading.system, text)?;
                     }
-                    return self.convert_object(reading, &fields.iter(), None, json);
+                    self.convert_object(reading, &fields.iter(), None, json)?;
                 }
                 TypeKind::Enum(variants) => {
                     self.convert_name(reading, Some(json), &variants.iter().map(|(name, _)| name.as_str()), &[]);
                 }
                 TypeKind::External(_) => {}
             },
-            _ => {}
+        }
+        Ok(())
+    }
+
+    fn convert_integer(&mut self, json: &mut Json) -> Converted {
+        if !json.is_f64() && !json.is_string() {
+            return Ok(());
         }
 
+        let number =
+            spelling::integer(json).ok_or_else(|| format!("{:.60} is not an exact integer", json.to_string()))?;
+        self.floats |= json.is_f64();
+        if json.is_string() {
+            self.forms.insert("integers written as text");
+        }
+        *json = number.into();
         Ok(())
+    }
+
+    fn convert_instant(&mut self, reading: Reading, json: &mut Json) -> Converted {
+        if json.is_null() {
+            return Ok(());
+        }
+
+        let canonical = Json::from(reading.instant(json)?.to_string());
+        if canonical != *json {
+            self.forms.insert("instants in other forms");
+        }
+        *json = canonical;
+        Ok(())
+    }
+
+    /// Converts a list or a set. A text may have it as `PostgreSQL` writes an array, or as JSON.
+    fn convert_list(&mut self, reading: Reading, element: &Type, json: &mut Json) -> Converted {
+        if let Json::String(text) = json {
+            *json = match spelling::array(text) {
+                Some(elements) => elements.into(),
+                None => parsed(reading.system, text)?,
+            };
+        }
+        json.as_array_mut().into_iter().flatten().try_for_each(|item| self.convert_value(reading, element, item))
     }
 
     /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
@@ -308,73 +240,18 @@ impl PassedOver {
         }
         Ok(())
     }
+}
 
-    /// Gives the keys of an object their declared spelling, and removes unknown keys and absent values.
-    fn convert_keys<'a>(
-        &mut self,
-        object: &mut Map<String, Json>,
-        known: &(impl Iterator<Item = Key<'a>> + Clone),
-    ) -> Converted {
-        let undeclared: Vec<_> =
-            object.keys().filter(|found| known.clone().all(|key| key.wire != *found)).cloned().collect();
-        // The removed keys that had a value. One of them may be a slip.
-        let mut unknown = Vec::new();
-        for found in undeclared {
-            let value = object.remove(&found).unwrap_or_default();
-            let mut fitting = known.clone().filter(|key| key.is_spelled(&found)).map(|key| key.wire);
-            match (fitting.next(), fitting.next()) {
-                (Some(first), Some(second)) => {
-                    return Err(format!("the key `{found}` may be `{first}` or `{second}`").into());
-                }
-                // A leading `_` marks a key of the database, such as `_id`, if the declared one is there too.
-                (Some(wire), _) if !(found.starts_with('_') && object.contains_key(wire)) => {
-                    if *object.entry(wire).or_insert_with(|| value.clone()) != value {
-                        return Err(format!("the key `{wire}` occurs again as `{found}`, with another value").into());
-                    }
-                    self.note_spelling(&found, wire);
-                }
-                _ => {
-                    self.note_key(&found);
-                    if !value.is_null() {
-                        unknown.push(found);
-                    }
-                }
-            }
-        }
-
-        // A misspelt key that is required is missed anyway. An optional one would silently count as absent.
-        for key in known.clone().filter(|key| key.is_optional) {
-            match object.get(key.wire) {
-                Some(Json::Null) => {
-                    object.remove(key.wire);
-                    self.nulls = true;
-                }
-                None if let Some(found) = unknown.iter().find(|found| is_slip(found, key.wire)) => {
-                    let wire = key.wire;
-                    return Err(
-                        format!("`{found}` is unknown: did you mean `{wire}`? If not, add `\"{wire}\": null`").into()
-                    );
-                }
-                _ => {}
-            }
-        }
-        Ok(())
+fn convert_bool(reading: Reading, json: &mut Json) {
+    if !json.is_number() && !json.is_string() {
+        return;
     }
-}
 
-pub(crate) fn unknown_keys(passed: &PassedOver) -> String {
-    let keys = first_of(passed.keys.iter().map(|key| format!("`{}`", key.escape_debug())));
-    format!("unknown {} {keys}", if passed.keys.len() == 1 { "key" } else { "keys" })
-}
-
-/// The first items, and the number of the others.
-pub(crate) fn first_of(items: impl ExactSizeIterator<Item = String>) -> String {
-    let count = items.len();
-    let first = items.take(MAX_NAMED).collect::<Vec<_>>().join(", ");
-    match count {
-        ..=MAX_NAMED => first,
-        // No more than these are remembered.
-        MAX_KEYS => format!("{first} and at least {} more", count - MAX_NAMED),
-        _ => format!("{first} and {} more", count - MAX_NAMED),
+    let text = text_of(json);
+    let meant = reading.mapping.meaning(&text, ["true", "false"].into_iter()).unwrap_or(&text);
+    match &*meant.to_ascii_lowercase() {
+        "t" | "true" | "1" | "1.0" | "yes" => *json = true.into(),
+        "f" | "false" | "0" | "0.0" | "no" => *json = false.into(),
+        _ => {}
     }
 }

@@ -3,14 +3,13 @@
 //! For example, with `--column state=status --value Paid=P`, the line `id=7 status=P` is read as `id=7 state=Paid`.
 //! In each [`Pair`] of these two options, the `name` is the declaration's, and the `text` is the log's.
 
-use super::line_key::{LineKey, is_line_key};
+use super::dates::DateOrder;
+use super::line_key::is_line_key;
 use super::members::{Member, Members};
 use super::selection::Condition;
-use super::spelling::{DateOrder, is_field, is_same_name};
+use super::spelling::{is_field, is_same_name};
 use jiff::tz::TimeZone;
-use selvedge_spec::ir::{Field, System, TypeKind};
-use selvedge_spec::spelling::nearest;
-use selvedge_spec::storage::record_fields;
+use selvedge_spec::ir::{Field, System};
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -78,37 +77,6 @@ impl Pair {
 }
 
 impl Mapping {
-    /// Checks that the declaration has all names, and gives them their spelling on the wire.
-    ///
-    /// # Errors
-    /// If it lacks one, with the remedy.
-    pub fn resolved(mut self, system: &System) -> Result<Self, String> {
-        if let Some(name) = &self.entity {
-            let entities: Vec<_> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
-            if !entities.contains(&name.as_str()) {
-                return Err(format!("no entity is called `{name}`: `--entity` takes one of {}", entities.join(", ")));
-            }
-        }
-
-        let parts = record_parts(system);
-        let columns = column_names(system, &parts);
-        for (index, pair) in self.columns.iter().enumerate() {
-            resolve_name(&columns, pair, "--column", "key, field or input")?;
-            if self.columns[..index].iter().any(|earlier| is_same_name(&earlier.name, &pair.name)) {
-                return Err(format!("`--column` names `{}` twice: leave one out", pair.name));
-            }
-        }
-
-        let names = value_names(system);
-        let mut values = Vec::new();
-        for pair in &self.values {
-            let wires = resolve_name(&names, pair, "--value", "state, variant, command, outcome or entity")?;
-            values.extend(wires.into_iter().map(|wire| Pair { name: wire.to_owned(), text: pair.text.clone() }));
-        }
-        self.values = values;
-        Ok(self)
-    }
-
     /// Returns true if no option changes the meaning of a row, a command or a reply in the wire format.
     pub(crate) fn keeps_wire_format(&self) -> bool {
         self.values.is_empty() && self.columns.iter().all(|pair| is_line_key(&pair.name))
@@ -135,9 +103,7 @@ impl Mapping {
 
     /// Returns true if a `--column` is given for a field, or for a part of it such as `address.city`.
     pub(crate) fn names_column_of(&self, field: &Field) -> bool {
-        self.columns
-            .iter()
-            .any(|pair| pair.name.split('.').take(1).chain([&*pair.name]).any(|name| is_field(name, field)))
+        self.columns.iter().flat_map(|pair| first_key_and_whole(&pair.name)).any(|name| is_field(name, field))
     }
 
     /// The declared name for which a text stands according to `--value`.
@@ -161,7 +127,7 @@ impl Mapping {
         let selecting = self.conditions.iter().map(|condition| &condition.column);
         let tested = selecting.chain(self.deletions.iter().map(|pair| &pair.name));
         let paths = named.chain(tested).flat_map(|text| text.split('+').chain([text.as_str()]));
-        paths.flat_map(|path| path.split('.').take(1).chain([path])).any(|name| is_same_name(name, column))
+        paths.flat_map(first_key_and_whole).any(|name| is_same_name(name, column))
     }
 
     /// Describes each named column that no line has had. A slip in its name would hide the values of the right one.
@@ -178,19 +144,18 @@ impl Mapping {
 
     /// Gives the columns of a line their declared names.
     pub(crate) fn rename_in_line<'a>(&'a self, system: &System, members: &mut Members<'a>) {
-        self.rename(system, members, false);
+        self.rename(system, members, &self.columns.iter());
     }
 
-    /// Gives the members of a nested row their declared names. The options for a [`LineKey`] do not apply there.
+    /// Gives the members of a nested row their declared names. The options for a [`LineKey`](super::line_key::LineKey) do not apply there.
     pub(crate) fn rename_in_row<'a>(&'a self, system: &System, members: &mut Members<'a>) {
-        self.rename(system, members, true);
+        self.rename(system, members, &self.columns.iter().filter(|pair| !is_line_key(&pair.name)));
     }
 
-    fn rename<'a>(&'a self, system: &System, members: &mut Members<'a>, is_within_row: bool) {
+    fn rename<'a>(&self, system: &System, members: &mut Members<'a>, pairs: &(impl Iterator<Item = &'a Pair> + Clone)) {
         if self.columns.is_empty() {
             return;
         }
-        let pairs = self.columns.iter().filter(|pair| !is_within_row || !is_line_key(&pair.name));
 
         let with_column = pairs.clone().filter(|pair| !pair.text.is_empty());
         let renamed: Vec<(Cow<str>, Member)> =
@@ -209,6 +174,11 @@ impl Mapping {
     }
 }
 
+/// The two names under which a line may have a path: `address` and `address.city` for `address.city`.
+pub(super) fn first_key_and_whole(path: &str) -> impl Iterator<Item = &str> {
+    path.split('.').take(1).chain([path])
+}
+
 /// Returns true if `--column NAME=TEXT` takes a key out of a line: `NAME` is overwritten, and `TEXT` is renamed. A `TEXT`
 /// that is a field too keeps that meaning.
 fn replaces(system: &System, column: &Pair, key: &str) -> bool {
@@ -220,84 +190,4 @@ fn replaces(system: &System, column: &Pair, key: &str) -> bool {
 pub(crate) fn fields(system: &System) -> impl Iterator<Item = &Field> {
     let of_rows = system.entities.iter().flat_map(|entity| entity.fields.iter().chain([&entity.key]));
     of_rows.chain(system.commands.iter().flat_map(|command| &command.inputs))
-}
-
-/// A name that an option accepts, in both its spellings.
-struct AcceptedName<'n> {
-    declared: &'n str,
-    wire: &'n str,
-}
-
-impl<'n> AcceptedName<'n> {
-    fn new(declared: &'n str, wire: &'n str) -> Self {
-        Self { declared, wire }
-    }
-
-    /// A name that is the same on the wire.
-    fn plain(name: &'n str) -> Self {
-        Self::new(name, name)
-    }
-}
-
-/// The paths of the fields within records, such as `address.city`.
-fn record_parts(system: &System) -> Vec<String> {
-    let mut parts = Vec::new();
-    for field in fields(system) {
-        parts.extend(record_fields(system, &field.ty).iter().map(|part| format!("{}.{}", field.name, part.name)));
-    }
-    parts
-}
-
-/// The names that `--column` accepts.
-fn column_names<'n>(system: &'n System, record_parts: &'n [String]) -> Vec<AcceptedName<'n>> {
-    let line_keys = LineKey::ALL.map(LineKey::name);
-    let keys = line_keys.into_iter().chain(["state"]).chain(record_parts.iter().map(String::as_str));
-    let fields = fields(system).map(|field| AcceptedName::new(field.name.as_str(), &field.wire));
-    keys.map(AcceptedName::plain).chain(fields).collect()
-}
-
-/// The names that `--value` accepts.
-fn value_names(system: &System) -> Vec<AcceptedName<'_>> {
-    let mut names = vec![AcceptedName::plain("true"), AcceptedName::plain("false")];
-    for entity in &system.entities {
-        names.push(AcceptedName::plain(entity.name.as_str()));
-        names.extend(entity.states.iter().map(|state| AcceptedName::new(state.name.as_str(), &state.wire)));
-    }
-    for command in &system.commands {
-        names.push(AcceptedName::plain(command.name.as_str()));
-        names.extend(command.outcomes.iter().map(|outcome| AcceptedName::new(outcome.name.as_str(), &outcome.wire)));
-    }
-    for ty in &system.types {
-        if let TypeKind::Enum(variants) = &ty.kind {
-            names.extend(variants.iter().map(|(name, _)| AcceptedName::plain(name.as_str())));
-        }
-    }
-    names
-}
-
-fn wire_spellings<'n>(names: &[AcceptedName<'n>], wanted: &str) -> Vec<&'n str> {
-    let fitting = names.iter().filter(|name| is_same_name(name.declared, wanted) || is_same_name(name.wire, wanted));
-    fitting.map(|name| name.wire).collect()
-}
-
-/// The spellings on the wire of the name in an argument. `option` and `kinds` are words for the error, if it has none.
-fn resolve_name<'n>(
-    names: &[AcceptedName<'n>],
-    pair: &Pair,
-    option: &str,
-    kinds: &str,
-) -> Result<Vec<&'n str>, String> {
-    let wires = wire_spellings(names, &pair.name);
-    if !wires.is_empty() {
-        return Ok(wires);
-    }
-
-    let help = if !wire_spellings(names, &pair.text).is_empty() {
-        format!("the declared name comes first: `{option} {}={}`", pair.text, pair.name)
-    } else if let Some(near) = nearest(&pair.name, names.iter().map(|name| name.declared)) {
-        format!("did you mean `{near}`?")
-    } else {
-        format!("`{option}` takes the declared name, `=`, and the text of the log")
-    };
-    Err(format!("no {kinds} is called `{}`: {help}", pair.name))
 }

@@ -3,15 +3,17 @@
 //! | stage | modules |
 //! |---|---|
 //! | get the bytes, and split them into lines | `tail`, `gzip`, `records` |
-//! | split a line into keys and values | `members`, `forms`, `csv` |
-//! | decide which key is what, and which lines count | `line_key`, `mapping`, `table`, `keyless`, `selection` |
+//! | split a line into keys and values | `members`, `forms`, `csv`, `cells` |
+//! | decide which key is what, and which lines count | `line_key`, `mapping`, `option_names`, `table`, `keyless`, `selection` |
 //! | find the command or the row in a line | `envelope`, `shape`, `style`, `suspect` |
-//! | decode it, or say what is wrong | `parse`, `lenient`, `unread`, `flaw` |
+//! | decode it, or say what is wrong | `parse`, `lenient`, `passed_over`, `unread`, `flaw`, `quoting` |
 //!
 //! `plain` and `columns` are short cuts for the most common lines.
 //!
-//! `reading`, `spelling`, `dates`, `zone` and `precision` recognise names, instants and integers as other programs write them.
+//! `reading`, `spelling`, `instants`, `dates`, `zone` and `precision` recognise names, instants and integers as other
+//! programs write them.
 
+mod cells;
 mod columns;
 pub(crate) mod csv;
 pub(crate) mod dates;
@@ -19,14 +21,18 @@ pub(crate) mod envelope;
 pub(crate) mod flaw;
 pub(crate) mod forms;
 mod gzip;
+pub(crate) mod instants;
 pub(crate) mod keyless;
-pub(crate) mod lenient;
+mod lenient;
 mod line_key;
 pub(crate) mod mapping;
 pub(crate) mod members;
+mod option_names;
 pub(crate) mod parse;
+pub(crate) mod passed_over;
 mod plain;
 mod precision;
+pub(crate) mod quoting;
 pub(crate) mod reading;
 pub(crate) mod records;
 pub(crate) mod selection;

@@ -2,8 +2,10 @@
 
 use super::dates::{self, AmbiguousDate};
 use super::flaw::Flaw;
+use super::instants;
 use super::mapping::Mapping;
-use super::spelling::{self, is_same_name};
+use super::quoting::abridged;
+use super::spelling::is_same_name;
 use crate::line::LineTime;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Command, Entity, EntityId, System};
@@ -34,16 +36,16 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn instant(self, json: &Json) -> Result<jiff::Timestamp, Flaw> {
-        spelling::instant(&text_of(json), self.zone, self.mapping.date_order)
+        instants::instant(&text_of(json), self.zone, self.mapping.date_order)
     }
 
     /// Reads the `at` of a line. A date without a time stands for any instant of that day.
     pub(crate) fn moment(self, text: &str) -> Result<LineTime, Flaw> {
         let order = self.mapping.date_order;
-        let shown = || spelling::abridged(&Json::from(text).to_string(), 60);
+        let shown = || abridged(&Json::from(text).to_string(), 60);
         let problem = |words: &str| Flaw::from(format!("{} {words}", shown()));
         let Some(date) = dates::date(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))? else {
-            return spelling::instant(text, self.zone, order).map(|last| LineTime { last, span: 0 });
+            return instants::instant(text, self.zone, order).map(|last| LineTime { last, span: 0 });
         };
 
         // The order of days is the same in every time zone.

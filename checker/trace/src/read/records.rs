@@ -5,9 +5,13 @@
 //! The caller numbers the records by counting them. So a record over several lines, such as an indented object or a
 //! quoted cell, is followed by one empty record for each further line. The elements of an array count one each.
 
-use super::csv::{Header, Misquoted};
+mod array;
+mod csv_lines;
+
+pub(crate) use csv_lines::table;
+
+use super::csv::Header;
 use super::gzip::Expanded;
-use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read};
 
 /// The greatest length of a record in bytes.
@@ -63,7 +67,7 @@ fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(
     let mut start = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
     while matches!(start.visible[..], [b'[', b'{' | b']']) {
-        elements(start.visible[1..].chain(&mut log), each)?;
+        array::elements(start.visible[1..].chain(&mut log), each)?;
         start = beginning(log)?;
         // The line end after an array is no line of its own.
         start.bytes = start.bytes.trim_ascii_start().to_vec();
@@ -162,105 +166,6 @@ fn next_record(log: &mut impl BufRead, bytes: &mut Vec<u8>) -> io::Result<(Recor
         }
         further += 1;
     }
-}
-
-/// The lines that were read in search of a closing quote.
-type LinesAhead = VecDeque<(Vec<u8>, RecordEnd)>;
-
-/// Calls `each` with every record below the header of a CSV file.
-pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
-    let mut ahead = LinesAhead::new();
-    let mut bytes = Vec::new();
-    loop {
-        bytes.clear();
-        let mut end = match ahead.pop_front() {
-            Some((line, end)) => {
-                bytes = line;
-                end
-            }
-            None => next_line(log, &mut bytes)?,
-        };
-        if bytes.is_empty() {
-            return Ok(());
-        }
-
-        // A quoted cell may continue in further lines.
-        let mut further = 0;
-        if bytes.contains(&b'"') {
-            further = quoted_lines(log, header, &bytes, &mut ahead)?;
-            for (line, line_end) in ahead.drain(..further) {
-                bytes.extend(line);
-                end = line_end;
-            }
-        }
-        each(&bytes, end);
-        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
-    }
-}
-
-/// Counts the further lines over which quoted cells continue a line. That is 0 unless they make one whole record, so a
-/// stray quote harms only its own line.
-fn quoted_lines(log: &mut impl BufRead, header: &Header, first: &[u8], ahead: &mut LinesAhead) -> io::Result<usize> {
-    let Err(Misquoted::Open(mut closed_cells)) = header.count_cells(&String::from_utf8_lossy(first)) else {
-        return Ok(0);
-    };
-    let mut length = first.len();
-    let mut further = 0;
-
-    while closed_cells < header.columns.len() {
-        if further == ahead.len() {
-            let mut line = Vec::new();
-            let end = next_line(log, &mut line)?;
-            ahead.push_back((line, end));
-        }
-        let (bytes, _) = &ahead[further];
-        let line = String::from_utf8_lossy(bytes);
-        length += line.len();
-        further += 1;
-        if line.is_empty() || length > LONGEST || header.is_whole_record(&line) {
-            break;
-        }
-
-        // The line begins inside the open cell, so it is read with a quote before it.
-        match header.count_cells(&format!("\"{line}")) {
-            Err(Misquoted::Open(more)) => closed_cells += more,
-            Ok(more) if closed_cells + more == header.columns.len() => return Ok(further),
-            Ok(_) | Err(Misquoted::Partly(_)) => break,
-        }
-    }
-    Ok(0)
-}
-
-/// Reads up to the end of an array. Unlike a JSON parser, it continues after an invalid element.
-fn elements(log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
-    let mut bytes = Vec::new();
-    let mut depth = 0_u64;
-    let mut in_string = false;
-    let mut is_escaped = false;
-    for byte in log.bytes() {
-        let byte = byte?;
-        match byte {
-            _ if is_escaped => is_escaped = false,
-            b'"' => in_string = !in_string,
-            _ if in_string => is_escaped = byte == b'\\',
-            b',' | b']' if depth == 0 => {
-                each(&bytes, if bytes.len() < LONGEST { RecordEnd::Whole } else { RecordEnd::TooLong });
-                if byte == b']' {
-                    return Ok(());
-                }
-                bytes.clear();
-                continue;
-            }
-            b'{' | b'[' => depth += 1,
-            b'}' | b']' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        if bytes.len() < LONGEST {
-            bytes.push(byte);
-        }
-    }
-    each(&bytes, RecordEnd::Cut);
-    Ok(())
 }
 
 #[cfg(test)]

@@ -5,7 +5,8 @@
 
 use super::mapping::Pair;
 use super::members::{Member, Members};
-use super::spelling::{for_shell, is_same_name, quoted_value};
+use super::quoting::{for_shell, quoted_value};
+use super::spelling::is_same_name;
 use std::collections::BTreeSet;
 
 /// The greatest number of values of a column that a message names.
@@ -40,11 +41,36 @@ impl Condition {
         self.text.as_ref().map_or_else(|| !member.is_null(), |text| member.text() == *text)
     }
 
+    /// Tests the value of its column. Those of `all` conditions that want a value of this column are alternatives.
+    fn test<'c>(&self, member: &Member, all: &'c [Self]) -> Test<'c> {
+        if self.excludes {
+            return if self.matches(member) { Test::Failed } else { Test::Passed };
+        }
+
+        let mut alternatives = all.iter().filter(|other| !other.excludes && other.column == self.column);
+        if alternatives.clone().any(|other| other.matches(member)) {
+            return Test::Passed;
+        }
+
+        // `-1` is not another spelling of `1`.
+        let text = member.text();
+        let is_word = text.contains(char::is_alphabetic);
+        let is_near = |other: &&Self| is_word && other.text.as_ref().is_some_and(|value| is_same_name(value, &text));
+        alternatives.find(is_near).map_or(Test::Failed, Test::Misspelt)
+    }
+
     fn option(&self) -> String {
         let sign = if self.excludes { "!=" } else { "=" };
         let test = self.text.as_ref().map(|text| format!("{sign}{text}")).unwrap_or_default();
         format!("`--where {}`", for_shell(&format!("{}{test}", self.column)))
     }
+}
+
+enum Test<'c> {
+    Passed,
+    Failed,
+    /// The value misses this condition only by its spelling.
+    Misspelt(&'c Condition),
 }
 
 /// Tells whether a condition has matched any line so far.
@@ -53,6 +79,17 @@ enum ConditionUsage {
     Matched,
     /// The first values that its column had instead.
     Unmatched(BTreeSet<String>),
+}
+
+impl ConditionUsage {
+    fn note(&mut self, condition: &Condition, member: &Member) {
+        let Self::Unmatched(values) = self else { return };
+        if condition.matches(member) {
+            *self = Self::Matched;
+        } else if values.len() < MAX_VALUES {
+            values.insert(quoted_value(&member.text()));
+        }
+    }
 }
 
 pub(crate) struct LineSelection<'a> {
@@ -71,9 +108,8 @@ impl<'a> LineSelection<'a> {
     /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
     /// Fails if only the spelling of a value would leave it out. It also notes which conditions match, and counts the
     /// line if it is left out.
-    pub(crate) fn selects(&mut self, members: &Members) -> Result<bool, String> {
+    pub(crate) fn admit(&mut self, members: &Members) -> Result<bool, String> {
         let mut is_selected = true;
-        // A condition that the line misses only by its spelling, with the line's text.
         let mut misspelt = None;
         for (condition, usage) in self.conditions.iter().zip(&mut self.usage) {
             let Some(member) = members.at_path(&condition.column) else {
@@ -81,28 +117,12 @@ impl<'a> LineSelection<'a> {
                 is_selected &= condition.excludes;
                 continue;
             };
-            let text = member.text();
-            if condition.matches(&member) {
-                *usage = ConditionUsage::Matched;
-                is_selected &= !condition.excludes;
-                continue;
-            }
-            if let ConditionUsage::Unmatched(values) = usage
-                && values.len() < MAX_VALUES
-            {
-                values.insert(quoted_value(&text));
-            }
 
-            // The conditions that want a value of the same column are alternatives.
-            let mut wanted = self.conditions.iter().filter(|other| !other.excludes && other.column == condition.column);
-            if condition.excludes || wanted.clone().any(|other| other.matches(&member)) {
-                continue;
-            }
-            // `-1` is not another spelling of `1`.
-            let is_word = text.contains(char::is_alphabetic);
-            match wanted.find(|other| is_word && other.text.as_ref().is_some_and(|value| is_same_name(value, &text))) {
-                Some(near) => misspelt = Some((near, text)),
-                None => is_selected = false,
+            usage.note(condition, &member);
+            match condition.test(&member, self.conditions) {
+                Test::Passed => {}
+                Test::Failed => is_selected = false,
+                Test::Misspelt(near) => misspelt = Some((near, member.text())),
             }
         }
 

@@ -11,7 +11,6 @@ use crate::read::envelope::LineRecord;
 use crate::read::parse::Problem;
 use crate::read::records::{LONGEST, RecordEnd};
 use selvedge_spec::ir::{Effect, System};
-use std::borrow::Cow;
 
 impl LogReader<'_> {
     /// Decodes a record and hands it on, or notes that it is ordinary or unreadable.
@@ -53,29 +52,29 @@ impl LogReader<'_> {
     /// Decodes a line. Returns `None` for one that only shapes a table, and counts as empty.
     fn decode(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
         // The strict conversion is ten times as fast.
-        let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
-        let system = self.setup.system;
-        let decoded = match &self.header {
-            Some(header) => match header.members(&text).transpose()? {
-                Ok(cells) => self.lines.read_cells(number, cells),
-                Err(words) => {
-                    // Without its quotes, a line may still show its row. Then all others stay known.
-                    let plain = text.replace('"', "");
-                    let cells = header.members(&plain).ok().flatten();
-                    let row = cells.and_then(|cells| row_of(system, self.lines.read_cells(number, cells)));
-                    Err(Problem::about(row, words))
-                }
-            },
-            None => self.lines.read(number, &text),
-        };
-        let is_utf8 = matches!(text, Cow::Borrowed(_));
-        if is_utf8 {
-            return Some(decoded);
+        if let Ok(text) = str::from_utf8(bytes) {
+            return self.decode_text(number, text);
         }
 
-        // The line was decoded only to learn its row.
-        let row = row_of(system, decoded);
-        Some(Err(Problem::about(row, "it is not UTF-8: convert the log, for example with `iconv`".to_owned())))
+        // The line is decoded only to learn its row.
+        let decoded = self.decode_text(number, &String::from_utf8_lossy(bytes))?;
+        let words = "it is not UTF-8: convert the log, for example with `iconv`";
+        Some(Err(Problem::about(row_of(self.setup.system, decoded), words.to_owned())))
+    }
+
+    fn decode_text(&mut self, number: u64, text: &str) -> Option<LineRecord> {
+        let Some(header) = &self.header else { return Some(self.lines.read(number, text)) };
+        match header.members(text) {
+            Ok(None) => None,
+            Ok(Some(cells)) => Some(self.lines.read_cells(number, cells)),
+            Err(words) => {
+                // Without its quotes, a line may still show its row. Then all others stay known.
+                let unquoted = text.replace('"', "");
+                let cells = header.members(&unquoted).ok().flatten();
+                let row = cells.and_then(|cells| row_of(self.setup.system, self.lines.read_cells(number, cells)));
+                Some(Err(Problem::about(row, words)))
+            }
+        }
     }
 
     /// Refuses a line such as `{"msg": "done", "deleted": 3}` if row 3 may exist and no command can delete it.

@@ -2,7 +2,7 @@
 
 use super::LogReader;
 use crate::follow::why::Deviation;
-use crate::read::spelling::for_shell;
+use crate::read::quoting::for_shell;
 
 impl LogReader<'_> {
     /// Says how the way in which the log is read could be at fault for an unexplained line, and how to settle that.

@@ -7,7 +7,7 @@
 use super::LogReader;
 use crate::advice::advise;
 use crate::findings::Traced;
-use crate::findings::claims::Claims;
+use crate::findings::claims::{CheckedLog, Claims};
 use crate::follow::LogFinding;
 use crate::follow::judge::LineClock;
 use crate::read::csv::Header;
@@ -96,7 +96,7 @@ impl LogReader<'_> {
 }
 
 /// Makes the result after the last line: the totals, the advice, and then the checklist, which depends on both.
-pub(super) fn conclude(mut reader: LogReader, reading: Reading) -> Traced {
+pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) -> Traced {
     let judge = reader.setup.judge;
     let options = reader.setup.options;
     let may_need_options = reader.may_need_options();
@@ -115,7 +115,7 @@ pub(super) fn conclude(mut reader: LogReader, reading: Reading) -> Traced {
         advise(&sample, reading, options, &coverage, &mut traced);
     }
 
-    let claims = Claims {
+    let log = CheckedLog {
         system: reading.system,
         options,
         traced: &traced,
@@ -124,7 +124,7 @@ pub(super) fn conclude(mut reader: LogReader, reading: Reading) -> Traced {
         timeline: &timeline,
         messages: &messages,
     };
-    let checklist = claims.checklist();
+    let checklist = claims.conclude(&log);
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
     Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }

@@ -29,6 +29,13 @@ struct KeptRecord {
     end: RecordEnd,
 }
 
+/// The records that were read so far.
+#[derive(Default)]
+struct Intake {
+    last_number: u64,
+    kept: Vec<KeptRecord>,
+}
+
 /// The way in which the reading of a log ends.
 enum Ending {
     /// All of the log was read and checked.
@@ -53,7 +60,7 @@ impl Ending {
     }
 }
 
-impl LogReader<'_> {
+impl<'a> LogReader<'a> {
     /// Checks the records of a log until it ends, is cut, or `watch` is interrupted.
     pub(super) fn read_all(
         &mut self,
@@ -62,30 +69,23 @@ impl LogReader<'_> {
         notify: &mut dyn FnMut(&LogFinding),
     ) -> io::Result<()> {
         let reading = Reading::new(self.setup.system, self.mapping);
-        let mut last_number = 0;
-        let mut kept = Vec::new();
-
+        let mut intake = Intake::default();
         let read = records::read(log, &|line, is_first| Header::of(reading, line, is_first), &mut |bytes, end| {
             if watch.is_interrupted() {
                 return;
             }
 
-            last_number += 1;
+            intake.last_number += 1;
             if end == RecordEnd::Header {
                 // The lines above a header are not read by its columns.
-                self.take_backwards(std::mem::take(&mut kept), watch, notify);
-                self.sample.add(bytes);
-                self.header = Header::of(reading, bytes, self.traced.lines == 0);
-            } else if end == RecordEnd::TooLong || !bytes.trim_ascii().is_empty() {
-                self.sample.add(bytes);
-                if reading.mapping.is_newest_first {
-                    kept.push(KeptRecord { number: last_number, bytes: Box::from(bytes), end });
-                } else {
-                    self.take_record(last_number, bytes, end);
-                }
+                self.take_backwards(std::mem::take(&mut intake.kept), watch, notify);
+                self.take_header(reading, bytes);
+            } else {
+                self.take_or_keep(bytes, end, &mut intake);
             }
-            self.settle(self.last_to_settle(last_number), notify);
+            self.settle(self.last_to_settle(intake.last_number), notify);
         });
+        let Intake { last_number, kept } = intake;
 
         // The user can also interrupt the check of the held lines, so the ending is known only after that.
         let last_checked = if read.is_ok() {
@@ -94,7 +94,40 @@ impl LogReader<'_> {
             self.stop_early(self.last_to_settle(last_number), notify)
         };
 
-        match Ending::of(read, watch, self.traced.read > 0) {
+        let ending = Ending::of(read, watch, self.traced.read > 0);
+        self.end(ending, last_number, last_checked, notify)
+    }
+
+    fn take_header(&mut self, reading: Reading<'a>, bytes: &[u8]) {
+        self.sample.add(bytes);
+        let is_first = self.traced.lines == 0;
+        self.header = Header::of(reading, bytes, is_first);
+    }
+
+    /// Checks the latest record, or keeps it if older ones are still to come. An empty one is skipped.
+    fn take_or_keep(&mut self, bytes: &[u8], end: RecordEnd, intake: &mut Intake) {
+        if end != RecordEnd::TooLong && bytes.trim_ascii().is_empty() {
+            return;
+        }
+
+        self.sample.add(bytes);
+        let number = intake.last_number;
+        if self.mapping.is_newest_first {
+            intake.kept.push(KeptRecord { number, bytes: Box::from(bytes), end });
+        } else {
+            self.take_record(number, bytes, end);
+        }
+    }
+
+    /// Finishes a complete check, or notes how far any other has come.
+    fn end(
+        &mut self,
+        ending: Ending,
+        last_number: u64,
+        last_checked: u64,
+        notify: &mut dyn FnMut(&LogFinding),
+    ) -> io::Result<()> {
+        match ending {
             Ending::Complete => self.finish(last_number, notify),
             // These lines are not checked in the order of their numbers, so no number says how far the check came.
             Ending::Interrupted if self.mapping.sorts || self.mapping.is_newest_first => {

@@ -5,7 +5,7 @@ use crate::findings::advice::Advice;
 use crate::findings::summary::{FindingReport, LogSummary};
 use crate::follow::Broken;
 use crate::follow::why::Why;
-use crate::read::lenient::PassedOver;
+use crate::read::passed_over::PassedOver;
 use selvedge_engine::checklist::Checklist;
 use serde::Serialize;
 

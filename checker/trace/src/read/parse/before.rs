@@ -3,8 +3,8 @@
 use super::Decoder;
 use crate::line::ClaimedBefore;
 use crate::read::members::{Member, Members};
+use crate::read::quoting::{LONGEST_VALUE, abridged};
 use crate::read::reading::Reading;
-use crate::read::spelling::{LONGEST_VALUE, abridged};
 use crate::read::table;
 use selvedge_spec::ir::{Entity, EntityId, StateId};
 

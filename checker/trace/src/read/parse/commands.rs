@@ -12,7 +12,7 @@ use crate::line::{Exchange, LogRecord, RowId};
 use crate::read::flaw::Flaw;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members, parsed};
-use crate::read::spelling::{LONGEST_VALUE, abridged};
+use crate::read::quoting::{LONGEST_VALUE, abridged};
 use crate::read::{table, unread};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::interpret::wire::{self, Reply};

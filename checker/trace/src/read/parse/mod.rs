@@ -29,9 +29,9 @@ mod values;
 mod wire_errors;
 
 use super::flaw::Flaw;
-use super::lenient::PassedOver;
 use super::line_key::LineKey;
 use super::members::{Member, Members};
+use super::passed_over::PassedOver;
 use super::reading::{Reading, text_of};
 use super::shape::RecordShape;
 use super::spelling::is_field;

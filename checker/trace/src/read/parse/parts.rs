@@ -13,9 +13,9 @@
 //! | `take_text` | is absent | is an error |
 
 use crate::read::flaw::Flaw;
-use crate::read::lenient::PassedOver;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members};
+use crate::read::passed_over::PassedOver;
 use std::borrow::Cow;
 
 #[derive(Default)]

@@ -6,8 +6,8 @@
 use super::Decoder;
 use crate::line::RowId;
 use crate::read::flaw::{Cause, Flaw};
-use crate::read::lenient::unknown_keys;
 use crate::read::members::Members;
+use crate::read::passed_over::unknown_keys;
 use crate::read::spelling::{is_field, is_same_name};
 use crate::read::table;
 use selvedge_spec::interpret::Value;

@@ -1,7 +1,7 @@
 //! Makes a flaw of an error of the strict decoder.
 
 use crate::read::flaw::{Cause, Flaw};
-use crate::read::spelling::{LONGEST_VALUE, abridged};
+use crate::read::quoting::{LONGEST_VALUE, abridged};
 use selvedge_spec::interpret::wire::WireError;
 use serde_json::Value as Json;
 

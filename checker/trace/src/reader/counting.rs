@@ -1,0 +1,76 @@
+//! Counts the valid lines and their rows, and forgets deleted rows so that memory does not grow with the log.
+
+use super::LogReader;
+use crate::follow::LogFinding;
+use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId};
+
+/// A row that a line has left absent.
+pub(super) struct Absence {
+    line: u64,
+    row: RowId,
+}
+
+impl LogReader<'_> {
+    /// Adds a valid line to the totals, and checks that its timestamp does not go back.
+    pub(super) fn count_line(&mut self, line: &LogLine) {
+        self.traced.read += 1;
+        self.coverage.changes +=
+            u64::from(matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_))));
+        let problem = self.chronology.add(line);
+        self.search.findings.extend(problem.map(|problem| LogFinding::unchecked(line.number, problem)));
+
+        if let LogRecord::Command(exchange) = &line.record {
+            self.coverage.commands += 1;
+            self.coverage.error_replies +=
+                u64::from(exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()));
+            self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
+        }
+    }
+
+    /// Notes whether a valid line hides steps. A row either confirms the commands above it, or stands for steps that
+    /// have no line. Such steps may have sent or received any message, so messages are not followed from then on.
+    pub(super) fn note_hidden_steps(&mut self, line: &LogLine) {
+        if matches!(line.record, LogRecord::Command(_)) {
+            return;
+        }
+
+        self.coverage.has_steps_without_command |= self.setup.max_steps(line.number) > 0;
+        if self.coverage.has_steps_without_command {
+            self.messages.lose_track(line.number);
+        }
+    }
+
+    /// Counts the row of a line, if it exists. An absent row is queued to be forgotten instead, so that memory does not
+    /// grow with deleted rows. That has to wait until the findings of its line are counted.
+    pub(super) fn count_row(&mut self, line: &LogLine) {
+        let Some((entity, key)) = line.record.row(self.setup.system) else { return };
+        let is_absent = match &line.record {
+            LogRecord::Row(seen) => seen.row.is_none(),
+            // Only the search knows what a command has left. With `--reordered`, it has not explained the line yet.
+            _ => {
+                self.setup.options.reordered == 0
+                    && self.search.certain().is_some_and(|rows| rows.is_absent(entity, key))
+            }
+        };
+
+        if is_absent {
+            self.absences.push_back(Absence { line: line.number, row: (entity, key.clone()) });
+        } else {
+            self.counter.count_row((entity, key.clone()));
+        }
+    }
+
+    /// Frees the memory of the rows that the lines up to this number have left absent.
+    pub(super) fn forget_absent_rows(&mut self, last: u64) {
+        while let Some(Absence { row, .. }) = self.absences.pop_front_if(|absence| absence.line <= last) {
+            self.counter.forget(&row);
+
+            // Lines wait in a tie if the log is an export, which may be unsorted: the deletion of a row at 10:05 may be
+            // followed by its line of 10:00. To notice that, the row's last instant is kept for good.
+            let may_be_unsorted = !self.tie.is_empty();
+            if !may_be_unsorted {
+                self.chronology.forget(row);
+            }
+        }
+    }
+}
