@@ -144,6 +144,16 @@ pub(crate) enum ClaimedBefore {
     Row(Box<Row>),
 }
 
+impl ClaimedBefore {
+    pub(crate) fn state(&self) -> Option<StateId> {
+        match self {
+            Self::Empty => None,
+            Self::State(state) => Some(*state),
+            Self::Row(row) => Some(row.state),
+        }
+    }
+}
+
 /// A claim in the column of `--before` that contradicts the earlier lines. `None` is the absence of the row.
 #[derive(Clone, Copy)]
 pub(crate) struct BrokenChain {

@@ -13,12 +13,12 @@
 use super::column::LogColumn;
 use super::field_column::{take_known_column, take_similar_column, within};
 use super::hints::{Hints, column_option};
-use super::key_column::{self, may_be_key};
+use super::key_column;
 use super::layout::{RowKey, Unassigned};
 use super::log::Log;
+use super::machines::guess_key_of_machine;
 use crate::read::keyless::ImpliedKey;
 use crate::read::table;
-use selvedge_spec::internal::has_added_key;
 use selvedge_spec::ir::{Entity, Field, Type};
 use selvedge_spec::storage::record_fields;
 
@@ -43,20 +43,13 @@ pub(super) fn guess_key<'a>(
     };
     columns.iter().for_each(|column| unassigned.remove(column));
 
-    // If the declaration is a `machine`, the reader may take all lines without a key for those of a single one.
     let may_lack_key = ImpliedKey::of(log.reading).is_some();
-    if let Some(first) = columns.first() {
-        if may_lack_key {
-            hint_at_several_machines(log, key, first, hints);
-        }
-        RowKey::Columns(columns)
-    } else if !may_lack_key {
-        RowKey::Unknown
-    } else if let Some(overlooked) = overlooked_key(log, key, unassigned) {
-        hint_at_several_machines(log, key, overlooked, hints);
+    if may_lack_key {
+        guess_key_of_machine(log, key, columns, unassigned, hints)
+    } else if columns.is_empty() {
         RowKey::Unknown
     } else {
-        RowKey::OneMachine
+        RowKey::Columns(columns)
     }
 }
 
@@ -161,38 +154,4 @@ fn scope_of<'a>(log: &Log, key_column: &LogColumn, unassigned: &Unassigned<'a>) 
         let is_scope = column.path() == key_column.path() && column.is_called_any(&SCOPES);
         is_scope && pairs.iter().any(|pair| column.changes_in(*pair))
     })
-}
-
-/// Finds a column that may tell machines apart although no guess has taken it, unless the user has settled the key.
-fn overlooked_key<'a>(log: &Log, key: &Field, unassigned: &Unassigned<'a>) -> Option<&'a LogColumn> {
-    if log.reading.mapping.names_column_of(key) {
-        return None;
-    }
-    unassigned.iter().find(|column| may_be_key(column) && column.counts.len() > 1)
-}
-
-/// Points out that a column may tell several machines apart: as a question if it is not safe to propose the column,
-/// and as a doubt if the check has done without a key. If neither is so, there is no hint.
-fn hint_at_several_machines(log: &Log, key: &Field, column: &LogColumn, hints: &mut Hints) {
-    let name = key.name.as_str();
-    let mut question = format!(
-        "if `{}` tells machines apart, add {}; if the log is that of one machine, `--column {name}=`",
-        column.name.escape_debug(),
-        column_option(name, &column.name)
-    );
-
-    // A machine that declares no key gets one that is an integer.
-    let declares_no_key = has_added_key(log.reading.system);
-    if declares_no_key && !column.mostly(|text| text.parse::<i64>().is_ok()) {
-        question += &format!("; a key of text needs `key {name}: String;` in the machine");
-        hints.ask(question.clone());
-    } else if declares_no_key && column.is_called("id") && !column.repeats() {
-        // The column may only number the lines.
-        hints.ask(question.clone());
-    }
-
-    // The check has read all lines as those of one machine, so a mixture of several may be what is unexplained.
-    if log.coverage.is_keyless {
-        hints.doubt_unexplained_lines(question);
-    }
 }

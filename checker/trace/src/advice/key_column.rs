@@ -63,20 +63,23 @@ pub(super) fn choose<'a>(
         return Some(KeyChoice { column, doubt, rivals: Vec::new() });
     }
 
-    let (column, doubt) = match (known, best_named(entity, key, &others)) {
+    let best_other = best_named(entity, key, &others);
+    let mut doubt = None;
+    let column = match (known, best_other) {
         // `known` does not repeat, as the `id` of a history table does not.
         (Some(known), Some(other)) if other.repeats() => {
-            let doubt = format!(
+            doubt = Some(format!(
                 "`{}` repeats and `{}` does not; if that is the key all the same, add {}",
                 other.name.escape_debug(),
                 known.name.escape_debug(),
                 option_for(known)
-            );
-            (other, Some(doubt))
+            ));
+            other
         }
         // Neither repeats. The log needs options anyway, and a plain `id` is the weakest name for a key.
-        (Some(known), Some(other)) if known.is_called("id") && !log.all_lines_parse => (other, None),
-        (known, other) => (known.or(other)?, None),
+        (Some(known), Some(other)) if known.is_called("id") && !log.all_lines_parse => other,
+        (Some(known), _) => known,
+        (None, other) => other?,
     };
     Some(KeyChoice { column, doubt, rivals: rivals_of(log, column, others, path) })
 }

@@ -18,6 +18,7 @@
 //! | `row_object` | the nested object that has the row |
 //! | `fields`, `field_column` | the columns of all fields or inputs; that of one |
 //! | `key`, `key_column` | the columns of the key; the likeliest single one |
+//! | `machines` | whether a log without a key is that of one machine |
 //! | `time`, `order` | the time of a line; the direction of the log |
 //! | `sequence` | the need to sort, and the order of ties |
 //! | `deletions` | the mark of a deletion |
@@ -38,6 +39,7 @@ mod key_column;
 mod kind;
 mod layout;
 mod log;
+mod machines;
 mod names;
 mod order;
 mod related;

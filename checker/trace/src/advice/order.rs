@@ -84,22 +84,24 @@ fn direction_of(log: &Log, layout: &Layout, time: Option<TimeColumn>) -> Directi
     let neighbours: Vec<_> = log.lines().skip(1).map(|line| LinePair { older: line - 1, newer: line }).collect();
     let is_within_rows = !layout.pairs.is_empty();
     let pairs = if is_within_rows { &layout.pairs } else { &neighbours };
-    let Trend { rises, falls } = time.map(|time| Trend::of_instants(log, time.column, pairs)).unwrap_or_default();
+    let trend = time.map(|time| Trend::of_instants(log, time.column, pairs)).unwrap_or_default();
 
-    if rises == 0 && falls == 0 {
+    let seems_backwards = match trend {
         // There is no time, or it never changes.
-        if has_falling_serial(log, &layout.key, &neighbours) { Direction::SeemsBackwards } else { Direction::AsRead }
-    } else if !is_within_rows {
+        Trend { rises: 0, falls: 0 } => has_falling_serial(log, &layout.key, &neighbours),
+        _ if is_within_rows => return direction_within_rows(trend),
         // Lines of different rows are weaker evidence, so no pair may disagree.
-        if rises == 0 { Direction::SeemsBackwards } else { Direction::AsRead }
-    } else if falls == 0 {
-        Direction::AsRead
-    } else if rises == 0 {
-        Direction::Backwards
-    } else if falls > rises {
-        Direction::MostlyBackwards
-    } else {
-        Direction::MostlyAsRead
+        Trend { rises, .. } => rises == 0,
+    };
+    if seems_backwards { Direction::SeemsBackwards } else { Direction::AsRead }
+}
+
+fn direction_within_rows(trend: Trend) -> Direction {
+    match trend {
+        Trend { falls: 0, .. } => Direction::AsRead,
+        Trend { rises: 0, .. } => Direction::Backwards,
+        Trend { rises, falls } if falls > rises => Direction::MostlyBackwards,
+        Trend { .. } => Direction::MostlyAsRead,
     }
 }
 

@@ -21,6 +21,15 @@ struct TiedInstant {
     tie: u64,
 }
 
+/// The place of a line in time, compared with the latest line of its scope.
+enum Position {
+    InOrder,
+    /// Both have one instant, but are in different ties.
+    ApartFromItsTie,
+    /// It is earlier than that line, which has this timestamp.
+    Before(Timestamp),
+}
+
 struct RecentLine {
     number: u64,
     /// The rows within whose lines the time must not go back.
@@ -69,26 +78,28 @@ impl<'a> Chronology<'a> {
 
         self.settle_before(line.number);
 
-        let previous = self.latest.get(&scope).copied();
-        let is_earlier = previous.is_some_and(|previous| at < previous.at);
-        let is_apart_from_its_tie =
-            previous.is_some_and(|previous| at == previous.at && previous.tie != self.current_tie);
-        if line.may_tie && (is_earlier || is_apart_from_its_tie) {
+        let position = self.position(&scope, at);
+        if line.may_tie && !matches!(position, Position::InOrder) {
             self.unsorted.insert(scope.clone());
         }
         let instant = TiedInstant { at, tie: self.current_tie };
         self.recent.push_back(RecentLine { number: line.number, scope, instant });
-        if !is_earlier {
-            return None;
-        }
 
-        let latest = previous?.at;
+        let Position::Before(latest) = position else { return None };
         self.goes_back |= line.may_tie;
         let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
         if line.span > 0 {
             return Some(format!("its date is earlier than that of a previous {whose}: sort the log by `at`"));
         }
         Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))
+    }
+
+    fn position(&self, scope: &RowScope, at: Timestamp) -> Position {
+        match self.latest.get(scope) {
+            Some(latest) if at < latest.at => Position::Before(latest.at),
+            Some(latest) if at == latest.at && latest.tie != self.current_tie => Position::ApartFromItsTie,
+            Some(_) | None => Position::InOrder,
+        }
     }
 
     /// Moves the recent lines into `latest` that are more than `reordered` lines away from the line of this number.

@@ -18,6 +18,7 @@ mod cause;
 mod paths;
 
 pub(crate) use cause::{ChangeCause, own_change};
+pub(crate) use paths::Recreation;
 
 use super::index::{FilterReach, IndexPlans};
 use super::knowledge::Knowledge;

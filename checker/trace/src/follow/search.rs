@@ -32,11 +32,18 @@ struct WaitingLine {
     partition: RowScope,
 }
 
-/// The totals of the dropped partitions, which the summary needs.
-#[derive(Default)]
-struct DroppedPartitions {
-    moves: Moves,
-    assumptions: Assumptions,
+/// The sums over some partitions, which the summary needs.
+#[derive(Clone, Default)]
+pub(crate) struct PartitionTotals {
+    pub(crate) moves: Moves,
+    pub(crate) assumptions: Assumptions,
+}
+
+impl PartitionTotals {
+    fn add(&mut self, tracker: &Tracker) {
+        add_moves(&mut self.moves, &tracker.knowledge.moves);
+        self.assumptions.merge(tracker.assumptions);
+    }
 }
 
 /// The way in which a tie is searched.
@@ -69,7 +76,7 @@ pub(crate) struct Search<'a> {
     ties: TieSearch<'a>,
     /// With `--reordered`, the lines that `settle` has not reached.
     waiting: VecDeque<WaitingLine>,
-    dropped: DroppedPartitions,
+    dropped: PartitionTotals,
     /// The findings since the reader last emptied this list. The reader adds its own too.
     pub(crate) findings: Vec<LogFinding>,
 }
@@ -86,7 +93,7 @@ impl<'a> Search<'a> {
             histories: BTreeMap::new(),
             ties,
             waiting: VecDeque::new(),
-            dropped: DroppedPartitions::default(),
+            dropped: PartitionTotals::default(),
             findings: Vec::new(),
         }
     }
@@ -99,14 +106,10 @@ impl<'a> Search<'a> {
             return;
         }
 
-        let partition = match (setup.purpose, line.record.row(setup.system)) {
-            (SearchPurpose::EachRow, Some((entity, key))) => RowScope::Row((entity, key.clone())),
-            (SearchPurpose::EachRow, None) => {
-                // An unreadable line may belong to any row. From now on, a broken rule is only reported as in doubt.
-                setup.has_lost_line.set(true);
-                return;
-            }
-            _ => RowScope::All,
+        let Some(partition) = self.partition_of(line) else {
+            // From here on, a broken rule is only reported as in doubt.
+            setup.has_lost_line.set(true);
+            return;
         };
         let histories = self.histories.entry(partition.clone()).or_insert_with(|| Histories::new(setup));
         if setup.options.reordered == 0 {
@@ -114,6 +117,14 @@ impl<'a> Search<'a> {
         } else {
             self.waiting.push_back(WaitingLine { number: line.number, partition });
             histories.add_waiting(line);
+        }
+    }
+
+    /// Returns `None` if each row has a partition, and the line is unreadable and may belong to any.
+    fn partition_of(&self, line: &LogLine) -> Option<RowScope> {
+        match self.setup.purpose {
+            SearchPurpose::EachRow => line.row_id(self.setup.system).map(RowScope::Row),
+            SearchPurpose::Everything | SearchPurpose::ForRules => Some(RowScope::All),
         }
     }
 
@@ -160,10 +171,11 @@ impl<'a> Search<'a> {
         while let Some(WaitingLine { number, partition }) = self.waiting.pop_front_if(|line| line.number <= last) {
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
-            // With `--midway`, the log starts late, so a row without a history counts as unknown, and not as absent.
-            if partition != RowScope::All && !self.setup.options.midway && histories.is_empty() {
-                add_moves(&mut self.dropped.moves, &histories.first().knowledge.moves);
-                self.dropped.assumptions.merge(histories.first().assumptions);
+
+            // With `--midway`, a row without a partition counts as unknown, so dropping it would lose its absence.
+            let may_be_dropped = partition != RowScope::All && !self.setup.options.midway;
+            if may_be_dropped && histories.is_empty() {
+                self.dropped.add(histories.first());
                 self.histories.remove(&partition);
             }
         }
@@ -200,6 +212,20 @@ impl<'a> Search<'a> {
         if of_each_row.setup.has_lost_line.get() {
             return;
         }
+
+        let mut tracker = self.tracker_with_rows_of(of_each_row);
+        tracker.line = line;
+        // A rule may read only a limited number of rows, and `finish` may have used that up.
+        self.setup.judge.grant_last_budget();
+        tracker.finish();
+
+        for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
+            self.setup.judge.standings.mark_broken(*rule, line);
+        }
+    }
+
+    /// A new tracker of this search that has the last content of each row. One that is not certain is unknown.
+    fn tracker_with_rows_of(&self, of_each_row: &Self) -> Tracker<'a> {
         let mut tracker = Tracker::new(self.setup);
         for (partition, histories) in &of_each_row.histories {
             let RowScope::Row((entity, key)) = partition else { continue };
@@ -210,13 +236,7 @@ impl<'a> Search<'a> {
                 _ => tracker.knowledge.forget(self.setup.system, *entity, key),
             }
         }
-        tracker.line = line;
-        // A rule may read only a limited number of rows, and `finish` may have used that up.
-        self.setup.judge.grant_last_budget();
-        tracker.finish();
-        for (rule, _) in tracker.breaches.iter().filter(|(_, breach)| breach.doubt.is_none()) {
-            self.setup.judge.standings.mark_broken(*rule, line);
-        }
+        tracker
     }
 
     /// The rows, if the lines are in order and have one explanation.
@@ -224,19 +244,16 @@ impl<'a> Search<'a> {
         self.histories.get(&RowScope::All)?.certain()
     }
 
-    /// The rows in the explanations that follow the log most closely, and their moves.
-    pub(crate) fn totals(&self) -> (Vec<&Knowledge<'a>>, Moves) {
-        let parts: Vec<_> = self.histories.values().map(|histories| &histories.first().knowledge).collect();
-        let mut moves = self.dropped.moves.clone();
-        parts.iter().for_each(|part| add_moves(&mut moves, &part.moves));
-        (parts, moves)
+    /// The rows of each partition, in the explanation that follows the log most closely.
+    pub(crate) fn last_rows(&self) -> Vec<&Knowledge<'a>> {
+        self.histories.values().map(|histories| &histories.first().knowledge).collect()
     }
 
-    /// The assumptions of the explanations that follow the log most closely.
-    pub(crate) fn assumptions(&self) -> Assumptions {
-        let mut sum = self.dropped.assumptions;
-        self.histories.values().for_each(|histories| sum.merge(histories.first().assumptions));
-        sum
+    /// The totals of these explanations, and of the partitions that were dropped.
+    pub(crate) fn totals(&self) -> PartitionTotals {
+        let mut totals = self.dropped.clone();
+        self.histories.values().for_each(|histories| totals.add(histories.first()));
+        totals
     }
 
     /// Returns true if the last step lacks the lines of some rows that it changed.

@@ -1,95 +1,25 @@
-//! Resolves the header of a CSV file once: which columns are read at all, and where a row has its parts.
+//! Finds out once, from the header of a CSV file, in which cells a row has its parts.
 //!
 //! For example, with the header `id,status,note` and `--column state=status`, the key is cell 0 and the state cell 1 of
-//! every line. Unless the declaration has a `note`, cell 2 is skipped.
+//! every line.
 //!
 //! The *general reader*, in `parse`, finds the parts anew in each line, by their names. [`RowColumns`] is a short cut
 //! for a header in which that reader would heed only the key, the state, the fields and `at`. So it refuses
 //! `id,state,new_state`, where the general reader compares the two states.
-//!
-//! Two tests follow the names that the general reader knows. [`is_relevant`] must accept every column that it may read
-//! in any line, or the cell is skipped. [`needs_general_reader`] must accept those of them that it heeds in a row, or
-//! the short cut ignores the cell. A new name that does not depend on the declaration goes into [`Reserved::of`], which
-//! both use; any other goes into both tests.
 
-use super::envelope::WRAPPERS;
 use super::line_key::is_line_key;
-use super::mapping::{fields, first_key_and_whole};
 use super::members::{Member, Members, Quotes};
 use super::passed_over::PassedOver;
 use super::reading::Reading;
-use super::spelling::{is_field, is_same_name, is_slip};
+use super::relevance::needs_general_reader;
 use super::table;
-use super::unread::RESULTS;
 use crate::line::{LineTime, LogRecord, ObservedRow};
 use selvedge_spec::interpret::{Row, Value, admits, wire};
-use selvedge_spec::ir::{Entity, EntityId, Field, StateId, System, Type};
+use selvedge_spec::ir::{Entity, EntityId, Field, StateId, Type};
 use std::cell::RefCell;
 
 /// The greatest number of spellings of states that are remembered.
 const MAX_SPELLINGS: usize = 64;
-
-/// The lines in which a column has a meaning, whatever the declaration is.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Reserved {
-    /// Also those that are rows: `state`, a key of the line such as `at`, or a later state such as `new_state`.
-    EvenInRows,
-    /// Only the others: the `outcome` of a command, or a logger's key such as `message`.
-    OutsideRows,
-}
-
-impl Reserved {
-    /// Returns `None` for a name to which only the declaration or an option can give a meaning.
-    fn of(column: &str) -> Option<Self> {
-        let is_called = |name| is_same_name(name, column);
-        if is_called("state") || is_line_key(column) || RESULTS.into_iter().any(is_called) {
-            Some(Self::EvenInRows)
-        } else if is_called("outcome") || WRAPPERS.into_iter().any(is_called) {
-            Some(Self::OutsideRows)
-        } else {
-            None
-        }
-    }
-}
-
-/// Returns true if the cells of a column can have a meaning, or raise a doubt. All other cells are skipped.
-pub(crate) fn is_relevant(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
-    Reserved::of(column).is_some()
-        || mapping.mentions(column)
-        || system.entities.iter().any(|entity| is_stored_state(entity, column) || is_other_key(entity, column))
-        || fields(system).any(|field| may_hold_field(system, field, column))
-}
-
-fn is_stored_state(entity: &Entity, column: &str) -> bool {
-    table::state_column(entity).is_some_and(|name| is_same_name(name, column))
-}
-
-/// Returns true if a column is named after a field or a part of it: as declared, misspelt, or as its table stores it.
-fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
-    first_key_and_whole(column).any(|name| is_field(name, field))
-        || is_slip(column, &field.wire)
-        || table::column(field).is_some_and(|name| is_same_name(name, column))
-        || table::stored_parts(system, field).iter().any(|name| is_same_name(name, column))
-}
-
-/// Returns true if the general reader may give a meaning to a column for which [`RowColumns`] has no position, or
-/// object to it. These columns are `left_over`.
-fn needs_general_reader(system: &System, entity: &Entity, left_over: &Members) -> bool {
-    let is_heeded = |column: &str| {
-        Reserved::of(column) == Some(Reserved::EvenInRows)
-            || is_other_key(entity, column)
-            || entity.fields.iter().any(|field| is_slip(column, &field.wire))
-    };
-    // A field is left over if it has two columns, another name than on the wire, or a column for each of its parts.
-    let mut declared = entity.fields.iter().chain([&entity.key]);
-    left_over.0.iter().any(|(column, _)| is_heeded(column))
-        || declared.any(|field| table::has_field(system, field, left_over))
-}
-
-/// Returns true for a column such as `order_id`, which a history table may have as the key instead of `id`.
-fn is_other_key(entity: &Entity, column: &str) -> bool {
-    is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
-}
 
 /// The positions of the columns by their declared names. With `--column state=status`, the header `id,status` gives
 /// `id` the position 0 and `state` the position 1.
@@ -164,14 +94,22 @@ impl<'a> RowColumns<'a> {
 
         let mut fields = Vec::with_capacity(self.fields.len());
         for (field, position) in entity.fields.iter().zip(&self.fields) {
-            fields.push(match position.map(|position| line.at_position(position)) {
-                None if field.optional => None,
-                Some(Member::Cell(text, Quotes::None)) if field.optional && text.is_empty() => {
-                    passed_over.nulls = true;
-                    None
+            let Some(position) = position else {
+                // Only an optional field may lack its column.
+                if !field.optional {
+                    return None;
                 }
-                member => Some(self.value(field, member?, passed_over)?),
-            });
+                fields.push(None);
+                continue;
+            };
+
+            let cell = line.at_position(*position);
+            if field.optional && matches!(cell, Member::Cell(text, Quotes::None) if text.is_empty()) {
+                passed_over.nulls = true;
+                fields.push(None);
+            } else {
+                fields.push(Some(self.value(field, cell, passed_over)?));
+            }
         }
 
         let at = self.at.map(|position| self.reading.moment(&line.at_position(position).text())).transpose().ok()?;

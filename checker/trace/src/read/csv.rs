@@ -1,10 +1,10 @@
 //! Recognises the header of a CSV file, and names the cells of each line by it.
 
 use super::cells::{Dialect, Misquoted, visit_cells};
-use super::columns::is_relevant;
 use super::keyless::ImpliedKey;
 use super::members::{Member, Members, Quotes};
 use super::reading::Reading;
+use super::relevance::is_relevant;
 use super::spelling::is_field;
 use super::table;
 use std::borrow::Cow;

@@ -147,7 +147,7 @@ impl Mapping {
         self.rename(system, members, &self.columns.iter());
     }
 
-    /// Gives the members of a nested row their declared names. The options for a [`LineKey`](super::line_key::LineKey) do not apply there.
+    /// Gives the members of a nested row their declared names. The options for a `LineKey` do not apply there.
     pub(crate) fn rename_in_row<'a>(&'a self, system: &System, members: &mut Members<'a>) {
         self.rename(system, members, &self.columns.iter().filter(|pair| !is_line_key(&pair.name)));
     }

@@ -4,7 +4,8 @@
 //! |---|---|
 //! | get the bytes, and split them into lines | `tail`, `gzip`, `records` |
 //! | split a line into keys and values | `members`, `forms`, `csv`, `cells` |
-//! | decide which key is what, and which lines count | `line_key`, `mapping`, `option_names`, `table`, `keyless`, `selection` |
+//! | decide which key is what | `line_key`, `mapping`, `option_names`, `table`, `keyless` |
+//! | decide which lines and columns count | `selection`, `relevance` |
 //! | find the command or the row in a line | `envelope`, `shape`, `style`, `suspect` |
 //! | decode it, or say what is wrong | `parse`, `lenient`, `passed_over`, `unread`, `flaw`, `quoting` |
 //!
@@ -35,6 +36,7 @@ mod precision;
 pub(crate) mod quoting;
 pub(crate) mod reading;
 pub(crate) mod records;
+mod relevance;
 pub(crate) mod selection;
 mod shape;
 pub(crate) mod spelling;

@@ -83,7 +83,7 @@ impl LogReader<'_> {
     fn complete_coverage(&mut self) {
         let coverage = &mut self.coverage;
         coverage.unselected = self.lines.selection.excluded;
-        coverage.assumptions = self.search.assumptions();
+        coverage.assumptions = self.search.totals().assumptions;
         coverage.lacks_creations = self.setup.lacks_creations.get();
         coverage.is_keyless = self.lines.style.is_keyless();
         coverage.has_exported_lines = self.lines.is_export();
@@ -103,8 +103,7 @@ pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) 
     reader.complete_coverage();
     let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, counter, .. } = reader;
 
-    let (last_rows, moves) = search.totals();
-    traced.summary = counter.finish(&last_rows, &moves);
+    traced.summary = counter.finish(&search.last_rows(), &search.totals().moves);
     if traced.read > 0 {
         header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.note_key(column));
     }

@@ -3,7 +3,6 @@
 //! For example, the arrow `pay` gets the label `pay × 120` and a width to match, and the state `Paid` becomes
 //! `Paid · 80` if 80 rows end there.
 
-
 use crate::findings::summary::{EntityTotals, LogSummary};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::docgen::escape::xml;

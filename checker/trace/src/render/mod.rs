@@ -33,10 +33,8 @@ fn headline(traced: &Traced) -> String {
         (Finding::Established { .. }, Verdict::Holds) => format!("{words}{gaps}"),
         (Finding::Established { .. }, _) => format!("undecided: {words}{gaps}"),
         (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
-        (
-            Finding::NotExamined { .. } | Finding::Refuted { .. } | Finding::Vacuous { .. } | Finding::LeftOut { .. },
-            _,
-        ) => words.to_owned(),
+        // Any other finding of the lines says all by itself.
+        _ => words.to_owned(),
     }
 }
 

@@ -16,9 +16,15 @@ use selvedge_spec::ir::{EntityId, RelatedChange, System};
 /// The greatest number of intermediate rows between two observations.
 const MAX_ROWS: usize = 20_000;
 
+/// Says whether a path may delete the row and create it again.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Recreation {
+    Allowed,
+    Forbidden,
+}
+
 impl Explainer<'_> {
     /// Decides whether one to `max_steps` steps within `window` lead from one of these rows to the observation.
-    /// `may_delete` permits paths that delete the row and create it again.
     ///
     /// The search is breadth-first: `frontier` has the new rows that `depth - 1` steps can leave.
     pub(crate) fn steps(
@@ -27,7 +33,7 @@ impl Explainer<'_> {
         seen: &ObservedRow,
         window: Window,
         max_steps: u32,
-        may_delete: bool,
+        recreation: Recreation,
     ) -> Satisfiable {
         let mut solver = Solver::default();
         let mut stepper = Stepper::new(self.system, &seen.key, window);
@@ -36,28 +42,20 @@ impl Explainer<'_> {
         let mut best = Satisfiable::No;
 
         for depth in 1..=max_steps {
-            // Try this step as the last one.
-            for before in &frontier {
-                for cause in self.causes_of_move(before.row(), seen) {
-                    for after in stepper.successors(cause, depth, before) {
-                        best = best.or(solver.solve(&after.is(seen.row.as_ref())));
-                        if best == Satisfiable::Yes {
-                            return best;
-                        }
-                    }
-                }
+            best = best.or(self.as_last_step(&mut stepper, &mut solver, &frontier, depth, seen));
+            if best == Satisfiable::Yes {
+                return best;
             }
-
             if depth == max_steps || frontier.is_empty() {
                 break;
             }
 
-            // Try it as an intermediate one, which may lead to any state.
+            // Try this step as an intermediate one, which may lead to any state.
             for before in std::mem::take(&mut frontier) {
                 for cause in self.causes(seen.entity) {
                     for after in stepper.successors(cause, depth, &before) {
                         let Some(after) = unless_refuted(&mut solver, after) else { continue };
-                        let is_allowed = may_delete || after.row.is_some();
+                        let is_allowed = after.row.is_some() || recreation == Recreation::Allowed;
                         if is_allowed && visited.insert(after.clone()) {
                             frontier.push(after);
                         }
@@ -69,6 +67,29 @@ impl Explainer<'_> {
             }
         }
 
+        best
+    }
+
+    /// Decides whether the step at this depth leads from one of the rows of `frontier` to the observation.
+    fn as_last_step(
+        &self,
+        stepper: &mut Stepper,
+        solver: &mut Solver,
+        frontier: &[Possibility],
+        depth: u32,
+        seen: &ObservedRow,
+    ) -> Satisfiable {
+        let mut best = Satisfiable::No;
+        for before in frontier {
+            for cause in self.causes_of_move(before.row(), seen) {
+                for after in stepper.successors(cause, depth, before) {
+                    best = best.or(solver.solve(&after.is(seen.row.as_ref())));
+                    if best == Satisfiable::Yes {
+                        return best;
+                    }
+                }
+            }
+        }
         best
     }
 

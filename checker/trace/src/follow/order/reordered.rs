@@ -8,8 +8,8 @@
 //! new parcel, but line 2 does, which gives a second history in which only line 1 waits. There it fits, which gives a
 //! third. Only that one has explained line 1, so the other two are dropped.
 //!
-//! Each limit in this file sets `losses.by_limit` when it loses a history. From then on, an unexplained line or a broken
-//! rule is reported as not decided.
+//! Each limit in this file sets `losses.by_limit` when it loses a history. From then on, an unexplained line or a
+//! broken rule is reported as not decided.
 
 use super::{Histories, History, MAX_HISTORIES};
 use crate::follow::LogFinding;
@@ -160,11 +160,11 @@ impl History<'_> {
     /// line that it cannot explain, so the lines are tried without a copy of it.
     fn apply_first_fitting(&mut self, system: &System) -> Option<usize> {
         (0..self.waiting.len()).find(|&position| {
-            may_come_first(system, &self.waiting, position)
-                && !matches!(
-                    self.tracker.check_line(&self.waiting[position], Branching::Forbidden),
-                    LineResult::Unexplained
-                )
+            if !may_come_first(system, &self.waiting, position) {
+                return false;
+            }
+            let result = self.tracker.check_line(&self.waiting[position], Branching::Forbidden);
+            !matches!(result, LineResult::Unexplained)
         })
     }
 }

@@ -12,6 +12,7 @@ mod compare;
 mod evaluate;
 mod junction;
 mod limits;
+mod period;
 mod row;
 mod solve;
 mod term;

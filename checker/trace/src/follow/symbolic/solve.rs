@@ -8,7 +8,8 @@
 //! share no variable, so each is solved alone. `z = -1` and `y = 4` satisfy them, and the answer is `Yes`.
 
 use super::bindings::Split;
-use super::candidates::{Candidates, has_few_values, only_compares, values_to_try};
+use super::candidates::{Candidates, has_few_values, values_to_try};
+use super::period::only_compares;
 use super::term::{Operator, Term, Variable};
 
 /// The number of parts of terms that the solver reads for one line.

@@ -76,9 +76,10 @@ impl Term {
             return clamped.compare(comparison, &other);
         };
 
-        // No `Instant` equals a timestamp between two milliseconds, so `<=` means `<` there, and `>` means `>=`. Such a
-        // timestamp is rounded up, except within the last millisecond of all.
-        let comparison = match (Value::instant(*rounded).cmp(exact), comparison) {
+        // A timestamp between two milliseconds is rounded up, except within the last millisecond of all.
+        let rounding = Value::instant(*rounded).cmp(exact);
+        // No `Instant` equals such a timestamp. For 4.5, rounded to 5, both `x < 4.5` and `x <= 4.5` mean `x < 5`.
+        let comparison = match (rounding, comparison) {
             (Ordering::Equal, _) => comparison,
             (_, Eq | Ne) => return Self::Bool(comparison == Ne),
             (Ordering::Greater, Lt | Le) => Lt,
@@ -92,11 +93,13 @@ impl Term {
     /// Expresses `Millis(timestamp) <= limit` as a condition on the timestamp. `Millis` rounds up, so that holds
     /// exactly if the timestamp is not after the whole millisecond `limit`.
     pub(super) fn millis_at_most(timestamp: &Self, limit: i128) -> Self {
-        if !(FIRST.into()..LAST.into()).contains(&limit) {
-            // The limit is either before all timestamps, and negative, or at least the last one.
-            return Self::Bool(limit > 0);
+        if limit < FIRST.into() {
+            Self::Bool(false)
+        } else if limit >= LAST.into() {
+            Self::Bool(true)
+        } else {
+            timestamp.compare(Le, &Self::Constant(Value::instant(limit)))
         }
-        timestamp.compare(Le, &Self::Constant(Value::instant(limit)))
     }
 }
 

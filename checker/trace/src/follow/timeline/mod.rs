@@ -1,8 +1,8 @@
 //! Follows the time of a log, and finds overdue timers. A log may fit several runs, and the `rows` are `None`
 //! unless all of these agree on them.
 //!
-//! `windows` says when the steps of a line may have read the clock. `instants` says how
-//! far a timestamp may be from the truth, for example by the *skew* of an actor's clock.
+//! `windows` says when the steps of a line may have read the clock. `instants` says how far a timestamp may be from
+//! the truth, for example by the *skew* of an actor's clock.
 //!
 //! All instants are milliseconds. The *limit* of a timer is the last instant at which the bounds allow it to fire.
 //! Clocks can be wrong, so a timer is overdue only if its limit is before the earliest true instant of a line.
@@ -42,15 +42,15 @@ pub(crate) struct Timeline<'a> {
 }
 
 impl<'a> Timeline<'a> {
-    /// Delays are watched only if the log has all steps in their order. `lag` is `--tolerance`: the time by which a
-    /// timestamp may be later than its step.
-    pub(crate) fn new(system: &'a System, options: TraceOptions, lag: i64) -> Self {
+    /// Delays are watched only if the log has all steps in their order. `tolerance` is the time by which a timestamp
+    /// may be later than its step.
+    pub(crate) fn new(system: &'a System, options: TraceOptions, tolerance: i64) -> Self {
         let is_complete = options.is_complete();
         let commands =
             (0..system.commands.len()).map(CommandId).filter(|id| is_complete && system.command(*id).due.is_some());
         Self {
             system,
-            windows: Windows::new(system, lag, options.reordered > 0),
+            windows: Windows::new(system, tolerance, options.reordered > 0),
             watched: commands.filter_map(|id| Some((id, Tolerance::of(system, id)?))).collect(),
             deadlines: Deadlines::default(),
             overdue: BTreeMap::new(),

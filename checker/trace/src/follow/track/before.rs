@@ -9,7 +9,6 @@ use crate::follow::knowledge::anything;
 use crate::follow::symbolic::RowRef;
 use crate::line::{BrokenChain, ClaimedBefore, ObservedRow};
 use selvedge_spec::interpret::Row;
-use selvedge_spec::ir::StateId;
 
 /// The conventions of the log, as far as its lines have shown them.
 #[derive(Clone, Copy, Default)]
@@ -44,24 +43,22 @@ impl Tracker<'_> {
         }
 
         let known = self.last_shown(seen);
-        let Some((state, row)) = claimed(before) else {
-            // The column is empty. Some sources never fill it, so that claims nothing. But once the log has shown old
-            // states, it claims a creation, which contradicts a row that exists in another state.
-            let moves = known.state().zip(seen.row.as_ref()).is_some_and(|(state, row)| state != row.state);
-            let is_broken = moves && self.habits.shows_old_states;
-            return is_broken.then_some(BrokenChain { left: known.state(), claimed: None });
-        };
-
-        let agrees = match (known, row) {
-            (RowRef::Unknown, _) => true,
-            // Many tables record changes, but no creations. The first change of a row then begins in an initial state.
-            (RowRef::Absent, _) => {
-                !self.habits.shows_creations && self.setup.system.entity(seen.entity).is_initial(state)
+        let is_creation_hidden =
+            |state| !self.habits.shows_creations && self.setup.system.entity(seen.entity).is_initial(state);
+        let agrees = match (before, known) {
+            // Some sources never fill the column. But once the log has shown old states, an empty one claims a
+            // creation, which contradicts a row that exists in another state.
+            (ClaimedBefore::Empty, _) => {
+                let moves = known.state().zip(seen.state()).is_some_and(|(old, new)| old != new);
+                !(moves && self.habits.shows_old_states)
             }
-            (RowRef::Known(known), Some(row)) => known == row,
-            _ => known.state() == Some(state),
+            (_, RowRef::Unknown) => true,
+            // Many tables record changes, but no creations. The first change of a row then begins in an initial state.
+            (_, RowRef::Absent) => before.state().is_some_and(is_creation_hidden),
+            (ClaimedBefore::Row(claimed), RowRef::Known(known)) => **claimed == *known,
+            _ => before.state() == known.state(),
         };
-        if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: Some(state) }) }
+        if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: before.state() }) }
     }
 
     /// Notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
@@ -77,15 +74,17 @@ impl Tracker<'_> {
     pub(super) fn adopt_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         let system = self.setup.system;
         let ObservedRow { entity, key, .. } = seen;
-        let Some((state, row)) = claimed(before) else { return };
+        let Some(state) = before.state() else { return };
         match self.last_shown(seen) {
             RowRef::Absent if system.entity(*entity).is_initial(state) => self.setup.lacks_creations.set(true),
             RowRef::Unknown => {}
-            _ => return,
+            RowRef::Absent | RowRef::Known(_) | RowRef::Symbolic(_) | RowRef::Foreign(_) => return,
         }
 
-        if let Some(row) = row.filter(|row| row.key == *key) {
-            return self.knowledge.put(*entity, key, Some(row.clone()));
+        if let ClaimedBefore::Row(row) = before
+            && row.key == *key
+        {
+            return self.knowledge.put(*entity, key, Some(Row::clone(row)));
         }
         let any_content = anything(system, *entity, key);
         let in_claimed_state = any_content.iter().filter(|content| content.row().state() == Some(state));
@@ -100,14 +99,5 @@ impl Tracker<'_> {
                 }
             }
         }
-    }
-}
-
-/// The state that a line claims for its row before the change, and the whole row if the line has it.
-fn claimed(before: &ClaimedBefore) -> Option<(StateId, Option<&Row>)> {
-    match before {
-        ClaimedBefore::Empty => None,
-        ClaimedBefore::State(state) => Some((*state, None)),
-        ClaimedBefore::Row(row) => Some((row.state, Some(row))),
     }
 }

@@ -28,6 +28,15 @@ enum Certainty {
     Unexplained,
 }
 
+impl Certainty {
+    fn keeps_old_contents(self) -> bool {
+        match self {
+            Self::Executed => false,
+            Self::MaybeExecuted | Self::Unexplained => true,
+        }
+    }
+}
+
 impl<'a> Tracker<'a> {
     /// Checks a command and its reply, and applies it if it is explained.
     pub(super) fn check_command(&mut self, exchange: &Exchange, branching: Branching) -> LineResult<'a> {

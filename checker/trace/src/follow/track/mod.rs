@@ -19,6 +19,8 @@
 //! | `grouped`, `pending` | check and hold the lines of a step that changes several rows |
 //! | `commands`, `replies`, `start` | check a line with a command |
 //! | `rules`, `transactions`, `end` | evaluate the rules on the result, and after the last line |
+//! | `unexplained` | describes and accepts a line that does not fit |
+//! | `tied_windows` | narrows the windows of one row in a tie |
 //! | `assumptions`, `merge` | compare and merge explanations |
 //! | `one_row` | follows one row apart from the others |
 
@@ -35,33 +37,25 @@ mod rows;
 mod rules;
 mod setup;
 mod start;
+mod tied_windows;
 mod transactions;
+mod unexplained;
 
 pub(crate) use rules::Breach;
 pub(crate) use setup::{SearchPurpose, TraceSetup};
+pub(crate) use unexplained::Acceptance;
 
 use super::index::Meter;
 use super::judge::LineClock;
 use super::knowledge::Knowledge;
 use super::symbolic::Satisfiable;
-use super::why::{self, Deviation};
 use crate::line::{LogLine, LogRecord, ObservedRow, RowId, Window};
 use assumptions::Assumptions;
 use before::LogHabits;
 use pending::PendingLines;
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
+use tied_windows::TiedWindows;
 use transactions::Transactions;
-
-/// The way in which an unexplained line was accepted.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Acceptance {
-    /// `--gaps` is given, and missing lines explain the line.
-    Gap,
-    /// The line remains unexplained.
-    Forced,
-}
 
 /// The way in which a tracker takes a command of unknown effect.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -100,9 +94,7 @@ pub(crate) struct Tracker<'a> {
     /// The lines since then, which are not in `knowledge` yet.
     pending: PendingLines,
     transactions: Transactions,
-    /// For each row that has had a line in the current tie, the window of its further lines there. `begin_tie`
-    /// empties it.
-    tied_rows: BTreeMap<RowId, Window>,
+    tied_windows: TiedWindows,
 
     // The current line.
     /// Its number in the log.
@@ -133,7 +125,7 @@ impl<'a> Tracker<'a> {
             knowledge: Knowledge::new(setup.system, setup.plans, setup.options.midway),
             pending: PendingLines::default(),
             transactions: Transactions::default(),
-            tied_rows: BTreeMap::new(),
+            tied_windows: TiedWindows::default(),
             line: 0,
             window: Window::ALL,
             waited_until: None,
@@ -153,7 +145,7 @@ impl<'a> Tracker<'a> {
 
     /// Forgets the windows of the previous tie.
     pub(crate) fn begin_tie(&mut self) {
-        self.tied_rows.clear();
+        self.tied_windows = TiedWindows::default();
     }
 
     /// Checks a line, and updates the rows if it is explained.
@@ -180,7 +172,7 @@ impl<'a> Tracker<'a> {
     /// another tracker may have given it a different one.
     fn turn_to(&mut self, line: &LogLine) {
         self.line = line.number;
-        self.window = self.window_of(line);
+        self.window = self.tied_windows.window_of(self.setup.system, line);
         self.setup.judge.clock.set(LineClock { window: self.window, span: line.span });
     }
 
@@ -200,16 +192,6 @@ impl<'a> Tracker<'a> {
         self.knowledge.refresh_indexes(setup.system, setup.guard_indexes.clone(), &Meter::new(usize::MAX));
     }
 
-    /// The window of a line in this explanation. The lines of one row in a tie share a window, which is right only for
-    /// the one that is taken first.
-    ///
-    /// For example, a row has a line at 9:00 and two at 10:00. Whichever of the two is taken first has the window from
-    /// 9:00 to 10:00. The steps of the other came after it, so they can only have been at 10:00.
-    fn window_of(&self, line: &LogLine) -> Window {
-        let row = if line.shares_window { line.row_id(self.setup.system) } else { None };
-        row.and_then(|row| self.tied_rows.get(&row).copied()).unwrap_or(line.window)
-    }
-
     fn check_row_line(&mut self, line: &LogLine, seen: &ObservedRow) -> LineResult<'a> {
         // `--before` names a column in which the line claims what the row was before its change.
         if let Some(before) = &line.before {
@@ -221,14 +203,14 @@ impl<'a> Tracker<'a> {
         }
 
         let result = self.observe(seen);
-        if line.shares_window && !matches!(result, LineResult::Unexplained) {
-            self.tied_rows.insert((seen.entity, seen.key.clone()), window_after(line, seen));
+        if !matches!(result, LineResult::Unexplained) {
+            self.tied_windows.note_taken(line, seen);
         }
         result
     }
 
     /// Forgets all that an unreadable line may have changed. `row` is the row that it is about, if that could be read.
-    fn lose_track(&mut self, row: Option<&(EntityId, Value)>) {
+    fn lose_track(&mut self, row: Option<&RowId>) {
         let setup = self.setup;
         if let Some((entity, key)) = row
             && setup.loses_only_its_row()
@@ -237,43 +219,6 @@ impl<'a> Tracker<'a> {
         } else {
             self.knowledge.forget_all(setup.system, setup.plans);
             self.pending = PendingLines::default();
-        }
-    }
-
-    /// Describes why a line is unexplained. A line that could not be read accuses nobody. This evaluates no
-    /// rule, so the line need not be the current one.
-    pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
-        let window = self.window_of(line);
-        let explainer = self.setup.explainer;
-        let max_steps = self.setup.max_steps(line.number);
-        if let LogRecord::Row(seen) = &line.record
-            && let Some(before) = &line.before
-            && let Some(chain) = self.broken_chain(seen, before)
-        {
-            return Some(why::other_start(self.setup.system, seen, chain));
-        }
-
-        Some(match (self.pending.step_lines().first(), &line.record) {
-            (_, LogRecord::Unreadable(_)) => return None,
-            (Some(first), _) => why::unfinished_step(explainer, &self.knowledge, first),
-            (_, LogRecord::Row(seen)) => why::no_step(explainer, &self.knowledge, seen, window, max_steps),
-            (_, LogRecord::Command(exchange)) => {
-                why::other_reply(explainer, &self.knowledge, exchange, window, self.knows_all_for(exchange))
-            }
-        })
-    }
-
-    /// Accepts an unexplained line, so that later lines are checked against it.
-    pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
-        self.turn_to(line);
-        self.store_pending_lines();
-        match &line.record {
-            LogRecord::Row(seen) => self.accept_row(seen),
-            LogRecord::Command(exchange) => self.accept_exchange(exchange),
-            LogRecord::Unreadable(row) => {
-                self.lose_track(row.as_ref());
-                Acceptance::Forced
-            }
         }
     }
 
@@ -300,16 +245,5 @@ impl<'a> Tracker<'a> {
         while let Some(seen) = self.pending.pop() {
             self.store(seen);
         }
-    }
-}
-
-/// The window for the next line of a row in the same tie.
-fn window_after(line: &LogLine, seen: &ObservedRow) -> Window {
-    if seen.row.is_some() {
-        // Its steps came after this line's, which may have been up to `lag` before their common timestamp.
-        line.window.end(line.lag)
-    } else {
-        // Outside a tie, the line that creates a deleted row again has a window without a start. So it has here.
-        Window { last: line.window.last, ..Window::ALL }
     }
 }

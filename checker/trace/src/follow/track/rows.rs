@@ -9,6 +9,7 @@
 
 use super::rules::LineKind;
 use super::{Acceptance, LineResult, Tracker};
+use crate::follow::explain::Recreation;
 use crate::follow::judge::JudgedStep;
 use crate::follow::symbolic::{Possibility, Satisfiable, Solver, Term};
 use crate::line::ObservedRow;
@@ -138,18 +139,21 @@ impl<'a> Tracker<'a> {
         }
 
         // Only if no `uid` says otherwise may a path delete the row and create it again.
-        let may_delete = incarnation == Incarnation::Unknown;
+        let recreation = match incarnation {
+            Incarnation::Unknown => Recreation::Allowed,
+            Incarnation::Same | Incarnation::New => Recreation::Forbidden,
+        };
         if incarnation == Incarnation::New {
             // One step deleted the row, and the others made a new one.
             let absent = [Possibility::certain(None)];
-            return explainer.steps(&absent, seen, self.window, max_steps.saturating_sub(1), may_delete);
+            return explainer.steps(&absent, seen, self.window, max_steps.saturating_sub(1), recreation);
         }
 
         let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
         let is_unchanged = Term::any(from.iter().map(|before| before.is(seen.row.as_ref())));
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
-            unchanged => unchanged.or(explainer.steps(&from, seen, self.window, max_steps, may_delete)),
+            unchanged => unchanged.or(explainer.steps(&from, seen, self.window, max_steps, recreation)),
         }
     }
 

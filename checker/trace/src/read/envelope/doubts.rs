@@ -9,7 +9,7 @@ use crate::read::members::{Member, Members};
 use crate::read::reading::Reading;
 use crate::read::spelling::is_same_name;
 use crate::read::table;
-use selvedge_spec::ir::{Command, Expr, Step};
+use selvedge_spec::ir::{Command, Entity, Expr, Field, Step};
 
 /// The columns of an entity in which a log of bare rows or of activities may be misread.
 #[derive(Default)]
@@ -25,52 +25,54 @@ pub(crate) struct Doubts {
 impl LineReader<'_> {
     /// Notes the columns of a bare row that may be misread. They matter only if a line is unexplained.
     pub(super) fn note_doubts(&mut self, members: &Members, form: Form) {
-        let Reading { system, mapping, .. } = self.reading;
+        let reading = self.reading;
         let Ok(id) = self.reading.entity(members.get("entity").map(Member::text).as_deref()) else { return };
-        let entity = system.entity(id);
+        let entity = reading.system.entity(id);
 
         let doubts = self.doubts.entry(id).or_insert_with(|| {
-            let fields = entity.fields.iter().filter(|field| field.optional && form == Form::Csv);
-            let lacking =
-                fields.filter(|field| !table::has_field(system, field, members) && !mapping.names_column_of(field));
+            // In other forms, each line has its own keys, and an absent value has none.
+            let fields = if form == Form::Csv { &entity.fields[..] } else { &[] };
+            let lacking = fields.iter().filter(|field| field.optional && lacks_column(reading, field, members));
             Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
         });
-
-        // Unless `--column` or the declaration's `table` names the key's column, `order_id` is a rival of `id`: in
-        // `id=501 order_id=7`, the `id` may only number the lines. It is no rival if it is a declared field.
-        let is_key_column_named = mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
-        if doubts.other_key.is_none() && !is_key_column_named {
-            let name = format!("{}{}", entity.name, entity.key.name);
-            let key = members.get(&entity.key.wire).map(Member::text);
-            let rival =
-                members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key);
-            if let Some((column, _)) = rival {
-                let is_declared = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
-                if !is_declared {
-                    doubts.other_key = Some(column.to_string());
-                }
-            }
+        if doubts.other_key.is_none() {
+            doubts.other_key = rival_of_key(reading, entity, members);
         }
     }
 
     /// Notes the first optional input of a line's command that has no column, although a guard tests its presence.
     pub(super) fn note_lacking_input(&mut self, members: &Members) {
-        let Reading { system, mapping, .. } = self.reading;
         let Some(command) = members.get("command").and_then(|name| self.reading.command(&name.text())) else { return };
 
-        let tested = command
-            .inputs
-            .iter()
-            .enumerate()
-            .filter(|(index, input)| input.optional && tests_presence(command, *index));
-        let mut optional = tested.map(|(_, input)| input);
-        if let Some(input) =
-            optional.find(|input| !table::has_field(system, input, members) && !mapping.names_column_of(input))
-        {
+        let mut inputs = command.inputs.iter().enumerate();
+        let lacking = inputs.find(|(index, input)| {
+            input.optional && tests_presence(command, *index) && lacks_column(self.reading, input, members)
+        });
+        if let Some((_, input)) = lacking {
             let doubts = self.doubts.entry(command.entity).or_default();
             doubts.lacking_input.get_or_insert_with(|| input.name.text.clone());
         }
     }
+}
+
+/// Returns true if neither a line nor `--column` has anything for a field.
+fn lacks_column(reading: Reading, field: &Field, members: &Members) -> bool {
+    !table::has_field(reading.system, field, members) && !reading.mapping.names_column_of(field)
+}
+
+/// Finds `order_id` in `id=501 order_id=7`, where the `id` may only number the lines.
+fn rival_of_key(reading: Reading, entity: &Entity, members: &Members) -> Option<String> {
+    let is_key_column_named = reading.mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
+    if is_key_column_named {
+        return None;
+    }
+
+    let name = format!("{}{}", entity.name, entity.key.name);
+    let key = members.get(&entity.key.wire).map(Member::text);
+    let (rival, _) =
+        members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key)?;
+    let is_declared_field = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
+    if is_declared_field { None } else { Some(rival.to_string()) }
 }
 
 /// Returns true if a guard of a command asks whether the input at this position is present.

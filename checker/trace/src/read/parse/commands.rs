@@ -117,7 +117,12 @@ impl Decoder<'_> {
             return Err(about_row(words.into()));
         }
 
-        let is_uncertain = self.take_effect(reply.is_none()).map_err(about_row)?;
+        let is_uncertain = if reply.is_none() {
+            self.take_unknown_effect().map_err(about_row)?
+        } else {
+            self.refuse_effect().map_err(about_row)?;
+            false
+        };
         let has_succeeded = self.reading.mapping.has_only_successes && reply.is_none() && !is_uncertain;
         Ok(LogRecord::Command(Exchange { command: id, entity, input, reply, is_uncertain, has_succeeded }))
     }

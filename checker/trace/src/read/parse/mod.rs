@@ -42,6 +42,8 @@ use parts::Parts;
 /// The description of a valid line, for error messages.
 pub(crate) const EXPECTED: &str = r#"a line is {"command": ..., "reply": ...}, {"row": ...} or {"deleted": ...}, with "entity" in the last two if there are several"#;
 
+const WRONG_EFFECT: &str = "`effect` can only be \"unknown\", for a command without a reply";
+
 /// The content of a valid line.
 pub(crate) struct Decoded {
     pub(crate) record: LogRecord,
@@ -179,12 +181,20 @@ impl<'a> Decoder<'a> {
         at.map(Some).map_err(|flaw| flaw.within("`at`"))
     }
 
-    /// Returns true if the line has `"effect": "unknown"`. Unless `may_be_unknown`, that is an error.
-    fn take_effect(&mut self, may_be_unknown: bool) -> Result<bool, Flaw> {
+    /// Returns true if a command without a reply has `"effect": "unknown"`.
+    fn take_unknown_effect(&mut self) -> Result<bool, Flaw> {
         match self.parts.take_text(LineKey::Effect)?.as_deref() {
             None => Ok(false),
-            Some("unknown") if may_be_unknown => Ok(true),
-            Some(_) => Err("`effect` can only be \"unknown\", for a command without a reply".to_owned().into()),
+            Some("unknown") => Ok(true),
+            Some(_) => Err(WRONG_EFFECT.to_owned().into()),
+        }
+    }
+
+    /// Fails if a line with any other record has an `effect`.
+    fn refuse_effect(&mut self) -> Result<(), Flaw> {
+        match self.parts.take_text(LineKey::Effect)? {
+            None => Ok(()),
+            Some(_) => Err(WRONG_EFFECT.to_owned().into()),
         }
     }
 }

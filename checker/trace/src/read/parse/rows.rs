@@ -172,9 +172,7 @@ impl<'a> Decoder<'a> {
     /// Makes the record of a valid row, or of a deletion if `row` is `None`.
     fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, Problem> {
         let about_row = |flaw: Flaw| Problem::about(Some((entity, key.clone())), flaw);
-        // Only a command may have an unknown `effect`, so any `effect` here is an error.
-        let may_be_unknown = false;
-        self.take_effect(may_be_unknown).map_err(about_row)?;
+        self.refuse_effect().map_err(about_row)?;
         let uid = self.parts.take_text(LineKey::Uid).map_err(about_row)?.map(|uid| Rc::from(&*uid));
         Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))
     }

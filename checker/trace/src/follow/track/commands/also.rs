@@ -8,10 +8,12 @@
 //! For example, one possible execution cancels the bookings 1 and 2, and another is a rejection. Afterwards each is
 //! held or cancelled, which makes four worlds, although the command has cancelled both or neither.
 
+use super::Certainty;
 use super::executions::Execution;
 use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Selection, Solver, Term};
 use crate::follow::track::Tracker;
 use crate::follow::track::rules::LineKind;
+use crate::line::RowId;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Target};
 use std::collections::BTreeSet;
@@ -24,18 +26,50 @@ pub(super) struct OtherRow {
     pub(super) before: Rc<[Possibility]>,
 }
 
+/// All that the `also` clauses of some executions may change.
+struct Targets {
+    rows: BTreeSet<RowId>,
+    /// The entities that may get rows with unknown keys.
+    with_new_keys: Vec<EntityId>,
+}
+
 impl Tracker<'_> {
-    /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed. With
-    /// `may_be_unchanged`, it is also possible that none of the executions took place.
+    /// Applies the `also` clauses of the possible executions. Returns the rows that they may have changed.
     pub(super) fn change_others(
         &mut self,
         input: &[Term],
         executions: &[Execution],
-        may_be_unchanged: bool,
+        certainty: Certainty,
     ) -> Vec<OtherRow> {
         let system = self.setup.system;
+        let Targets { rows, with_new_keys } = self.targets(input, executions);
+
+        // All results are computed before any is stored, because effects read the rows from before the step.
+        let results = rows.iter().map(|(entity, key)| self.other_row(input, executions, *entity, key, certainty));
+        let results: Vec<_> = results.collect();
+        let mut others = Vec::new();
+        for ((entity, key), after) in rows.into_iter().zip(results) {
+            // The old content may have broken a rule that reads `now` while it waited for this command.
+            self.judge_idle_row(entity, &key);
+            let before = self.knowledge.possibilities(system, entity, &key);
+            self.knowledge.put_one_of(system, entity, &key, after);
+            others.push(OtherRow { entity, key, before });
+        }
+
+        // To *open* an entity makes all its unlisted rows unknown.
+        for entity in with_new_keys {
+            self.knowledge.open(entity);
+            let mut failures = Vec::new();
+            self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
+            self.record(failures, LineKind::Command);
+        }
+
+        others
+    }
+
+    fn targets(&self, input: &[Term], executions: &[Execution]) -> Targets {
         let mut rows = BTreeSet::new();
-        let mut opened = Vec::new();
+        let mut with_new_keys = Vec::new();
         for execution in executions {
             // The variables of the addressed row are its own, so `foreign` lets other rows read only its constants.
             let step = self.evaluator(input, execution.before.foreign());
@@ -49,34 +83,12 @@ impl Tracker<'_> {
                     // Any row may be selected, and a creation may have any key.
                     rows.extend(self.knowledge.keys(entity).map(|key| (entity, key.clone())));
                     if also.effect.creates() {
-                        opened.push(entity);
+                        with_new_keys.push(entity);
                     }
                 }
             }
         }
-
-        // All results are computed before any is stored, because effects read the rows from before the step.
-        let results =
-            rows.iter().map(|(entity, key)| self.other_row(input, executions, *entity, key, may_be_unchanged));
-        let results: Vec<_> = results.collect();
-        let mut others = Vec::new();
-        for ((entity, key), after) in rows.into_iter().zip(results) {
-            // The old content may have broken a rule that reads `now` while it waited for this command.
-            self.judge_idle_row(entity, &key);
-            let before = self.knowledge.possibilities(system, entity, &key);
-            self.knowledge.put_one_of(system, entity, &key, after);
-            others.push(OtherRow { entity, key, before });
-        }
-
-        // These entities may have got rows with unknown keys. To *open* one makes all its unlisted rows unknown.
-        for entity in opened {
-            self.knowledge.open(entity);
-            let mut failures = Vec::new();
-            self.setup.judge.row(self.line, entity, RowRef::Unknown, &mut failures);
-            self.record(failures, LineKind::Command);
-        }
-
-        others
+        Targets { rows, with_new_keys }
     }
 
     /// The possible contents of a row that the command does not address.
@@ -86,12 +98,12 @@ impl Tracker<'_> {
         executions: &[Execution],
         entity: EntityId,
         key: &Value,
-        may_be_unchanged: bool,
+        certainty: Certainty,
     ) -> Vec<Possibility> {
         let system = self.setup.system;
         let all = self.knowledge.possibilities(system, entity, key);
         let key = Term::from(key);
-        let mut after = if may_be_unchanged { all.to_vec() } else { Vec::new() };
+        let mut after = if certainty.keeps_old_contents() { all.to_vec() } else { Vec::new() };
         for execution in executions {
             for before in all.iter() {
                 let step = self.evaluator(input, execution.before.foreign());

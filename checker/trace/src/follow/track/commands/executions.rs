@@ -123,10 +123,10 @@ impl<'a> Tracker<'a> {
     fn store_results(&mut self, exchange: &Exchange, executions: &Executions, certainty: Certainty) -> Vec<OtherRow> {
         let system = self.setup.system;
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
-        let may_be_unchanged = certainty != Certainty::Executed;
-        let others = self.change_others(&input, &executions.all, may_be_unchanged);
 
-        let unchanged = if may_be_unchanged { executions.before } else { &[] };
+        let others = self.change_others(&input, &executions.all, certainty);
+
+        let unchanged = if certainty.keeps_old_contents() { executions.before } else { &[] };
         let after = unchanged.iter().chain(executions.all.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
         others

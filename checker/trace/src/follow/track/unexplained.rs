@@ -1,0 +1,56 @@
+//! Describes a line that a tracker cannot explain, and then applies it all the same.
+//!
+//! The description is based on the rows before the line, so `why` has to come before `accept`.
+
+use super::Tracker;
+use crate::follow::why::{self, Deviation};
+use crate::line::{LogLine, LogRecord};
+
+/// The way in which an unexplained line was accepted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Acceptance {
+    /// `--gaps` is given, and missing lines explain the line.
+    Gap,
+    /// The line remains unexplained.
+    Forced,
+}
+
+impl Tracker<'_> {
+    /// Describes why a line is unexplained. A line that could not be read accuses nobody. This evaluates no
+    /// rule, so the line need not be the current one.
+    pub(crate) fn why(&self, line: &LogLine) -> Option<Deviation> {
+        let window = self.tied_windows.window_of(self.setup.system, line);
+        let explainer = self.setup.explainer;
+        let max_steps = self.setup.max_steps(line.number);
+        let unfinished_step = self.pending.step_lines().first();
+
+        Some(match &line.record {
+            LogRecord::Unreadable(_) => return None,
+            LogRecord::Row(seen)
+                if let Some(before) = &line.before
+                    && let Some(chain) = self.broken_chain(seen, before) =>
+            {
+                why::other_start(self.setup.system, seen, chain)
+            }
+            _ if let Some(first_line) = unfinished_step => why::unfinished_step(explainer, &self.knowledge, first_line),
+            LogRecord::Row(seen) => why::no_step(explainer, &self.knowledge, seen, window, max_steps),
+            LogRecord::Command(exchange) => {
+                why::other_reply(explainer, &self.knowledge, exchange, window, self.knows_all_for(exchange))
+            }
+        })
+    }
+
+    /// Accepts an unexplained line, so that later lines are checked against it.
+    pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
+        self.turn_to(line);
+        self.store_pending_lines();
+        match &line.record {
+            LogRecord::Row(seen) => self.accept_row(seen),
+            LogRecord::Command(exchange) => self.accept_exchange(exchange),
+            LogRecord::Unreadable(row) => {
+                self.lose_track(row.as_ref());
+                Acceptance::Forced
+            }
+        }
+    }
+}
