@@ -19,7 +19,7 @@
 //!
 //! A `RowConversion` describes the conversion of one entity. Its `sources` have an entry for each new field.
 
-use super::conversion::StepBuilder;
+use super::conversion::convert_addressed_row;
 use super::influence::Cone;
 use super::legal::{all_rows, field_has_type, field_path};
 use super::renumber::Renumber;
@@ -56,7 +56,7 @@ pub(super) fn row_commands(union: &Union<'_>, phased: &mut System, template: &Co
         let entity = phased.entity(conversion.new);
         command.name.text = format!("{ROW_COMMAND} {}", entity.name);
         command.inputs[0].ty = entity.key.ty.clone();
-        for change in StepBuilder::of_addressed_row(union, phased).changes_of(conversion)? {
+        for change in convert_addressed_row(union, phased, conversion)? {
             // The condition of such a change reads the addressed row, so it serves as a guard.
             let Target::Each { condition, .. } = change.target else { unreachable!("a conversion has conditions") };
             let guard = Some(Expr::All(vec![Expr::Exists(Root::Row, true), condition]));

@@ -48,6 +48,8 @@ pub(super) enum MessageNeed {
 /// The reasons why the methods have left a claim open. They are only printed, and decide nothing.
 #[derive(Default)]
 pub(super) struct MethodFailures {
+    /// The problems that the proofs about single rows have left open. Only [`ClaimSubject::LegalRows`] has them.
+    pub(super) single_rows: Option<String>,
     /// The reason why induction failed, or why an inherited verdict was withdrawn.
     pub(super) proof: Option<String>,
     /// The reason why the last search does not count.
@@ -60,7 +62,7 @@ pub(super) struct MethodFailures {
 pub(super) struct RuleClaim<'a> {
     pub(super) entry: EntryId,
     pub(super) subject: ClaimSubject<'a>,
-    /// The declared bound in which to search, if there is one.
+    /// The index of the declared bound in which to search; `None` if the new version declares none.
     pub(super) bound: Option<usize>,
     pub(super) message_need: MessageNeed,
 
@@ -99,7 +101,6 @@ impl<'a> RuleClaim<'a> {
         if let ClaimSubject::Rule(rule) = self.subject { Some(rule) } else { None }
     }
 
-    /// Returns true if the claim is searched in a declared bound, which is so unless the new version declares none.
     pub(super) fn has_declared_bound(&self) -> bool {
         self.bound.is_some()
     }
@@ -187,20 +188,24 @@ impl<'a> RuleClaim<'a> {
     }
 
     /// Adds what the claim reads to a *cone*, the set of columns on which something depends.
-    pub(super) fn add_to(&self, cone: &mut Cone<'_>) {
+    pub(super) fn add_reads_to(&self, cone: &mut Cone<'_>) {
         match self.subject {
             ClaimSubject::Rule(rule) => cone.add_rule(rule),
             ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => cone.add_everything(),
         }
     }
 
-    /// The result in a report that violates the claim. A rule about one command has copies for the old command.
+    /// Finds a violation of the claim in a report.
+    ///
+    /// The report can have several rules with the claim's name: a rule about the new `Pay` is copied, under the same
+    /// name, for each outcome of the old `Pay`. The claim is violated if any of them is.
     pub(super) fn violation<'r>(&self, report: &'r Report) -> Option<&'r RuleReport> {
         report.rules.iter().find(|rule| rule.name == self.name() && rule.verdict == Verdict::Violated)
     }
 
-    /// The claim as a rule of a phased system; `None` if it needs no rule there.
-    pub(super) fn phased(&self, phases: &Phases<'_>) -> Option<Rule> {
+    /// The claim as a rule of a phased system. `None` if the engine checks it as a built-in rule (`Resettable`), or
+    /// if nothing is left to check (`Settled`).
+    pub(super) fn as_phased_rule(&self, phases: &Phases<'_>) -> Option<Rule> {
         match self.subject {
             ClaimSubject::Rule(rule) => Some(phases.rule(rule)),
             ClaimSubject::Resettable => None,

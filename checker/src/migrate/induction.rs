@@ -25,7 +25,6 @@ use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 use selvedge_spec::ir::{Expr, Rule, RuleKind};
 use std::collections::BTreeSet;
-use std::ops::ControlFlow;
 
 /// The number of extra lemmas up to which a first attempt without them is not worth its time.
 const FEW_LEMMAS: usize = 4;
@@ -40,12 +39,12 @@ pub(super) struct PhasedInduction<'a> {
     pub(super) sources_of_goals: &'a [&'a str],
 }
 
-/// The state between the attempts 3 to 5.
-struct RetryProgress {
-    /// The attempt that has left the fewest goals open.
-    best: Proofs,
-    /// The names of the goals that are worth a further attempt.
-    wanted: BTreeSet<String>,
+/// The source of the further lemmas in the attempts 3 to 5.
+#[derive(Clone, Copy)]
+enum FurtherLemmas {
+    NewInvariants,
+    OldInvariants,
+    Guesses,
 }
 
 impl PhasedInduction<'_> {
@@ -61,48 +60,45 @@ impl PhasedInduction<'_> {
                 return Ok(proofs);
             }
         }
+
         let proofs = self.attempt(lemmas, Inference::None)?;
+        Ok(self.retry_with_invariants(proofs))
+    }
 
+    /// Makes the attempts 3 to 5, as far as they are needed. Returns the attempt that leaves the fewest goals open.
+    fn retry_with_invariants(&self, mut best: Proofs) -> Proofs {
         // The runs across a migration include those of a new database, so a rule without a proof there has none here.
-        let open = unproved(self.goals, &proofs);
+        let open = unproved(self.goals, &best);
         let in_new_version = prove_alone(self.engine, CodeVersion::New, &open);
-        let mut progress = RetryProgress { best: proofs, wanted: &open - &in_new_version.unproved };
-        if !progress.wanted.is_empty() {
-            _ = self.retry_with_invariants(&mut progress, in_new_version.invariants);
+        let mut worth_retrying = &open - &in_new_version.unproved;
+
+        let mut inferred = InferredInvariants { old: Vec::new(), new: in_new_version.invariants };
+        for further in [FurtherLemmas::NewInvariants, FurtherLemmas::OldInvariants, FurtherLemmas::Guesses] {
+            if worth_retrying.is_empty() {
+                break;
+            }
+
+            let (adds_lemmas, inference) = match further {
+                FurtherLemmas::NewInvariants => (!inferred.new.is_empty(), Inference::None),
+                FurtherLemmas::OldInvariants => {
+                    inferred.old = prove_alone(self.engine, CodeVersion::Old, &worth_retrying).invariants;
+                    (!inferred.old.is_empty(), Inference::None)
+                }
+                FurtherLemmas::Guesses => (true, Inference::Plain),
+            };
+            if !adds_lemmas {
+                continue;
+            }
+
+            // If Z3 does not answer, as at a limit, the best attempt so far stands.
+            let Ok(proofs) = self.attempt(self.lemmas(&inferred), inference) else { break };
+            let still_open = unproved(self.goals, &proofs);
+            if still_open.len() <= unproved(self.goals, &best).len() {
+                best = proofs;
+                worth_retrying.retain(|name| still_open.contains(name));
+            }
         }
-        Ok(progress.best)
-    }
-
-    /// Makes the attempts 3 to 5, as far as they are needed.
-    fn retry_with_invariants(&self, progress: &mut RetryProgress, new_invariants: Vec<Expr>) -> ControlFlow<()> {
-        let mut inferred = InferredInvariants { old: Vec::new(), new: new_invariants };
-        if !inferred.new.is_empty() {
-            self.retry(progress, &inferred, Inference::None)?;
-        }
-
-        inferred.old = prove_alone(self.engine, CodeVersion::Old, &progress.wanted).invariants;
-        if !inferred.old.is_empty() {
-            self.retry(progress, &inferred, Inference::None)?;
-        }
-
-        self.retry(progress, &inferred, Inference::Plain)
-    }
-
-    /// Makes one further attempt. Breaks if no goal is wanted any more, or if Z3 does not answer, as at a limit.
-    fn retry(
-        &self,
-        progress: &mut RetryProgress,
-        inferred: &InferredInvariants,
-        inference: Inference,
-    ) -> ControlFlow<()> {
-        let Ok(proofs) = self.attempt(self.lemmas(inferred), inference) else { return ControlFlow::Break(()) };
-
-        let open = unproved(self.goals, &proofs);
-        if open.len() <= unproved(self.goals, &progress.best).len() {
-            progress.best = proofs;
-            progress.wanted.retain(|name| open.contains(name));
-        }
-        if progress.wanted.is_empty() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+        best
     }
 
     fn lemmas(&self, inferred: &InferredInvariants) -> Vec<Rule> {
@@ -120,25 +116,36 @@ impl PhasedInduction<'_> {
                 Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
             };
 
-        let goal_of = |rule: &Rule| goals.iter().position(|goal| goal.name.text == rule.name.text);
         let task = ProofTask {
-            is_goal: &|rule| goal_of(rule).is_some(),
+            is_goal: &|rule| self.goal_named_like(rule).is_some(),
             // The migration has to test the stored rows for such an invariant, so the prover tries to do without it.
             is_costly: &|invariant| needs_test(engine.union, invariant),
             ..ProofTask::new(inference)
         };
-        let mut proofs = prove_with_invariants(&declaration, &engine.remaining_options(None), task)?;
+        let proofs = prove_with_invariants(&declaration, &engine.remaining_options(None), task)?;
+        Ok(self.for_goals_only(proofs, &declaration.system.rules))
+    }
 
-        // The results follow the rules of the system: the goals and the lemmas as passed above, and then the copies
-        // that `Phases::system` appends. A goal about the new command `Pay` is copied, under the same name, for each
-        // outcome of the old `Pay`. Only the results of the goals are kept, and a goal fails if one of its copies does.
-        let others = declaration.system.rules[goals.len()..].iter().zip(proofs.rules.split_off(goals.len()));
-        for (rule, result) in others {
-            if let (Some(goal), Induction::Failed { .. }) = (goal_of(rule), &result) {
+    /// Reduces the results for all rules of the phased system to one for each goal. A goal fails if one of its copies
+    /// does: a goal about the new command `Pay` is copied, under the same name, for each outcome of the old `Pay`.
+    ///
+    /// `rules` are the goals, the lemmas and the copies, in this order.
+    fn for_goals_only(&self, mut proofs: Proofs, rules: &[Rule]) -> Proofs {
+        let lemmas_and_copies = &rules[self.goals.len()..];
+        let their_results = proofs.rules.split_off(self.goals.len());
+
+        for (rule, result) in lemmas_and_copies.iter().zip(their_results) {
+            if let Some(goal) = self.goal_named_like(rule)
+                && result != Induction::Proved
+            {
                 proofs.rules[goal] = result;
             }
         }
-        Ok(proofs)
+        proofs
+    }
+
+    fn goal_named_like(&self, rule: &Rule) -> Option<usize> {
+        self.goals.iter().position(|goal| goal.name.text == rule.name.text)
     }
 }
 

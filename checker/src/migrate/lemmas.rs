@@ -58,7 +58,7 @@ impl Phases<'_> {
             lemmas.extend(self.lemmas_of_backfill(before_step, &new_claims));
         }
         let from_step_on = self.claims_from_step_on(old_claims, new_claims);
-        lemmas.extend(from_step_on.into_iter().map(|claim| Lemma { when: self.has_started(), claim }));
+        lemmas.extend(from_step_on.into_iter().map(|claim| Lemma { when: self.is_judged_world(), claim }));
         numbered_rules(lemmas)
     }
 

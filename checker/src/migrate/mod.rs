@@ -13,6 +13,7 @@
 //!
 //! | modules | job |
 //! |---|---|
+//! | `step_findings` | the findings that the proofs about single rows and messages give |
 //! | `union`, `renumber`, `analysis` | one system with the rows and commands of both versions |
 //! | `legal`, `conversion`, `phases` | the constraints, the step, and the order of events |
 //! | `backfill` | the conversion of rows while the old code runs |
@@ -55,24 +56,22 @@ mod rules;
 mod samples;
 mod senders;
 mod spliced;
+mod step_findings;
 mod time;
 mod timer_changes;
 mod union;
 mod untouched;
 mod with_messages;
 
-use crate::diff::{meaning_mismatch, owner_in};
 use engine::MethodObserver;
-use evidence::{ClaimEvidence, Conclusion};
 use premises::RowPremises;
+use rules::{RuleClaims, RuleFindings};
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::{Checklist, Finding};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::verdict::Verdict;
-use selvedge_sql_schema::internal::unknown_values;
-use selvedge_sql_schema::{
-    Dialect, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, plan_migration,
-};
+use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, plan_migration};
+use step_findings::{StepEntries, StepFindings};
 
 const DATA: &str = "the steps keep all data";
 const ROWS: &str = "old rows are legal in the new version";
@@ -160,74 +159,22 @@ pub(crate) fn judge_observed(
         premises: &[],
     };
     let mut steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
-    let mut checklist = Checklist::default();
-    let data = checklist.add(DATA);
-    let rows = checklist.add(ROWS);
-    let overlap = if options.migration.offline { None } else { Some(checklist.add(OVERLAP)) };
-    let mut claims = rules::RuleClaims::list(new, options, &mut checklist)?;
 
+    let mut checklist = Checklist::default();
+    let entries = StepEntries::add_to(&mut checklist, options);
+    let mut claims = RuleClaims::list(new, options, &mut checklist)?;
     if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
         claims.add_settled(checklist.add(SETTLED));
     }
 
-    let of_rust_types = unknown_values([&old.system, &new.system], &steps.conversions, options.migration.offline);
-    let problems = StepProblems { steps: &steps, of_rust_types: &of_rust_types };
-
-    // The data, the rows and the overlap are judged in this order, up to the first refutation. Later problems would
-    // mostly repeat the earlier ones.
-    checklist.record(data, problems.finding(ProblemKind::Data));
-    if checklist.verdict() != Verdict::Violated {
-        if let Some(example) = problems.describe(ProblemKind::IllegalRow) {
-            let finding =
-                if options.unproved { Finding::LeftOut { cause: example } } else { Finding::Refuted { example } };
-            checklist.record(rows, finding);
-        } else if let Some(cause) = problems.describe(ProblemKind::Overflow) {
-            checklist.record(rows, undecided(options, cause));
-        } else if let Some(cause) = problems.describe(ProblemKind::Undecided) {
-            // The proof about single rows is not enough, so this becomes a claim for the induction, like a rule.
-            claims.add_legal_rows(rows, cause);
-        } else {
-            checklist.record(rows, problems.finding(ProblemKind::IllegalRow));
-        }
-        if !of_rust_types.is_empty() {
-            let cause = of_rust_types.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
-            let entry = checklist.add(VALUES);
-            checklist.record(entry, undecided(options, cause));
-        }
-        if let Some(cause) = changed_meaning(old, new, &steps) {
-            let entry = checklist.add(MEANING);
-            checklist.record(entry, undecided(options, cause));
-        }
-    }
-    if let Some(overlap) = overlap
-        && checklist.verdict() != Verdict::Violated
-    {
-        checklist.record(overlap, problems.finding(ProblemKind::Overlap));
-    }
-
-    let has_events = !old.system.events.is_empty() || !new.system.events.is_empty();
-    for (subject, kind, applies) in [
-        (TENANTS, ProblemKind::Tenant, new.system.tenant().is_some()),
-        (MESSAGES, ProblemKind::Message, has_events),
-        (WRITES, ProblemKind::LostWrite, options.backfill),
-    ] {
-        if applies {
-            let entry = checklist.add(subject);
-            checklist.record(entry, problems.finding(kind));
-        }
-    }
-    for event in &options.skipped_events {
-        let entry = checklist.add(format!("messages of `{event}`"));
-        checklist.record(entry, Finding::LeftOut { cause: "`--skip-event` names them".to_owned() });
-    }
-
-    let is_bounded = if checklist.verdict() == Verdict::Violated {
-        false
+    StepFindings::new([old, new], &steps, options).record(entries, &mut checklist, &mut claims);
+    let RuleFindings { is_bounded, is_new_version_faulty, premises } = if checklist.verdict() == Verdict::Violated {
+        RuleFindings::default()
     } else {
         claims.examine(old, &steps, &mut checklist, observer)
     };
-    let is_new_version_faulty = claims.is_new_version_faulty();
-    let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = claims.premises;
+
+    let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = premises;
     if !obstacles.is_empty() {
         let cause = obstacles.join("\n");
         let entry = checklist.add(PREMISES);
@@ -252,64 +199,7 @@ pub(crate) fn judge_observed(
     })
 }
 
-/// The problems that the proofs about single rows and messages have left.
-struct StepProblems<'a> {
-    steps: &'a Migration,
-    /// The values that a Rust type may refuse. They get an entry of their own, because the induction that takes over
-    /// the other undecided problems knows nothing about Rust types.
-    of_rust_types: &'a [Problem],
-}
-
-impl StepProblems<'_> {
-    /// A line for each problem of a kind; `None` if there is none.
-    fn describe(&self, kind: ProblemKind) -> Option<String> {
-        let of_kind = self.steps.problems.iter().filter(|problem| problem.kind == kind);
-        let listed = of_kind.filter(|problem| !self.of_rust_types.contains(problem));
-        let text = listed.map(Problem::to_string).collect::<Vec<_>>().join("\n");
-        if text.is_empty() { None } else { Some(text) }
-    }
-
-    /// The finding for the claim that there is no problem of a kind.
-    fn finding(&self, kind: ProblemKind) -> Finding {
-        match ClaimEvidence::of_steps(self.steps, kind) {
-            Some(evidence) => Conclusion::Established(evidence).into(),
-            None => Finding::Refuted { example: self.describe(kind).unwrap_or_default() },
-        }
-    }
-}
-
 /// The finding for a claim that is neither established nor refuted, which only `--unproved` accepts.
 fn undecided(options: &MigrateOptions, cause: String) -> Finding {
     if options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
-}
-
-/// Describes a column whose values would name the rows of another entity, have another external type, or no longer
-/// name the owner of their row after the step.
-///
-/// A field names the *owner* if it has the name of a value that the server supplies, such as `user`, other than the
-/// tenant. Only a caller with that value can read the row.
-fn changed_meaning(old: &Declaration, new: &Declaration, steps: &Migration) -> Option<String> {
-    steps.conversions.iter().find_map(|conversion| {
-        let before = old.system.entity(conversion.old);
-        let after = new.system.entity(conversion.new);
-        let sources = conversion.sources.iter().zip(&after.fields);
-        let kept = sources.filter_map(|(source, field)| Some((before.field((*source)?), field)));
-        kept.chain([(&before.key, &after.key)]).find_map(|(source, field)| {
-            if let Some(owner) = owner_in(&old.system, source)
-                && owner_in(&new.system, source).is_some()
-                && owner_in(&new.system, field) != Some(owner)
-            {
-                return Some(format!(
-                    "`{}.{}` no longer hides its row from another `{owner}`; keep its name",
-                    after.name, field.name
-                ));
-            }
-
-            let (stored, read) = meaning_mismatch((&old.system, &source.ty), (&new.system, &field.ty))?;
-            Some(format!(
-                "`{}.{}` was stored as {stored} and is read as {read}; add a new field",
-                after.name, field.name
-            ))
-        })
-    })
 }

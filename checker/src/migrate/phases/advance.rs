@@ -15,7 +15,7 @@
 //! all its steps.
 
 use super::{FALSE, Phases, Purpose};
-use crate::migrate::conversion::{ConversionPass, ConversionStep, StepBuilder, SumEncoding};
+use crate::migrate::conversion::{ConversionPass, ConversionStep, SumEncoding, convert_all_rows};
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
 use selvedge_spec::ir::{
@@ -93,8 +93,9 @@ pub(in crate::migrate) fn add_move(
     MoveId(moves.len() - 1)
 }
 
-fn has_no_rows(entity: EntityId) -> Expr {
-    all_rows(entity, FALSE)
+/// The guard that the addressed row, which holds the phase, is in this one.
+fn in_phase(phase: StateId) -> Expr {
+    Expr::In(Root::Row, [phase].into())
 }
 
 impl Phases<'_> {
@@ -127,17 +128,7 @@ impl Phases<'_> {
     /// An induction starts from any world, so `with_assumptions` adds its second argument to a guard there. A search
     /// visits only reachable worlds, and ignores that argument.
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
-        // An induction cannot compute a sum within the step. It reads an extra field instead, and `equations` says that
-        // each such field equals its sum.
-        let sums = if self.purpose == Purpose::Induction { SumEncoding::ExtraField } else { SumEncoding::Inline };
-        let ConversionStep { changes, equations } =
-            StepBuilder::of_all_rows(self.union, system, ConversionPass::First, sums).into_step()?;
-
-        // The tables that the step creates have no rows before it.
-        let added = (0..self.union.new.entities.len()).map(EntityId);
-        let added = added.filter(|id| !self.union.has_old_rows(*id));
-        let added_are_empty = Expr::All(added.map(has_no_rows).collect());
-        let in_phase = |phase| Expr::In(Root::Row, [phase].into());
+        let ConversionStep { changes, equations } = self.conversion(system, ConversionPass::First)?;
         let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
 
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
@@ -146,7 +137,8 @@ impl Phases<'_> {
         // The first worlds have the row of the phase. An ending gate (see `gates`) deletes it to end a run, and this
         // command must not create it again.
         created.effect = Effect::Keep;
-        converted.guard = Some(self.with_assumptions(in_phase(OLD), &[&self.old_legal, &added_are_empty, &equations]));
+        converted.guard =
+            Some(self.with_assumptions(in_phase(OLD), &[&self.old_legal, &self.added_tables_are_empty(), &equations]));
         converted.also = changes;
 
         if self.union.offline {
@@ -158,11 +150,7 @@ impl Phases<'_> {
         }
 
         if self.union.has_backfill() {
-            let ConversionStep { changes: also, equations } =
-                StepBuilder::of_all_rows(self.union, system, ConversionPass::Repeated, sums).into_step()?;
-            let guard = Some(self.with_assumptions(in_phase(WRITTEN), &[&self.old_legal, &equations]));
-            let wire = "converted again".to_owned();
-            let again = Outcome { guard, effect: Effect::Move(CONVERT_AGAIN_MOVE), also, wire, ..converted.clone() };
+            let again = self.converted_again(converted, system)?;
             // It goes before the outcome `otherwise`, and after `switched`, which has to keep its number.
             command.outcomes.insert(SWITCHED_OUTCOME.0 + 1, again);
         }
@@ -170,5 +158,31 @@ impl Phases<'_> {
         command.entity = phase_entity(self.union);
         MIGRATION.clone_into(&mut command.name.text);
         Ok(command)
+    }
+
+    /// The outcome for the triggers of a backfill, made from that of the step.
+    fn converted_again(&self, converted: &Outcome, system: &mut System) -> Result<Outcome, String> {
+        let ConversionStep { changes, equations } = self.conversion(system, ConversionPass::Repeated)?;
+        Ok(Outcome {
+            guard: Some(self.with_assumptions(in_phase(WRITTEN), &[&self.old_legal, &equations])),
+            effect: Effect::Move(CONVERT_AGAIN_MOVE),
+            also: changes,
+            wire: "converted again".to_owned(),
+            ..converted.clone()
+        })
+    }
+
+    fn conversion(&self, system: &mut System, pass: ConversionPass) -> Result<ConversionStep, String> {
+        // An induction cannot compute a sum within the step. It reads an extra field instead, and the `equations` of
+        // the result say that each such field equals its sum.
+        let sums = if self.purpose == Purpose::Induction { SumEncoding::ExtraField } else { SumEncoding::Inline };
+        convert_all_rows(self.union, system, pass, sums)
+    }
+
+    /// The condition that the tables which the step creates have no rows, as is so before it.
+    fn added_tables_are_empty(&self) -> Expr {
+        let entities = (0..self.union.new.entities.len()).map(EntityId);
+        let added = entities.filter(|entity| !self.union.has_old_rows(*entity));
+        Expr::All(added.map(|entity| all_rows(entity, FALSE)).collect())
     }
 }

@@ -22,7 +22,7 @@
 
 use super::advance::{BOTH, NEW, OLD, WRITTEN};
 use super::{FALSE, Phases, change, guarded};
-use selvedge_spec::ir::{Command, CommandId, Effect, Expr, Outcome, OutcomeId, Rule, RuleBody, System, Target};
+use selvedge_spec::ir::{Command, Effect, Expr, Outcome, OutcomeId, Rule, RuleBody, Target};
 
 /// The code that executes a command.
 #[derive(Clone, Copy)]
@@ -56,17 +56,62 @@ impl JudgedSteps {
     }
 }
 
+/// The gates that precede the declared outcomes of a command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Gates {
+    Plain,
+    EndingThenPlain,
+}
+
+impl Gates {
+    fn with_ending_if(needs_ending_gate: bool) -> Self {
+        if needs_ending_gate { Self::EndingThenPlain } else { Self::Plain }
+    }
+
+    pub(super) fn count(self) -> usize {
+        match self {
+            Self::Plain => 1,
+            Self::EndingThenPlain => 2,
+        }
+    }
+
+    /// The id that a declared outcome has after these gates.
+    pub(super) fn shift(self, declared: OutcomeId) -> OutcomeId {
+        OutcomeId(self.count() + declared.0)
+    }
+}
+
 impl Phases<'_> {
+    /// The gates of each new command. `Written` is the only phase in which steps are judged while new code does not run.
+    ///
+    /// They do not depend on the rules, because the rules are made first, and already have shifted ids.
+    pub(super) fn gates_of_new_code(&self) -> Gates {
+        Gates::with_ending_if(self.union.has_backfill())
+    }
+
+    /// The gates of each old command. Old code can be closed where steps are judged: in `New` offline, in `Both` with
+    /// `--hold-back`, and in `Written` with a backfill.
+    pub(super) fn gates_of_old_code(&self, judged: JudgedSteps) -> Gates {
+        let closes_old_code = self.union.offline || self.union.options.hold_back || self.union.has_backfill();
+        Gates::with_ending_if(judged == JudgedSteps::OfAllCommands && closes_old_code)
+    }
+
     /// Puts the gates before the outcomes of a command. `pattern` is an outcome that changes nothing.
     pub(super) fn add_gates(&self, command: &mut Command, executor: Executor, judged: JudgedSteps, pattern: &Outcome) {
-        let is_closed = Expr::Not(self.runs(executor).into());
+        let gates = match executor {
+            Executor::OldCode => self.gates_of_old_code(judged),
+            Executor::NewCode => self.gates_of_new_code(),
+            Executor::Backfill => Gates::with_ending_if(judged == JudgedSteps::OfAllCommands),
+        };
 
-        let mut gates = Vec::new();
-        if let Some(ends_when) = self.ending_condition(executor, judged, &is_closed) {
-            gates.push(self.ending_gate(pattern, ends_when));
+        command.outcomes.insert(0, guarded(pattern, self.is_closed(executor)));
+        if gates == Gates::EndingThenPlain {
+            command.outcomes.insert(0, self.ending_gate(executor, judged, pattern));
         }
-        gates.push(guarded(pattern, is_closed));
-        command.outcomes.splice(..0, gates);
+    }
+
+    fn is_closed(&self, executor: Executor) -> Expr {
+        Expr::Not(self.runs(executor).into())
     }
 
     /// The condition under which an executor runs.
@@ -100,47 +145,18 @@ impl Phases<'_> {
         self.with_assumptions(Expr::All(overlaps), &[&self.old_legal, &self.new_legal])
     }
 
-    /// The condition under which the ending gate of a command answers, or `None` if the command needs no such gate.
-    /// `is_closed` is the guard of its plain gate.
-    fn ending_condition(&self, executor: Executor, judged: JudgedSteps, is_closed: &Expr) -> Option<Expr> {
-        let judges_all_gates = judged == JudgedSteps::OfAllCommands;
-        // Old code can be closed where steps are judged: in `New` offline, in `Both` with `--hold-back`, and in
-        // `Written` with a backfill.
-        let closes_old_code = self.union.offline || self.union.options.hold_back || self.union.has_backfill();
-
-        match executor {
-            Executor::OldCode if judges_all_gates && closes_old_code => Some(is_closed.clone()),
-            Executor::Backfill if judges_all_gates => Some(is_closed.clone()),
-            Executor::NewCode if self.new_commands_have_ending_gate() => {
-                // Without a rule over steps, the gate never answers. It only keeps the ids of the outcomes the same.
-                Some(if judged == JudgedSteps::None { FALSE } else { self.is_in([WRITTEN]) })
-            }
-            Executor::OldCode | Executor::Backfill | Executor::NewCode => None,
-        }
-    }
-
-    /// Returns true if there is a phase `Written`, the only one in which steps are judged while new code does not run.
-    /// The answer does not depend on the rules, because these are made first, and name outcomes by their ids below the
-    /// gates.
-    fn new_commands_have_ending_gate(&self) -> bool {
-        self.union.has_backfill()
-    }
-
-    fn ending_gate(&self, pattern: &Outcome, ends_when: Expr) -> Outcome {
+    fn ending_gate(&self, executor: Executor, judged: JudgedSteps, pattern: &Outcome) -> Outcome {
+        let ends_when = match executor {
+            Executor::OldCode | Executor::Backfill => self.is_closed(executor),
+            // Without a rule over steps, the gate never answers. It only keeps the ids of the outcomes the same.
+            Executor::NewCode if judged == JudgedSteps::None => FALSE,
+            Executor::NewCode => self.is_in([WRITTEN]),
+        };
         let is_judged =
             if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
-        let mut ends = guarded(pattern, Expr::All(vec![is_judged, ends_when]));
-        ends.also = vec![change(Target::One(self.phase_row()), Effect::Delete)];
-        ends
-    }
 
-    /// The id that a declared outcome of a new command has below its gates.
-    pub(super) fn after_gates(&self, outcome: OutcomeId) -> OutcomeId {
-        OutcomeId(outcome.0 + 1 + usize::from(self.new_commands_have_ending_gate()))
-    }
-
-    /// The number of gates that a command of the union has in a phased system.
-    pub(super) fn gate_count(&self, phased: &System, command: CommandId) -> usize {
-        phased.command(command).outcomes.len() - self.union.system.command(command).outcomes.len()
+        let mut gate = guarded(pattern, Expr::All(vec![is_judged, ends_when]));
+        gate.also = vec![change(Target::One(self.phase_row()), Effect::Delete)];
+        gate
     }
 }

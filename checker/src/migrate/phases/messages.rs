@@ -14,15 +14,15 @@
 //! the union of both versions, so an index of the union is valid there too.
 
 use super::advance::advance_command;
+use super::gates::{Gates, JudgedSteps};
+use super::shared_messages::{REJECTION, Receivers, SharedMessages, with_shared_messages};
 use super::{OLD, Phases, guarded};
 use crate::migrate::analysis::forget_analysis;
 use crate::migrate::bounds::{BoundChoice, empty_bound, first_worlds};
-use crate::migrate::events::{has_single_messages, with_new_events};
+use crate::migrate::events::with_new_events;
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{
-    Bound, Command, CommandId, Effect, ErrorId, EventId, Expr, Name, Outcome, Payload, Rule, RuleBody, System,
-};
+use selvedge_spec::ir::{Bound, Command, CommandId, EventId, Expr, Name, Outcome, Rule, RuleBody, System};
 
 /// A phased system for runs. It lacks some commands of the union, so the others have ids of their own.
 pub(in crate::migrate) struct RunSystem {
@@ -43,20 +43,17 @@ impl RunSystem {
     }
 }
 
-/// The commands of the union that take one message of the outbox in the two versions.
-struct Receivers {
-    new: usize,
-    old: Option<usize>,
-}
-
 impl Phases<'_> {
     /// Builds the system for runs. If the versions cannot share their messages, it delivers none.
     pub(in crate::migrate) fn for_runs(&self, rules: Vec<Rule>) -> Result<RunSystem, String> {
-        let Some((shared, receivers)) = with_shared_messages(self.union) else { return self.without_deliveries(rules) };
+        let Some(SharedMessages { system: shared, receivers }) = with_shared_messages(self.union) else {
+            return self.without_deliveries(rules);
+        };
 
+        let old_gates = self.gates_of_old_code(JudgedSteps::by(&rules));
         let mut system = self.add_phases(shared, rules)?;
         for pair in &receivers {
-            system.commands[pair.new] = self.merged(&system, pair);
+            system.commands[pair.new] = self.merged(&system, pair, old_gates);
         }
         forget_analysis(&mut system);
 
@@ -91,9 +88,9 @@ impl Phases<'_> {
     /// ```
     ///
     /// Without an old receiver, one outcome that changes nothing takes the place of the old ones.
-    fn merged(&self, system: &System, receivers: &Receivers) -> Command {
+    fn merged(&self, system: &System, receivers: &Receivers, old_gates: Gates) -> Command {
         let new = &system.commands[receivers.new];
-        let (gates, new_outcomes) = new.outcomes.split_at(self.gate_count(system, CommandId(receivers.new)));
+        let (gates, new_outcomes) = new.outcomes.split_at(self.gates_of_new_code().count());
         let (plain_gate, ending_gate) = gates.split_last().expect("each command has a plain gate");
 
         let command_name = self.union.system.commands[receivers.new].name.clone();
@@ -101,7 +98,7 @@ impl Phases<'_> {
         let not_executed = Outcome { wire: name.text.clone(), name, guard: None, ..plain_gate.clone() };
         let rejection = Outcome { effect: REJECTION, ..not_executed.clone() };
         let old_outcomes = match receivers.old {
-            Some(old) => &system.commands[old].outcomes[self.gate_count(system, CommandId(old))..],
+            Some(old) => &system.commands[old].outcomes[old_gates.count()..],
             None => std::slice::from_ref(&not_executed),
         };
 
@@ -145,9 +142,6 @@ impl Phases<'_> {
     }
 }
 
-/// A rejection with the only error of the system. No rule reads errors.
-const REJECTION: Effect = Effect::Reject { error: ErrorId(0), payload: Vec::new() };
-
 fn only_if(condition: Expr, outcome: &Outcome) -> Outcome {
     guarded(outcome, Expr::All([condition].into_iter().chain(outcome.guard.clone()).collect()))
 }
@@ -166,83 +160,4 @@ fn may_block_step(union: &Union<'_>, index: usize) -> bool {
 fn loses_receiver(union: &Union<'_>, event: EventId) -> bool {
     let mut receivers = union.old.commands.iter().filter(|old| old.comes_from(event));
     receivers.any(|old| !union.new.commands.iter().any(|new| new.name.text == old.name.text && new.from.is_some()))
-}
-
-/// Returns the union with the events of the new version, and its receivers. The result is `None` if:
-///
-/// - no command has `from` or `reads`,
-/// - an entity is removed, and the new version has outside items,
-/// - an old message does not fit the new events,
-/// - an outcome may emit one message several times, or
-/// - an old receiver of the outbox has no successor.
-fn with_shared_messages(union: &Union<'_>) -> Option<(System, Vec<Receivers>)> {
-    let has_senders = union.system.command_with_sender().is_some();
-    // The entities from the boundary on count as outside. The union appends a removed entity, which would then count as
-    // outside too, and its messages would come in any order.
-    let has_misplaced_entity = union.new.boundary.is_some() && union.removes_entity();
-    if !has_senders || has_misplaced_entity {
-        return None;
-    }
-
-    let system = union_with_new_events(union)?;
-    let mut outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
-    if !outcomes.all(|outcome| has_single_messages(union, outcome)) {
-        return None;
-    }
-
-    let receivers = receivers(union, &system)?;
-    Some((system, receivers))
-}
-
-/// Returns the union with the events of the new version and a single error. `None` if an old command does not fit those
-/// events.
-fn union_with_new_events(union: &Union<'_>) -> Option<System> {
-    let new = union.new;
-    let error = Payload {
-        name: new.name.clone(),
-        docs: String::new(),
-        fields: Vec::new(),
-        is_internal: false,
-        is_unordered: false,
-    };
-    let mut system =
-        System { events: new.events.clone(), errors: vec![error], boundary: new.boundary, ..union.system.clone() };
-    for (index, command) in system.commands.iter_mut().enumerate() {
-        if union.is_old(index) {
-            *command = with_new_events(union, index).ok()?;
-        }
-        for outcome in command.outcomes.iter_mut().filter(|outcome| outcome.is_rejection()) {
-            outcome.effect = REJECTION;
-        }
-    }
-    Some(system)
-}
-
-/// Pairs the receivers of the outbox by their names; `None` if an old one has no [successor](is_successor).
-fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
-    let of_outbox = (0..system.commands.len()).filter(|index| receives_from_outbox(system, &system.commands[*index]));
-    let (old, new): (Vec<_>, Vec<_>) = of_outbox.partition(|index| union.is_old(*index));
-
-    let mut pairs: Vec<_> = new.into_iter().map(|new| Receivers { new, old: None }).collect();
-    for old in old {
-        pairs.iter_mut().find(|pair| is_successor(union, system, old, pair.new))?.old = Some(old);
-    }
-    Some(pairs)
-}
-
-/// Returns true if a command comes from an event of the service, and not from one of an outside system.
-fn receives_from_outbox(system: &System, command: &Command) -> bool {
-    let service_events = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
-    command.from.as_ref().and_then(|from| from.event).is_some_and(|event| event.0 < service_events)
-}
-
-/// Returns true if a new receiver has the name of an old one, addresses the same row, and is sent in the same way.
-/// `Union::sending` has its timing, its inputs, and its place in the order of the receivers of its event.
-fn is_successor(union: &Union<'_>, system: &System, old: usize, new: usize) -> bool {
-    let before = &system.commands[old];
-    let after = &system.commands[new];
-    after.name.text == before.name.text
-        && after.entity == before.entity
-        && after.key_input == before.key_input
-        && union.sending(new) == union.sending(old)
 }

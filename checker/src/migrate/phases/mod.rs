@@ -25,12 +25,13 @@
 //! | `advance` | the row of the phase, and the command that advances it |
 //! | `gates` | extra first outcomes, which stop a command while its code does not run |
 //! | `rules` | the new rules, restricted to the time from the step on |
-//! | `messages` | a variant of the system that delivers messages |
+//! | `messages`, `shared_messages` | a variant of the system that delivers messages |
 
 mod advance;
 mod gates;
 mod messages;
 mod rules;
+mod shared_messages;
 
 pub(super) use advance::{MIGRATION, OLD, PHASE_KEY, WRITTEN, add_move, phase_entity};
 pub(super) use messages::RunSystem;
@@ -88,10 +89,11 @@ impl<'a> Phases<'a> {
     pub(super) fn punctual(union: &'a Union<'a>, choice: BoundChoice) -> Self {
         let phases = Self::new(union, Purpose::Safety);
         let old_runs = Expr::All(vec![phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
-        let versions = [(old_runs, CodeVersion::Old), (phases.has_started(), CodeVersion::New)];
-        let each =
-            versions.map(|(runs, version)| Expr::Implies(runs.into(), time::punctual(union, choice, version).into()));
-        Self { no_late_timer: Some(Expr::All(each.into())), ..phases }
+        let punctual_while =
+            |runs: Expr, version| Expr::Implies(runs.into(), time::punctual(union, choice, version).into());
+        let of_old_timers = punctual_while(old_runs, CodeVersion::Old);
+        let of_new_timers = punctual_while(phases.step_has_succeeded(), CodeVersion::New);
+        Self { no_late_timer: Some(Expr::All(vec![of_old_timers, of_new_timers])), ..phases }
     }
 
     fn phase_row(&self) -> Lookup {
@@ -139,12 +141,7 @@ impl<'a> Phases<'a> {
     }
 
     /// The condition that the step has been committed, or is about to be: in `Converted`, with legal rows.
-    pub(super) fn has_started(&self) -> Expr {
-        // A claim about all converted worlds is stronger, and simpler for the solver. It is too strong only with
-        // `--unproved`, by which the user accepts that the step fails on some of them.
-        if self.purpose == Purpose::Induction && !self.union.options.unproved {
-            return self.is_in([CONVERTED, BOTH, NEW]);
-        }
+    fn step_has_succeeded(&self) -> Expr {
         let commits = Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()]);
         self.without_late_timers(Expr::Any(vec![self.is_in([BOTH, NEW]), commits]))
     }
@@ -189,7 +186,7 @@ impl<'a> Phases<'a> {
         system.commands.extend(entering_commands);
 
         // The given rules keep their positions, by which an induction reports on them.
-        let copies = self.copies_for_old_commands(&system, &rules);
+        let copies = self.copies_for_old_commands(&rules, self.gates_of_old_code(judged));
         system.rules = rules;
         system.rules.extend(copies);
 
@@ -233,8 +230,9 @@ impl<'a> Phases<'a> {
             for also in &mut outcome.also {
                 self.add_column_defaults(also.entity(), &also.effect, &mut also.sets);
             }
-            if self.union.has_backfill() && outcome.changes(command.entity).any(|it| !matches!(it.effect, Effect::Keep))
-            {
+
+            let writes = outcome.changes(command.entity).any(|it| !matches!(it.effect, Effect::Keep));
+            if self.union.has_backfill() && writes {
                 // A write in `Both` leads to `Written`, where the triggers convert it. One in `Old` stays there.
                 let condition = Expr::In(Root::Bound(0), [BOTH].into());
                 let phase_in_both = Target::Each { entity: phase_entity(self.union), condition };
@@ -245,8 +243,11 @@ impl<'a> Phases<'a> {
 
     /// Gives a row that old code creates the defaults of the new columns, as the schema does.
     fn add_column_defaults(&self, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
-        let creates = effect.creates();
-        for conversion in self.union.conversions.iter().filter(|it| creates && it.new == entity && !it.is_backfilled) {
+        if !effect.creates() {
+            return;
+        }
+
+        for conversion in self.union.conversions.iter().filter(|it| it.new == entity && !it.is_backfilled) {
             for default in &conversion.defaults {
                 let value = constant_default(self.union, conversion, default);
                 sets.push(Assignment { field: default.field, value, at: SpanId::default() });
@@ -278,6 +279,5 @@ fn guarded(outcome: &Outcome, guard: Expr) -> Outcome {
 }
 
 fn change(target: Target, effect: Effect) -> RelatedChange {
-    let (sets, clears, emits, at) = Default::default();
-    RelatedChange { target, effect, sets, clears, emits, at }
+    RelatedChange { target, effect, sets: Vec::new(), clears: Vec::new(), emits: Vec::new(), at: SpanId::default() }
 }

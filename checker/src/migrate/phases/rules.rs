@@ -14,50 +14,64 @@
 //! leads to `New`. The loop exists only with a *backfill*, which converts rows while the old code runs: an old command
 //! writes (`Written`), triggers convert its rows (`Converted`), and that commits.
 //!
-//! | rules | apply | condition |
-//! |---|---|---|
-//! | about worlds | in `Converted`, `Both` and `New` | `has_started` |
-//! | about runs | in `Both` and `New` | `new_code_runs` |
-//! | over steps | to a command that ends in `Both`, `New` or `Written` | `new_code_runs`, or in `Written` |
+//! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). With an illegal row the
+//! step fails, and nobody ever sees that world.
 //!
-//! So `always P` becomes `always (has_started implies P)`.
-//!
-//! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). Nobody ever sees a
-//! world in `Converted` with an illegal row, so `has_started` is false there. The exception is an induction without
-//! `--unproved`, which proves `P` for all worlds in `Converted`, because that stronger claim is simpler for the solver.
+//! Each rule of the new version is restricted to the time after the step. For example, `always P` becomes
+//! `always (is_judged_world implies P)`.
 
-use super::advance::{BOTH, CONVERTED, SWITCHED_OUTCOME, WRITTEN, advance_command};
-use super::{FALSE, Phases};
+use super::advance::{BOTH, CONVERTED, NEW, SWITCHED_OUTCOME, WRITTEN, advance_command};
+use super::gates::Gates;
+use super::{FALSE, Phases, Purpose};
 use crate::migrate::backfill;
-use crate::migrate::legal::{condition_of_rule, legal_row};
+use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
-use selvedge_spec::ir::{
-    CommandId, Expr, Fairness, Name, OutcomeId, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody, System,
-};
+use selvedge_spec::internal::not;
+use selvedge_spec::ir::{CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody};
 
 impl Phases<'_> {
     /// A rule of the new version, restricted to the time from the step on.
     pub(in crate::migrate) fn rule(&self, rule: &Rule) -> Rule {
-        let (kind, body) = match &rule.body {
-            RuleBody::Step(step) => (RuleKind::Always, RuleBody::Step(self.step_rule(step, rule.kind))),
-            RuleBody::Run(run) => (rule.kind, RuleBody::Run(self.run_rule(run))),
-            _ => {
-                // A rule that is no invariant becomes false, so that it cannot be established by mistake.
-                let claim = condition_of_rule(rule).unwrap_or(FALSE);
-                return always(rule.name.as_str(), self.has_started(), claim);
-            }
-        };
-        Rule { kind, body, within: Vec::new(), ..rule.clone() }
+        let name = rule.name.as_str();
+        let restricted = |kind, body| Rule { kind, body, within: Vec::new(), ..rule.clone() };
+
+        match (&rule.body, rule.kind) {
+            (RuleBody::World(condition), RuleKind::Always) => self.invariant(name, condition.clone()),
+            (RuleBody::World(condition), RuleKind::Never) => self.invariant(name, not(condition.clone())),
+            (RuleBody::Step(step), kind) => restricted(RuleKind::Always, RuleBody::Step(self.step_rule(step, kind))),
+            (RuleBody::Run(run), kind) => restricted(kind, RuleBody::Run(self.run_rule(run))),
+            // These rules ask only that some run exists. A migration takes no run away, so they are established
+            // without a phased system. If one gets here all the same, it fails, which is the safe answer.
+            (RuleBody::World(_), RuleKind::Reach | RuleKind::Hazard | RuleKind::Eventually)
+            | (RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState, _) => self.invariant(name, FALSE),
+        }
     }
 
-    fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
+    fn invariant(&self, name: &str, claim: Expr) -> Rule {
+        always(name, self.is_judged_world(), claim)
+    }
+
+    /// The condition that the invariants of the new version apply. It holds at least where the step has succeeded.
+    pub(in crate::migrate) fn is_judged_world(&self) -> Expr {
+        // An induction also judges the worlds in which the step fails. That proves more, and is simpler for the solver.
+        // It is too much only with `--unproved`, by which the user accepts such worlds.
+        let includes_failed_steps = self.purpose == Purpose::Induction && !self.union.options.unproved;
+        if includes_failed_steps { self.is_in([CONVERTED, BOTH, NEW]) } else { self.step_has_succeeded() }
+    }
+
+    /// The condition, on the world after a command, that the rules over steps apply to that command.
+    fn is_judged_step(&self) -> Expr {
         // With a backfill, an old command that writes ends in the phase `Written`.
-        let is_judged = if self.union.has_backfill() {
+        if self.union.has_backfill() {
             Expr::Any(vec![self.new_code_runs(), self.is_in([WRITTEN])])
         } else {
             self.new_code_runs()
-        };
-        let mut premise = vec![is_judged];
+        }
+    }
+
+    /// The body of an `always` rule that says the same as a rule over steps of this kind.
+    fn step_rule(&self, step: &StepBody, kind: RuleKind) -> StepBody {
+        let mut premise = vec![self.is_judged_step()];
         // The new code can have based a command only on a row that it can read.
         if step.reads_basis() {
             premise.push(legal_row(self.union.new, step.entity, &Root::Basis));
@@ -66,15 +80,20 @@ impl Phases<'_> {
         let claim =
             if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
         let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
-        StepBody { condition, outcome: step.outcome.map(|it| self.after_gates(it)), ..step.clone() }
+        let outcome = step.outcome.map(|declared| self.gates_of_new_code().shift(declared));
+        StepBody { condition, outcome, ..step.clone() }
     }
 
     fn run_rule(&self, run: &RunBody) -> RunBody {
         let mut restricted = self.while_new_code_runs(run);
+        let gates = self.gates_of_new_code();
         for fair in &mut restricted.fair {
-            fair.outcome = fair.outcome.map(|it| self.after_gates(it));
-            fair.alternatives.iter_mut().for_each(|(_, outcome)| *outcome = outcome.map(|it| self.after_gates(it)));
+            fair.outcome = fair.outcome.map(|declared| gates.shift(declared));
+            for (_, outcome) in &mut fair.alternatives {
+                *outcome = outcome.map(|declared| gates.shift(declared));
+            }
         }
+
         restricted.fair.extend(self.fairness_of_migration());
         restricted
     }
@@ -87,8 +106,9 @@ impl Phases<'_> {
         for condition in restricted.premise.iter_mut().chain(nested).chain([&mut restricted.goal]) {
             *condition = Expr::All(vec![self.new_code_runs(), condition.clone()]);
         }
-        let has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        restricted.goal = Expr::Any(vec![restricted.goal, has_failed]);
+
+        let step_has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
+        restricted.goal = Expr::Any(vec![restricted.goal, step_has_failed]);
         restricted
     }
 
@@ -114,16 +134,15 @@ impl Phases<'_> {
     ///
     /// A rule about `Pay` gets one copy for each declared outcome of the old `Pay`, and a rule about its outcome `paid`
     /// gets one for the old `paid`. The copies keep the name of the rule. The gates are no steps, and get none.
-    pub(super) fn copies_for_old_commands(&self, system: &System, rules: &[Rule]) -> Vec<Rule> {
+    pub(super) fn copies_for_old_commands(&self, rules: &[Rule], old_gates: Gates) -> Vec<Rule> {
         let mut copies = Vec::new();
         for rule in rules {
+            let RuleBody::Step(step) = &rule.body else { continue };
             let Some(Namesake { command, outcomes }) = self.namesake(rule) else { continue };
-            let RuleBody::Step(step) = &rule.body else { unreachable!("only rules over steps have namesakes") };
-            // `after_gates` is for new commands. The gates of an old one depend on the rules, so they are counted.
-            let gates = self.gate_count(system, command);
-            for outcome in outcomes {
+
+            for declared in outcomes {
                 let step =
-                    StepBody { command: Some(command), outcome: Some(OutcomeId(gates + outcome.0)), ..step.clone() };
+                    StepBody { command: Some(command), outcome: Some(old_gates.shift(declared)), ..step.clone() };
                 copies.push(Rule { body: RuleBody::Step(step), ..rule.clone() });
             }
         }
@@ -144,7 +163,7 @@ impl Phases<'_> {
 
     /// The rule that the triggers of a backfill find nothing to convert, except after an old command.
     pub(in crate::migrate) fn settled(&self, name: &str) -> Option<Rule> {
-        Some(always(name, self.has_started(), backfill::settled(self.union)?))
+        Some(self.invariant(name, backfill::settled(self.union)?))
     }
 }
 

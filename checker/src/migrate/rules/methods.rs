@@ -18,40 +18,21 @@
 //!
 //! An induction over the mixed system can prove `timers_advance` along with its goals. A [`TimersProof`] says so, and
 //! spares the later methods that rule.
-//!
-//! A proof adds its invariants to `premises`: the conditions for which the migration tests the stored rows.
 
 use super::timers::TimersProof;
 use super::{RuleClaims, cone_of};
-use crate::diff::command_likenesses;
 use crate::migrate::backfill;
 use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::{ClaimEvidence, Conclusion};
-use crate::migrate::induction::PhasedInduction;
 use crate::migrate::namesakes::namesake;
-use crate::migrate::phases::{Phases, Purpose};
 use crate::migrate::senders::sender_in;
 use crate::migrate::union::Union;
-use crate::migrate::untouched::Tolerated;
 use crate::migrate::with_messages::MessageJudge;
-use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::Inference;
 use selvedge_spec::ir::Rule;
-use std::cell::LazyCell;
-use std::ops::RangeInclusive;
 
-/// The words by which the engine's reason for a failed induction names a construct that it cannot encode.
-/// [`Induction::Failed`] has that fact only as text.
-const UNSUPPORTED_CONSTRUCT: &str = "does not cover";
-
-/// The numbers that make no hint. This is a heuristic: the usual samples begin with 1 and 2 anyway.
-const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
-
-/// The maximum number of hints. An input gets only a few values, so more hints would displace the usual samples.
-const MAX_HINTS: usize = 2;
-
-impl<'a> RuleClaims<'a> {
+impl RuleClaims<'_> {
     /// Applies all methods. Where a comment in this function or its stages says "must", correct verdicts depend on the
     /// order. Elsewhere the order decides only the time, how much is proved, and which path or reason is printed.
     pub(super) fn decide(&mut self, engine: &mut MigrationEngine<'_>) {
@@ -167,74 +148,6 @@ impl<'a> RuleClaims<'a> {
             };
         }
     }
-
-    /// Establishes the claims that the migration cannot affect. If the commands on which a rule depends differ, two
-    /// kinds of difference are tolerated:
-    ///
-    /// - `Deadlines`: a timer is due after two days instead of one, and nothing else reads the clock.
-    /// - `LikeCommands`: a command is proved to add no step, as when it only gets a further guard that rejects.
-    fn keep_unaffected(&mut self, union: &Union<'_>) {
-        // `command_likenesses` matches columns and states by their names, so a rename makes its proofs useless.
-        let keeps_names = union.keeps_wire_names();
-        let likenesses = LazyCell::new(|| command_likenesses(union.old, union.new, &self.options.check));
-
-        for claim in self.all.iter_mut().filter(|claim| claim.is_open()) {
-            let evidence = match claim.subject {
-                ClaimSubject::Rule(rule) => {
-                    let despite = |tolerated| ClaimEvidence::of_untouched_rule(union, rule, tolerated);
-                    match despite(Tolerated::Nothing).or_else(|| despite(Tolerated::Deadlines)) {
-                        None if keeps_names => despite(Tolerated::LikeCommands(&likenesses)),
-                        evidence => evidence,
-                    }
-                }
-                ClaimSubject::Resettable => ClaimEvidence::of_untouched_resets(union),
-                ClaimSubject::LegalRows | ClaimSubject::Settled => None,
-            };
-            claim.finding = evidence.map(Conclusion::Established);
-        }
-    }
-
-    /// Tries induction over the phased system for some claims. A command with `from` or `reads` can come with any
-    /// inputs there, which only adds runs. So a proof also counts for a claim that depends on such a command.
-    ///
-    /// Returns *hints*: numbers from the counterexamples to induction, for the searches in small bounds to try as
-    /// inputs.
-    fn prove_in_phases(&mut self, engine: &MigrationEngine<'_>, is_selected: fn(&RuleClaim<'a>) -> bool) -> Vec<i64> {
-        let open: Vec<_> = self.all.iter_mut().filter(|claim| claim.wants_proof() && is_selected(claim)).collect();
-        if open.is_empty() {
-            return Vec::new();
-        }
-        engine.announce("induction", open.iter().map(|claim| claim.name()));
-
-        let phases = Phases::new(engine.union, Purpose::Induction);
-        // The results come in the order of the goals, so a claim without a goal must leave the list too.
-        let with_goals = open.into_iter().filter_map(|claim| claim.phased(&phases).map(|goal| (claim, goal)));
-        let (claims, goals): (Vec<_>, Vec<_>) = with_goals.unzip();
-        let names: Vec<_> = claims.iter().map(|claim| claim.name()).collect();
-        let proofs = PhasedInduction { engine, phases: &phases, goals: &goals, sources_of_goals: &names }.prove();
-        if let Ok(proofs) = &proofs {
-            self.premises.add_proof(engine.union, proofs);
-        }
-
-        let mut hints = Vec::new();
-        for (index, claim) in claims.into_iter().enumerate() {
-            match proofs.as_ref().map(|proofs| &proofs.rules[index]) {
-                Ok(proved @ Induction::Proved) => {
-                    claim.is_inductive = true;
-                    claim.finding = ClaimEvidence::of_induction(proved).map(Conclusion::Established);
-                }
-                Ok(Induction::Failed { numbers, reason }) => {
-                    claim.failures.proof = Some(advice_after_induction(reason));
-                    hints.extend(numbers.iter().filter(|number| !ORDINARY_NUMBERS.contains(*number)));
-                }
-                Err(reason) => claim.failures.proof = Some(reason.clone()),
-            }
-        }
-        // Only two hints stay, so removing adjacent repeats is enough to make them differ.
-        hints.dedup();
-        hints.truncate(MAX_HINTS);
-        hints
-    }
 }
 
 /// The reason why no method can judge a rule over steps as it is meant, if there is one.
@@ -244,13 +157,4 @@ fn obstacle_to_judging(union: &Union<'_>, rule: &Rule) -> Option<String> {
     }
     // A rule about one command also judges the old command of that name. This fails if it cannot be evaluated there.
     namesake(union, rule).err()
-}
-
-/// Tells the user what to do about an induction that has failed for this reason.
-fn advice_after_induction(reason: &str) -> String {
-    if reason.contains(UNSUPPORTED_CONSTRUCT) {
-        format!("{reason}; see `--bound`")
-    } else {
-        "induction does not prove it; a rule about the old rows may help".to_owned()
-    }
 }

@@ -59,7 +59,7 @@ impl RuleClaims<'_> {
             return;
         }
         let make_rules =
-            |phases: &Phases<'_>| selected.iter().filter_map(|index| self.all[*index].phased(phases)).collect();
+            |phases: &Phases<'_>| selected.iter().filter_map(|index| self.all[*index].as_phased_rule(phases)).collect();
         let Some(report) = report_of_runs(engine, &make_rules, effort) else { return };
 
         for index in selected {

@@ -16,20 +16,17 @@
 //! A counterexample refutes a claim. A claim *passes* a complete search in which it holds. All but the further searches
 //! record that as its `passed_search`, whose bound is its `searched_bound`.
 
+use super::RuleClaims;
+use super::search_reports::SearchReports;
 use super::search_result::SearchResult;
-use super::{RuleClaims, cone_of};
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::engine::{MigrationEngine, SearchExtent};
-use crate::migrate::influence::Cone;
-use crate::migrate::phases::{Phases, Purpose};
+use crate::migrate::phases::Purpose;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::union::Union;
 use selvedge_engine::checklist::EntryId;
-use selvedge_engine::report::Report;
 use selvedge_spec::ir::{Rule, RuleBody};
-
-const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 
 /// The maximum number of worlds in the first search, which only looks for short paths.
 const FIRST_WORLDS: usize = 2_000;
@@ -138,14 +135,13 @@ impl RuleClaims<'_> {
                 continue;
             }
 
-            let reports = SearchReports::new(engine, extent, purpose, &claims);
-            let is_complete = reports.any_delay.as_ref().is_ok_and(|report| report.incomplete.is_none());
+            let reports = SearchReports::run(engine, extent, purpose, &claims);
             for (index, claim) in indices.into_iter().zip(claims) {
                 let result = match reports.deciding(claim) {
                     Ok(report) => SearchResult::of(claim, report, engine.union, extent.bound),
                     Err(reason) => SearchResult::Undecided(reason),
                 };
-                searched.push(SearchedClaim { claim: index, result, is_complete });
+                searched.push(SearchedClaim { claim: index, result, is_complete: reports.is_complete() });
             }
         }
         searched
@@ -181,70 +177,4 @@ fn suits_small_bound(claim: &RuleClaim<'_>) -> bool {
 /// Returns true if a declared bound applies to a claim, but is not the one that establishes it.
 fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
     claim.bound != Some(index) && matches!(claim.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
-}
-
-/// The reports on one bound, or the reasons why there are none.
-///
-/// A search lets each timer be as late as it likes. If the bound gives a timer a `delay`, a violation may then be no
-/// real one. It counts only if a second search, without late timers, finds one too.
-struct SearchReports {
-    any_delay: Result<Report, String>,
-    has_delays: bool,
-    /// The second search. It runs only for claims of safety, and only if one of them needs it.
-    punctual: Option<Result<Report, String>>,
-}
-
-impl SearchReports {
-    /// Runs the searches for claims with the same purpose.
-    fn new(
-        engine: &MigrationEngine<'_>,
-        extent: SearchExtent<'_>,
-        purpose: Purpose,
-        claims: &[&RuleClaim<'_>],
-    ) -> Self {
-        let union = engine.union;
-        engine.announce(&extent.bound.describe(union.new), claims.iter().map(|claim| claim.name()));
-        let cone = cone_of(union, claims);
-        let search = |phases: Phases<'_>| search_unless_stopped(engine, &phases, claims, &cone, extent);
-
-        let has_delays = !union.delays(extent.bound).is_empty();
-        let mut reports = Self { any_delay: search(Phases::new(union, purpose)), has_delays, punctual: None };
-        if purpose == Purpose::Safety && claims.iter().any(|claim| reports.may_rest_on_late_timer(claim)) {
-            reports.punctual = Some(search(Phases::punctual(union, extent.bound)));
-        }
-        reports
-    }
-
-    fn may_rest_on_late_timer(&self, claim: &RuleClaim<'_>) -> bool {
-        self.has_delays && self.any_delay.as_ref().is_ok_and(|report| claim.violation(report).is_some())
-    }
-
-    /// The report that counts for a claim, or the reason why none does.
-    fn deciding(&self, claim: &RuleClaim<'_>) -> Result<&Report, String> {
-        if !self.may_rest_on_late_timer(claim) {
-            return self.any_delay.as_ref().map_err(String::clone);
-        }
-
-        match &self.punctual {
-            Some(Ok(report)) if claim.violation(report).is_some() => Ok(report),
-            Some(Ok(Report { incomplete: Some(reason), .. })) => {
-                Err(format!("the search without late timers is incomplete: {reason}"))
-            }
-            Some(Ok(_)) | None => Err(NEEDS_DELAY.to_owned()),
-            Some(Err(reason)) => Err(reason.clone()),
-        }
-    }
-}
-
-fn search_unless_stopped(
-    engine: &MigrationEngine<'_>,
-    phases: &Phases<'_>,
-    claims: &[&RuleClaim<'_>],
-    cone: &Cone<'_>,
-    extent: SearchExtent<'_>,
-) -> Result<Report, String> {
-    if let Some(stop) = engine.stop() {
-        return Err(stop.reason().to_owned());
-    }
-    engine.search(phases, claims.iter().filter_map(|claim| claim.phased(phases)).collect(), cone, extent)
 }

@@ -17,17 +17,21 @@
 //! Its `sources` give for each new field the old field whose data it keeps, if any. Its `states` give for each old
 //! state the new one, which applies unless a split does.
 
-use super::legal::{all_rows, field_path};
+mod stored_value;
+mod sum_fields;
+
+use super::legal::field_path;
 use super::phases::add_move;
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
-use selvedge_spec::internal::{compare, not};
+use selvedge_spec::internal::not;
 use selvedge_spec::ir::{
-    Assignment, Comparison, Effect, Entity, EntityId, Expr, Field, FieldId, Literal, RelatedChange, Root, SpanId,
-    StateId, System, Target, Type, ValueExpr,
+    Assignment, Effect, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr,
 };
 use selvedge_sql_schema::{DefaultValue, FieldDefault, RowConversion};
+use stored_value::StoredValue;
+use sum_fields::SumFields;
 
 /// The maximum number of cases into which the step may divide the rows of one state.
 const MAX_CASES: usize = 256;
@@ -50,14 +54,13 @@ impl ConversionCase {
 }
 
 /// The step under construction.
-pub(super) struct StepBuilder<'a> {
+struct StepBuilder<'a> {
     union: &'a Union<'a>,
     /// The phased system, to which the builder adds the moves and the extra fields that the changes need.
     phased: &'a mut System,
     rows: ConvertedRows,
     pass: ConversionPass,
-    /// The equations that `name_sums` has collected.
-    equations: Vec<Expr>,
+    sum_fields: SumFields,
 }
 
 /// The rows that one outcome converts.
@@ -79,16 +82,6 @@ impl ConvertedRows {
     }
 }
 
-/// The effect of the conversion on the value that a field already has.
-enum StoredValue {
-    /// It stays, because no default applies, or because the field is never absent.
-    AlwaysKept,
-    /// It stays if there is one. The defaults apply where the field is absent.
-    KeptIfPresent,
-    /// The field has no value yet, or is recomputed. It gets a default, or else is absent.
-    Overwritten,
-}
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ConversionPass {
     /// The step itself, which converts all entities.
@@ -101,9 +94,7 @@ pub(super) enum ConversionPass {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum SumEncoding {
     Inline,
-    /// Induction cannot express a sum inside `also each`. So the step reads an extra field, which nothing else reads or
-    /// writes, and assumes that it equals the sum. The induction allows any values in the extra fields, including the
-    /// right ones, so the assumption excludes no real world.
+    /// Through one of the [`SumFields`], for an induction.
     ExtraField,
 }
 
@@ -115,33 +106,40 @@ pub(super) struct ConversionStep {
     pub(super) equations: Expr,
 }
 
-impl<'a> StepBuilder<'a> {
-    pub(super) fn of_all_rows(
-        union: &'a Union<'a>,
-        phased: &'a mut System,
-        pass: ConversionPass,
-        sums: SumEncoding,
-    ) -> Self {
-        Self { union, phased, rows: ConvertedRows::All(sums), pass, equations: Vec::new() }
-    }
+/// The conversion of all rows in one outcome. It adds the moves and the fields that it needs to `phased`.
+pub(super) fn convert_all_rows(
+    union: &Union<'_>,
+    phased: &mut System,
+    pass: ConversionPass,
+    sums: SumEncoding,
+) -> Result<ConversionStep, String> {
+    let mut builder =
+        StepBuilder { union, phased, rows: ConvertedRows::All(sums), pass, sum_fields: SumFields::default() };
 
-    /// The conversion of the row that a command addresses.
-    pub(super) fn of_addressed_row(union: &'a Union<'a>, phased: &'a mut System) -> Self {
-        Self { union, phased, rows: ConvertedRows::Addressed, pass: ConversionPass::Repeated, equations: Vec::new() }
-    }
-
-    pub(super) fn into_step(mut self) -> Result<ConversionStep, String> {
-        let mut changes = Vec::new();
-        for conversion in self.union.conversions {
-            if conversion.is_backfilled || self.pass == ConversionPass::First {
-                changes.extend(self.changes_of(conversion)?);
-            }
+    let mut changes = Vec::new();
+    for conversion in union.conversions {
+        if conversion.is_backfilled || pass == ConversionPass::First {
+            changes.extend(builder.changes_of(conversion)?);
         }
-        Ok(ConversionStep { changes, equations: Expr::All(self.equations) })
     }
+    Ok(ConversionStep { changes, equations: builder.sum_fields.into_equations() })
+}
 
+/// The conversion of the row that a command of a backfill addresses. It adds the moves that it needs to `phased`.
+pub(super) fn convert_addressed_row(
+    union: &Union<'_>,
+    phased: &mut System,
+    conversion: &RowConversion,
+) -> Result<Vec<RelatedChange>, String> {
+    let rows = ConvertedRows::Addressed;
+    let mut builder =
+        StepBuilder { union, phased, rows, pass: ConversionPass::Repeated, sum_fields: SumFields::default() };
+    builder.changes_of(conversion)
+}
+
+impl StepBuilder<'_> {
     /// Returns the changes of one entity, whose conditions exclude each other.
-    pub(super) fn changes_of(&mut self, conversion: &RowConversion) -> Result<Vec<RelatedChange>, String> {
+    fn changes_of(&mut self, conversion: &RowConversion) -> Result<Vec<RelatedChange>, String> {
         let mut changes = Vec::new();
         for old_state in self.union.old.entity(conversion.old).state_ids() {
             let from = self.union.ids.state_in_union(conversion.old, old_state);
@@ -176,6 +174,7 @@ impl<'a> StepBuilder<'a> {
             }
             cases = cases.iter().flat_map(|case| of_field.iter().map(move |more| case.and(more))).collect();
         }
+
         let effect = if from == to {
             Effect::Update
         } else {
@@ -199,9 +198,10 @@ impl<'a> StepBuilder<'a> {
         let set = |value| vec![Assignment { field, value, at: SpanId::default() }];
         let applies = |it: &&FieldDefault| it.field == field && it.state.is_none_or(|only| only == state);
         let defaults: Vec<_> = conversion.defaults.iter().filter(applies).collect();
+
         let mut cases = Vec::new();
         let mut no_earlier_case = Vec::new();
-        match self.stored_value(conversion, field, &defaults) {
+        match StoredValue::of(self.union.old, conversion, field, &defaults, self.pass) {
             StoredValue::AlwaysKept => return vec![ConversionCase { conditions: Vec::new(), sets: Vec::new() }],
             StoredValue::KeptIfPresent => {
                 let is_present = |truth| Expr::Is(field_path(&self.rows.root(), field), truth);
@@ -232,39 +232,6 @@ impl<'a> StepBuilder<'a> {
         cases
     }
 
-    /// Decides the fate of a field's value in the rows of one state. `defaults` are those that can apply in that state.
-    ///
-    /// | field | without such defaults | with such defaults |
-    /// |---|---|---|
-    /// | kept from the old version, and required there | `AlwaysKept` | `AlwaysKept` |
-    /// | kept from the old version, and optional there | `AlwaysKept` | `KeptIfPresent` |
-    /// | new, and [perhaps filled already](Self::may_be_backfilled) | `AlwaysKept` | `KeptIfPresent` |
-    /// | any other new field | `Overwritten` | `Overwritten` |
-    fn stored_value(&self, conversion: &RowConversion, field: FieldId, defaults: &[&FieldDefault]) -> StoredValue {
-        let filled_where_absent =
-            if defaults.is_empty() { StoredValue::AlwaysKept } else { StoredValue::KeptIfPresent };
-        let old_field = conversion.sources[field.0].map(|id| self.union.old.entity(conversion.old).field(id));
-        match old_field {
-            Some(old_field) if old_field.optional => filled_where_absent,
-            Some(_) => StoredValue::AlwaysKept,
-            None if self.may_be_backfilled(conversion, field) => filled_where_absent,
-            None => StoredValue::Overwritten,
-        }
-    }
-
-    /// Returns true if a new field may already have a value that the conversion must keep. That needs a backfill, and a
-    /// field that is not recomputed each time.
-    fn may_be_backfilled(&self, conversion: &RowConversion, field: FieldId) -> bool {
-        if !conversion.is_backfilled || conversion.recomputed.contains(&field) {
-            return false;
-        }
-
-        // The defaults of all states count, because the row may have been in another state when it was filled.
-        let backfill_may_have_filled = conversion.defaults.iter().any(|default| default.field == field);
-        let new_code_may_have_written = self.pass == ConversionPass::Repeated;
-        backfill_may_have_filled || new_code_may_have_written
-    }
-
     /// Rewrites an expression of a split or a default, which has the ids of the old version, for the converted row.
     /// That can add extra fields to the system.
     fn translate(&mut self, conversion: &RowConversion, expr: &Expr) -> Expr {
@@ -273,48 +240,12 @@ impl<'a> StepBuilder<'a> {
             ConvertedRows::All(sums) => {
                 let mut renumbered = Renumber::of_conversion(self.union, conversion).expr(expr);
                 if sums == SumEncoding::ExtraField {
-                    self.name_sums(conversion.new, &mut renumbered);
+                    self.sum_fields.replace_sums(self.phased, conversion.new, &mut renumbered);
                 }
                 renumbered
             }
         }
     }
-
-    /// Replaces each count and sum by a new field of the entity, and records the equation of the two.
-    fn name_sums(&mut self, entity: EntityId, expr: &mut Expr) {
-        match expr {
-            Expr::Count(_) | Expr::Sum(..) => {
-                let field = add_field_for_sum(&mut self.phased.entities[entity.0]);
-                let named = as_number(Expr::Path(field_path(&self.rows.root(), field)));
-                let sum = std::mem::replace(expr, named.clone());
-                let equation = all_rows(entity, compare(Comparison::Eq, named, sum));
-                self.equations.push(equation);
-            }
-            Expr::Compare(_, left, right) | Expr::Implies(left, right) | Expr::Arithmetic(_, left, right) => {
-                self.name_sums(entity, left);
-                self.name_sums(entity, right);
-            }
-            Expr::Not(inner) | Expr::Convert(_, inner) => self.name_sums(entity, inner),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter_mut().for_each(|part| self.name_sums(entity, part)),
-            _ => {}
-        }
-    }
-}
-
-/// Appends an optional integer field to an entity.
-fn add_field_for_sum(entity: &mut Entity) -> FieldId {
-    let id = FieldId(entity.fields.len());
-    // Any field will do as a pattern, and every entity has a key.
-    let mut field = Field { ty: Type::Int, optional: true, ..entity.key.clone() };
-    field.name.text = format!("sum {}", id.0);
-    field.wire.clone_from(&field.name.text);
-    entity.fields.push(field);
-    id
-}
-
-/// Reads an optional field as a computed number, which is never absent.
-fn as_number(field: Expr) -> Expr {
-    Expr::Convert(None, field.into())
 }
 
 /// The value of a constant default; absent for a computed one.
