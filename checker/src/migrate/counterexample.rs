@@ -85,16 +85,18 @@ fn describe_step(union: &Union<'_>, step: &StepReport) -> Option<String> {
     if step.entity != MIGRATION {
         return Some(format!("{}: {}{}", step.command, skew_text(step), step.outcome_text()));
     }
+
+    let changed_rows = || step.others.iter().filter_map(|row| describe_row(union, row)).collect::<Vec<_>>();
     match (step.from.as_str(), step.to.as_str()) {
-        ("Old" | "Written", "Converted") => {
-            let rows: Vec<_> = step.others.iter().filter_map(|row| describe_row(union, row)).collect();
+        ("Old", "Converted") => {
+            let rows = changed_rows();
+            let converter = if union.has_backfill() { "the backfill" } else { "before.sql" };
             let changed = if rows.is_empty() { "no row".to_owned() } else { rows.join(", ") };
-            match (step.from.as_str(), union.has_backfill()) {
-                ("Written", _) if rows.is_empty() => None,
-                ("Written", _) => Some(format!("a trigger changes {changed}")),
-                (_, true) => Some(format!("the backfill changes {changed}")),
-                (_, false) => Some(format!("before.sql changes {changed}")),
-            }
+            Some(format!("{converter} changes {changed}"))
+        }
+        ("Written", "Converted") => {
+            let rows = changed_rows();
+            if rows.is_empty() { None } else { Some(format!("a trigger changes {}", rows.join(", "))) }
         }
         ("Both", "New") => Some("the old code stops".to_owned()),
         _ => None,

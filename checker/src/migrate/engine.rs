@@ -89,7 +89,13 @@ impl<'a> MigrationEngine<'a> {
     /// Returns the reason to start nothing more, if there is one.
     pub(super) fn stop(&self) -> Option<Stop> {
         let is_late = self.options.limits.time.is_some_and(|limit| self.started.elapsed() >= limit);
-        self.options.watch.is_interrupted().then_some(Stop::Interrupted).or(is_late.then_some(Stop::Time))
+        if self.options.watch.is_interrupted() {
+            Some(Stop::Interrupted)
+        } else if is_late {
+            Some(Stop::Time)
+        } else {
+            None
+        }
     }
 
     pub(super) fn announce<'r>(&self, method: &str, rules: impl Iterator<Item = &'r str>) {
@@ -182,16 +188,7 @@ impl<'a> MigrationEngine<'a> {
             return Err(stop.reason().to_owned());
         }
 
-        let mut system = self.union.new.as_declared().clone();
-        // The option `bound` would switch the other methods of the check off. So the chosen bound becomes the only one.
-        if let Some(name) = &self.options.bound {
-            let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
-            system.bounds = vec![system.bounds.swap_remove(chosen)];
-            system.rules.retain(|rule| rule.is_decided_within(chosen));
-            system.rules.iter_mut().filter(|rule| !rule.within.is_empty()).for_each(|rule| rule.within = vec![0]);
-        }
-
-        let mut declaration = self.declaration(system.with_messages());
+        let mut declaration = self.declaration(self.new_version_to_check()?.with_messages());
         let observer = |state: &PlanProgress<'_>| {
             (self.observer)(&format!("check of the new version: {}", state.method), &state.open_rules());
         };
@@ -204,5 +201,20 @@ impl<'a> MigrationEngine<'a> {
             declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
         }
         plan.check_interpreted(&declaration, &self.remaining_options(None)).map_err(|error| reason(&error))
+    }
+
+    /// The new version as declared. With `--bound` it has only that bound and the rules that apply in it, because
+    /// passing the option on would switch the other methods of the check off.
+    fn new_version_to_check(&self) -> Result<System, String> {
+        let mut system = self.union.new.as_declared().clone();
+        let Some(name) = &self.options.bound else { return Ok(system) };
+
+        let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
+        system.bounds = vec![system.bounds.swap_remove(chosen)];
+        system.rules.retain(|rule| rule.is_decided_within(chosen));
+        for rule in system.rules.iter_mut().filter(|rule| !rule.within.is_empty()) {
+            rule.within = vec![0];
+        }
+        Ok(system)
     }
 }

@@ -49,19 +49,26 @@ impl From<Conclusion> for Finding {
 /// The success of a method.
 #[derive(Clone)]
 pub(super) struct ClaimEvidence {
+    /// The words for the report.
     scope: String,
-    bound: Option<BoundChoice>,
-    /// True if it only says that the claim holds if it did in the old version.
-    is_inherited: bool,
+    reach: EvidenceReach,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EvidenceReach {
+    Unbounded,
+    Within(BoundChoice),
+    /// It only says that the claim holds if it did in the old version.
+    Inherited,
 }
 
 impl ClaimEvidence {
     fn given(has_succeeded: bool, scope: &str) -> Option<Self> {
-        has_succeeded.then_some(Self { scope: scope.to_owned(), bound: None, is_inherited: false })
+        if has_succeeded { Some(Self { scope: scope.to_owned(), reach: EvidenceReach::Unbounded }) } else { None }
     }
 
     fn inherited(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
-        is_unaffected.then_some(Self { scope: as_before(tolerated), bound: None, is_inherited: true })
+        if is_unaffected { Some(Self { scope: as_before(tolerated), reach: EvidenceReach::Inherited }) } else { None }
     }
 
     /// The proofs about single rows and messages, which `selvedge-sql-schema` makes as it writes the steps, have left
@@ -86,9 +93,11 @@ impl ClaimEvidence {
         let mut verdicts = report.rules.iter().filter(|it| it.name == rule).map(|it| it.verdict);
         let holds = verdicts.next() == Some(Verdict::Holds)
             && verdicts.all(|it| matches!(it, Verdict::Holds | Verdict::Vacuous));
+        if !holds || report.incomplete.is_some() {
+            return None;
+        }
 
-        let scope = format!("holds within {}", bound.describe(new));
-        (holds && report.incomplete.is_none()).then_some(Self { scope, bound: Some(bound), is_inherited: false })
+        Some(Self { scope: format!("holds within {}", bound.describe(new)), reach: EvidenceReach::Within(bound) })
     }
 
     /// A `reach` or `hazard` rule asks only that some run exists. A run of the new version in an empty database is
@@ -119,12 +128,15 @@ impl ClaimEvidence {
     }
 
     pub(super) fn is_inherited(&self) -> bool {
-        self.is_inherited
+        self.reach == EvidenceReach::Inherited
     }
 
     /// The bound beyond which it says nothing.
     pub(super) fn bound(&self) -> Option<BoundChoice> {
-        self.bound
+        match self.reach {
+            EvidenceReach::Within(bound) => Some(bound),
+            EvidenceReach::Unbounded | EvidenceReach::Inherited => None,
+        }
     }
 }
 

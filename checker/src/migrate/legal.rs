@@ -15,6 +15,8 @@ use selvedge_spec::ir::{
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::is_constraint;
 
+const TRUE: Expr = Expr::All(Vec::new());
+
 /// The condition that all rows have their types and the facts of their states, and satisfy the rules that the schema
 /// enforces. A *fact* is what the static analysis knows about a field in a state.
 pub(super) fn legal_world(system: &System) -> Expr {
@@ -50,15 +52,24 @@ pub(super) fn computed_key(entity: EntityId, key: Expr) -> Path {
 /// the union has more states, variants and absent values.
 pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
     let entity = system.entity(id);
-    let paths = || (0..entity.fields.len()).map(|index| field_path(row, FieldId(index)));
-    let key = has_type(system, &entity.key.ty, &Path { root: row.clone(), steps: vec![Step::Slot(Slot::Key)] });
-    let types = entity.fields.iter().zip(paths()).map(|(field, path)| field_has_type(system, field, &path));
-    let states = entity.state_ids().zip(&entity.facts).filter_map(|(state, facts)| {
-        let each = entity.fields.iter().zip(&facts.as_ref()?.fields).zip(paths());
-        let facts = each.map(|((field, fact), path)| satisfies(system, field, fact, &path));
-        Some(all([Expr::In(row.clone(), [state].into())].into_iter().chain(facts)))
-    });
-    all([key].into_iter().chain(types).chain([Expr::Any(states.collect())]))
+    let key = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Key)] };
+    let mut parts = vec![has_type(system, &entity.key.ty, &key)];
+    for (index, field) in entity.fields.iter().enumerate() {
+        parts.push(field_has_type(system, field, &field_path(row, FieldId(index))));
+    }
+
+    let mut alternatives = Vec::new();
+    for (state, facts) in entity.state_ids().zip(&entity.facts) {
+        // No row can be in a state without facts.
+        let Some(facts) = facts else { continue };
+        let mut in_state = vec![Expr::In(row.clone(), [state].into())];
+        for (index, (field, fact)) in entity.fields.iter().zip(&facts.fields).enumerate() {
+            in_state.push(satisfies(system, field, fact, &field_path(row, FieldId(index))));
+        }
+        alternatives.push(all(in_state));
+    }
+    parts.push(Expr::Any(alternatives));
+    all(parts)
 }
 
 /// A flat conjunction. That of no parts is true.
@@ -86,12 +97,12 @@ fn between(path: &Path, low: i64, high: i64) -> Expr {
 }
 
 fn one_of(system: &System, ty: &Type, path: &Path, variants: impl Iterator<Item = usize>) -> Expr {
-    let Type::Named(id) = system.underlying_type(ty) else { return all([]) };
+    let Type::Named(id) = system.underlying_type(ty) else { return TRUE };
     Expr::Any(variants.map(|index| compare(path, Comparison::Eq, Literal::Variant(*id, index))).collect())
 }
 
 fn if_present(path: &Path, condition: Expr) -> Expr {
-    if condition == all([]) { condition } else { Expr::Any(vec![Expr::Is(path.clone(), false), condition]) }
+    if condition == TRUE { condition } else { Expr::Any(vec![Expr::Is(path.clone(), false), condition]) }
 }
 
 pub(super) fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
@@ -112,7 +123,7 @@ fn has_type(system: &System, ty: &Type, path: &Path) -> Expr {
 
 fn satisfies(system: &System, field: &Field, fact: &Fact, path: &Path) -> Expr {
     let value = match &fact.value {
-        Known::Any => all([]),
+        Known::Any => TRUE,
         Known::Bool(value) => compare(path, Comparison::Eq, Literal::Bool(*value)),
         Known::Int(set) => Expr::Any(set.ranges.iter().map(|(low, high)| between(path, *low, *high)).collect()),
         Known::Enum(set) => one_of(system, &field.ty, path, set.iter().copied()),

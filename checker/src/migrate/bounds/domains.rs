@@ -102,10 +102,10 @@ impl<'a> BoundBuilder<'a> {
 
     /// The declared bound of a command's own version. `None` in a small bound, and if the old version has none.
     fn own_bound(&self, command: usize) -> Option<&'a Bound> {
-        let new_bound = self.new_bound()?;
+        let new_bound = self.choice.new_bound(self.union)?;
         match self.union.locate(command).0 {
             CodeVersion::New => Some(new_bound),
-            CodeVersion::Old => self.old_bound(),
+            CodeVersion::Old => self.choice.old_bound(self.union),
         }
     }
 
@@ -120,7 +120,7 @@ impl<'a> BoundBuilder<'a> {
     /// The values that the new bound gives an input with the name of this old one, if they fit it.
     fn borrowed_values(&self, field: &Field) -> Option<&'a Domain> {
         let new = self.union.new;
-        let bound = self.new_bound()?;
+        let bound = self.choice.new_bound(self.union)?;
         let inputs = new.commands.iter().zip(&bound.inputs).flat_map(|(it, domains)| it.inputs.iter().zip(domains));
         let mut of_namesakes = inputs.filter(|(input, _)| input.name.text == field.name.text).map(|(_, values)| values);
         of_namesakes.find(|values| values.iter().all(|value| can_borrow(self.union.old, field, value.as_ref())))

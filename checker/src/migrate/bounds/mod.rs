@@ -18,19 +18,20 @@
 //! | first rows of old tables | its old counterpart | the first old bound |
 //! | first rows of added tables | that bound | the new bound that `--bound` names, or else the first |
 //!
-//! This file has the keys and the first worlds. `domains` has the values of the inputs.
+//! This file has the keys, `domains` the values of the inputs, and `start` the first worlds.
 
 mod domains;
+mod start;
+
+pub(super) use start::first_worlds;
 
 use super::influence::Cone;
-use super::phases::{OLD, PHASE_KEY, Purpose, phase_entity};
+use super::phases::{PHASE_KEY, Purpose};
 use super::renumber::Renumber;
 use super::samples::{SampleValues, literal};
 use super::union::Union;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{
-    Bound, CommandId, EntityId, FieldId, FirstRow, Literal, Name, RuleBody, SpanId, Start, System,
-};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, Literal, Name, RuleBody, SpanId, Start, System};
 
 /// The origin of a bound.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,6 +62,16 @@ impl BoundChoice {
         }
     }
 
+    /// The new bound that gives keys and values; `None` for a small bound.
+    fn new_bound<'a>(self, union: &Union<'a>) -> Option<&'a Bound> {
+        if let Self::Declared(index) = self { Some(&union.new.bounds[index]) } else { None }
+    }
+
+    /// The old bound with the name of the new one, or else the first. A small bound takes only its first worlds.
+    fn old_bound<'a>(self, union: &Union<'a>) -> Option<&'a Bound> {
+        bound_or_first(union.old, self.new_bound(union).map(|bound| bound.name.as_str()))
+    }
+
     /// Finds a command that the bound of its version leaves out.
     pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
         let Self::Declared(_) = self else { return None };
@@ -73,9 +84,6 @@ impl BoundChoice {
     }
 }
 
-/// The rows that the added tables have in one first world. It can be empty.
-type AddedRows = Vec<FirstRow>;
-
 pub(super) struct BoundBuilder<'a> {
     pub(super) union: &'a Union<'a>,
     pub(super) choice: BoundChoice,
@@ -87,157 +95,78 @@ pub(super) struct BoundBuilder<'a> {
     pub(super) numbers: &'a [i64],
 }
 
-impl<'a> BoundBuilder<'a> {
-    /// The new bound that gives keys and values; `None` for a small bound.
-    fn new_bound(&self) -> Option<&'a Bound> {
-        if let BoundChoice::Declared(index) = self.choice { Some(&self.union.new.bounds[index]) } else { None }
-    }
-
-    /// The old bound with the name of the new one, or else the first. A small bound takes only its first worlds.
-    fn old_bound(&self) -> Option<&'a Bound> {
-        bound_or_first(self.union.old, self.new_bound().map(|bound| bound.name.as_str()))
-    }
-
+impl BoundBuilder<'_> {
     /// The bound for a phased system of the union.
     pub(super) fn build(&self, phased: &System) -> Bound {
-        let start = self.start(phased);
-        let mut keys: Vec<_> =
-            (0..self.union.system.entities.len()).map(|it| self.keys(EntityId(it), &start)).collect();
-        let samples = SampleValues::new([self.union.new, self.union.old], self.numbers);
-        let commands = 0..self.union.system.commands.len();
+        let union = self.union;
+        let start = first_worlds(union, phased, self.choice, self.purpose);
+        let mut keys: Vec<_> = (0..union.system.entities.len()).map(|it| self.keys(EntityId(it), &start)).collect();
+        let samples = SampleValues::new([union.new, union.old], self.numbers);
+        let commands = 0..union.system.commands.len();
         let mut inputs: Vec<_> = commands.map(|command| self.domains(command, &keys, &samples)).collect();
 
-        // The entity of the phase has one row.
+        // After the items of the union come the entity of the phase, which has one row, and the commands of the
+        // migration itself. In a search, their only input is a key.
         keys.push(vec![Literal::Int(PHASE_KEY)]);
-        // In a search, the commands of the migration itself have no input but a key.
-        for command in &phased.commands[inputs.len()..] {
+        for command in &phased.commands[union.system.commands.len()..] {
             let mut domains = vec![Vec::new(); command.inputs.len()];
             domains[0] = keys[command.entity.0].iter().cloned().map(Some).collect();
             inputs.push(domains);
         }
 
-        // Only a rule that reads the row on which a command was based needs commands in flight.
-        let mut late = vec![0; keys.len()];
-        for rule in &phased.rules {
-            if let RuleBody::Step(step) = &rule.body
-                && step.reads_basis()
-            {
-                late[step.entity.0] = self.new_bound().map_or(1, |bound| bound.late[step.entity.0]);
-            }
-        }
-        let name = Name { text: self.choice.describe(self.union.new), at: SpanId::default() };
         Bound {
-            name,
+            name: Name { text: self.choice.describe(union.new), at: SpanId::default() },
             docs: String::new(),
+            late: self.commands_in_flight(phased, keys.len()),
             keys,
             inputs,
-            late,
             messages: Vec::new(),
             delay: Vec::new(),
-            skew: self.union.skews(self.choice),
+            skew: union.skews(self.choice),
             start,
             derived: Vec::new(),
         }
     }
 
-    /// The first worlds of the old version, in the phase `Old`.
-    fn start(&self, phased: &System) -> Vec<Start> {
-        let entity = phase_entity(self.union);
-        let phase = FirstRow { entity, key: Literal::Int(PHASE_KEY), states: vec![OLD], fields: Vec::new() };
-        let mut old_starts: Vec<Vec<_>> = Vec::new();
-        for start in self.old_bound().iter().flat_map(|bound| &bound.start) {
-            old_starts.push(start.rows.iter().map(|row| self.renumbered_row(phased, row)).collect());
-        }
-        // Without a `start`, the old version begins with no rows.
-        if old_starts.is_empty() {
-            old_starts.push(Vec::new());
-        }
-
-        let mut starts = Vec::new();
-        for added in self.choices_of_added_rows() {
-            for old_rows in &old_starts {
-                let rows = old_rows.iter().chain(&added).chain([&phase]).cloned().collect();
-                starts.push(Start { at: SpanId::default(), rows });
+    /// For each entity, the number of commands that can be in flight to one of its rows. Only a rule that reads the row
+    /// on which a command was based needs any.
+    fn commands_in_flight(&self, phased: &System, entity_count: usize) -> Vec<usize> {
+        let mut late = vec![0; entity_count];
+        for rule in &phased.rules {
+            if let RuleBody::Step(step) = &rule.body
+                && step.reads_basis()
+            {
+                late[step.entity.0] = self.choice.new_bound(self.union).map_or(1, |bound| bound.late[step.entity.0]);
             }
         }
-        starts
-    }
-
-    /// A first row of the old version as one of the union, in which the new fields are absent.
-    fn renumbered_row(&self, phased: &System, old: &FirstRow) -> FirstRow {
-        let renumber = Renumber::new(self.union);
-        let ids = &self.union.ids;
-        let old_entity = self.union.old.entity(old.entity);
-        let entity = ids.entity_in_union(old.entity);
-
-        let mut fields = vec![vec![None]; phased.entity(entity).fields.len()];
-        for (index, (values, field)) in old.fields.iter().zip(&old_entity.fields).enumerate() {
-            let values = values.iter().map(|value| Some(renumber.literal_of(&field.ty, value.as_ref()?)));
-            fields[ids.field_in_union(old.entity, FieldId(index)).0] = values.collect();
-        }
-        let states = old.states.iter().map(|state| ids.state_in_union(old.entity, *state)).collect();
-        FirstRow { entity, key: renumber.literal_of(&old_entity.key.ty, &old.key), states, fields }
-    }
-
-    /// The alternatives for the first rows of the *added tables*: those that only the new version has, and that no
-    /// command fills. Old code does not read them, so their rows can exist from the start.
-    ///
-    /// If the new version adds `Plan`, and its bound starts with the plan `basic`, a search for safety has two
-    /// alternatives: no plan, and `basic`.
-    fn choices_of_added_rows(&self) -> Vec<AddedRows> {
-        let only_empty_tables = vec![AddedRows::new()];
-        match self.purpose {
-            // An induction has commands that enter such rows.
-            Purpose::Induction => only_empty_tables,
-            // The tables are empty right after the conversion, and somebody fills them later.
-            Purpose::Safety => [only_empty_tables, self.declared_added_rows()].concat(),
-            // A rule about runs may wait until the tables are filled.
-            Purpose::Runs => {
-                let declared_choices = self.declared_added_rows();
-                if declared_choices.is_empty() { only_empty_tables } else { declared_choices }
-            }
-        }
-    }
-
-    /// The rows of the added tables in each first world of the new version that has some.
-    fn declared_added_rows(&self) -> Vec<AddedRows> {
-        let added: Vec<_> = self.union.entered_by_hand().filter(|entity| !self.union.has_old_rows(*entity)).collect();
-
-        // Unlike `new_bound`, this gives a declared bound for a small one too.
-        let new_bound = self.union.assuming_bounds(self.choice).new;
-        let starts = new_bound.into_iter().flat_map(|bound| &bound.start);
-        let choices =
-            starts.map(|start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect());
-        choices.filter(|rows: &AddedRows| !rows.is_empty()).collect()
+        late
     }
 
     /// The keys of both bounds, so that each version can address the rows of the other.
     fn keys(&self, entity: EntityId, start: &[Start]) -> Vec<Literal> {
         let system = &self.union.system;
         let ty = system.identity(entity);
-        let mut keys: Vec<Literal> = self.new_bound().and_then(|it| it.keys.get(entity.0)).cloned().unwrap_or_default();
+        let mut keys: Vec<Literal> =
+            self.choice.new_bound(self.union).and_then(|it| it.keys.get(entity.0)).cloned().unwrap_or_default();
         if matches!(self.choice, BoundChoice::Declared(_))
-            && let Some(bound) = self.old_bound()
+            && let Some(bound) = self.choice.old_bound(self.union)
             && let Some(old_entity) = self.union.ids.old_entity(entity)
         {
             let old_type = self.union.old.identity(old_entity);
             keys.extend(bound.keys[old_entity.0].iter().map(|key| Renumber::new(self.union).literal_of(old_type, key)));
         }
+
         // A small bound has no declared keys. A declared one lacks them for a removed entity if there is no old bound.
         if keys.is_empty() {
             let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { 2 };
             keys.extend(SampleValues::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
         }
+
         keys.extend(start.iter().flat_map(|it| &it.rows).filter(|row| row.entity == entity).map(|row| row.key.clone()));
         let mut known = std::collections::BTreeSet::new();
         keys.retain(|key| known.insert(Value::from(key)));
         keys
     }
-}
-
-/// The first worlds of a phased system.
-pub(super) fn first_worlds(union: &Union<'_>, phased: &System, choice: BoundChoice, purpose: Purpose) -> Vec<Start> {
-    BoundBuilder { union, choice, purpose, cone: &Cone::new(union), numbers: &[] }.start(phased)
 }
 
 /// The bound with this name, or else the first.

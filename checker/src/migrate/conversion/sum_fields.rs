@@ -41,7 +41,9 @@ impl SumFields {
             }
             Expr::Not(inner) | Expr::Convert(_, inner) => self.replace_sums(phased, entity, inner),
             Expr::All(parts) | Expr::Any(parts) => {
-                parts.iter_mut().for_each(|part| self.replace_sums(phased, entity, part))
+                for part in parts {
+                    self.replace_sums(phased, entity, part);
+                }
             }
             _ => {}
         }

@@ -3,7 +3,7 @@
 //! The *slice* of a command is a text that describes what it does to a set of columns, the *cone*. Here the cone has
 //! all columns, so equal slices mean equal effects.
 
-use super::slice::{Deadlines, slice};
+use super::slice::{Deadlines, add_slice};
 use super::{Cone, Union};
 use selvedge_spec::ir::RuleBody;
 
@@ -19,7 +19,7 @@ pub(in crate::migrate) fn changed_commands(union: &Union<'_>) -> Vec<usize> {
     }
 
     let commands = 0..union.system.commands.len();
-    let slices: Vec<_> = commands.map(|index| slice(&mut cone, index, Deadlines::Described)).collect();
+    let slices: Vec<_> = commands.map(|index| add_slice(&mut cone, index, Deadlines::Described)).collect();
     let (new, old) = slices.split_at(union.new.commands.len());
 
     let mut changed = Vec::new();

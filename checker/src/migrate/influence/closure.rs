@@ -12,7 +12,7 @@
 //! stored rows, changes none of its columns.
 
 use super::Cone;
-use super::slice::{Deadlines, slice};
+use super::slice::{Deadlines, add_slice};
 use selvedge_spec::ir::{EntityId, Slot};
 use std::collections::BTreeSet;
 
@@ -53,14 +53,14 @@ impl Cone<'_> {
         loop {
             // A new input needs no further round: it shows only in the slice that has just added it.
             let before = (self.columns.len(), self.has_messages);
-            let slices = self.slice_all_commands(leniency);
+            let slices = self.add_all_slices(leniency);
             if before == (self.columns.len(), self.has_messages) {
                 return slices;
             }
         }
     }
 
-    fn slice_all_commands(&mut self, leniency: &Leniency<'_>) -> VersionSlices {
+    fn add_all_slices(&mut self, leniency: &Leniency<'_>) -> VersionSlices {
         let union = self.union;
         let deadlines = if matches!(leniency, Leniency::Deadlines) { Deadlines::LeftOut } else { Deadlines::Described };
 
@@ -69,11 +69,11 @@ impl Cone<'_> {
             let has_stand_in = matches!(leniency, Leniency::StandIns(names) if names.contains(command.name.as_str()));
             if !has_stand_in {
                 let of_version = if union.is_old(index) { &mut slices.old } else { &mut slices.new };
-                of_version.extend(slice(self, index, deadlines));
+                of_version.extend(add_slice(self, index, deadlines));
             } else if union.is_old(index) {
                 // The text of a stand-in is not compared. But the proof that it is like the new command rests on what
                 // it reads, so that joins the cone, and the step must keep it.
-                slice(self, index, deadlines);
+                add_slice(self, index, deadlines);
             }
         }
         slices

@@ -15,6 +15,7 @@
 //! | module | job |
 //! |---|---|
 //! | `reads` | what one expression reads |
+//! | `relevance` | the outcomes and changes that concern a cone |
 //! | `slice` | what one command does to a cone, as a text |
 //! | `closure` | all that a cone depends on, and whether the migration changes it |
 //! | `changes` | the commands in which the versions differ |
@@ -24,6 +25,7 @@
 mod changes;
 mod closure;
 mod reads;
+mod relevance;
 mod slice;
 
 pub(super) use changes::changed_commands;
@@ -62,8 +64,14 @@ pub(super) struct Cone<'a> {
 impl<'a> Cone<'a> {
     /// The empty cone.
     pub(super) fn new(union: &'a Union<'a>) -> Self {
-        let (columns, inputs, entities_with_step_rule) = Default::default();
-        Self { union, columns, inputs, entities_with_step_rule, has_messages: false, has_time: false }
+        Self {
+            union,
+            columns: BTreeSet::new(),
+            inputs: BTreeSet::new(),
+            entities_with_step_rule: BTreeSet::new(),
+            has_messages: false,
+            has_time: false,
+        }
     }
 
     /// The columns and inputs that a rule of the new version reads directly.
@@ -96,7 +104,9 @@ impl<'a> Cone<'a> {
                 self.add_expr(&step.condition, &PathRoots::new(Some(step.entity), step.command));
             }
             RuleBody::Run(run) => {
-                run.entity.inspect(|entity| self.add_states(*entity));
+                if let Some(entity) = run.entity {
+                    self.add_states(entity);
+                }
                 let scope = world.bind(run.entity);
                 run.conditions().for_each(|condition| self.add_expr(condition, &scope));
                 for (command, _) in run.fair.iter().flat_map(Fairness::commands) {

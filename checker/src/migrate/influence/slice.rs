@@ -22,12 +22,13 @@
 //! inputs (`describe_inputs`), which outcome answers (the guards), and what that writes and emits (`describe_change`).
 
 use super::reads::ExprReads;
+use super::relevance::{ChangeOfRows, affects, changes_of_rows};
 use super::{CommandInput, Cone};
 use crate::migrate::inputs::values;
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{Change, Command, CommandId, Effect, Emission, Expr, Outcome, Root, Slot, Target, ValueExpr};
+use selvedge_spec::ir::{Command, CommandId, Effect, Emission, Expr, Name, Outcome, Root, Slot, Target, ValueExpr};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
@@ -38,9 +39,9 @@ pub(super) enum Deadlines {
     LeftOut,
 }
 
-/// Returns the slice of the command at an index of the union, and adds what it mentions to the cone. `None` if the
-/// command does not affect the cone.
-pub(super) fn slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines) -> Option<String> {
+/// Adds to the cone what the slice of the command at an index of the union mentions, and returns that slice. `None` if
+/// the command does not affect the cone.
+pub(super) fn add_slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines) -> Option<String> {
     let union = cone.union;
     let command = &union.system.commands[index];
     // The guards of the earlier outcomes decide whether a relevant one answers, so they count too.
@@ -51,30 +52,6 @@ pub(super) fn slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines) -> 
     cone.has_time |= union.has_delay(index);
     let writer = SliceWriter { cone, union, index, command, inputs_read: InputsRead::default() };
     Some(writer.write(&command.outcomes[..=last], deadlines))
-}
-
-/// Returns true if an outcome of the command at an index takes, emits or changes something of the cone.
-fn affects(cone: &Cone<'_>, index: usize, outcome: &Outcome) -> bool {
-    let command = &cone.union.system.commands[index];
-    let takes_message = cone.has_messages && command.from.is_some();
-    takes_message
-        || outcome.emissions().any(|emission| is_message(cone, index, emission))
-        || outcome.changes(command.entity).any(|change| is_relevant(cone, change))
-}
-
-/// Returns true if the cone depends on an event that the command at an index emits.
-fn is_message(cone: &Cone<'_>, index: usize, emission: &Emission) -> bool {
-    cone.has_messages && cone.union.sends_command(&cone.union.declaring_system(index).events[emission.event.0].name)
-}
-
-/// Returns true if a change writes a column of the cone, or if a rule judges each step of its entity.
-fn is_relevant(cone: &Cone<'_>, change: Change<'_>) -> bool {
-    let has = |slot| cone.has(change.entity, slot);
-    let mut fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
-    cone.entities_with_step_rule.contains(&change.entity)
-        || (matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete) && has(Slot::Key))
-        || (matches!(change.effect, Effect::Move(_)) && has(Slot::State))
-        || fields.any(|field| has(Slot::Field(*field)))
 }
 
 /// The positions of the inputs that a slice has read so far, in order and with repeats.
@@ -140,36 +117,28 @@ impl SliceWriter<'_, '_> {
             parts.push("rejects".to_owned());
         }
 
-        // `changes` lists the addressed row and then each `also`, but lacks their targets and their events.
-        let addressed_row = (None, outcome.own_emissions().collect::<Vec<_>>());
-        let other_rows = outcome.also.iter().map(|also| (Some(&also.target), also.emits.iter().collect()));
-        let rows = [addressed_row].into_iter().chain(other_rows);
-        for (change, (target, mut emissions)) in outcome.changes(command.entity).zip(rows) {
-            emissions.retain(|emission| is_message(self.cone, self.index, emission));
-            if is_relevant(self.cone, change) || !emissions.is_empty() {
-                parts.push(self.describe_change(change, target, &emissions, scope));
+        for rows in changes_of_rows(self.cone, self.index, outcome) {
+            if rows.concerns(self.cone) {
+                parts.push(self.describe_change(&rows, scope));
             }
         }
         parts
     }
 
-    /// Describes the change of the rows of a target, or without one, of the addressed row.
-    fn describe_change(
-        &mut self,
-        change: Change<'_>,
-        target: Option<&Target>,
-        emissions: &[&Emission],
-        outer: &PathRoots,
-    ) -> String {
+    fn describe_change(&mut self, rows: &ChangeOfRows<'_>, outer: &PathRoots) -> String {
+        let change = rows.change;
         self.cone.add_rows(change.entity);
-        let (scope, rows) = match target {
-            None => (outer.clone(), String::new()),
+        let scope = match rows.target {
+            None | Some(Target::One(_)) => outer.clone(),
+            Some(Target::Each { entity, .. }) => outer.bind(*entity),
+        };
+
+        let selected = match rows.target {
+            None => String::new(),
             Some(Target::One(lookup)) => {
-                (outer.clone(), self.describe_expr(&Expr::Exists(Root::Other(lookup.clone().into()), true), outer))
+                self.describe_expr(&Expr::Exists(Root::Other(lookup.clone().into()), true), &scope)
             }
-            Some(Target::Each { entity, condition }) => {
-                (outer.bind(*entity), self.describe_expr(condition, &outer.bind(*entity)))
-            }
+            Some(Target::Each { condition, .. }) => self.describe_expr(condition, &scope),
         };
 
         let effect = match change.effect {
@@ -190,8 +159,8 @@ impl SliceWriter<'_, '_> {
             }
         }
 
-        let emitted: Vec<_> = emissions.iter().map(|emission| self.describe_emission(emission, &scope)).collect();
-        format!("{rows} {effect} {written:?} {emitted:?}")
+        let emitted: Vec<_> = rows.messages.iter().map(|emission| self.describe_emission(emission, &scope)).collect();
+        format!("{selected} {effect} {written:?} {emitted:?}")
     }
 
     /// Describes an event with the fields that some command takes from it.
@@ -199,16 +168,7 @@ impl SliceWriter<'_, '_> {
         let version = self.union.declaring_system(self.index);
         let event = &version.events[emission.event.0];
 
-        // A message that waits during the step meets the commands of the other version.
-        let mut taken = BTreeSet::new();
-        for receiving in [self.union.old, self.union.new] {
-            let triggers = receiving.commands.iter().flat_map(|command| &command.from);
-            for trigger in triggers.filter(|trigger| trigger.name.text == event.name.text) {
-                let Some(id) = trigger.event else { continue };
-                taken.extend(trigger.fields.iter().map(|field| &receiving.events[id.0].fields[*field].wire));
-            }
-        }
-
+        let taken = received_fields(self.union, &event.name);
         let fields = event.fields.iter().zip(&emission.payload).filter(|(field, _)| taken.contains(&field.wire));
         let fields = fields.map(|(field, value)| (&field.wire, self.describe_value(value, scope)));
         format!("emit {} {:?}", event.name, fields.collect::<BTreeSet<_>>())
@@ -222,10 +182,8 @@ impl SliceWriter<'_, '_> {
             ValueExpr::List(_, edits) => edits.iter().map(|(edit, _)| *edit).collect(),
             ValueExpr::Record(..) | ValueExpr::Absent => Vec::new(),
         };
-        format!(
-            "{edits:?} {:?}",
-            value.parts().into_iter().map(|part| self.describe_value(part, scope)).collect::<Vec<_>>()
-        )
+        let parts: Vec<_> = value.parts().into_iter().map(|part| self.describe_value(part, scope)).collect();
+        format!("{edits:?} {parts:?}")
     }
 
     /// Describes an expression, and adds what it reads to the cone.
@@ -282,4 +240,18 @@ impl SliceWriter<'_, '_> {
             _ => self.command.inputs[position].name.text.clone(),
         }
     }
+}
+
+/// The wire names of the fields that some command takes from an event. Both versions count, because a message that
+/// waits during the migration meets the commands of the other version.
+fn received_fields<'a>(union: &Union<'a>, event: &Name) -> BTreeSet<&'a String> {
+    let mut received = BTreeSet::new();
+    for version in [union.old, union.new] {
+        let triggers = version.commands.iter().flat_map(|command| &command.from);
+        for trigger in triggers.filter(|trigger| trigger.name.text == event.text) {
+            let Some(id) = trigger.event else { continue };
+            received.extend(trigger.fields.iter().map(|field| &version.events[id.0].fields[*field].wire));
+        }
+    }
+    received
 }

@@ -9,6 +9,7 @@ use crate::migrate::claim::{ClaimSubject, RuleClaim};
 use crate::migrate::counterexample::refuted_alone;
 use crate::migrate::engine::{MigrationEngine, NewVersionCheck};
 use crate::migrate::evidence::Conclusion;
+use crate::migrate::union::Union;
 use selvedge_engine::internal::is_about_coverage;
 use selvedge_engine::limits::Stop;
 use selvedge_engine::report::Report;
@@ -19,38 +20,55 @@ impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row. Returns the proof file that the check would
     /// write. `timers` says whether an induction has already proved the built-in rule `timers_advance`.
     pub(super) fn check_new_version(&mut self, engine: &MigrationEngine<'_>, timers: TimersProof) -> Option<String> {
-        let to_check: Vec<_> =
-            (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
+        let claims: Vec<_> = (0..self.all.len()).filter(|index| self.needs_check(&self.all[*index], engine)).collect();
         let mut built_in = self.built_in_rules();
         if timers == TimersProof::Found && proofs_replace_check(engine) {
             built_in.retain(|name| name != TimerRule::TimersAdvance.name());
         }
-        let names = to_check.iter().map(|index| self.all[*index].name().to_owned()).chain(built_in.clone());
+        let names_of_claims = claims.iter().map(|index| self.all[*index].name().to_owned());
+        let names: Vec<_> = names_of_claims.chain(built_in.clone()).collect();
 
-        let NewVersionCheck { report, proof_file } = engine.check_new_version(&names.collect::<Vec<_>>());
+        let NewVersionCheck { report, proof_file } = engine.check_new_version(&names);
         let gap = gap_in_check(&report, engine);
-        let report = report.ok();
 
-        for index in to_check {
-            let claim = &mut self.all[index];
-            if let Some(rule) = report.as_ref().and_then(|report| claim.violation(report)) {
-                claim.finding = Some(refuted_alone(engine.union, rule));
-            } else if claim.is_inherited() && gap.is_some() {
-                // Nothing has proved the rule for the old version, so an inherited verdict needs a finished check.
-                claim.finding = None;
-                claim.failures.proof.clone_from(&gap);
-            }
-        }
-
-        for rule in report.map(|report| report.rules).unwrap_or_default() {
-            if rule.verdict == Verdict::Violated && built_in.contains(&rule.name) {
-                self.built_in_findings.push((format!("rule `{}`", rule.name), refuted_alone(engine.union, &rule)));
-            }
+        if let Ok(report) = &report {
+            self.refute_claims(&claims, report, engine.union);
+            self.refute_built_in_rules(&built_in, report, engine.union);
         }
         if let Some(cause) = gap {
+            self.reopen_inherited(&claims, &cause);
             self.built_in_findings.push(("the built-in rules".to_owned(), self.undecided(cause)));
         }
         proof_file
+    }
+
+    fn refute_claims(&mut self, checked: &[usize], report: &Report, union: &Union<'_>) {
+        for index in checked {
+            let claim = &mut self.all[*index];
+            if let Some(rule) = claim.violation(report) {
+                claim.finding = Some(refuted_alone(union, rule));
+            }
+        }
+    }
+
+    fn refute_built_in_rules(&mut self, checked: &[String], report: &Report, union: &Union<'_>) {
+        for rule in &report.rules {
+            if rule.verdict == Verdict::Violated && checked.contains(&rule.name) {
+                self.built_in_findings.push((format!("rule `{}`", rule.name), refuted_alone(union, rule)));
+            }
+        }
+    }
+
+    /// Takes inherited verdicts back after an unfinished check. Nothing has proved such a rule for the old version, so
+    /// its verdict needs a finished one.
+    fn reopen_inherited(&mut self, checked: &[usize], cause: &str) {
+        for index in checked {
+            let claim = &mut self.all[*index];
+            if claim.is_inherited() {
+                claim.finding = None;
+                claim.failures.proof = Some(cause.to_owned());
+            }
+        }
     }
 
     /// Lists the built-in rules that a path can break, and that are no claims.
@@ -94,6 +112,10 @@ fn gap_in_check(report: &Result<Report, String>, engine: &MigrationEngine<'_>) -
 }
 
 fn stop_of(report: &Report, engine: &MigrationEngine<'_>) -> Option<Stop> {
+    if let Some(stop) = engine.stop() {
+        return Some(stop);
+    }
+
     let lacks_memory = report.incomplete.as_ref().is_some_and(|reason| reason.contains(Stop::Memory.reason()));
-    engine.stop().or(lacks_memory.then_some(Stop::Memory))
+    if lacks_memory { Some(Stop::Memory) } else { None }
 }

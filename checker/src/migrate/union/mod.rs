@@ -18,6 +18,8 @@
 
 mod ids;
 mod merge;
+mod old_items;
+mod types;
 
 pub(super) use ids::IdMap;
 

@@ -2,13 +2,17 @@
 //!
 //! An id is a position. If the old fields are `note, total` and the new ones are `total, tax`, the union has
 //! `total, tax, old note`. So an old guard that reads field 1 must read field 0 there.
+//!
+//! This file rewrites types, constants and expressions, and `items` whole commands and rules.
+
+mod items;
 
 use super::union::{IdMap, Union};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    ActorId, Assignment, Command, CommandId, Effect, Elements, Emission, EntityId, Expr, Field, FieldId, ListQuery,
-    Literal, Lookup, Path, Root, Rows, RuleBody, Slot, Step, Target, Type, TypeId, TypeKind, ValueExpr,
+    Elements, EntityId, Expr, Field, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, Step, Type, TypeId, TypeKind,
+    ValueExpr,
 };
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::RowConversion;
@@ -22,8 +26,15 @@ pub(super) struct Renumber<'a> {
     inputs: &'a [Field],
     /// The old type of each element that a condition over a list binds, the outermost first.
     elements: Vec<&'a Type>,
-    /// True if the outermost bound row becomes the addressed one (`self`). The other bound rows then lose one depth.
-    addresses_first_bound: bool,
+    first_bound_row: FirstBoundRow,
+}
+
+/// The way in which the result reads the outermost bound row.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FirstBoundRow {
+    StaysBound,
+    /// As the addressed row (`self`). The other bound rows then lose one depth.
+    BecomesAddressed,
 }
 
 impl<'a> Renumber<'a> {
@@ -34,7 +45,7 @@ impl<'a> Renumber<'a> {
             roots: PathRoots::new(None, None),
             inputs: &[],
             elements: Vec::new(),
-            addresses_first_bound: false,
+            first_bound_row: FirstBoundRow::StaysBound,
         }
     }
 
@@ -45,7 +56,7 @@ impl<'a> Renumber<'a> {
 
     /// The scope of an expression from `--default` or `--rename`, whose row becomes the addressed one of a command.
     pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
-        Self { addresses_first_bound: true, ..Self::new(union).bind(entity) }
+        Self { first_bound_row: FirstBoundRow::BecomesAddressed, ..Self::new(union).bind(entity) }
     }
 
     /// The scope of a condition or a value in the conversion of an entity, which reads the converted row as the
@@ -73,7 +84,9 @@ impl<'a> Renumber<'a> {
             _ => fields.len(),
         };
         let mut all = vec![absent; count];
-        fields.enumerate().for_each(|(index, field)| all[self.ids.member_in_union(id, index)] = field);
+        for (index, field) in fields.enumerate() {
+            all[self.ids.member_in_union(id, index)] = field;
+        }
         all
     }
 
@@ -107,8 +120,12 @@ impl<'a> Renumber<'a> {
         match root {
             Root::Other(lookup) => Root::Other(self.lookup(lookup).into()),
             Root::Key(entity, key) => Root::Key(self.ids.entity_in_union(*entity), self.expr(key).into()),
-            Root::Bound(depth) if self.addresses_first_bound => depth.checked_sub(1).map_or(Root::Row, Root::Bound),
-            same => same.clone(),
+            Root::Bound(depth) => match (self.first_bound_row, *depth) {
+                (FirstBoundRow::StaysBound, depth) => Root::Bound(depth),
+                (FirstBoundRow::BecomesAddressed, 0) => Root::Row,
+                (FirstBoundRow::BecomesAddressed, depth) => Root::Bound(depth - 1),
+            },
+            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Element(_) => root.clone(),
         }
     }
 
@@ -217,88 +234,5 @@ impl<'a> Renumber<'a> {
                 edits.iter().map(|(edit, it)| (*edit, self.value(it))).collect(),
             ),
         }
-    }
-
-    /// Rewrites the change of a row of an old entity in place.
-    fn change(&self, entity: EntityId, effect: &mut Effect, sets: &mut [Assignment], clears: &mut [FieldId]) {
-        if let Effect::Move(id) = effect {
-            *id = self.ids.move_in_union(entity, *id);
-        } else if effect.creates() {
-            // A plain `Create` would mean the initial state of the new version.
-            *effect =
-                Effect::CreateIn(self.ids.state_in_union(entity, self.union.old.entity(entity).created_in(effect)));
-        }
-        for set in sets {
-            set.field = self.ids.field_in_union(entity, set.field);
-            set.value = self.value(&set.value);
-        }
-        clears.iter_mut().for_each(|field| *field = self.ids.field_in_union(entity, *field));
-    }
-
-    fn emission(&self, emission: &mut Emission) {
-        emission.payload.iter_mut().for_each(|value| *value = self.value(value));
-    }
-
-    /// Rewrites a command. Its errors, the ids of its events and the types of its `key_parts` stay those of the old
-    /// version. So do its `answers`, the outcomes that can answer in each state, which `forget_analysis` replaces.
-    pub(super) fn command(&self, command: &'a Command) -> Command {
-        let scope = Self { roots: PathRoots::new(Some(command.entity), None), inputs: &command.inputs, ..self.clone() };
-        let mut renumbered = Command { entity: self.ids.entity_in_union(command.entity), ..command.clone() };
-        renumbered.actor = command.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
-        renumbered.inputs.iter_mut().for_each(|input| input.ty = self.ty(&input.ty));
-        renumbered.reads.iter_mut().for_each(|(_, field)| *field = self.ids.field_in_union(command.entity, *field));
-        if let Some(due) = &mut renumbered.due {
-            (due.instant, due.condition) = (scope.expr(&due.instant), scope.expr(&due.condition));
-        }
-
-        for outcome in &mut renumbered.outcomes {
-            outcome.guard = outcome.guard.as_ref().map(|guard| scope.expr(guard));
-            scope.change(command.entity, &mut outcome.effect, &mut outcome.sets, &mut outcome.clears);
-            outcome.emits.iter_mut().chain(&mut outcome.more_emits).for_each(|it| scope.emission(it));
-
-            for also in &mut outcome.also {
-                let entity = also.entity();
-                let (inner, target) = match &also.target {
-                    Target::One(lookup) => (scope.clone(), Target::One(scope.lookup(lookup))),
-                    Target::Each { condition, .. } => {
-                        let inner = scope.bind(entity);
-                        let condition = inner.expr(condition);
-                        (inner, Target::Each { entity: self.ids.entity_in_union(entity), condition })
-                    }
-                };
-                inner.change(entity, &mut also.effect, &mut also.sets, &mut also.clears);
-                also.emits.iter_mut().for_each(|it| inner.emission(it));
-                also.target = target;
-            }
-        }
-
-        renumbered
-    }
-
-    pub(super) fn rule(&self, body: &RuleBody) -> RuleBody {
-        let shifted = |id: CommandId| CommandId(self.union.old_command_index(id.0));
-        let mut renumbered = body.clone();
-        match &mut renumbered {
-            RuleBody::World(condition) => *condition = self.expr(condition),
-            RuleBody::Step(step) => {
-                let inputs = step.command.map_or(&[][..], |id| &self.union.old.command(id).inputs);
-                let roots = PathRoots::new(Some(step.entity), None);
-                step.condition = Self { roots, inputs, ..self.clone() }.expr(&step.condition);
-                step.entity = self.ids.entity_in_union(step.entity);
-                step.command = step.command.map(shifted);
-            }
-            RuleBody::Run(run) => {
-                let scope = run.entity.map_or_else(|| self.clone(), |entity| self.bind(entity));
-                let nested = run.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
-                run.premise.iter_mut().chain(nested).chain([&mut run.goal]).for_each(|it| *it = scope.expr(it));
-                run.entity = run.entity.map(|entity| self.ids.entity_in_union(entity));
-                for fair in &mut run.fair {
-                    fair.command = shifted(fair.command);
-                    fair.alternatives.iter_mut().for_each(|(command, _)| *command = shifted(*command));
-                }
-            }
-            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
-        }
-        renumbered
     }
 }

@@ -17,13 +17,14 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::legal::computed_key;
+mod places;
+
 use super::phases::{OLD, PHASE_KEY, phase_entity};
 use super::union::Union;
+use places::{OldPlace, OldRow, OldValue};
 use selvedge_spec::internal::{compare, compute, implies};
 use selvedge_spec::ir::{
-    Comparison, Elements, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, StateId, Step, Type,
-    TypeId,
+    Comparison, Elements, EntityId, Expr, ListQuery, Literal, Path, Root, Rows, StateId, Type, TypeId,
 };
 use selvedge_spec::storage::record_fields;
 use std::collections::BTreeSet;
@@ -49,20 +50,18 @@ enum OldBinding {
     Phase,
 }
 
-/// A row of the phased system, as it is before the step.
-enum OldRow {
-    /// A row of an old entity, with the ids of the old version.
-    Stored(Root, EntityId),
-    /// A row of the entity of the phase. It exists if this condition holds, which says that its key is 1.
-    Phase(Expr),
-    /// A row of a new entity.
-    Missing,
+#[derive(Clone, Copy)]
+enum ChainKind {
+    And,
+    Or,
 }
 
-/// The target of a path before the step: a value with its old path and type, or nothing.
-enum OldPlace<'a> {
-    Stored(Path, &'a Type),
-    Absent,
+/// A function of the rows that satisfy a condition.
+#[derive(Clone, Copy)]
+enum RowAggregate<'e> {
+    Count,
+    Sum(&'e Path),
+    Unique(&'e Path),
 }
 
 impl<'a> OldRows<'a> {
@@ -76,10 +75,10 @@ impl<'a> OldRows<'a> {
             // This path only wraps a computed key. `row` wraps the result again where a lookup needs a path.
             Expr::Path(Path { root: Root::Key(_, key), .. }) => self.expr(key)?,
             Expr::Path(path) if self.is_key_of_phase(path) => number(PHASE_KEY),
-            Expr::Path(path) => Expr::Path(self.stored(path)?.0),
+            Expr::Path(path) => Expr::Path(self.stored(path)?.path),
             Expr::Compare(comparison, left, right) => self.compare(*comparison, left, right)?,
             Expr::Is(path, is_some) => match self.place(path)? {
-                OldPlace::Stored(path, _) => Expr::Is(path, *is_some),
+                OldPlace::Stored(value) => Expr::Is(value.path, *is_some),
                 OldPlace::Absent => constant(!is_some),
             },
             Expr::In(root, states) => self.is_in(root, states)?,
@@ -90,11 +89,13 @@ impl<'a> OldRows<'a> {
                 OldRow::Missing => constant(!exists),
             },
             Expr::Not(inner) => not(self.expr(inner)?),
-            Expr::All(parts) => self.chain(parts, true)?,
-            Expr::Any(parts) => self.chain(parts, false)?,
+            Expr::All(parts) => self.chain(ChainKind::And, parts)?,
+            Expr::Any(parts) => self.chain(ChainKind::Or, parts)?,
             Expr::Implies(premise, conclusion) => self.implication(premise, conclusion)?,
             Expr::Quantified { all, entity, body } => self.quantified(*all, *entity, body)?,
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.aggregate(expr, rows)?,
+            Expr::Count(rows) => self.aggregate(RowAggregate::Count, rows)?,
+            Expr::Sum(path, rows) => self.aggregate(RowAggregate::Sum(path), rows)?,
+            Expr::Unique(path, rows) => self.aggregate(RowAggregate::Unique(path), rows)?,
             Expr::Arithmetic(operation, left, right) => compute(*operation, self.expr(left)?, self.expr(right)?),
             Expr::Convert(ty, inner) => Expr::Convert(ty.and_then(|id| self.old_type(id)), self.expr(inner)?.into()),
             Expr::Elements(elements) => self.elements(elements)?.into(),
@@ -184,9 +185,11 @@ impl<'a> OldRows<'a> {
 
     /// Rewrites a conjunction or a disjunction. A part that cannot be expressed does not matter if another decides the
     /// chain, as `x is some` does before a use of a new field.
-    fn chain(&self, parts: &[Expr], is_conjunction: bool) -> Option<Expr> {
-        let deciding = constant(!is_conjunction);
-        let neutral = constant(is_conjunction);
+    fn chain(&self, kind: ChainKind, parts: &[Expr]) -> Option<Expr> {
+        let (deciding, neutral) = match kind {
+            ChainKind::And => (FALSE, TRUE),
+            ChainKind::Or => (TRUE, FALSE),
+        };
         let each: Vec<_> = parts.iter().map(|part| self.expr(part)).collect();
         if each.iter().flatten().any(|part| *part == deciding) {
             return Some(deciding);
@@ -199,7 +202,10 @@ impl<'a> OldRows<'a> {
         if rest.len() == 1 && parts.len() > 1 {
             return rest.pop();
         }
-        Some(if is_conjunction { Expr::All(rest) } else { Expr::Any(rest) })
+        Some(match kind {
+            ChainKind::And => Expr::All(rest),
+            ChainKind::Or => Expr::Any(rest),
+        })
     }
 
     fn implication(&self, premise: &Expr, conclusion: &Expr) -> Option<Expr> {
@@ -226,34 +232,45 @@ impl<'a> OldRows<'a> {
         Some(if body == constant(all) { body } else { Expr::Quantified { all, entity: old_entity, body: body.into() } })
     }
 
-    /// Rewrites `expr`, which is a count, a sum or a test of uniqueness over `rows`.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all others are declined")]
-    fn aggregate(&self, expr: &Expr, rows: &Rows) -> Option<Expr> {
-        let of_no_rows = if matches!(expr, Expr::Unique(..)) { TRUE } else { number(0) };
+    fn aggregate(&self, aggregate: RowAggregate<'_>, rows: &Rows) -> Option<Expr> {
         if self.is_phase(rows.entity) {
-            return match (expr, self.bind(OldBinding::Phase).expr(&rows.condition)?) {
-                (Expr::Count(_), condition) if condition == TRUE => Some(number(1)),
-                // A single row is always unique.
-                (Expr::Unique(..), _) => Some(TRUE),
-                (_, condition) => (condition == FALSE).then_some(of_no_rows),
-            };
+            return self.aggregate_of_phase(aggregate, &rows.condition);
         }
+        let of_no_rows = match aggregate {
+            RowAggregate::Count | RowAggregate::Sum(_) => number(0),
+            RowAggregate::Unique(_) => TRUE,
+        };
         let Some(old_entity) = self.union.ids.old_entity(rows.entity) else { return Some(of_no_rows) };
 
         let inner = self.bind(OldBinding::Stored(old_entity));
-        let rows = Rows { entity: old_entity, condition: inner.expr(&rows.condition)?.into() };
-        Some(match expr {
-            _ if *rows.condition == FALSE => of_no_rows,
-            Expr::Sum(path, _) => Expr::Sum(inner.stored(path)?.0, rows),
-            Expr::Unique(path, _) => Expr::Unique(inner.stored(path)?.0, rows),
-            Expr::Count(_) => Expr::Count(rows),
-            _ => return None,
+        let condition = inner.expr(&rows.condition)?;
+        if condition == FALSE {
+            return Some(of_no_rows);
+        }
+
+        let rows = Rows { entity: old_entity, condition: condition.into() };
+        Some(match aggregate {
+            RowAggregate::Count => Expr::Count(rows),
+            RowAggregate::Sum(path) => Expr::Sum(inner.stored(path)?.path, rows),
+            RowAggregate::Unique(path) => Expr::Unique(inner.stored(path)?.path, rows),
         })
+    }
+
+    /// Rewrites an aggregate over the only row of the phase, if its value is constant.
+    fn aggregate_of_phase(&self, aggregate: RowAggregate<'_>, condition: &Expr) -> Option<Expr> {
+        let condition = self.bind(OldBinding::Phase).expr(condition)?;
+        match aggregate {
+            // A single row is always unique.
+            RowAggregate::Unique(_) => Some(TRUE),
+            RowAggregate::Count if condition == TRUE => Some(number(1)),
+            RowAggregate::Count | RowAggregate::Sum(_) if condition == FALSE => Some(number(0)),
+            RowAggregate::Count | RowAggregate::Sum(_) => None,
+        }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "all others are declined")]
     fn elements(&self, elements: &Elements) -> Option<Elements> {
-        let (list, ty) = self.stored(&elements.list)?;
+        let OldValue { path: list, ty } = self.stored(&elements.list)?;
         let item = match self.union.old.underlying_type(ty) {
             Type::List(item) | Type::Set(item) => item,
             // The length of a text has the form of a count over elements.
@@ -264,7 +281,7 @@ impl<'a> OldRows<'a> {
         inner.elements.push(item);
 
         let query = match elements.summand() {
-            Some(path) => ListQuery::Sum(inner.stored(path)?.0),
+            Some(path) => ListQuery::Sum(inner.stored(path)?.path),
             None => elements.query.clone(),
         };
         Some(Elements { query, list, condition: inner.expr(&elements.condition)? })
@@ -281,69 +298,6 @@ impl<'a> OldRows<'a> {
             OldRow::Phase(exists) if states.contains(&OLD) => exists,
             OldRow::Phase(_) | OldRow::Missing => FALSE,
         })
-    }
-
-    #[expect(clippy::wildcard_enum_match_arm, reason = "any expression can be a computed key")]
-    fn row(&self, root: &Root) -> Option<OldRow> {
-        let lookup = match root {
-            Root::Bound(depth) => {
-                let OldBinding::Stored(old_entity) = self.bound[*depth] else { return Some(OldRow::Phase(TRUE)) };
-                let old_depth = self.bound[..*depth].iter().filter(|outer| **outer != OldBinding::Phase).count();
-                return Some(OldRow::Stored(Root::Bound(old_depth), old_entity));
-            }
-            Root::Other(lookup) => lookup,
-            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {
-                return None;
-            }
-        };
-        if self.is_phase(lookup.entity) {
-            let exists = self.compare(Comparison::Eq, &Expr::Path(lookup.key.clone()), &number(PHASE_KEY))?;
-            return Some(OldRow::Phase(exists));
-        }
-        let Some(old_entity) = self.union.ids.old_entity(lookup.entity) else { return Some(OldRow::Missing) };
-
-        let key = match self.expr(&Expr::Path(lookup.key.clone()))? {
-            Expr::Path(path) => path,
-            computed => computed_key(old_entity, computed),
-        };
-        Some(OldRow::Stored(Root::Other(Lookup { entity: old_entity, key }.into()), old_entity))
-    }
-
-    fn is_key_of_phase(&self, path: &Path) -> bool {
-        path.steps == [Step::Slot(Slot::Key)] && matches!(self.row(&path.root), Some(OldRow::Phase(_)))
-    }
-
-    /// The old path and type of a value; `None` also if the old version lacks it.
-    fn stored(&self, path: &Path) -> Option<(Path, &'a Type)> {
-        if let OldPlace::Stored(path, ty) = self.place(path)? { Some((path, ty)) } else { None }
-    }
-
-    /// Translates the root and the first step of a path, and then each step into a record.
-    fn place(&self, path: &Path) -> Option<OldPlace<'a>> {
-        let old = self.union.old;
-        let (root, first_step, mut ty) = match (&path.root, path.steps[0]) {
-            (Root::Element(depth), step) => (path.root.clone(), step, self.elements[*depth]),
-            (root, step) => match (self.row(root)?, step) {
-                (OldRow::Stored(root, old_entity), Step::Slot(Slot::Key)) => (root, step, old.identity(old_entity)),
-                (OldRow::Stored(root, old_entity), Step::Slot(Slot::Field(union_field))) => {
-                    let Some(old_field) = self.union.ids.old_field(old_entity, union_field) else {
-                        return Some(OldPlace::Absent);
-                    };
-                    (root, Step::Slot(Slot::Field(old_field)), &old.entity(old_entity).field(old_field).ty)
-                }
-                (OldRow::Missing, _) => return Some(OldPlace::Absent),
-                _ => return None,
-            },
-        };
-
-        let mut steps = vec![first_step];
-        for step in &path.steps[1..] {
-            let (Step::Field(index), Type::Named(record)) = (step, old.underlying_type(ty)) else { return None };
-            let Some(index) = self.union.ids.old_member(*record, *index) else { return Some(OldPlace::Absent) };
-            ty = &record_fields(old, ty).get(index)?.ty;
-            steps.push(Step::Field(index));
-        }
-        Some(OldPlace::Stored(Path { root, steps }, ty))
     }
 }
 

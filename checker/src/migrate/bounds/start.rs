@@ -1,0 +1,88 @@
+//! The first worlds of a *phased system*, which executes old commands, converts the rows, and executes new commands.
+//!
+//! Each is a first world of the old version, with the row that holds the phase, and with rows of the *added tables*:
+//! those that only the new version has, and that no command fills. Old code does not read them, so their rows can exist
+//! from the start. All results have the ids of the [`Union`] of both versions.
+
+use super::BoundChoice;
+use crate::migrate::phases::{OLD, PHASE_KEY, Purpose, phase_entity};
+use crate::migrate::renumber::Renumber;
+use crate::migrate::union::Union;
+use selvedge_spec::ir::{FieldId, FirstRow, Literal, SpanId, Start, System};
+
+/// The rows that the added tables have in one first world. It can be empty.
+type AddedRows = Vec<FirstRow>;
+
+pub(in crate::migrate) fn first_worlds(
+    union: &Union<'_>,
+    phased: &System,
+    choice: BoundChoice,
+    purpose: Purpose,
+) -> Vec<Start> {
+    let entity = phase_entity(union);
+    let phase = FirstRow { entity, key: Literal::Int(PHASE_KEY), states: vec![OLD], fields: Vec::new() };
+
+    let mut old_starts: Vec<Vec<_>> = Vec::new();
+    for start in choice.old_bound(union).iter().flat_map(|bound| &bound.start) {
+        old_starts.push(start.rows.iter().map(|row| renumbered_row(union, phased, row)).collect());
+    }
+    // Without a `start`, the old version begins with no rows.
+    if old_starts.is_empty() {
+        old_starts.push(Vec::new());
+    }
+
+    let mut starts = Vec::new();
+    for added in choices_of_added_rows(union, choice, purpose) {
+        for old_rows in &old_starts {
+            let rows = old_rows.iter().chain(&added).chain([&phase]).cloned().collect();
+            starts.push(Start { at: SpanId::default(), rows });
+        }
+    }
+    starts
+}
+
+/// A first row of the old version as one of the union, in which the new fields are absent.
+fn renumbered_row(union: &Union<'_>, phased: &System, old: &FirstRow) -> FirstRow {
+    let renumber = Renumber::new(union);
+    let ids = &union.ids;
+    let old_entity = union.old.entity(old.entity);
+    let entity = ids.entity_in_union(old.entity);
+
+    let mut fields = vec![vec![None]; phased.entity(entity).fields.len()];
+    for (index, (values, field)) in old.fields.iter().zip(&old_entity.fields).enumerate() {
+        let values = values.iter().map(|value| Some(renumber.literal_of(&field.ty, value.as_ref()?)));
+        fields[ids.field_in_union(old.entity, FieldId(index)).0] = values.collect();
+    }
+    let states = old.states.iter().map(|state| ids.state_in_union(old.entity, *state)).collect();
+    FirstRow { entity, key: renumber.literal_of(&old_entity.key.ty, &old.key), states, fields }
+}
+
+/// The alternatives for the first rows of the added tables.
+///
+/// If the new version adds `Plan`, and its bound starts with the plan `basic`, a search for safety has two
+/// alternatives: no plan, and `basic`.
+fn choices_of_added_rows(union: &Union<'_>, choice: BoundChoice, purpose: Purpose) -> Vec<AddedRows> {
+    let only_empty_tables = vec![AddedRows::new()];
+    match purpose {
+        // An induction has commands that enter such rows.
+        Purpose::Induction => only_empty_tables,
+        // The tables are empty right after the conversion, and somebody fills them later.
+        Purpose::Safety => [only_empty_tables, declared_added_rows(union, choice)].concat(),
+        // A rule about runs may wait until the tables are filled.
+        Purpose::Runs => {
+            let declared_choices = declared_added_rows(union, choice);
+            if declared_choices.is_empty() { only_empty_tables } else { declared_choices }
+        }
+    }
+}
+
+/// The rows of the added tables in each first world of the new version that has some.
+fn declared_added_rows(union: &Union<'_>, choice: BoundChoice) -> Vec<AddedRows> {
+    let added: Vec<_> = union.entered_by_hand().filter(|entity| !union.has_old_rows(*entity)).collect();
+
+    // A bound that is made up takes these rows from a declared one too.
+    let new_bound = union.assuming_bounds(choice).new;
+    let starts = new_bound.into_iter().flat_map(|bound| &bound.start);
+    let choices = starts.map(|start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect());
+    choices.filter(|rows: &AddedRows| !rows.is_empty()).collect()
+}

@@ -1,0 +1,106 @@
+//! Completes the [mixed system](super), in which both versions run at once, with rules and a bound.
+//!
+//! Its bounds are made from those of the *phased system*, the other model of a migration. That has all commands of the
+//! *union* of both versions, no messages, and an extra row for the *phase*, which says whose code runs. The *step*
+//! converts the stored rows.
+
+use super::MixedSystem;
+use crate::migrate::bounds::{BoundBuilder, BoundChoice, empty_bound, first_worlds};
+use crate::migrate::influence::Cone;
+use crate::migrate::phases::{Purpose, phase_entity};
+use crate::migrate::senders::has_sender;
+use crate::migrate::union::Union;
+use selvedge_spec::ir::{Bound, Rule, SpanId, Start, System};
+
+impl MixedSystem<'_> {
+    /// The system for an induction. That lets each command get a message any number of times, or never, so it does not
+    /// matter which version takes one.
+    pub(in crate::migrate) fn for_induction(&self, rules: Vec<Rule>) -> Result<System, String> {
+        // Somebody enters such rows by hand. This system has no command for that, so a proof would overlook them.
+        if let Some(entity) = self.union.entered_by_hand().next() {
+            return Err(format!("no command creates the rows of `{}`", self.system.entity(entity).name));
+        }
+
+        // The invariants must hold in a new database. The first rows of the first bound only help the prover's runs to
+        // get far.
+        let mut start = vec![Start { at: SpanId::default(), rows: Vec::new() }];
+        if !self.union.new.bounds.is_empty() {
+            let of_first_bound = first_worlds(self.union, &self.union.system, BoundChoice::Declared(0), Purpose::Runs);
+            start.extend(without_phase(self.union, of_first_bound));
+        }
+        let bound = Bound { skew: self.union.skews(BoundChoice::FOR_UNBOUNDED), start, ..empty_bound(&self.system) };
+        let mut system = System { rules, bounds: vec![bound], ..self.system.clone() };
+        self.add_facts_of_new_version(&mut system);
+        Ok(system)
+    }
+
+    /// Adds the facts of the new version's static analysis, which help the induction. That proves or drops each. The
+    /// stored rows need no test for them if the converted rows are proved legal.
+    fn add_facts_of_new_version(&self, system: &mut System) {
+        let new = self.union.new;
+        for conversion in self.union.conversions.iter().filter(|it| it.is_proved_legal && !new.is_outside(it.new)) {
+            let declared = new.entity(conversion.new);
+            let entity = &mut system.entities[conversion.new.0];
+            // Facts list the fields by position, so they fit only an entity without additional old fields.
+            if entity.fields.len() == declared.fields.len() {
+                entity.facts.clone_from(&declared.facts);
+            }
+        }
+    }
+
+    /// The system for a search within a bound of the new version. A search delivers a message to all its receivers, so
+    /// the versions must not differ in a receiver.
+    pub(in crate::migrate) fn for_search(
+        &self,
+        rules: Vec<Rule>,
+        bound: usize,
+        cone: &Cone<'_>,
+    ) -> Result<System, String> {
+        // `Self::new` accepts filled fields for the sake of an induction, which allows each value in them. A search
+        // would have only the values that this system writes, and so miss those that the step fills in.
+        if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
+            return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
+        }
+        let mut changed = self.changed.iter().map(|index| self.union.declared_command(*index));
+        if let Some(command) = changed.find(|command| has_sender(command)) {
+            return Err(format!("the versions differ in `{}`, which has `from` or `reads`", command.name));
+        }
+        Ok(System { rules, bounds: vec![self.bound(bound, cone)], ..self.system.clone() }.with_messages())
+    }
+
+    /// The bound of this system for the declared bound at an index.
+    fn bound(&self, index: usize, cone: &Cone<'_>) -> Bound {
+        let union = self.union;
+        let declared = &union.new.bounds[index];
+        let choice = BoundChoice::Declared(index);
+        let phased = BoundBuilder { union, choice, purpose: Purpose::Runs, cone, numbers: &[] }.build(&union.system);
+
+        let mut keys = phased.keys;
+        keys.remove(phase_entity(union).0);
+
+        let mut inputs = Vec::new();
+        for command in self.union_indices.iter().copied() {
+            // The builder gives no values to a command with `from` or `reads`, so that takes the declared ones. It is a
+            // new command, because `for_search` refuses a changed old one.
+            let is_new_with_sender = !union.is_old(command) && has_sender(union.declared_command(command));
+            let source = if is_new_with_sender { &declared.inputs } else { &phased.inputs };
+            inputs.push(source[command].clone());
+        }
+
+        // The old commands follow the new ones, and get no room for messages.
+        let mut messages = declared.messages.clone();
+        messages.resize(inputs.len(), 0);
+
+        let delay = vec![None; inputs.len()];
+        let start = without_phase(union, phased.start);
+        Bound { keys, inputs, messages, delay, start, late: declared.late.clone(), ..phased }
+    }
+}
+
+/// Removes the row of the phase from the first worlds of a phased system.
+fn without_phase(union: &Union<'_>, mut starts: Vec<Start>) -> Vec<Start> {
+    for start in &mut starts {
+        start.rows.retain(|row| row.entity != phase_entity(union));
+    }
+    starts
+}
