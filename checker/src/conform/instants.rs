@@ -27,23 +27,38 @@ pub(super) struct TimedStep {
 
 /// Executes a command at each instant that is worth a test vector. `has_time` caches the slow `System::reads_clock`.
 pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandId, input: &Input) -> Vec<TimedStep> {
-    let mut instants = vec![(system.clock_start, Vec::new())];
-    if has_time {
-        let latest = stored_instants(world).into_iter().rfind(|stored| USABLE.contains(&(stored + PAUSE)));
-        let usual = latest.map_or(system.clock_start, |latest| latest + PAUSE);
-        instants = vec![(usual, Vec::new())];
+    let instants = if has_time {
+        instants_to_try(system, world, system.command(id), input)
+    } else {
+        vec![TriedInstant { now: system.clock_start, class: Vec::new() }]
+    };
 
-        for ComparisonTurn { comparison, instant } in Turns::of(system, world, system.command(id), input, usual) {
-            instants.extend((-1..=1).map(|side| (instant.saturating_add(side), vec![comparison, side])));
-        }
-        instants.retain(|(now, _)| USABLE.contains(now));
-    }
-
-    let executed = instants.into_iter().filter_map(|(now, instant_class)| {
+    let executed = instants.into_iter().filter_map(|TriedInstant { now, class }| {
         let step = interpret::step_at(system, world, id, input, now).ok()?;
-        Some(TimedStep { step, now, instant_class })
+        Some(TimedStep { step, now, instant_class: class })
     });
     executed.collect()
+}
+
+struct TriedInstant {
+    now: i64,
+    /// See [`TimedStep::instant_class`].
+    class: Vec<i64>,
+}
+
+/// The usual instant, and three around each turn.
+fn instants_to_try(system: &System, world: &World, command: &Command, input: &Input) -> Vec<TriedInstant> {
+    let latest = stored_instants(world).into_iter().rfind(|stored| USABLE.contains(&(stored + PAUSE)));
+    let usual = latest.map_or(system.clock_start, |latest| latest + PAUSE);
+
+    let mut instants = vec![TriedInstant { now: usual, class: Vec::new() }];
+    for ComparisonTurn { comparison, instant } in Turns::of(system, world, command, input, usual) {
+        for offset in -1..=1 {
+            instants.push(TriedInstant { now: instant.saturating_add(offset), class: vec![comparison, offset] });
+        }
+    }
+    instants.retain(|instant| USABLE.contains(&instant.now));
+    instants
 }
 
 /// The rows with each instant replaced by its rank: 9:00, 9:30 and 17:00 become 0, 1 and 2. A search continues from
@@ -158,17 +173,22 @@ impl<'a> Turns<'a> {
     }
 
     fn add_comparison(&mut self, scope: &Scope<'a>, comparison: &'a Expr, left: &Expr, right: &Expr) {
-        let known = self.comparisons.iter().position(|other| std::ptr::eq(*other, comparison));
-        let number = known.unwrap_or_else(|| {
-            self.comparisons.push(comparison);
-            self.comparisons.len() - 1
-        });
-
-        if let (Ok(comparison), Some(instant)) =
-            (i64::try_from(number), meeting_instant(scope, left, right, self.usual))
+        let number = self.register(comparison);
+        if let Ok(comparison) = i64::try_from(number)
+            && let Some(instant) = meeting_instant(scope, left, right, self.usual)
         {
             self.found.insert(ComparisonTurn { comparison, instant });
         }
+    }
+
+    /// Adds a comparison unless it was met before, as for another row, and returns its index. Equal comparisons at
+    /// different places of the declaration count separately.
+    fn register(&mut self, comparison: &'a Expr) -> usize {
+        if let Some(known) = self.comparisons.iter().position(|other| std::ptr::eq(*other, comparison)) {
+            return known;
+        }
+        self.comparisons.push(comparison);
+        self.comparisons.len() - 1
     }
 }
 

@@ -6,6 +6,7 @@
 //! ```
 
 mod evaluate;
+mod guard_trace;
 mod instants;
 mod process;
 mod related_rows;

@@ -7,13 +7,13 @@
 //! `whole` is the declaration with its outside systems, and `service` the part under test. The items of the service
 //! come first, so an index beyond them belongs to an outside system.
 
-use super::instants::{TimedStep, shape, steps};
+use super::guard_trace::evaluation;
+use super::instants::{shape, steps};
 use super::vectors::VectorSet;
 use selvedge_core::internal::deliveries;
 use selvedge_engine::unbounded::internal::example_steps;
-use selvedge_spec::interpret::{self, EvalError, Input, RowChange, Scope, World};
-use selvedge_spec::ir::{Bound, Command, CommandId, Comparison, Expr, Literal, Outcome, System, Target, Type};
-use std::cmp::Ordering;
+use selvedge_spec::interpret::{self, Input, RowChange, StepResult, World};
+use selvedge_spec::ir::{Bound, CommandId, Literal, System, Type};
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
@@ -51,57 +51,99 @@ fn from_runs(service: &System, kept: &mut VectorSet) {
     }
 }
 
-/// Explores the worlds of a bound, alternating between breadth-first and depth-first. So it covers the near worlds, and
-/// reaches some distant ones even if there are too many.
-///
-/// Outside commands take part only for their events. An event that was emitted anywhere is delivered in all later
-/// worlds: a vector is a single step, and needs no run that leads to it.
+/// Explores the worlds of a bound, until none is left, or too few steps remain to try all commands in one.
 fn explore_bound(service: &System, bound: &Bound, max_steps: usize, kept: &mut VectorSet) {
     let whole = service.as_declared();
     let has_time = whole.reads_clock();
-    let needs_no_event = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
-    let mut commands: Vec<_> = interpret::commands(whole, bound).filter(needs_no_event).take(max_steps).collect();
-    let mut delivered = BTreeSet::new();
-    let mut open = VecDeque::from(interpret::first_worlds(whole, bound));
-    // Each step can store a new instant. So `shape` replaces instants by their ranks, and equal shapes count as one
-    // world.
-    let mut visited: BTreeSet<World> = open.iter().map(|world| shape(whole, world)).collect();
+    let mut commands = CommandPool::new(whole, bound, max_steps);
+    let mut frontier = WorldFrontier::new(whole, bound);
 
     let mut steps_left = max_steps;
-    for turn in 0_usize.. {
-        let next = if turn.is_multiple_of(2) { open.pop_front() } else { open.pop_back() };
-        // The search ends when no world is open, or too few steps are left to try all commands in one.
-        let (Some(world), Some(rest)) = (next, steps_left.checked_sub(commands.len())) else { break };
-        steps_left = rest;
+    while let Some(world) = frontier.pop()
+        && commands.all.len() <= steps_left
+    {
+        steps_left -= commands.all.len();
         let service_rows = rows_of(service, &world);
 
         // The list grows by the deliveries that these steps cause.
         let mut index = 0;
-        while let Some((command, input)) = commands.get(index).cloned() {
+        while let Some((command, input)) = commands.all.get(index).cloned() {
             index += 1;
             for timed in steps(whole, has_time, &world, command, &input) {
-                let step = &timed.step;
-                if step.change != RowChange::Unchanged || !step.others.is_empty() {
-                    let mut after = world.clone();
-                    interpret::apply(&mut after, step);
-                    if visited.insert(shape(whole, &after)) {
-                        open.push_back(after);
-                    }
-                }
-
-                for (event, values) in step.event.iter().chain(step.more_events.iter().map(|more| &more.event)) {
-                    for delivery in deliveries(whole, *event, values) {
-                        if delivered.len() < MAX_DELIVERIES && delivered.insert(delivery.clone()) {
-                            commands.push(delivery);
-                        }
-                    }
-                }
-
-                if !whole.is_outside(step.entity) {
+                frontier.push_successor(whole, &world, &timed.step);
+                commands.add_deliveries(whole, &timed.step);
+                if !whole.is_outside(timed.step.entity) {
                     let evaluation = evaluation(whole, &world, (command, &input), &timed);
                     kept.keep((command, &input), &service_rows, timed, evaluation);
                 }
             }
+        }
+    }
+}
+
+/// The commands to try in each world.
+///
+/// Outside commands take part only for their events. An event that was emitted anywhere is delivered in all later
+/// worlds: a vector is a single step, and needs no run that leads to it.
+struct CommandPool {
+    all: Vec<(CommandId, Input)>,
+    /// Those of `all` that deliver an event.
+    deliveries: BTreeSet<(CommandId, Input)>,
+}
+
+impl CommandPool {
+    /// The first commands of a bound that need no event.
+    fn new(whole: &System, bound: &Bound, max_commands: usize) -> Self {
+        let needs_no_event = |(id, _): &(CommandId, Input)| whole.command(*id).from.is_none();
+        let all = interpret::commands(whole, bound).filter(needs_no_event).take(max_commands).collect();
+        Self { all, deliveries: BTreeSet::new() }
+    }
+
+    fn add_deliveries(&mut self, whole: &System, step: &StepResult) {
+        for (event, values) in step.event.iter().chain(step.more_events.iter().map(|more| &more.event)) {
+            for delivery in deliveries(whole, *event, values) {
+                if self.deliveries.len() < MAX_DELIVERIES && self.deliveries.insert(delivery.clone()) {
+                    self.all.push(delivery);
+                }
+            }
+        }
+    }
+}
+
+/// The worlds that are still to be explored.
+struct WorldFrontier {
+    open: VecDeque<World>,
+    /// The [`shape`] of each world that was ever open. Each step can store a new instant, so worlds count as one if
+    /// their instants have the same order.
+    shapes: BTreeSet<World>,
+    /// The number of calls of `pop`.
+    turns: usize,
+}
+
+impl WorldFrontier {
+    fn new(whole: &System, bound: &Bound) -> Self {
+        let open = VecDeque::from(interpret::first_worlds(whole, bound));
+        let shapes = open.iter().map(|world| shape(whole, world)).collect();
+        Self { open, shapes, turns: 0 }
+    }
+
+    /// Alternates between breadth-first and depth-first. So the search covers the near worlds, and reaches some distant
+    /// ones even if there are too many.
+    fn pop(&mut self) -> Option<World> {
+        let next = if self.turns.is_multiple_of(2) { self.open.pop_front() } else { self.open.pop_back() };
+        self.turns += 1;
+        next
+    }
+
+    fn push_successor(&mut self, whole: &System, world: &World, step: &StepResult) {
+        if step.change == RowChange::Unchanged && step.others.is_empty() {
+            return;
+        }
+
+        let mut after = world.clone();
+        interpret::apply(&mut after, step);
+        if self.shapes.insert(shape(whole, &after)) {
+            self.open.push_back(after);
         }
     }
 }
@@ -139,108 +181,4 @@ fn widened(system: &System, bound: &Bound) -> Bound {
         }
     }
     wide
-}
-
-/// The evaluation of a step: the result of each guard condition that was read, and the number of rows that each change
-/// affected.
-fn evaluation(system: &System, world: &World, (id, input): (CommandId, &Input), timed: &TimedStep) -> Vec<i64> {
-    let step = &timed.step;
-    let command = system.command(id);
-    let scope = Scope::guard(system, world, command, input, world.row(step.entity, &step.key)).at(timed.now);
-    let mut trace = GuardTrace { scope, world, recorded: Vec::new() };
-    // The interpreter has already executed the step, so an evaluation error only ends the trace.
-    let _ = trace.step(command, command.outcome(step.outcome));
-    trace.recorded
-}
-
-/// Records the evaluation of guards.
-struct GuardTrace<'a> {
-    scope: Scope<'a>,
-    world: &'a World,
-    recorded: Vec<i64>,
-}
-
-impl GuardTrace<'_> {
-    /// Records the guards down to that of the answering outcome, and how many rows each of its `also each` changes.
-    fn step(&mut self, command: &Command, answering: &Outcome) -> Result<(), EvalError> {
-        for outcome in &command.outcomes {
-            if let Some(guard) = &outcome.guard {
-                self.holds(guard)?;
-            }
-            if std::ptr::eq(outcome, answering) {
-                break;
-            }
-        }
-        for also in &answering.also {
-            if let Target::Each { entity, condition } = &also.target {
-                let mut matching_rows = 0;
-                for row in self.world.rows(*entity) {
-                    matching_rows += i64::from(self.scope.clone().with_bound_row(*entity, row).holds(condition)?);
-                }
-                // The cases are no row, one row, and several.
-                self.recorded.push(matching_rows.min(2));
-            }
-        }
-        Ok(())
-    }
-
-    /// Evaluates a condition, and records its atoms. Operands that cannot change the result are not read.
-    fn holds(&mut self, condition: &Expr) -> Result<bool, EvalError> {
-        match condition {
-            Expr::All(parts) => self.chain_holds(parts, true),
-            Expr::Any(parts) => self.chain_holds(parts, false),
-            Expr::Not(inner) => Ok(!self.holds(inner)?),
-            Expr::Implies(premise, conclusion) => Ok(!self.holds(premise)? || self.holds(conclusion)?),
-            Expr::Quantified { all, entity, body } => {
-                let mut some_fails = false;
-                let mut some_holds = false;
-                for row in self.world.rows(*entity) {
-                    let holds = self.scope.clone().with_bound_row(*entity, row).holds(body)?;
-                    some_fails |= !holds;
-                    some_holds |= holds;
-                }
-                self.recorded.extend([some_fails, some_holds].map(i64::from));
-                Ok(if *all { !some_fails } else { some_holds })
-            }
-            Expr::Compare(comparison, left, right) => self.comparison_holds(*comparison, left, right, condition),
-            _ => {
-                let holds = self.scope.holds(condition)?;
-                self.recorded.push(i64::from(holds));
-                Ok(holds)
-            }
-        }
-    }
-
-    /// Evaluates `condition`, which compares `left` with `right`. It records the order of two numbers, and for other
-    /// values the result.
-    fn comparison_holds(
-        &mut self,
-        comparison: Comparison,
-        left: &Expr,
-        right: &Expr,
-        condition: &Expr,
-    ) -> Result<bool, EvalError> {
-        if let (Ok(left), Ok(right)) = (self.scope.number(left), self.scope.number(right)) {
-            let order = left.cmp(&right);
-            self.recorded.push(match order {
-                Ordering::Less => -1,
-                Ordering::Equal => 0,
-                Ordering::Greater => 1,
-            });
-            return Ok(comparison.holds(order));
-        }
-        let holds = self.scope.holds(condition)?;
-        self.recorded.push(i64::from(holds));
-        Ok(holds)
-    }
-
-    /// Evaluates the parts of a chain as long as they have the wanted value: true for `&&`, and false for `||`.
-    fn chain_holds(&mut self, parts: &[Expr], wanted: bool) -> Result<bool, EvalError> {
-        for part in parts {
-            if self.holds(part)? != wanted {
-                return Ok(!wanted);
-            }
-        }
-        Ok(wanted)
-    }
 }

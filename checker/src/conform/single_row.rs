@@ -30,9 +30,7 @@ impl<'a> SingleRowSearch<'a> {
         (0..system.entities.len()).for_each(|entity| single_row.search_entity(EntityId(entity)));
         single_row.oversized
     }
-}
 
-impl SingleRowSearch<'_> {
     /// Searches from row to row, and continues from one row of each class.
     fn search_entity(&mut self, entity: EntityId) {
         let system = self.system;
@@ -41,20 +39,20 @@ impl SingleRowSearch<'_> {
         searches.iter().for_each(|(_, search)| constants.add_all(&search.constants));
         let key = sample(system, system.identity(entity), &[]);
 
-        // `None` stands for the world without a row.
-        let mut seen = BTreeSet::from([row_class(&searches, &constants, None)]);
-        let mut open: Vec<Option<Row>> = vec![None];
+        let mut rows =
+            OpenRows { searches: &searches, constants: &constants, seen: BTreeSet::new(), stack: Vec::new() };
+        rows.push_if_new(None);
         for row in first_rows(system, entity, &key) {
-            if seen.insert(row_class(&searches, &constants, Some(&row))) {
-                open.push(Some(row));
-            }
+            rows.push_if_new(Some(&row));
         }
 
-        while let Some(before) = open.pop() {
+        while let Some(before) = rows.stack.pop() {
             let mut world = World::empty(system);
-            before.iter().for_each(|row| world.put(entity, row.clone()));
             let mut candidates = constants.clone();
-            before.iter().for_each(|row| candidates.add_row(row));
+            if let Some(row) = before {
+                candidates.add_row(&row);
+                world.put(entity, row);
+            }
 
             for (id, search) in &searches {
                 let Some(inputs) = search.inputs(&key, &candidates.with_neighbours(1)) else {
@@ -65,15 +63,32 @@ impl SingleRowSearch<'_> {
                     for timed in steps(system, self.kept.has_time, &world, *id, &input) {
                         let mut after = world.clone();
                         interpret::apply(&mut after, &timed.step);
-                        let row_after = after.row(entity, &timed.step.key);
-                        if seen.len() < MAX_ROW_CLASSES && seen.insert(row_class(&searches, &constants, row_after)) {
-                            open.push(row_after.cloned());
+                        if rows.seen.len() < MAX_ROW_CLASSES {
+                            rows.push_if_new(after.row(entity, &timed.step.key));
                         }
+
                         let class = input_class(&input, search, &candidates);
                         self.kept.keep((*id, &input), &world, timed, class);
                     }
                 }
             }
+        }
+    }
+}
+
+/// The rows from which the search has yet to continue. `None` stands for the world without a row.
+struct OpenRows<'a> {
+    searches: &'a [(CommandId, InputSearch<'a>)],
+    constants: &'a CandidateValues,
+    /// The class of each row that was ever open.
+    seen: BTreeSet<Vec<i64>>,
+    stack: Vec<Option<Row>>,
+}
+
+impl OpenRows<'_> {
+    fn push_if_new(&mut self, row: Option<&Row>) {
+        if self.seen.insert(row_class(self.searches, self.constants, row)) {
+            self.stack.push(row.cloned());
         }
     }
 }
@@ -104,15 +119,15 @@ fn search_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearc
 /// The class of a row: its state, its present fields, and how the fields that guards read compare with the constants.
 fn row_class(searches: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
-    let state = constants.relative_position(&Value::Variant(row.state.0));
-    let presence = row.fields.iter().map(|field| i64::from(field.is_some()));
-    let read = searches.iter().flat_map(|(_, search)| search.row_paths()).flat_map(|path| match path.split_first() {
-        Some((Step::Slot(Slot::Field(id)), rest)) => {
-            constants.optional_position(value_at(row.fields[id.0].as_ref(), rest))
+
+    let mut class: Vec<_> = constants.relative_position(&Value::Variant(row.state.0)).into_iter().collect();
+    class.extend(row.fields.iter().map(|field| i64::from(field.is_some())));
+    for path in searches.iter().flat_map(|(_, search)| search.row_paths()) {
+        if let Some((Step::Slot(Slot::Field(id)), rest)) = path.split_first() {
+            class.extend(constants.optional_position(value_at(row.fields[id.0].as_ref(), rest)));
         }
-        _ => Vec::new(),
-    });
-    state.into_iter().chain(presence).chain(read).collect()
+    }
+    class
 }
 
 /// The class of an input: how it compares with the candidate values.

@@ -1,76 +1,14 @@
 //! Compares bounds, by the JSON of their values.
-//!
-//! Each row of a `start` has one or more *forms*. `Lamp[1] in {Off, On}` has two, and with a second such row there are four
-//! first worlds. Their number grows quickly, so two starts are first compared by the forms of each row. Only a start
-//! that no single other start includes has its worlds listed, because several others may include them together.
 
 use super::Versions;
-use super::notes::Notes;
-use super::observe::{row_json, with_entity};
+use super::first_worlds::{FirstWorlds, world_outside};
 use selvedge_spec::internal::is_actor_list;
-use selvedge_spec::interpret::{self, Value, wire};
-use selvedge_spec::ir::{Bound, FirstRow, Literal, Start, System, Type};
+use selvedge_spec::interpret::{Value, wire};
+use selvedge_spec::ir::{Bound, Literal, System, Type};
 use selvedge_spec::print::Printer;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Compares the rows with which the bounds start. Where no command creates rows, they are the only rows there are.
-pub(super) fn first_rows(versions: Versions<'_>, notes: &mut Notes) {
-    let [old, new] = [versions.old, versions.new].map(|system| {
-        let starts = system.bounds.iter().flat_map(|bound| &bound.start);
-        // Every store can begin without rows.
-        let empty = FirstWorlds(Vec::new());
-        starts.map(|start| FirstWorlds::new(versions, system, start)).chain([empty]).collect::<Vec<_>>()
-    });
-    if let Some(world) = world_outside(&old, &new) {
-        notes.breaks("no bound starts with these rows any more".to_owned(), Some(world));
-    } else if let Some(world) = world_outside(&new, &old) {
-        notes.fits("a bound now starts with these rows".to_owned(), Some(world));
-    }
-}
-
-/// The worlds of one `start`: for each row, the JSON of its forms. Entities that only one declaration has are left out,
-/// because `wire` reports them.
-struct FirstWorlds(Vec<BTreeSet<String>>);
-
-impl FirstWorlds {
-    fn new(versions: Versions<'_>, system: &System, Start { rows, at: _ }: &Start) -> Self {
-        let shared = rows.iter().filter(|row| versions.share(system.entity(row.entity)));
-        Self(shared.map(|row| forms_of(versions, system, row)).collect())
-    }
-
-    /// Returns true if all worlds of another `start` are among these. Rows have different keys, so no two of them
-    /// match the same row.
-    fn includes(&self, other: &Self) -> bool {
-        self.0.len() == other.0.len() && other.0.iter().all(|forms| self.0.iter().any(|own| own.is_superset(forms)))
-    }
-
-    /// Each world on its own.
-    fn each(&self) -> impl Iterator<Item = Self> {
-        (0..self.0.iter().map(BTreeSet::len).product()).map(|number| self.nth(number))
-    }
-
-    /// The world with a number, whose digits in a mixed radix choose the form of each row.
-    fn nth(&self, mut number: usize) -> Self {
-        let mut rows = Vec::new();
-        for forms in &self.0 {
-            rows.push(forms.iter().nth(number % forms.len()).into_iter().cloned().collect());
-            number /= forms.len();
-        }
-        Self(rows)
-    }
-}
-
-fn forms_of(versions: Versions<'_>, system: &System, first: &FirstRow) -> BTreeSet<String> {
-    let forms = interpret::first_rows(first).into_iter().map(|row| row_json(versions, system, first.entity, &row));
-    forms.map(|json| with_entity(system, first.entity, json).to_string()).collect()
-}
-
-/// Finds a world of some starts that the others lack, as JSON.
-fn world_outside(starts: &[FirstWorlds], others: &[FirstWorlds]) -> Option<String> {
-    let is_outside = |worlds: &FirstWorlds| !others.iter().any(|other| other.includes(worlds));
-    let world = starts.iter().filter(|start| is_outside(start)).flat_map(FirstWorlds::each).find(is_outside)?;
-    Some(format!("[{}]", world.0.into_iter().flatten().collect::<Vec<_>>().join(",")))
-}
+const UNLIMITED_DELAY: i64 = i64::MAX;
 
 /// Returns true if a bound of the old declaration allows all that one of the new declaration does.
 pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&System, &Bound)) -> bool {
@@ -111,11 +49,12 @@ impl BoundExtent {
 
         let mut starts: Vec<_> = start.iter().map(|start| FirstWorlds::new(versions, system, start)).collect();
         if start.is_empty() {
-            starts.push(FirstWorlds(Vec::new()));
+            starts.push(FirstWorlds::WITHOUT_ROWS);
         }
 
         let delays = system.commands.iter().zip(delay);
-        let delays = delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(i64::MAX)));
+        let delays =
+            delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(UNLIMITED_DELAY)));
         // An actor list is the made-up actor of a command with several names after `by`. Only declared actors count.
         let skews = system.actors.iter().zip(skew).filter(|(actor, _)| !is_actor_list(&actor.name));
         let skews = skews.map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
@@ -127,11 +66,16 @@ impl BoundExtent {
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
     pub(super) fn covers(&self, narrow: &Self) -> bool {
-        narrow.values.iter().all(|(name, values)| self.values.get(name).is_none_or(|wide| wide.is_superset(values)))
-            && narrow.tolerances.iter().all(|(name, most)| self.tolerances.get(name).is_none_or(|wide| wide >= most))
-            // `until` cuts runs short. Two such conditions are compared only by their text.
-            && (self.end.is_none() || self.end == narrow.end)
-            && world_outside(&narrow.starts, &self.starts).is_none()
+        let has_values = narrow
+            .values
+            .iter()
+            .all(|(name, values)| self.values.get(name).is_none_or(|wide| wide.is_superset(values)));
+        let has_tolerances =
+            narrow.tolerances.iter().all(|(name, most)| self.tolerances.get(name).is_none_or(|wide| wide >= most));
+        // `until` cuts runs short. Two such conditions are compared only by their text.
+        let has_whole_runs = self.end.is_none() || self.end == narrow.end;
+
+        has_values && has_tolerances && has_whole_runs && world_outside(&narrow.starts, &self.starts).is_none()
     }
 }
 

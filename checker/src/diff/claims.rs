@@ -5,7 +5,7 @@
 
 use super::notes::{Grounds, Notes};
 use super::{
-    Concern, Paired, VersionComparison, Versions, behaviour, bindings, bounds, facts, paired, promises, requests,
+    Concern, Paired, VersionComparison, Versions, behaviour, bindings, facts, first_worlds, paired, promises, requests,
     rules, timers, wire,
 };
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
@@ -80,7 +80,9 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
     claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
     claims.extend(commands().filter(runs_unasked_in_some_version).map(DiffClaim::Unasked));
-    claims.extend((old.reads_clock() || new.reads_clock()).then_some(DiffClaim::Skews));
+    if old.reads_clock() || new.reads_clock() {
+        claims.push(DiffClaim::Skews);
+    }
     claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
     claims.extend(views().map(DiffClaim::View));
     claims.extend(views().filter_map(Paired::both).map(|(old, new)| DiffClaim::ViewRows(old, new)));
@@ -191,7 +193,7 @@ impl<'a> DiffClaim<'a> {
             Self::Rule(rule) => rules::compare(comparison, rule, &mut notes),
             Self::OutsideRule(rule) => promises::outside_rule(versions, rule, &mut notes),
             Self::Exemptions => promises::exemptions(versions, &mut notes),
-            Self::FirstRows => bounds::first_rows(versions, &mut notes),
+            Self::FirstRows => first_worlds::first_rows(versions, &mut notes),
         }
 
         notes

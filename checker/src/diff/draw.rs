@@ -37,6 +37,18 @@ pub(super) fn half_the_time<T>(value: Option<T>, random: &mut Rng) -> Option<T> 
     if value.is_some() && random.bool() { value } else { None }
 }
 
+fn one_of<T: Copy, const N: usize>(choices: [T; N], random: &mut Rng) -> T {
+    choices[random.usize(..N)]
+}
+
+/// The habit of giving a field the value that it had last.
+#[derive(Clone)]
+struct ValueReuse<'a> {
+    chance_in_16: u8,
+    /// The last value of each field, by its name.
+    last_values: BTreeMap<&'a str, Option<Value>>,
+}
+
 /// The habits of one walk.
 pub(super) struct Habits<'a> {
     pub(super) random: Rng,
@@ -51,10 +63,7 @@ pub(super) struct Habits<'a> {
     hints: &'a [(String, Value)],
     /// The number of different keys.
     keys: u32,
-    /// The chance in 16 that a field has the value that it had last.
-    reuse_in_16: u8,
-    /// The last value of each field, by its name.
-    last_values: BTreeMap<&'a str, Option<Value>>,
+    reuse: ValueReuse<'a>,
     /// Scratch space for [`DrawValues`]: the element types of the lists that are being drawn.
     open_lists: Vec<&'a Type>,
 }
@@ -67,28 +76,19 @@ impl<'a> Habits<'a> {
         hints: &'a [(String, Value)],
         length: u32,
     ) -> Self {
-        let keys = [1, 1, 2, 2, 3, 4, length / 4, length * 4][random.usize(..8)].max(1);
-        let reuse_in_16 = [0, 0, 8, 14, 16][random.usize(..5)];
-        let last_values = hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect();
-        let resend_in_64 = [0, 0, 48, 63][random.usize(..4)];
-        let share = [16, 16, 8, 4][random.usize(..4)];
+        let keys = one_of([1, 1, 2, 2, 3, 4, length / 4, length * 4], &mut random).max(1);
+        let reuse = ValueReuse {
+            chance_in_16: one_of([0, 0, 8, 14, 16], &mut random),
+            last_values: hints.iter().map(|(name, value)| (name.as_str(), Some(value.clone()))).collect(),
+        };
+        let resend_in_64 = one_of([0, 0, 48, 63], &mut random);
 
-        // Each command takes part with a chance of `share` in 16, and one more in any case.
+        // Each command takes part with this chance, and one more in any case.
+        let takes_part_in_16 = one_of([16, 16, 8, 4], &mut random);
         let ids = (0..leader.commands.len()).map(CommandId);
-        let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < share).collect();
+        let mut commands: Vec<_> = ids.clone().filter(|_| random.u8(..16) < takes_part_in_16).collect();
         commands.extend(random.choice(ids));
-        Self {
-            random,
-            length,
-            commands,
-            resend_in_64,
-            constants,
-            hints,
-            keys,
-            reuse_in_16,
-            last_values,
-            open_lists: Vec::new(),
-        }
+        Self { random, length, commands, resend_in_64, constants, hints, keys, reuse, open_lists: Vec::new() }
     }
 
     fn chance_in_16(&mut self, chance: u8) -> bool {
@@ -135,11 +135,13 @@ impl<'a> Habits<'a> {
     /// Draws an input for a command that is only tried, and is no step of the walk. It draws its own chance of reusing
     /// values, and its values are not remembered.
     pub(super) fn probe(&mut self, system: &'a System, bound: Option<&Bound>, id: CommandId, world: &World) -> Input {
-        let saved = (self.reuse_in_16, self.last_values.clone());
-        self.reuse_in_16 = [0, 8, 14][self.random.usize(..3)];
+        let reuse_of_walk = self.reuse.clone();
+        self.reuse.chance_in_16 = one_of([0, 8, 14], &mut self.random);
+
         let bound = if bound.is_some() && self.chance_in_16(8) { bound } else { None };
         let input = self.input(system, bound, id, world);
-        (self.reuse_in_16, self.last_values) = saved;
+
+        self.reuse = reuse_of_walk;
         input
     }
 
@@ -179,15 +181,15 @@ impl<'a> Habits<'a> {
 impl<'a> DrawValues<'a> for Habits<'a> {
     fn field(&mut self, system: &'a System, field: &'a Field, world: &World) -> Option<Value> {
         let name = field.name.as_str();
-        if self.chance_in_16(self.reuse_in_16)
-            && let Some(last) = self.last_values.get(name)
+        if self.chance_in_16(self.reuse.chance_in_16)
+            && let Some(last) = self.reuse.last_values.get(name)
             && last.as_ref().map_or(field.optional, |value| is_scalar_of(system, &field.ty, value))
         {
             return last.clone();
         }
         let value =
             if !field.optional || self.chance_in_16(11) { Some(self.value(system, &field.ty, world)) } else { None };
-        self.last_values.insert(name, value.clone());
+        self.reuse.last_values.insert(name, value.clone());
         value
     }
 

@@ -30,35 +30,46 @@ pub(super) fn negated_unless(is_kept: bool, condition: Expr) -> Expr {
 }
 
 pub(super) fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    chain(true, parts)
+    chain(Connective::And, parts)
 }
 
 pub(super) fn any(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    chain(false, parts)
+    chain(Connective::Or, parts)
 }
 
-/// A conjunction or a disjunction. `neutral` is the constant that does not change it.
-fn chain(neutral: bool, parts: impl IntoIterator<Item = Expr>) -> Expr {
+#[derive(Clone, Copy)]
+enum Connective {
+    And,
+    Or,
+}
+
+fn chain(connective: Connective, parts: impl IntoIterator<Item = Expr>) -> Expr {
+    let (neutral, deciding) = match connective {
+        Connective::And => (TRUE, FALSE),
+        Connective::Or => (FALSE, TRUE),
+    };
+
     let mut flat = Vec::new();
     for part in parts {
-        match part {
-            Expr::Literal(Literal::Bool(value)) if value == neutral => {}
-            Expr::Literal(Literal::Bool(value)) => return constant(value),
-            Expr::All(inner) if neutral => flat.extend(inner),
-            Expr::Any(inner) if !neutral => flat.extend(inner),
-            part => flat.push(part),
+        match (connective, part) {
+            (Connective::And, Expr::All(inner)) | (Connective::Or, Expr::Any(inner)) => flat.extend(inner),
+            (_, part) if part == neutral => {}
+            (_, part) if part == deciding => return deciding,
+            (_, part) => flat.push(part),
         }
     }
     flat.sort();
     flat.dedup();
+
+    // `p && !p` is false, and `p || !p` is true.
     if flat.iter().any(|part| matches!(part, Expr::Not(atom) if flat.binary_search(atom).is_ok())) {
-        return constant(!neutral);
+        return deciding;
     }
-    match flat.len() {
-        0 => constant(neutral),
-        1 => flat.remove(0),
-        _ if neutral => Expr::All(flat),
-        _ => Expr::Any(flat),
+    match (flat.len(), connective) {
+        (0, _) => neutral,
+        (1, _) => flat.remove(0),
+        (_, Connective::And) => Expr::All(flat),
+        (_, Connective::Or) => Expr::Any(flat),
     }
 }
 
@@ -76,20 +87,38 @@ pub(super) fn some_row(entity: EntityId, body: Expr) -> Expr {
 }
 
 pub(super) fn compare(comparison: Comparison, left: Expr, right: Expr) -> Expr {
-    match (comparison, left, right) {
-        (_, Expr::Literal(left), Expr::Literal(right)) => constant(comparison.holds(left.compare(&right))),
-        (Comparison::Ne | Comparison::Lt | Comparison::Gt, left, right) => {
-            not(compare(comparison.negated(), left, right))
+    if let (Expr::Literal(left), Expr::Literal(right)) = (&left, &right) {
+        return constant(comparison.holds(left.compare(right)));
+    }
+
+    match comparison {
+        Comparison::Eq => equal(left, right),
+        Comparison::Ne => not(equal(left, right)),
+        Comparison::Le => at_most(left, right),
+        Comparison::Gt => not(at_most(left, right)),
+        Comparison::Ge => at_most(right, left),
+        Comparison::Lt => not(at_most(right, left)),
+    }
+}
+
+/// States `left == right`, with the operands in sorted order. A comparison with `true` or `false` needs no operator.
+fn equal(left: Expr, right: Expr) -> Expr {
+    match (left, right) {
+        (left, right) if left == right => TRUE,
+        (Expr::Literal(Literal::Bool(value)), other) | (other, Expr::Literal(Literal::Bool(value))) => {
+            negated_unless(value, other)
         }
-        (Comparison::Ge, left, right) => compare(Comparison::Le, right, left),
-        (_, left, right) if left == right => TRUE,
-        (Comparison::Eq, Expr::Literal(Literal::Bool(value)), other)
-        | (Comparison::Eq, other, Expr::Literal(Literal::Bool(value))) => negated_unless(value, other),
-        (Comparison::Eq, left, right) if left > right => Expr::Compare(comparison, Box::new(right), Box::new(left)),
-        (Comparison::Le, Expr::Literal(Literal::Int(low)), right) if low > i64::MIN => {
-            not(compare(Comparison::Le, right, Expr::Literal(Literal::Int(low - 1))))
-        }
-        (_, left, right) => Expr::Compare(comparison, Box::new(left), Box::new(right)),
+        (left, right) if left > right => Expr::Compare(Comparison::Eq, Box::new(right), Box::new(left)),
+        (left, right) => Expr::Compare(Comparison::Eq, Box::new(left), Box::new(right)),
+    }
+}
+
+/// States `left <= right`, with a constant number on the right: `5 <= x` becomes `!(x <= 4)`.
+fn at_most(left: Expr, right: Expr) -> Expr {
+    match left {
+        _ if left == right => TRUE,
+        Expr::Literal(Literal::Int(low)) if low > i64::MIN => not(at_most(right, Expr::Literal(Literal::Int(low - 1)))),
+        _ => Expr::Compare(Comparison::Le, Box::new(left), Box::new(right)),
     }
 }
 

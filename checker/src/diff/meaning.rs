@@ -5,82 +5,101 @@
 
 use super::{Paired, paired};
 use selvedge_spec::internal::{Entering, Legality, RustType};
-use selvedge_spec::ir::{System, Type, TypeKind};
+use selvedge_spec::ir::{Field, System, Type, TypeKind};
 use selvedge_spec::print::Printer;
+
+/// A written type and the type as which it is read, in words and in this order.
+type MismatchWords = (String, String);
 
 /// Finds a place at which two types can have equal values with different meanings: references to different entities,
 /// different external or Rust types, a number and a duration, or a recursive record that is read as two types.
-/// Returns both types in words, the written one first.
-pub(crate) fn meaning_mismatch(written: (&System, &Type), read: (&System, &Type)) -> Option<(String, String)> {
-    meaning_mismatch_within(&[], written, read)
+pub(crate) fn meaning_mismatch(
+    (writer, written): (&System, &Type),
+    (reader, read): (&System, &Type),
+) -> Option<MismatchWords> {
+    MeaningSearch { writer, reader, outer_records: &[] }.in_types(TypePair { written, read })
 }
 
-/// A record of the writer, and the record as which the reader decodes it.
+/// A type of the writer, and the type as which the reader decodes it.
 #[derive(Clone, Copy, PartialEq)]
-struct RecordPair<'a> {
+struct TypePair<'a> {
     written: &'a Type,
     read: &'a Type,
 }
 
-/// `outer` are the records around the two types.
-fn meaning_mismatch_within(
-    outer: &[RecordPair<'_>],
-    (writer, written): (&System, &Type),
-    (reader, read): (&System, &Type),
-) -> Option<(String, String)> {
-    if let (Type::Ref(written_entity), Type::Ref(read_entity)) = (written, read) {
-        let written_name = &writer.entity(*written_entity).name.text;
-        let read_name = &reader.entity(*read_entity).name.text;
-        if written_name != read_name {
-            return Some((format!("`ref {written_name}`"), format!("`ref {read_name}`")));
-        }
-    }
+#[derive(Clone, Copy)]
+struct MeaningSearch<'a> {
+    writer: &'a System,
+    reader: &'a System,
+    /// The records around the compared types, without newtypes.
+    outer_records: &'a [TypePair<'a>],
+}
 
-    let written_base = writer.underlying_type(written);
-    let read_base = reader.underlying_type(read);
-    if let Type::List(written_item) | Type::Set(written_item) = written_base
-        && let Type::List(read_item) | Type::Set(read_item) = read_base
-    {
-        return meaning_mismatch_within(outer, (writer, written_item), (reader, read_item));
-    }
-
-    let written_rust = RustType::of(writer, written);
-    let read_rust = RustType::of(reader, read);
-    if let Some(mismatch) = rust_mismatch(written_rust.as_ref(), read_rust.as_ref()) {
-        return Some(mismatch);
-    }
-
-    if *written_base == Type::Int && *read_base == Type::Int && writer.is_duration(written) != reader.is_duration(read)
-    {
-        return Some((unit(writer, written), unit(reader, read)));
-    }
-
-    match (writer.underlying_kind(written)?, reader.underlying_kind(read)?) {
-        (TypeKind::External(written_name), TypeKind::External(read_name)) if written_name != read_name => {
-            Some((format!("`{written_name}`"), format!("`{read_name}`")))
-        }
-        (TypeKind::Record(written_fields), TypeKind::Record(read_fields)) => {
-            let pair = RecordPair { written: written_base, read: read_base };
-            // Both records contain themselves here, and an outer call is comparing their fields.
-            if outer.contains(&pair) {
-                return None;
+impl<'a> MeaningSearch<'a> {
+    fn in_types(self, types @ TypePair { written, read }: TypePair<'a>) -> Option<MismatchWords> {
+        let Self { writer, reader, .. } = self;
+        if let (Type::Ref(written_entity), Type::Ref(read_entity)) = (written, read) {
+            let written_name = &writer.entity(*written_entity).name.text;
+            let read_name = &reader.entity(*read_entity).name.text;
+            if written_name != read_name {
+                return Some((format!("`ref {written_name}`"), format!("`ref {read_name}`")));
             }
-            // The writer's record contains itself, and the reader decodes the inner one as another type. The samples
-            // vary only the outer record, so they do not test that type. Samples follow the writer's types, so
-            // recursion in the reader alone hides nothing.
-            if outer.iter().any(|around| around.written == pair.written) {
-                let names = [Printer::new(writer).ty(written), Printer::new(reader).ty(read)];
-                return Some(names.map(|name| format!("`{name}`")).into());
-            }
-
-            let entered = [outer, &[pair]].concat();
-            let mut fields =
-                paired(written_fields, read_fields, |field| field.wire.as_str()).into_iter().filter_map(Paired::both);
-            fields.find_map(|(written_field, read_field)| {
-                meaning_mismatch_within(&entered, (writer, &written_field.ty), (reader, &read_field.ty))
-            })
         }
-        _ => None,
+
+        let base = self.without_newtypes(types);
+        if let Type::List(written_item) | Type::Set(written_item) = base.written
+            && let Type::List(read_item) | Type::Set(read_item) = base.read
+        {
+            return self.in_types(TypePair { written: written_item, read: read_item });
+        }
+
+        let written_rust = RustType::of(writer, written);
+        let read_rust = RustType::of(reader, read);
+        if let Some(mismatch) = rust_mismatch(written_rust.as_ref(), read_rust.as_ref()) {
+            return Some(mismatch);
+        }
+
+        let are_integers = *base.written == Type::Int && *base.read == Type::Int;
+        if are_integers && writer.is_duration(written) != reader.is_duration(read) {
+            return Some((unit(writer, written), unit(reader, read)));
+        }
+
+        match (writer.underlying_kind(written)?, reader.underlying_kind(read)?) {
+            (TypeKind::External(written_name), TypeKind::External(read_name)) if written_name != read_name => {
+                Some((format!("`{written_name}`"), format!("`{read_name}`")))
+            }
+            (TypeKind::Record(written_fields), TypeKind::Record(read_fields)) => {
+                self.in_records(types, written_fields, read_fields)
+            }
+            // The samples show every other difference.
+            _ => None,
+        }
+    }
+
+    fn in_records(self, types: TypePair<'a>, written_fields: &[Field], read_fields: &[Field]) -> Option<MismatchWords> {
+        let records = self.without_newtypes(types);
+        // Both records contain themselves here, and an outer call is comparing their fields.
+        if self.outer_records.contains(&records) {
+            return None;
+        }
+        // The writer's record contains itself, and the reader decodes the inner one as another type. The samples vary
+        // only the outer record, so they do not test that type. Samples follow the writer's types, so recursion in the
+        // reader alone hides nothing.
+        if self.outer_records.iter().any(|outer| outer.written == records.written) {
+            let written_name = Printer::new(self.writer).ty(types.written);
+            let read_name = Printer::new(self.reader).ty(types.read);
+            return Some((format!("`{written_name}`"), format!("`{read_name}`")));
+        }
+
+        let outer_records = &[self.outer_records, &[records]].concat();
+        let inner = MeaningSearch { outer_records, ..self };
+        let fields = paired(written_fields, read_fields, |field| field.wire.as_str());
+        let mut shared = fields.into_iter().filter_map(Paired::both);
+        shared.find_map(|(written, read)| inner.in_types(TypePair { written: &written.ty, read: &read.ty }))
+    }
+
+    fn without_newtypes(self, types: TypePair<'a>) -> TypePair<'a> {
+        TypePair { written: self.writer.underlying_type(types.written), read: self.reader.underlying_type(types.read) }
     }
 }
 
@@ -91,7 +110,7 @@ fn unit(system: &System, ty: &Type) -> String {
 
 /// Names two types, unless each is known to accept all values of the other. `None` stands for a type that is no Rust
 /// type. Only a Rust type knows its values, so no sample can show that another type has the same.
-fn rust_mismatch(written: Option<&RustType<'_>>, read: Option<&RustType<'_>>) -> Option<(String, String)> {
+fn rust_mismatch(written: Option<&RustType<'_>>, read: Option<&RustType<'_>>) -> Option<MismatchWords> {
     if is_read_by(written, read) && is_read_by(read, written) {
         return None;
     }

@@ -7,14 +7,14 @@
 //! |---|---|
 //! | `claims`, `notes` | list the claims, and record what is found for each |
 //! | `wire`, `samples`, `meaning` | decide whether each side decodes all that the other encodes |
-//! | `promises`, `timers`, `rules`, `bounds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
+//! | `promises`, `timers`, `rules`, `bounds`, `first_worlds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
 //! | `requests` | compare supplied values, and the queries of views |
 //! | `bindings`, `facts` | compare what is derived: owners of rows, sources of inputs, routes, and the facts of states |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `type_likeness`, `outcomes` | write both declarations in one normal form, and state when they differ |
 //! | `proof` | show that they never do, by the analysis of guards or by Z3 |
 //! | `likeness` | the same proofs for `migrate` and `mutants` |
-//! | `walk`, `paths`, `draw`, `clock`, `observe` | search for a run after which they do, on the interpreter |
+//! | `walk`, `paths`, `draw`, `clock`, `observe`, `convert` | search for a run after which they do, on the interpreter |
 //! | `render` | text and JSON |
 //!
 //! Structs of the declaration are destructured without `..`, so a new field does not compile until it is compared.
@@ -24,8 +24,10 @@ mod bindings;
 mod bounds;
 mod claims;
 mod clock;
+mod convert;
 mod draw;
 mod facts;
+mod first_worlds;
 mod likeness;
 mod logic;
 mod meaning;
@@ -47,10 +49,10 @@ mod wire;
 
 pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;
+pub(crate) use convert::convert_input;
 pub(crate) use likeness::{CommandLikeness, command_likenesses};
 pub(crate) use logic::{FALSE, in_state};
 pub(crate) use meaning::meaning_mismatch;
-pub(crate) use observe::convert_input;
 pub(crate) use paths::KnownPaths;
 pub use render::{json, text};
 

@@ -1,13 +1,14 @@
 //! Executes a command, or reads a view, under both declarations, and describes the difference.
 //!
-//! Ids differ between the versions, so values pass from one to the other as JSON, and results are compared as JSON. The
-//! description names the first part that differs: the outcome, the reply, the addressed row, or the other rows.
+//! Ids differ between the versions, so results are compared as JSON. The description
+//! names the first part that differs: the outcome, the reply, the addressed row, or the other rows.
 
 use super::Versions;
+use super::convert::{convert_input, row_json, with_entity};
 use super::timers::runs_unasked;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, Value, World};
-use selvedge_spec::ir::{CommandId, Entity, EntityId, Field, StateId, System, View};
+use selvedge_spec::ir::{Command, CommandId, EntityId, System, View};
 use serde_json::{Value as Json, json};
 
 /// The item that is compared, in the old and in the new declaration.
@@ -32,92 +33,6 @@ pub(super) struct ObservedResult {
     pub(super) what: String,
     /// A JSON object with both results, and with the command and its row if there is one.
     pub(super) witness: Json,
-}
-
-impl Versions<'_> {
-    /// Returns true if both declarations have an entity of this name.
-    pub(super) fn share(self, entity: &Entity) -> bool {
-        [self.old, self.new].iter().all(|system| entity_named(system, entity.name.as_str()).is_some())
-    }
-}
-
-pub(super) fn entity_named(system: &System, name: &str) -> Option<EntityId> {
-    system.entities.iter().position(|entity| entity.name.text == name).map(EntityId)
-}
-
-/// Converts a value to that of a field of another declaration, as the wire does.
-pub(super) fn convert_value(
-    (from, source): (&System, &Field),
-    value: &Value,
-    (to, target): (&System, &Field),
-) -> Option<Value> {
-    wire::decode_value(to, &target.ty, wire::encode_value(from, &source.ty, value)).ok()
-}
-
-/// Converts the values of some fields, and drops those that the other declaration lacks. `None` if it refuses one.
-fn convert(
-    (from, sources): (&System, &[Field]),
-    values: &[Option<Value>],
-    (to, targets): (&System, &[Field]),
-) -> Option<Vec<Option<Value>>> {
-    let mut converted = Vec::new();
-    for target in targets {
-        converted.push(match sources.iter().zip(values).find(|(source, _)| source.wire == target.wire) {
-            Some((source, Some(value))) => Some(convert_value((from, source), value, (to, target))?),
-            _ if target.optional => None,
-            _ => return None,
-        });
-    }
-    Some(converted)
-}
-
-/// Converts the inputs of a command to those of a command of another declaration.
-pub(crate) fn convert_input(from: (&System, CommandId), input: &Input, to: (&System, CommandId)) -> Option<Input> {
-    let [from, to] = [from, to].map(|(system, id)| (system, system.command(id).inputs.as_slice()));
-    convert(from, &input.0, to).map(Input)
-}
-
-pub(super) fn convert_row(
-    (from, source): (&System, &Entity),
-    row: &Row,
-    (to, entity): (&System, &Entity),
-) -> Option<Row> {
-    let state = entity.states.iter().position(|state| state.wire == source.state(row.state).wire)?;
-    let key = convert_value((from, &source.key), &row.key, (to, &entity.key))?;
-    let fields = convert((from, &source.fields), &row.fields, (to, &entity.fields))?;
-    Some(Row { key, state: StateId(state), fields })
-}
-
-/// A row of either declaration as JSON, in a form that can be compared: without the fields that only one declaration
-/// has, and with sets in the order of the old one.
-pub(super) fn row_json(Versions { old, new }: Versions<'_>, system: &System, id: EntityId, row: &Row) -> Json {
-    let entity = system.entity(id);
-    let (Some(in_old), Some(in_new)) = (entity_named(old, &entity.name.text), entity_named(new, &entity.name.text))
-    else {
-        return wire::encode_row(system, id, row);
-    };
-    let converted = convert_row((system, entity), row, (old, old.entity(in_old)));
-    let mut json =
-        converted.map_or_else(|| wire::encode_row(system, id, row), |row| wire::encode_row(old, in_old, &row));
-    let fields = super::paired(&old.entity(in_old).fields, &new.entity(in_new).fields, |field| field.wire.as_str());
-    for field in fields.iter().filter(|field| !matches!(field, super::Paired::Both(..))) {
-        json.as_object_mut().map(|object| object.remove(&field.item().wire));
-    }
-    json
-}
-
-pub(super) fn with_entity(system: &System, entity: EntityId, row: Json) -> Json {
-    Json::from_iter([("entity", system.entity(entity).name.text.clone().into()), ("row", row)])
-}
-
-pub(super) fn rows_json(system: &System, world: &World) -> Json {
-    world.all_rows().map(|(id, row)| with_entity(system, id, wire::encode_row(system, id, row))).collect()
-}
-
-/// The entity, the key and the change of each row that a step changes.
-pub(super) fn changed_rows(step: &StepResult) -> impl Iterator<Item = (EntityId, &Value, &RowChange)> {
-    let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change));
-    std::iter::once((step.entity, &step.key, &step.change)).chain(others).filter(|row| *row.2 != RowChange::Unchanged)
 }
 
 impl ComparedItem<'_> {
@@ -157,6 +72,7 @@ impl Visible {
             }
         }
         others.sort_by_cached_key(Json::to_string);
+
         let reply = wire::encode_reply(system, &Reply::from_step(step.command, step));
         // Decoding sorts the sets of the reply as the old declaration does.
         let decoded = wire::decode_reply(versions.old, &reply);
@@ -192,30 +108,19 @@ fn observe_step(
     let new_step = interpret::step_at(new, &worlds.new, after, &converted, worlds.now);
     let in_new = new_step.map(|step| Visible::new(versions, new, &worlds.new, &step));
 
-    let outcome = &in_old.reply["outcome"];
-    let (breaking, what, old_part, new_part) = match in_new {
-        Err(error) => (true, format!("{outcome} has become an error"), in_old.reply, error.to_string().into()),
-        Ok(in_new) if *outcome != in_new.reply["outcome"] => {
-            // Accepting more is compatible, unless a timer or a message sends the command, for which no client asks.
-            let accepts = in_old.rejects && !in_new.rejects && !runs_unasked(new.command(after));
-            let end = if accepts { ", which accepts what was rejected" } else { "" };
-            let what = format!("the outcome was {outcome} and is now {}{end}", in_new.reply["outcome"]);
-            (!accepts, what, in_old.reply, in_new.reply)
+    let PartDifference { breaking, what, old_part, new_part } = match in_new {
+        Ok(in_new) => first_difference(in_old, in_new, new.command(after))?,
+        Err(error) => {
+            let what = format!("{} has become an error", in_old.reply["outcome"]);
+            PartDifference { breaking: true, what, old_part: in_old.reply, new_part: error.to_string().into() }
         }
-        Ok(in_new) if in_old.reply != in_new.reply => {
-            (true, format!("{outcome} has another reply"), in_old.reply, in_new.reply)
-        }
-        Ok(in_new) if in_old.row != in_new.row => {
-            (true, format!("{outcome} leaves the row with other content"), in_old.row, in_new.row)
-        }
-        Ok(in_new) if in_old.others != in_new.others => {
-            (true, format!("{outcome} changes other rows differently"), in_old.others, in_new.others)
-        }
-        Ok(_) => return None,
     };
+
     let row = worlds.old.row(old_step.entity, &old_step.key);
-    let place = row
-        .map_or("where absent".to_owned(), |row| format!("in {}", old.entity(old_step.entity).state(row.state).name));
+    let place = match row {
+        Some(row) => format!("in {}", old.entity(old_step.entity).state(row.state).name),
+        None => "where absent".to_owned(),
+    };
     let witness = json!({
         "row": row.map(|row| wire::encode_row(old, old_step.entity, row)),
         "command": wire::encode_command(old, before, input),
@@ -223,6 +128,37 @@ fn observe_step(
         "new": new_part,
     });
     Some(ObservedResult { breaking, what: format!("`{}` {place}: {what}", command.name), witness })
+}
+
+/// A part of the results of a step, as each version has it.
+struct PartDifference {
+    breaking: bool,
+    what: String,
+    old_part: Json,
+    new_part: Json,
+}
+
+fn first_difference(old: Visible, new: Visible, new_command: &Command) -> Option<PartDifference> {
+    let outcome = &old.reply["outcome"];
+    let new_outcome = &new.reply["outcome"];
+    if outcome != new_outcome {
+        // Accepting more is compatible, unless a timer or a message sends the command, for which no client asks.
+        let accepts = old.rejects && !new.rejects && !runs_unasked(new_command);
+        let end = if accepts { ", which accepts what was rejected" } else { "" };
+        let what = format!("the outcome was {outcome} and is now {new_outcome}{end}");
+        return Some(PartDifference { breaking: !accepts, what, old_part: old.reply, new_part: new.reply });
+    }
+
+    let breaks = |what, old_part, new_part| Some(PartDifference { breaking: true, what, old_part, new_part });
+    if old.reply != new.reply {
+        breaks(format!("{outcome} has another reply"), old.reply, new.reply)
+    } else if old.row != new.row {
+        breaks(format!("{outcome} leaves the row with other content"), old.row, new.row)
+    } else if old.others != new.others {
+        breaks(format!("{outcome} changes other rows differently"), old.others, new.others)
+    } else {
+        None
+    }
 }
 
 /// Compares the rows of a view, in the columns that both declarations show.

@@ -7,8 +7,8 @@
 //! it false at once. If `Paid` has the fact that `payer` is present, the analysis of guards excludes that case too. Z3
 //! gets only the cases that are left.
 
+use super::convert::entity_named;
 use super::logic::{FALSE, in_state};
-use super::observe::entity_named;
 use super::{DiffDeadline, Versions};
 use selvedge_engine::unbounded::{ConditionSolver, Satisfiability};
 use selvedge_spec::interpret::Value;

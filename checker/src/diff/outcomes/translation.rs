@@ -11,7 +11,7 @@
 //! The result is a [`Gap`] if the old declaration cannot express what the outcome does.
 
 use super::{Existence, NormalPayload, NormalResult, RelatedResult, RowResult, WrittenValue};
-use crate::diff::observe::entity_named;
+use crate::diff::convert::entity_named;
 use crate::diff::translate::{Gap, Translator, Types};
 use crate::diff::type_likeness::Likeness;
 use selvedge_spec::ir::{

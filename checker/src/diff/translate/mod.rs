@@ -6,14 +6,8 @@
 //! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
 //! declaration can encode.
 //!
-//! If the new declaration adds the state `Held`, and an optional input `coupon` that clients choose:
-//!
-//! ```text
-//! in {Open, Held}         becomes   in Open, because no old row is held
-//! input.coupon is some    becomes   false, because no old client sends it
-//! ```
-//!
-//! A condition that reads a new stored field has no translation, and gives a [`Gap`].
+//! This file has the scope, and translates names, constants and keys. `places` translates paths, and `conditions` whole
+//! expressions.
 //!
 //! Two types can agree to two degrees ([`Likeness`]). The enums `{ Low, High }` and `{ High, Low }` have one *meaning*,
 //! because JSON has the names of variants. They differ in *layout*, because `Low` has another index. The use of a path
@@ -25,16 +19,13 @@
 //! | its value is read | `read_value` | the same meaning in the source as in the old declaration |
 //! | its value is compared with another place, or written to one | `read_value_as` | also the layout of that place |
 
+mod conditions;
 mod places;
 
 use super::Versions;
-use super::logic::{FALSE, all, any, compare, compute, constant, negated_unless, not, some_row};
 use super::type_likeness::{Likeness, are_alike};
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{
-    Command, Comparison, Elements, EntityId, Expr, ListQuery, Literal, Lookup, Path, Root, Rows, StateId, System, Type,
-    TypeKind,
-};
+use selvedge_spec::ir::{Command, EntityId, Expr, Literal, Lookup, Path, Root, StateId, System, Type, TypeKind};
 
 /// The reason why something has no translation.
 pub(super) enum Gap {
@@ -58,6 +49,12 @@ pub(super) struct Types<'a> {
     pub(super) source: &'a Type,
 }
 
+#[derive(Clone, Copy)]
+struct CommandVersions<'a> {
+    old: &'a Command,
+    source: &'a Command,
+}
+
 /// A translated path.
 pub(super) struct TranslatedPath<'a> {
     pub(super) path: Path,
@@ -73,8 +70,8 @@ pub(super) struct Translator<'a> {
     pub(super) source: &'a System,
     /// The source's entities of the rows.
     roots: PathRoots,
-    /// The command in the old declaration and in the source.
-    command: Option<(&'a Command, &'a Command)>,
+    /// The command whose inputs are in scope.
+    command: Option<CommandVersions<'a>>,
     /// The types of each element that a condition over a list binds, the outermost first.
     elements: Vec<Types<'a>>,
 }
@@ -96,7 +93,7 @@ impl<'a> Translator<'a> {
         let namesake = self.versions.old.commands.iter().find(|old| old.name.text == command.name.text);
         let on_same_row = namesake.filter(|old| old.entity == entity && key(old).wire == key(command).wire);
         let old = on_same_row.ok_or_else(|| Gap::Unknown(format!("the row that `{}` addresses", command.name)))?;
-        Ok(Self { command: Some((old, command)), ..self })
+        Ok(Self { command: Some(CommandVersions { old, source: command }), ..self })
     }
 
     /// Brings the row of a further quantifier into scope.
@@ -107,7 +104,7 @@ impl<'a> Translator<'a> {
     /// Translates the id of an entity of the source.
     pub(super) fn entity(&self, id: EntityId) -> Result<EntityId, Gap> {
         let name = &self.source.entity(id).name;
-        super::observe::entity_named(self.versions.old, name.as_str())
+        super::convert::entity_named(self.versions.old, name.as_str())
             .ok_or_else(|| Gap::Unknown(format!("the entity `{name}`")))
     }
 
@@ -116,124 +113,6 @@ impl<'a> Translator<'a> {
         let states = &self.versions.old.entity(self.entity(entity)?).states;
         let index = states.iter().position(|state| state.wire == *name);
         index.map(StateId).ok_or_else(|| Gap::Unknown(format!("the state `{name}`")))
-    }
-
-    pub(super) fn condition(&self, condition: &Expr) -> Result<Expr, Gap> {
-        let each = |parts: &[Expr]| parts.iter().map(|part| self.condition(part)).collect::<Result<Vec<_>, _>>();
-        Ok(match condition {
-            Expr::Not(inner) => not(self.condition(inner)?),
-            Expr::All(parts) => all(each(parts)?),
-            Expr::Any(parts) => any(each(parts)?),
-            Expr::Implies(premise, conclusion) => any([not(self.condition(premise)?), self.condition(conclusion)?]),
-            // `asks_for_some` is true in `x is some`, and false in `x is none`.
-            Expr::Is(path, asks_for_some) => match self.path(path) {
-                Ok(TranslatedPath { path, optional: true, .. }) => negated_unless(*asks_for_some, Expr::Is(path, true)),
-                // The value is always present.
-                Ok(TranslatedPath { optional: false, .. }) => constant(*asks_for_some),
-                // The value is always absent.
-                Err(Gap::NotSent) => constant(!asks_for_some),
-                Err(gap) => return Err(gap),
-            },
-            atom => match self.operand(atom) {
-                // A declaration reads an optional input only behind a test for presence, as in
-                // `input.coupon is some && input.coupon > 3`. That test alone decides for an input that is not sent,
-                // so any constant will do for the comparison.
-                Err(Gap::NotSent) => FALSE,
-                translated => translated?,
-            },
-        })
-    }
-
-    /// Translates an atom or a number.
-    pub(super) fn operand(&self, operand: &Expr) -> Result<Expr, Gap> {
-        Ok(match operand {
-            Expr::Literal(literal) => Expr::Literal(base(literal).clone()),
-            Expr::Path(path) => Expr::Path(self.read_value(path)?.path),
-            Expr::Convert(_, inner) => self.operand(inner)?,
-            Expr::Arithmetic(operator, left, right) => compute(*operator, self.operand(left)?, self.operand(right)?),
-            Expr::Compare(comparison, left, right) => self.comparison(*comparison, left, right)?,
-            Expr::In(root, states) => {
-                let (root, entity) = self.root(root)?;
-                // No row that the old declaration encodes is in a state that it lacks.
-                Expr::In(root, states.iter().filter_map(|state| self.state(entity, *state).ok()).collect())
-            }
-            Expr::Exists(root, exists) => negated_unless(*exists, Expr::Exists(self.root(root)?.0, true)),
-            Expr::Gone => Expr::Gone,
-            // A record occurs only as a key, and `Self::key` translates that, because it knows the old type.
-            Expr::Record(id, _) => return Err(self.other_type(&Type::Named(*id))),
-            Expr::Time(time) => {
-                // `map_operands` cannot fail, so a gap is set aside. `FALSE` fills its place, and is never returned.
-                let mut gap = None;
-                let time = time.map_operands(|part| {
-                    self.operand(part).unwrap_or_else(|found| {
-                        gap = Some(found);
-                        FALSE
-                    })
-                });
-                gap.map_or(Ok(Expr::Time(time)), Err)?
-            }
-            Expr::Quantified { all, entity, body } => {
-                let body = self.bind(*entity).condition(body)?;
-                let entity = self.entity(*entity)?;
-                // The normal form has only `some`: `all x: p` is `!(some x: !p)`.
-                if *all { not(some_row(entity, not(body))) } else { some_row(entity, body) }
-            }
-            Expr::Count(rows) => Expr::Count(self.rows(rows)?),
-            Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).read_value(path)?.path, self.rows(rows)?),
-            Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).read_value(path)?.path, self.rows(rows)?),
-            Expr::Elements(elements) => self.over_elements(elements)?,
-            Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..) | Expr::Is(..) => self.condition(operand)?,
-        })
-    }
-
-    fn rows(&self, Rows { entity, condition }: &Rows) -> Result<Rows, Gap> {
-        Ok(Rows { entity: self.entity(*entity)?, condition: Box::new(self.bind(*entity).condition(condition)?) })
-    }
-
-    fn comparison(&self, comparison: Comparison, left: &Expr, right: &Expr) -> Result<Expr, Gap> {
-        Ok(match (left, right) {
-            (Expr::Literal(_), Expr::Path(_)) => self.comparison(comparison.mirrored(), right, left)?,
-            (Expr::Path(path), Expr::Literal(literal)) => {
-                let translated = self.read_value(path)?;
-                match self.literal(literal, translated.types.old) {
-                    Ok(literal) => compare(comparison, Expr::Path(translated.path), Expr::Literal(literal)),
-                    // No old value equals a variant that the old enum lacks.
-                    Err(_) => constant(comparison == Comparison::Ne),
-                }
-            }
-            (Expr::Path(left), Expr::Path(right)) => {
-                let left = self.read_value(left)?;
-                let right = self.read_value_as(right, left.types.old)?;
-                compare(comparison, Expr::Path(left.path), Expr::Path(right.path))
-            }
-            _ => compare(comparison, self.operand(left)?, self.operand(right)?),
-        })
-    }
-
-    fn over_elements(&self, Elements { query, list, condition }: &Elements) -> Result<Expr, Gap> {
-        let list = self.read_value(list)?;
-        // The length of a text is written as a count of its elements, but a text has no type of items.
-        if [self.versions.old.underlying_type(list.types.old), self.source.underlying_type(list.types.source)]
-            == [&Type::String; 2]
-        {
-            return Ok(Elements::length(list.path).into());
-        }
-
-        let item = self.item_types(list.types)?;
-        let mut inner = self.clone();
-        inner.elements.push(item);
-        let condition = inner.condition(condition)?;
-        let over = |query, condition| Expr::from(Elements { query, list: list.path.clone(), condition });
-        Ok(match query {
-            ListQuery::All => not(over(ListQuery::Some, not(condition))),
-            ListQuery::Sum(summand) => over(ListQuery::Sum(inner.read_value(summand)?.path), condition),
-            ListQuery::First => {
-                // The first element of a set depends on the order of variants.
-                self.require(item, Likeness::Layout)?;
-                over(ListQuery::First, condition)
-            }
-            ListQuery::Some | ListQuery::Count => over(query.clone(), condition),
-        })
     }
 
     pub(super) fn item_types(&self, list: Types<'a>) -> Result<Types<'a>, Gap> {

@@ -43,9 +43,12 @@ impl<'a> Translator<'a> {
         }
 
         // The key of the addressed row is the input that addresses it.
-        if let (Root::Row, Step::Slot(Slot::Key), Some((old_command, _))) = (&path.root, first_step, self.command) {
+        if path.root == Root::Row
+            && first_step == Step::Slot(Slot::Key)
+            && let Some(command) = self.command
+        {
             path.root = Root::Input;
-            path.steps[0] = Step::Input(old_command.key_input);
+            path.steps[0] = Step::Input(command.old.key_input);
         }
         Ok(TranslatedPath { path, types: last.types, optional: last.optional })
     }
@@ -54,8 +57,8 @@ impl<'a> Translator<'a> {
     fn choice_at_root(&self, step: Step, entity: EntityId) -> Result<FieldChoice<'a>, Gap> {
         let old_system = self.versions.old;
         match step {
-            Step::Input(index) if let Some((old_command, source_command)) = self.command => {
-                Ok(FieldChoice { source: &source_command.inputs[index], old_fields: &old_command.inputs })
+            Step::Input(index) if let Some(command) = self.command => {
+                Ok(FieldChoice { source: &command.source.inputs[index], old_fields: &command.old.inputs })
             }
             Step::Slot(Slot::Key) => {
                 let old_key = &old_system.entity(self.entity(entity)?).key;
@@ -84,8 +87,8 @@ impl<'a> Translator<'a> {
     /// Returns the reason why a path has no translation, if the old declaration lacks this field of it.
     fn gap_at(&self, first_step: Step, field: &Field) -> Gap {
         match (self.command, first_step) {
-            (Some((_, source_command)), Step::Input(input)) if field.optional => {
-                if self.is_filled_in(source_command, input, field) {
+            (Some(command), Step::Input(input)) if field.optional => {
+                if self.is_filled_in(command.source, input, field) {
                     Gap::Unknown(format!("a value that the service fills in for `{}`", field.wire))
                 } else {
                     Gap::NotSent
