@@ -1,8 +1,8 @@
 //! Compares the worlds in which the bounds of two declarations start, by the JSON of their rows.
 //!
-//! Each row of a `start` has one or more *forms*. `Lamp[1] in {Off, On}` has two, and with a second such row there are four
-//! first worlds. Their number grows quickly, so two starts are first compared by the forms of each row. Only a start
-//! that no single other start includes has its worlds listed, because several others may include them together.
+//! Each row of a `start` has one or more *forms*. `Lamp[1] in {Off, On}` has two, and with a second such row there are
+//! four first worlds. Their number grows quickly, so two starts are first compared by the forms of each row. Only a
+//! start that no single other start includes has its worlds listed, because several others may include them together.
 
 use super::Versions;
 use super::convert::{row_json, with_entity};

@@ -8,11 +8,11 @@
 //! | `claims`, `notes` | list the claims, and record what is found for each |
 //! | `wire`, `samples`, `meaning` | decide whether each side decodes all that the other encodes |
 //! | `promises`, `timers`, `rules`, `bounds`, `first_worlds` | compare actors, lifecycles, views, timers, deliveries, rules and first rows |
-//! | `requests` | compare supplied values, and the queries of views |
+//! | `requests`, `wire_query` | compare supplied values, and the queries of views |
 //! | `bindings`, `facts` | compare what is derived: owners of rows, sources of inputs, routes, and the facts of states |
 //! | `behaviour` | compare commands and the rows of views: by a proof, or else by an example |
 //! | `logic`, `translate`, `type_likeness`, `outcomes` | write both declarations in one normal form, and state when they differ |
-//! | `proof` | show that they never do, by the analysis of guards or by Z3 |
+//! | `proof`, `restated_facts` | show that they never do, by the analysis of guards or by Z3 |
 //! | `likeness` | the same proofs for `migrate` and `mutants` |
 //! | `walk`, `paths`, `draw`, `clock`, `observe`, `convert` | search for a run after which they do, on the interpreter |
 //! | `render` | text and JSON |
@@ -39,6 +39,7 @@ mod promises;
 mod proof;
 mod render;
 mod requests;
+mod restated_facts;
 mod rules;
 mod samples;
 mod timers;
@@ -46,6 +47,7 @@ mod translate;
 mod type_likeness;
 mod walk;
 mod wire;
+mod wire_query;
 
 pub(crate) use bindings::owner_in;
 pub(crate) use bounds::covers_bound;

@@ -1,7 +1,7 @@
 //! Executes a command, or reads a view, under both declarations, and describes the difference.
 //!
-//! Ids differ between the versions, so results are compared as JSON. The description
-//! names the first part that differs: the outcome, the reply, the addressed row, or the other rows.
+//! Ids differ between the versions, so results are compared as JSON. The description names the first part that differs:
+//! the outcome, the reply, the addressed row, or the other rows.
 
 use super::Versions;
 use super::convert::{convert_input, row_json, with_entity};

@@ -6,15 +6,14 @@
 use super::notes::Notes;
 use super::promises::ActorChange;
 use super::timers::runs_unasked;
+use super::wire_query::WireForm;
 use super::{Paired, Versions, paired};
-use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{Expr, Field, Literal, Path, Query, Root, Step, System, TypeKind, View};
+use selvedge_spec::ir::{Field, System, View};
 use selvedge_spec::print::Printer;
-use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A change of a supplied value changes what clients must send, or which rows they reach.
-pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
+pub(super) fn supplied(versions @ Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     for value in paired(&old.supplied, &new.supplied, |it| it.field.name.as_str()) {
         let name = &value.item().field.name;
         let what = match value {
@@ -25,18 +24,15 @@ pub(super) fn supplied(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
         };
         notes.breaks(what, None);
     }
+
     // Without old supplied values, each new one has been reported above.
-    for (before, after) in
-        paired(&old.commands, &new.commands, |it| it.name.as_str()).into_iter().filter_map(Paired::both)
-    {
-        if !runs_unasked(after) && !old.supplied.is_empty() {
-            compare_supplied_parts(
-                Versions { old, new },
-                [&before.declared_inputs(), &after.declared_inputs()],
-                &format!("`{}`", before.name),
-                notes,
-            );
-        }
+    if old.supplied.is_empty() {
+        return;
+    }
+    let commands = paired(&old.commands, &new.commands, |it| it.name.as_str());
+    for (before, after) in commands.into_iter().filter_map(Paired::both).filter(|(_, after)| !runs_unasked(after)) {
+        let owner = format!("`{}`", before.name);
+        compare_supplied_parts(versions, [&before.declared_inputs(), &after.declared_inputs()], &owner, notes);
     }
 }
 
@@ -109,87 +105,5 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
                 notes.add(!is.optional, format!("the parameter `{name}` of {view} is now {what}"), None);
             }
         }
-    }
-}
-
-/// A query in wire names, which a renamed field keeps.
-struct WireForm<'a> {
-    system: &'a System,
-    view: &'a View,
-    query: &'a Query,
-}
-
-/// One key of the order of a view, in wire names.
-#[derive(PartialEq)]
-struct WireSortKey<'a> {
-    column: Vec<&'a str>,
-    is_descending: bool,
-    /// Its variants or states. They sort as declared, so their order is a part of the view's.
-    choices: Vec<&'a str>,
-}
-
-impl WireForm<'_> {
-    fn path(&self, path: &Path) -> Vec<&str> {
-        let fields = self.system.fields_along(self.system.entity(self.view.entity), &self.query.parameters, path);
-        fields.iter().map(|field| field.wire.as_str()).collect()
-    }
-
-    /// The part of the filter that is tested for each row which the index has found. The result is its text, and the
-    /// wire names of all that it reads.
-    fn filter_after_index(&self) -> Option<(String, Vec<&str>)> {
-        let condition = self.query.related.as_ref()?;
-        let printer = Printer::new(self.system).on(self.view.entity).with_inputs(&self.query.parameters);
-        Some((printer.expr(condition), self.wire_names(condition, &PathRoots::new(Some(self.view.entity), None))))
-    }
-
-    /// Lists the wire names of all that a condition reads. Its text is not enough: two fields or states can swap their
-    /// declared names, and keep those on the wire.
-    fn wire_names(&self, part: &Expr, roots: &PathRoots) -> Vec<&str> {
-        let mut names = Vec::new();
-        let entity = |root: &Root| self.system.entity(roots.entity_of(root));
-        if matches!(part, Expr::Path(_) | Expr::Is(..) | Expr::In(..) | Expr::Exists(..)) {
-            part.visit_paths(&mut |path| {
-                let fields = self.system.fields_along(entity(&path.root), &self.query.parameters, path);
-                names.extend(fields.iter().map(|field| field.wire.as_str()));
-            });
-        }
-
-        match part {
-            Expr::In(root, states) => names.extend(states.iter().map(|state| entity(root).state(*state).wire.as_str())),
-            Expr::Literal(Literal::Variant(id, index)) => {
-                if let TypeKind::Enum(variants) = &self.system.type_def(*id).kind {
-                    names.push(variants[*index].0.as_str());
-                }
-            }
-            _ => part.for_each_child(|child, role| names.extend(self.wire_names(child, &roots.bind(role.bound)))),
-        }
-        names
-    }
-
-    fn order(&self) -> Vec<WireSortKey<'_>> {
-        let Some(stored) = selvedge_spec::storage::query(self.system, self.view) else { return Vec::new() };
-        let each = self.query.order.iter().map(|key| {
-            let choices = match &stored.values[stored.position(&key.column)].kind {
-                selvedge_spec::storage::SortKind::Choice(names) => names.iter().map(|(_, wire)| *wire).collect(),
-                _ => Vec::new(),
-            };
-            WireSortKey { column: self.path(&key.column), is_descending: key.is_descending, choices }
-        });
-        each.collect()
-    }
-
-    /// The rows that a parameter selects, in a form that can be compared. For example, `total >= least` maps the pair
-    /// of paths `[total, least]` to `[Equal, Greater]`.
-    fn selectors(&self, parameter: &Field) -> BTreeMap<[Vec<&str>; 2], Vec<Ordering>> {
-        let index = self.query.parameters.iter().take_while(|it| it.wire != parameter.wire).count();
-
-        let mut selecting = BTreeMap::new();
-        for selector in self.query.selectors.iter().filter(|it| it.parameter.steps[0] == Step::Input(index)) {
-            selecting
-                .entry([self.path(&selector.column), self.path(&selector.parameter)])
-                .or_insert_with(|| vec![Ordering::Less, Ordering::Equal, Ordering::Greater])
-                .retain(|order| selector.comparison.holds(*order));
-        }
-        selecting
     }
 }

@@ -37,16 +37,23 @@ pub(super) fn unasked(
     match (&before.due, &after.due) {
         (Some(_), None) => notes.breaks(format!("no timer sends `{name}` any more"), None),
         (None, Some(_)) => notes.breaks(format!("a timer now sends `{name}`"), None),
-        _ => {
-            let old_delay = delay(old, before);
-            let new_delay = delay(new, after);
-            let [old_text, new_text] = [old_delay, new_delay].map(|it| it.map_or("unlimited".to_owned(), duration));
-            if old_text != new_text {
-                let is_later = old_delay.unwrap_or(i64::MAX) < new_delay.unwrap_or(i64::MAX);
-                // The first argument says whether the change is breaking.
-                notes.add(is_later, format!("the delay of `{name}` was {old_text} and is now {new_text}"), None);
-            }
-        }
+        (Some(_), Some(_)) | (None, None) => compare_delays(name, delay(old, before), delay(new, after), notes),
+    }
+}
+
+/// Compares the delays of a command. `None` is an unlimited one.
+fn compare_delays(command: &Name, old: Option<i64>, new: Option<i64>, notes: &mut Notes) {
+    let [old_text, new_text] = [old, new].map(|it| it.map_or("unlimited".to_owned(), duration));
+    if old_text == new_text {
+        return;
+    }
+
+    let what = format!("the delay of `{command}` was {old_text} and is now {new_text}");
+    let may_come_later = old.unwrap_or(i64::MAX) < new.unwrap_or(i64::MAX);
+    if may_come_later {
+        notes.breaks(what, None);
+    } else {
+        notes.fits(what, None);
     }
 }
 

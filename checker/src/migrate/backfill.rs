@@ -97,12 +97,15 @@ fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
     for (index, split) in conversion.splits.iter().enumerate() {
         let from = union.ids.state_in_union(conversion.old, split.from);
         // No legal row is in a state that the new version lacks.
-        if from != split.to && union.keeps_state(conversion, split.from) {
-            let applies = |condition| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(condition)]);
-            let earlier = conversion.splits[..index].iter().filter(|it| it.from == split.from);
-            let earlier_applies = earlier.map(|it| applies(&it.condition));
-            parts.push(Expr::Any(earlier_applies.chain([not(applies(&split.condition))]).collect()));
+        let can_have_rows = union.keeps_state(conversion, split.from);
+        if from == split.to || !can_have_rows {
+            continue;
         }
+
+        let applies = |condition| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(condition)]);
+        let earlier = conversion.splits[..index].iter().filter(|it| it.from == split.from);
+        let earlier_applies = earlier.map(|it| applies(&it.condition));
+        parts.push(Expr::Any(earlier_applies.chain([not(applies(&split.condition))]).collect()));
     }
     parts
 }
@@ -123,14 +126,16 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
     if !is_recomputed && !field.optional {
         return Vec::new();
     }
+
     let renumber = Renumber::of_conversion(union, conversion);
     let path = field_path(&ROW, id);
     let mut parts = Vec::new();
     let mut earlier_applies = Vec::new();
     for default in conversion.defaults.iter().filter(|it| it.field == id) {
-        let state = default.state.map(|state| Expr::In(ROW, [state].into()));
-        let applies =
-            Expr::All(state.into_iter().chain(default.condition.iter().map(|it| renumber.expr(it))).collect());
+        let in_state = default.state.map(|state| Expr::In(ROW, [state].into()));
+        let condition = default.condition.as_ref().map(|it| renumber.expr(it));
+        let applies = Expr::All(in_state.into_iter().chain(condition).collect());
+
         let mut claim = vec![Expr::Is(path.clone(), true)];
         if is_recomputed {
             let value = match &default.value {

@@ -70,23 +70,21 @@ impl JudgedMigration {
     #[must_use]
     pub fn details(&self) -> String {
         let has_ended = STAGES.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
+        // After a refusal, it goes without saying that the rest was not examined.
+        let is_moot = |finding: &Finding| {
+            let Finding::NotExamined { cause } = finding else { return false };
+            has_ended || cause == rules::REFUSED_ALREADY
+        };
+
         let mut text = String::new();
         for entry in self.checklist.entries() {
-            let subject = &entry.subject;
-            let detail = entry.finding.detail();
-            let is_stage = STAGES.contains(&subject.as_str());
-            let lines = match (&entry.finding, is_stage) {
-                (Finding::Established { .. }, true) => continue,
-                (Finding::NotExamined { cause }, _) if has_ended || cause == rules::REFUSED_ALREADY => continue,
-                (_, true) => detail.replace("\n    ", "\n  "),
-                (Finding::Established { .. } | Finding::Refuted { .. }, false) => format!("{subject}: {detail}"),
-                (Finding::LeftOut { .. }, false) => format!("{subject}: left out: {detail}"),
-                (Finding::NotExamined { .. } | Finding::Vacuous { .. }, false) => {
-                    format!("{subject}: undecided: {detail}")
-                }
-            };
-            text.extend(lines.lines().map(|line| format!("  {line}\n")));
+            if let Some(lines) = describe_entry(&entry.subject, &entry.finding)
+                && !is_moot(&entry.finding)
+            {
+                text.extend(lines.lines().map(|line| format!("  {line}\n")));
+            }
         }
+
         if self.checklist.verdict() == Verdict::Holds {
             text += &self.tests();
         }
@@ -113,4 +111,23 @@ impl JudgedMigration {
         lines.extend(self.assumed.iter().map(|premise| format!("assumed, because no step can test it: {premise}")));
         lines.iter().map(|line| format!("  {line}\n")).collect()
     }
+}
+
+/// The text for an entry of the checklist; `None` for one of the [`STAGES`] that is established.
+fn describe_entry(subject: &str, finding: &Finding) -> Option<String> {
+    let detail = finding.detail();
+    if STAGES.contains(&subject) {
+        // The problems of a stage are printed without their subject, and so with less indentation.
+        return if matches!(finding, Finding::Established { .. }) {
+            None
+        } else {
+            Some(detail.replace("\n    ", "\n  "))
+        };
+    }
+
+    Some(match finding {
+        Finding::Established { .. } | Finding::Refuted { .. } => format!("{subject}: {detail}"),
+        Finding::LeftOut { .. } => format!("{subject}: left out: {detail}"),
+        Finding::NotExamined { .. } | Finding::Vacuous { .. } => format!("{subject}: undecided: {detail}"),
+    })
 }

@@ -59,19 +59,23 @@ impl Splicer<'_> {
     fn runs(&self, path: &TimedRun) -> Vec<TimedRun> {
         let [old, new] = [CodeVersion::Old, CodeVersion::New].map(|executor| self.commands(path, executor));
         let step = vec![Some(self.advance()); ADVANCES];
+        let run_of = |parts: [&[Option<TimedCommand>]; 3]| {
+            let executable = parts.into_iter().flatten().flatten();
+            TimedRun { first: path.first, commands: executable.cloned().collect() }
+        };
 
         // In the first run, the step precedes the whole path.
-        let mut orders = vec![[&step[..], &new].concat()];
+        let mut runs = vec![run_of([&[], &step, &new])];
         for place in self.places(path) {
-            orders.push([&old[..place], &step, &new[place..]].concat());
+            runs.push(run_of([&old[..place], &step, &new[place..]]));
+
             // Online, old code also goes on with the rows of new code: it takes over at the changed command.
-            let last = place - 1;
-            if !self.union.offline && self.is_changed(&path.commands[last]) {
-                orders.push([&step, &new[..last], &old[last..]].concat());
+            let last_before_place = place - 1;
+            if !self.union.offline && self.is_changed(&path.commands[last_before_place]) {
+                runs.push(run_of([&step, &new[..last_before_place], &old[last_before_place..]]));
             }
         }
-        let commands = orders.into_iter().map(|order| order.into_iter().flatten().collect());
-        commands.map(|commands| TimedRun { first: path.first, commands }).collect()
+        runs
     }
 
     /// Lists the places of the step, each as the number of commands before it, the latest first. A step that converts

@@ -39,9 +39,7 @@ pub(super) struct Differences {
 impl Differences {
     /// Fails with a `Gap` if the old declaration cannot express a guard, or if the commands address different rows.
     ///
-    /// In each step exactly one old outcome answers, so the conditions are built for one old outcome at a time. The
-    /// step is unchanged only if its *namesake*, the new outcome with the same name on the wire, answers and has the
-    /// same result. Every other step satisfies `accepts` or `breaks`.
+    /// In each step exactly one old outcome answers, so the conditions are built for one old outcome at a time.
     pub(super) fn new(versions: Versions<'_>, before: &Command, after: &Command) -> Result<Self, Gap> {
         let old_outcomes = normal_forms(versions, versions.old, before)?;
         let new_outcomes = normal_forms(versions, versions.new, after)?;
@@ -50,30 +48,39 @@ impl Differences {
         let mut breaks = Vec::new();
         let mut changes_success = Vec::new();
         for old in &old_outcomes {
-            let namesake = new_outcomes.iter().find(|new| new.wire == old.wire);
-            let result_differs = match (&old.result, namesake.and_then(|new| new.result.as_ref())) {
-                (Some(old_result), Some(new_result)) => results_differ(versions.old, old_result, new_result),
-                _ => TRUE,
-            };
-
-            let breaks_here = if namesake.is_some_and(|new| new.answers == old.answers) {
-                // The namesake answers in the same cases, so only its result can differ.
-                all([old.answers.clone(), result_differs])
-            } else {
-                // Where `old` answered, the new command does the same, accepts what was rejected, or breaks clients.
-                let is_same = all([namesake.map_or(FALSE, |new| new.answers.clone()), not(result_differs)]);
-                let accepting = new_outcomes.iter().filter(|new| old.rejects && !new.rejects && new.wire != old.wire);
-                let is_accepted = any(accepting.map(|new| new.answers.clone()));
-                accepts.push(all([old.answers.clone(), is_accepted.clone()]));
-                all([old.answers.clone(), not(is_same), not(is_accepted)])
-            };
-            if !old.rejects {
-                changes_success.push(breaks_here.clone());
-            }
-            breaks.push(breaks_here);
+            let of_outcome = Self::where_answered_by(versions.old, old, &new_outcomes);
+            accepts.push(of_outcome.accepts);
+            breaks.push(of_outcome.breaks);
+            changes_success.push(of_outcome.changes_success);
         }
-
         Ok(Self { accepts: any(accepts), breaks: any(breaks), changes_success: any(changes_success) })
+    }
+
+    /// The differences in the steps in which one old outcome answers.
+    ///
+    /// Such a step is unchanged only if the outcome's *namesake*, the new outcome with the same name on the wire,
+    /// answers and has the same result. Every other step satisfies `accepts` or `breaks`.
+    fn where_answered_by(old_system: &System, old: &NormalOutcome<'_>, new_outcomes: &[NormalOutcome<'_>]) -> Self {
+        let namesake = new_outcomes.iter().find(|new| new.wire == old.wire);
+        let result_differs = match (&old.result, namesake.and_then(|new| new.result.as_ref())) {
+            (Some(old_result), Some(new_result)) => results_differ(old_system, old_result, new_result),
+            // Results that cannot be compared count as different.
+            (None, _) | (_, None) => TRUE,
+        };
+
+        let (accepts, breaks) = if namesake.is_some_and(|new| new.answers == old.answers) {
+            // The namesake answers in the same cases, so only its result can differ.
+            (FALSE, all([old.answers.clone(), result_differs]))
+        } else {
+            let is_same = all([namesake.map_or(FALSE, |new| new.answers.clone()), not(result_differs)]);
+            let accepting = new_outcomes.iter().filter(|new| old.rejects && !new.rejects && new.wire != old.wire);
+            let is_accepted = any(accepting.map(|new| new.answers.clone()));
+
+            let accepts = all([old.answers.clone(), is_accepted.clone()]);
+            (accepts, all([old.answers.clone(), not(is_same), not(is_accepted)]))
+        };
+        let changes_success = if old.rejects { FALSE } else { breaks.clone() };
+        Self { accepts, breaks, changes_success }
     }
 }
 

@@ -56,7 +56,11 @@ impl<'a> BoundBuilder<'a> {
                 InputSource::Declared(values) => without_repeats(values),
                 InputSource::AllKeys { entity, may_be_absent } => {
                     let admitted = keys[entity.0].iter().filter(|key| fits(version, &field.ty, key));
-                    admitted.cloned().map(Some).chain(may_be_absent.then_some(None)).collect()
+                    let mut values: Domain = admitted.cloned().map(Some).collect();
+                    if may_be_absent {
+                        values.push(None);
+                    }
+                    values
                 }
                 InputSource::Samples => {
                     sampled.push(position);
@@ -96,7 +100,8 @@ impl<'a> BoundBuilder<'a> {
         let command = &self.union.system.commands[command];
         match command.inputs[position].ty {
             Type::Ref(entity) => Some(entity),
-            _ => (position == command.key_input).then_some(command.entity),
+            _ if position == command.key_input => Some(command.entity),
+            _ => None,
         }
     }
 

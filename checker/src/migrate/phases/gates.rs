@@ -82,7 +82,8 @@ impl Gates {
 }
 
 impl Phases<'_> {
-    /// The gates of each new command. `Written` is the only phase in which steps are judged while new code does not run.
+    /// The gates of each new command. `Written` is the only phase in which steps are judged while new code does not
+    /// run.
     ///
     /// They do not depend on the rules, because the rules are made first, and already have shifted ids.
     pub(super) fn gates_of_new_code(&self) -> Gates {

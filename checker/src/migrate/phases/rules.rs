@@ -14,8 +14,8 @@
 //! leads to `New`. The loop exists only with a *backfill*, which converts rows while the old code runs: an old command
 //! writes (`Written`), triggers convert its rows (`Converted`), and that commits.
 //!
-//! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). With an illegal row the
-//! step fails, and nobody ever sees that world.
+//! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). With an illegal row
+//! the step fails, and nobody ever sees that world.
 //!
 //! Each rule of the new version is restricted to the time after the step. For example, `always P` becomes
 //! `always (is_judged_world implies P)`.
