@@ -17,26 +17,24 @@ pub(crate) fn notes(system: &System, only_actor: Option<&str>) -> Vec<String> {
         return Vec::new();
     }
 
-    let mut hidden_fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    let mut disclosed: BTreeMap<(EventId, CommandCaller), BTreeSet<EntityField>> = BTreeMap::new();
     for operation in operations(system) {
         let Action::Command(command) = operation.action else { continue };
         let senders = least_senders(system, command, only_actor);
 
-        for (emission, also_entity) in emissions(command).filter(|(it, _)| !system.events[it.event.0].is_internal) {
-            let mut copied = Vec::new();
-            emission.payload.iter().for_each(|value| add_copied_paths(value, &mut copied));
-
-            let fields = copied.into_iter().filter_map(|path| stored_field(path, command.entity, also_entity));
-            for field in fields {
-                for sender in senders.iter().filter(|sender| !is_shown(system, **sender, field)) {
-                    hidden_fields.entry((emission.event, *sender)).or_default().insert(field);
+        for (event, field) in fields_in_replies(system, command) {
+            for &sender in &senders {
+                if !is_shown(system, sender, field) {
+                    disclosed.entry((event, sender)).or_default().insert(field);
                 }
             }
         }
     }
 
-    hidden_fields.iter().map(|((event, sender), fields)| describe(system, *event, *sender, fields)).collect()
+    disclosed.iter().map(|((event, sender), fields)| describe(system, *event, *sender, fields)).collect()
 }
+
+type EntityField = (EntityId, FieldId);
 
 /// Those who can send a command.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,13 +54,27 @@ fn least_senders(system: &System, command: &Command, only_actor: Option<&str>) -
     asked.filter(|(id, _)| permits(system, command.actor, *id)).map(|(id, _)| CommandCaller::Actor(id)).collect()
 }
 
-/// The events of all outcomes, each with the entity of its `also` if it is in one.
-fn emissions(command: &Command) -> impl Iterator<Item = (&Emission, Option<EntityId>)> {
-    command.outcomes.iter().flat_map(|outcome| {
-        let addressed = outcome.own_emissions().map(|emission| (emission, None));
-        let others = outcome.also.iter().flat_map(|also| also.emits.iter().map(|it| (it, Some(also.entity()))));
-        addressed.chain(others)
-    })
+/// The stored fields that a command copies into the events of its replies, each with its event.
+fn fields_in_replies(system: &System, command: &Command) -> Vec<(EventId, EntityField)> {
+    let mut fields = Vec::new();
+    let mut add = |emission: &Emission, also_entity: Option<EntityId>| {
+        if system.events[emission.event.0].is_internal {
+            return;
+        }
+
+        let mut copied = Vec::new();
+        emission.payload.iter().for_each(|value| add_copied_paths(value, &mut copied));
+        let stored = copied.into_iter().filter_map(|path| stored_field(path, command.entity, also_entity));
+        fields.extend(stored.map(|field| (emission.event, field)));
+    };
+
+    for outcome in &command.outcomes {
+        outcome.own_emissions().for_each(|emission| add(emission, None));
+        for also in &outcome.also {
+            also.emits.iter().for_each(|emission| add(emission, Some(also.entity())));
+        }
+    }
+    fields
 }
 
 fn add_copied_paths<'a>(value: &'a ValueExpr, paths: &mut Vec<&'a Path>) {
@@ -87,7 +99,9 @@ fn add_copied_paths<'a>(value: &'a ValueExpr, paths: &mut Vec<&'a Path>) {
 }
 
 /// The field that a path reads. A reply names the rows of its events anyway, so keys do not count.
-fn stored_field(path: &Path, addressed: EntityId, also_entity: Option<EntityId>) -> Option<(EntityId, FieldId)> {
+///
+/// Within an `also`, `also_entity` is that of the row which it binds to a name.
+fn stored_field(path: &Path, addressed: EntityId, also_entity: Option<EntityId>) -> Option<EntityField> {
     let Step::Slot(Slot::Field(field)) = path.steps[0] else { return None };
     let entity = match &path.root {
         Root::Row => addressed,
@@ -98,7 +112,7 @@ fn stored_field(path: &Path, addressed: EntityId, also_entity: Option<EntityId>)
     Some((entity, field))
 }
 
-fn is_shown(system: &System, sender: CommandCaller, (entity, field): (EntityId, FieldId)) -> bool {
+fn is_shown(system: &System, sender: CommandCaller, (entity, field): EntityField) -> bool {
     let readable = system.views.iter().filter(|view| match sender {
         CommandCaller::Anybody => view.actor.is_none(),
         CommandCaller::Actor(actor) => permits(system, view.actor, actor),
@@ -107,8 +121,8 @@ fn is_shown(system: &System, sender: CommandCaller, (entity, field): (EntityId, 
     columns.any(|column| column.slot == Slot::Field(field))
 }
 
-fn describe(system: &System, event: EventId, sender: CommandCaller, fields: &BTreeSet<(EntityId, FieldId)>) -> String {
-    let name = |(entity, field): &(EntityId, FieldId)| {
+fn describe(system: &System, event: EventId, sender: CommandCaller, fields: &BTreeSet<EntityField>) -> String {
+    let name = |(entity, field): &EntityField| {
         let entity = system.entity(*entity);
         format!("`{}.{}`", entity.name, entity.field(*field).name)
     };

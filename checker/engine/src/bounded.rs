@@ -111,31 +111,47 @@ pub(crate) fn check_with_engine(
 /// related to it.
 fn may_lack_way_back(system: &System, bound: usize) -> bool {
     let system = system.as_declared();
-    let mut groups = related_groups(system);
-    groups.retain(|group| group.iter().any(|entity| system.entity(*entity).is_resettable));
+    let mut resettable_groups = related_groups(system);
+    resettable_groups.retain(|group| group.iter().any(|entity| system.entity(*entity).is_resettable));
 
-    let may_help = |(index, command): (usize, &Command)| {
-        system.bounds[bound].leaves_out(system, CommandId(index))
-            && command.outcomes.iter().any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some())
-            && groups.iter().any(|group| group.contains(&command.entity))
+    let may_lead_back = |command: &Command| {
+        let has_effect =
+            command.outcomes.iter().any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some());
+        has_effect && resettable_groups.iter().any(|group| group.contains(&command.entity))
     };
-    system.end_of_runs(bound).is_some() || system.commands.iter().enumerate().any(may_help)
+    let commands = (0..system.commands.len()).map(CommandId);
+    let mut left_out = commands.filter(|id| system.bounds[bound].leaves_out(system, *id));
+
+    system.end_of_runs(bound).is_some() || left_out.any(|id| may_lead_back(system.command(id)))
 }
 
 /// Explores a task, and returns its report.
-///
-/// With [`Limits::fail_fast`], searches that stop at their first violation come first, for a system with time at growing
-/// depths (iterative deepening). If none of them settles the check, a search that does not stop at violations follows.
 fn run_engine(engine: &dyn Engine, task: &Task, report_on: impl Fn(&Explored) -> Report) -> Result<Report, String> {
-    let explore =
-        |depth, fail_fast| engine.explore(&Task { limits: Limits { depth, fail_fast, ..task.limits }, ..task.clone() });
+    if task.limits.fail_fast
+        && let Some(report) = seek_first_violation(engine, task, &report_on)?
+    {
+        return Ok(report);
+    }
+
+    let limits = Limits { fail_fast: false, ..task.limits };
+    Ok(report_on(&engine.explore(&Task { limits, ..task.clone() })?))
+}
+
+/// Runs searches that stop at their first violation. Returns `None` if none of them settles the check.
+fn seek_first_violation(
+    engine: &dyn Engine,
+    task: &Task,
+    report_on: &impl Fn(&Explored) -> Report,
+) -> Result<Option<Report>, String> {
     for depth in fail_fast_depths(task) {
-        let mut explored = explore(depth, true)?;
+        let limits = Limits { depth, fail_fast: true, ..task.limits };
+        let mut explored = engine.explore(&Task { limits, ..task.clone() })?;
+
         let has_stopped_at_violation = explored.stop == Some(Stop::Violation);
         let has_stopped_at_interim_depth = explored.stop == Some(Stop::Depth) && depth != task.limits.depth;
         if !has_stopped_at_violation && !has_stopped_at_interim_depth {
             // The search is complete, or has reached a limit that would end any further search too.
-            return Ok(report_on(&explored));
+            return Ok(Some(report_on(&explored)));
         }
 
         // A search that was cut short is reported only if the report confirms a violation, which is then the reason to
@@ -143,23 +159,20 @@ fn run_engine(engine: &dyn Engine, task: &Task, report_on: impl Fn(&Explored) ->
         explored.stop = Some(Stop::Violation);
         let report = report_on(&explored);
         if report.verdict == Verdict::Violated {
-            return Ok(report);
+            return Ok(Some(report));
         }
     }
-    Ok(report_on(&explore(task.limits.depth, false)?))
+    Ok(None)
 }
 
 /// Lists the depth limits of the searches that stop at their first violation.
 fn fail_fast_depths(task: &Task) -> Vec<Option<u32>> {
-    if !task.limits.fail_fast {
-        return Vec::new();
-    }
     if !task.system.uses_time() {
         return vec![task.limits.depth];
     }
 
     // A violation that zones show counts only once a real run has confirmed it, after the search. So a system with time
-    // is searched again and again, each time twice as deep.
+    // is searched again and again, each time twice as deep (iterative deepening).
     let powers = (2..u32::BITS).map(|power| 1 << power);
     powers.filter(|depth| task.limits.depth.is_none_or(|limit| *depth < limit)).map(Some).collect()
 }

@@ -168,11 +168,17 @@ impl GeneratedSystem {
     pub fn assert_holds(&self, bound: &str) {
         let checked = self.declaration(false).and_then(|declaration| {
             let mut options = Options::default();
-            options.unbounded.enabled = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
             // If more messages wait than the bound has room for, try again without a bound.
             options.unbounded.after_full_room = true;
-            options.bound = if options.unbounded.enabled { None } else { Some(bound.to_owned()) };
-            let plan = if options.unbounded.enabled { CheckPlan::new() } else { CheckPlan::restricted() };
+
+            let asks_for_no_bound = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
+            let plan = if asks_for_no_bound {
+                options.unbounded.enabled = true;
+                CheckPlan::new()
+            } else {
+                options.bound = Some(bound.to_owned());
+                CheckPlan::restricted()
+            };
             self.check_with(&declaration, &options, plan)
         });
         assert_passed(checked);

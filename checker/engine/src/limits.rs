@@ -36,7 +36,13 @@ impl Limits {
     pub(crate) fn reached(self, depth: u32, worlds: u64) -> Option<Stop> {
         let too_deep = self.depth.is_some_and(|limit| depth >= limit);
         let too_many = self.worlds.is_some_and(|limit| worlds >= limit as u64);
-        if too_deep { Some(Stop::Depth) } else { too_many.then_some(Stop::Worlds) }
+        if too_deep {
+            Some(Stop::Depth)
+        } else if too_many {
+            Some(Stop::Worlds)
+        } else {
+            None
+        }
     }
 
     /// Returns the reason to end the search at once, if there is one: an interruption or the time limit.
@@ -44,7 +50,13 @@ impl Limits {
     pub fn over(self, started: Instant, watch: &Watch) -> Option<Stop> {
         let is_interrupted = watch.is_interrupted();
         let is_late = self.time.is_some_and(|limit| started.elapsed() >= limit);
-        if is_interrupted { Some(Stop::Interrupted) } else { is_late.then_some(Stop::Time) }
+        if is_interrupted {
+            Some(Stop::Interrupted)
+        } else if is_late {
+            Some(Stop::Time)
+        } else {
+            None
+        }
     }
 
     /// Returns how many bytes of worlds the search may keep: never more than the process's address limit allows.

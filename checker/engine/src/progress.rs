@@ -40,6 +40,18 @@ pub enum Stage {
     Invariants,
 }
 
+/// Every stage, at the index of its discriminant, which is what a [`Watch`] stores.
+const STAGES: [Stage; 8] = [
+    Stage::Worlds,
+    Stage::Identities,
+    Stage::Beside,
+    Stage::Combinations,
+    Stage::Orbits,
+    Stage::Levels,
+    Stage::Runs,
+    Stage::Invariants,
+];
+
 /// The progress of a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
@@ -77,23 +89,12 @@ impl Watch {
     /// worlds apart.
     #[must_use]
     pub fn progress(&self) -> Progress {
-        // In declared order, because `begin` stores the discriminant.
-        let stages = [
-            Stage::Worlds,
-            Stage::Identities,
-            Stage::Beside,
-            Stage::Combinations,
-            Stage::Orbits,
-            Stage::Levels,
-            Stage::Runs,
-            Stage::Invariants,
-        ];
         // Read before `found`, so that the frontier is never too small: a world is found before it is expanded.
         // `Acquire` pairs with the `Release` in `expanded`, and so makes the earlier counts of `found` visible.
         let expanded = self.expanded.load(Ordering::Acquire);
         let found = self.found.load(Ordering::Relaxed);
         Progress {
-            stage: stages[usize::from(self.stage.load(Ordering::Relaxed))],
+            stage: STAGES[usize::from(self.stage.load(Ordering::Relaxed))],
             found,
             frontier: found.saturating_sub(expanded),
             depth: self.depth.load(Ordering::Relaxed),

@@ -28,7 +28,7 @@ pub(super) struct ConformArgs {
 fn seconds(text: &str) -> Result<f64, String> {
     let seconds: f64 = text.parse().map_err(|_| "it is not a number".to_owned())?;
     let is_in_range = (0.001..=86_400.0).contains(&seconds);
-    is_in_range.then_some(seconds).ok_or_else(|| "it must be between 0.001 and 86400".to_owned())
+    if is_in_range { Ok(seconds) } else { Err("it must be between 0.001 and 86400".to_owned()) }
 }
 
 /// Sends every test vector of a system to an implementation, and compares the answers.

@@ -42,64 +42,73 @@ needs, write `#[allow(every_outcome_reached, reason = \"...\")]` before it. That
 
 /// Prints the page of an error code, a built-in rule, a term or a hazard. Without a name, it lists all.
 pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
-    if name.is_empty() {
-        let mut list = String::new();
-        for code in ProblemCode::all() {
-            let kind = if code.is_allowable() { "lint" } else { "error" };
-            let _ = writeln!(list, "{:<26} {kind}", code.name());
-        }
-        for rule in Builtin::ALL {
-            let _ = writeln!(list, "{:<26} built-in rule", rule.name());
-        }
-        for rule in TimerRule::ALL {
-            let _ = writeln!(list, "{:<26} built-in rule", rule.name());
-        }
-        for (names, _) in TERMS {
-            let _ = writeln!(list, "{:<26} word of reports", names[0]);
-        }
-        for hazard in ExampleHazard::all(targets)? {
-            let _ = writeln!(list, "{:<26} {} of {}", hazard.name, hazard.kind(), hazard.system.name);
-        }
-        output::print(&list)?;
-        return Ok(Exit::Holds);
-    }
-
-    if let Some((term, definition)) = define(name) {
-        output::print(&format!("{term}\n\n{definition}\n"))?;
-        return Ok(Exit::Holds);
-    }
-    if let Some(rule) = Builtin::ALL.iter().find(|rule| rule.name() == name) {
-        output::print(&format!("{name}\n\nA built-in rule of the checker. {}\n{}", rule.says(), remarks(*rule)))?;
-        return Ok(Exit::Holds);
-    }
-    if let Some(rule) = TimerRule::ALL.iter().find(|rule| rule.name() == name) {
-        output::print(&format!("{name}\n\nA built-in rule for declarations with timers. {}\n", rule.says()))?;
-        return Ok(Exit::Holds);
-    }
-
-    let Some(code) = ProblemCode::named(name) else {
+    let text = if name.is_empty() {
+        index(&ExampleHazard::all(targets)?)
+    } else if let Some(page) = fixed_page(name) {
+        page
+    } else {
         let hazards = ExampleHazard::all(targets)?;
-        if let Some(hazard) = hazards.iter().find(|hazard| hazard.name == name) {
-            output::print(&hazard.page(output)?)?;
-            return Ok(Exit::Holds);
-        }
-
-        let rules = Builtin::ALL.iter().map(|rule| rule.name()).chain(TimerRule::ALL.iter().map(|rule| rule.name()));
-        let mut known: Vec<&str> = ProblemCode::all().map(ProblemCode::name).chain(rules).collect();
-        known.extend(TERMS.iter().map(|(names, _)| names[0]));
-        known.extend(hazards.iter().map(|hazard| hazard.name.as_str()));
-        let near = nearest(name, known.iter().copied());
-        let help = near.map_or("`selvedge explain` lists them".to_owned(), |near| format!("did you mean `{near}`?"));
-        return Err(CommandError::usage(format!("no definition of `{name}`: {help}")));
+        let hazard = hazards.iter().find(|hazard| hazard.name == name).ok_or_else(|| unknown(name, &hazards))?;
+        hazard.page(output)?
     };
 
+    output::print(&text)?;
+    Ok(Exit::Holds)
+}
+
+/// Lists all names, each with its kind.
+fn index(hazards: &[ExampleHazard]) -> String {
+    let mut list = String::new();
+    for code in ProblemCode::all() {
+        let kind = if code.is_allowable() { "lint" } else { "error" };
+        let _ = writeln!(list, "{:<26} {kind}", code.name());
+    }
+    for name in rule_names() {
+        let _ = writeln!(list, "{name:<26} built-in rule");
+    }
+    for (names, _) in TERMS {
+        let _ = writeln!(list, "{:<26} word of reports", names[0]);
+    }
+    for hazard in hazards {
+        let _ = writeln!(list, "{:<26} {} of {}", hazard.name, hazard.kind(), hazard.system.name);
+    }
+    list
+}
+
+fn rule_names() -> impl Iterator<Item = &'static str> {
+    Builtin::ALL.iter().map(|rule| rule.name()).chain(TimerRule::ALL.iter().map(|rule| rule.name()))
+}
+
+/// The page of a term, a built-in rule or an error code, none of which needs a check.
+fn fixed_page(name: &str) -> Option<String> {
+    if let Some((term, definition)) = define(name) {
+        return Some(format!("{term}\n\n{definition}\n"));
+    }
+    if let Some(rule) = Builtin::ALL.iter().find(|rule| rule.name() == name) {
+        return Some(format!("{name}\n\nA built-in rule of the checker. {}\n{}", rule.says(), remarks(*rule)));
+    }
+    if let Some(rule) = TimerRule::ALL.iter().find(|rule| rule.name() == name) {
+        return Some(format!("{name}\n\nA built-in rule for declarations with timers. {}\n", rule.says()));
+    }
+
+    let code = ProblemCode::named(name)?;
     let allow = if code.is_allowable() {
         format!("\nTo accept it, write `#[allow({code}, reason = \"...\")]` before the declared item.\n")
     } else {
         String::new()
     };
-    output::print(&format!("{code}\n\n{}\n{allow}", code.page()))?;
-    Ok(Exit::Holds)
+    Some(format!("{code}\n\n{}\n{allow}", code.page()))
+}
+
+/// The error for a name without a page, with the most similar one.
+fn unknown(name: &str, hazards: &[ExampleHazard]) -> CommandError {
+    let mut known: Vec<&str> = ProblemCode::all().map(ProblemCode::name).chain(rule_names()).collect();
+    known.extend(TERMS.iter().map(|(names, _)| names[0]));
+    known.extend(hazards.iter().map(|hazard| hazard.name.as_str()));
+
+    let near = nearest(name, known.iter().copied());
+    let help = near.map_or("`selvedge explain` lists them".to_owned(), |near| format!("did you mean `{near}`?"));
+    CommandError::usage(format!("no definition of `{name}`: {help}"))
 }
 
 /// A hazard of an example system, or a defect of its document.

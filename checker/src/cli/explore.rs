@@ -2,7 +2,7 @@
 
 use super::ExploreArgs;
 use super::output;
-use super::target::Targets;
+use super::target::{CliTarget, Targets};
 use crate::check::CheckOptions;
 use crate::explorer::{Guide, Server};
 use crate::sync::{mpsc, thread};
@@ -28,21 +28,27 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
     let session = Guide::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
     let server = Server::listen(args.port)?;
     let session = Arc::new(session);
-    let (end, ended) = mpsc::channel::<()>();
+
     // The check of a controller has steps that the explorer does not offer.
     if !target.is_loop() {
-        let options =
-            CheckOptions { bound: args.bound.clone(), limits: LIMITS, threads: Some(1), ..Default::default() };
-        let session = Arc::clone(&session);
-        thread::spawn(move || {
-            if let Ok(report) = target.check(&options) {
-                session.set_report(report);
-            }
-            drop(end);
-        });
-        let _ = ended.recv_timeout(PATIENCE);
+        check_in_background(target, args.bound.clone(), Arc::clone(&session));
     }
+
     output::print(&format!("{system} is at {} (Ctrl-C stops the explorer)\n", server.address()))?;
     server.run(&session);
     Ok(Exit::Holds)
+}
+
+/// Starts a check that hands its report to the session. Returns when it ends, but after [`PATIENCE`] at the latest.
+fn check_in_background(target: CliTarget, bound: Option<String>, session: Arc<Guide>) {
+    let options = CheckOptions { bound, limits: LIMITS, threads: Some(1), ..Default::default() };
+    let (end, ended) = mpsc::channel::<()>();
+    thread::spawn(move || {
+        if let Ok(report) = target.check(&options) {
+            session.set_report(report);
+        }
+        drop(end);
+    });
+
+    let _ = ended.recv_timeout(PATIENCE);
 }

@@ -12,7 +12,7 @@ use selvedge_spec::internal::{filter_notes, loading_notes, summing_notes};
 use selvedge_spec::ir::System;
 use selvedge_sql_schema::{Dialect, Script, adoption, audit};
 use serde_json::Value;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
 pub(super) struct ExportArgs {
@@ -150,9 +150,8 @@ type Exporter = fn(&System, usize, bool) -> Result<String, Unexportable>;
 
 fn bounded(args: &ExportArgs, target: &CliTarget, write: Exporter) -> Result<String, CommandError> {
     let system = &target.declaration.system;
-    let bound = target.declaration.bound(args.bound.as_deref())?.1;
-    let index = system.bounds.iter().position(|declared| declared.name.text == bound.name.text).unwrap_or(0);
-    Ok(write(system, index, !args.without_rules)?)
+    let (bound, _) = target.declaration.bound(args.bound.as_deref())?;
+    Ok(write(system, bound, !args.without_rules)?)
 }
 
 fn sql(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
@@ -213,12 +212,19 @@ fn crd(args: &ExportArgs, target: &CliTarget) -> Result<Value, CommandError> {
     if system.is_outside(entity) {
         return Err(CommandError::usage(format!("`{}` is outside the service", system.entity(entity).name)));
     }
-    let Some(path) = &args.spec_rules else { return Ok(export::crd(system, entity, group)?) };
+
+    Ok(match &args.spec_rules {
+        Some(path) => export::crd_with_spec_rules(system, entity, group, &read_json(path)?)?,
+        None => export::crd(system, entity, group)?,
+    })
+}
+
+fn read_json(path: &Path) -> Result<Value, CommandError> {
+    const BYTE_ORDER_MARK: char = '\u{feff}';
+
     let unreadable = |error: String| CommandError::usage(format!("cannot read `{}` as JSON: {error}", path.display()));
     let text = std::fs::read_to_string(path).map_err(|error| unreadable(error.to_string()))?;
-    let rules =
-        serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| unreadable(error.to_string()))?;
-    Ok(export::crd_with_spec_rules(system, entity, group, &rules)?)
+    serde_json::from_str(text.trim_start_matches(BYTE_ORDER_MARK)).map_err(|error| unreadable(error.to_string()))
 }
 
 fn document(value: &Value) -> String {

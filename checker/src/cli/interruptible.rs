@@ -43,7 +43,9 @@ impl Interruptible {
                 }
             }
         })?;
-        Ok(Self { chunks, current: Cursor::default(), watch, bytes: 0, last_report: reports.then(Instant::now) })
+
+        let last_report = if reports { Some(Instant::now()) } else { None };
+        Ok(Self { chunks, current: Cursor::default(), watch, bytes: 0, last_report })
     }
 }
 

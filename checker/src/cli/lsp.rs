@@ -1,13 +1,15 @@
 //! `selvedge lsp`.
 
-use crate::lsp;
+use crate::lsp::{self, SessionEnd};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
 
 /// Runs the language server over stdin and stdout.
 pub(super) fn serve() -> Result<Exit, CommandError> {
-    let was_announced =
-        lsp::run().map_err(|error| CommandError::usage(format!("cannot talk to the editor: {error}")))?;
-    // The protocol wants 1 after an `exit` without `shutdown`.
-    Ok(if was_announced { Exit::Holds } else { Exit::Violated })
+    let end = lsp::run().map_err(|error| CommandError::usage(format!("cannot talk to the editor: {error}")))?;
+    Ok(match end {
+        SessionEnd::Regular => Exit::Holds,
+        // The protocol wants the exit code 1.
+        SessionEnd::ExitWithoutShutdown => Exit::Violated,
+    })
 }

@@ -128,11 +128,12 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
     let judged = guarded(limits, &options.check.watch, judge, |stop| give_up(&new.system.name.text, stop))?;
     drop(progress);
     drop(signals);
+
     let exit = if options.check.watch.is_interrupted() { Exit::Interrupted } else { judged.checklist.exit() };
     let mut text = format!("{}: {}\n{}", new.system.name, judged.headline(), judged.details());
     if exit == Exit::Holds {
         match &args.output {
-            Some(folder) => text += &write(&judged.steps, folder)?,
+            Some(folder) => text += &write_steps(&judged.steps, folder)?,
             None => text += "  `--output FOLDER` writes the steps\n",
         }
     }
@@ -148,21 +149,27 @@ fn give_up(system: &str, stop: Stop) -> ! {
     std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32)
 }
 
-fn write(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
+/// Writes a file for each step, and returns the instructions to run them.
+fn write_steps(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
     let refuse = |reason: &str| CommandError::usage(format!("cannot write to `{}`: {reason}", folder.display()));
     let entries = std::fs::create_dir_all(folder).and_then(|()| folder.read_dir());
     if entries.map_err(|error| refuse(&error.to_string()))?.next().is_some() {
         return Err(refuse("it is not empty; give each migration a folder of its own"));
     }
-    let after = planned.after.iter().map(|sql| ("after.sql", sql, "after the old code has stopped"));
-    let undo = planned.undo.iter().map(|sql| ("undo.sql", sql, "instead, to withdraw the new code"));
-    let backfill = planned.backfill.iter().map(|sql| ("backfill.sql", sql, "next, outside a transaction"));
-    let indexes = planned.indexes.iter().map(|sql| ("indexes.sql", sql, "next, outside a transaction"));
-    let before = [("before.sql", &planned.before, "before the new code starts")];
-    let steps = before.into_iter().chain(backfill).chain(indexes).chain(after).chain(undo);
-    let written = steps.map(|(file, sql, when)| {
+
+    let steps = [
+        ("before.sql", Some(&planned.before), "before the new code starts"),
+        ("backfill.sql", planned.backfill.as_ref(), "next, outside a transaction"),
+        ("indexes.sql", planned.indexes.as_ref(), "next, outside a transaction"),
+        ("after.sql", planned.after.as_ref(), "after the old code has stopped"),
+        ("undo.sql", planned.undo.as_ref(), "instead, to withdraw the new code"),
+    ];
+    let mut instructions = String::new();
+    for (file, sql, when) in steps {
+        let Some(sql) = sql else { continue };
         let path = folder.join(file);
-        output::write(&path, sql).map(|()| format!("  run {} {when}\n", path.display()))
-    });
-    written.collect()
+        output::write(&path, sql)?;
+        instructions += &format!("  run {} {when}\n", path.display());
+    }
+    Ok(instructions)
 }

@@ -15,6 +15,7 @@ mod lint;
 mod lsp;
 mod method_trace;
 mod migrate;
+mod mutant_progress;
 mod mutants;
 mod output;
 mod progress;
@@ -25,6 +26,7 @@ mod target;
 mod trace;
 mod watch;
 mod watchdog;
+mod wrap;
 
 use crate::check::EngineChoice;
 use crate::controller::reconcile::Policy;
@@ -313,44 +315,51 @@ pub fn run(systems: &[NamedSystem], arguments: impl IntoIterator<Item = OsString
             return exit.into();
         }
     };
-    let output = Output::new(cli.color == Colour::Always, cli.color == Colour::Never);
-    // A panic that arrives here is a bug of the checker: panics of the code under check are caught at the call.
+    let output = Output::new(cli.color);
     let targets = Targets { systems, colour: output.stderr_colour };
+
+    // A panic that arrives here is a bug of the checker: panics of the code under check are caught at the call.
     catch_unwind(AssertUnwindSafe(|| dispatch(cli, targets, output))).unwrap_or(Exit::Internal).into()
 }
 
 fn dispatch(cli: Cli, targets: Targets<'_>, output: Output) -> Exit {
-    let is_misplaced = cli.command.is_some() && cli.check != CheckArgs::default();
-    let result = match cli.command {
-        Some(_) if is_misplaced => {
-            Err(CommandError::usage("targets and options of a check must follow the word `check`"))
-        }
-        None if let Some(error) = targets.mistyped(&cli.check.targets) => Err(error),
-        None if cli.check.watch => watch::watch(&cli.check, targets, &output),
-        Some(Command::Check(args)) if args.watch => watch::watch(&args, targets, &output),
-        None => check::check(&cli.check, targets, &output),
-        Some(Command::Check(args)) => check::check(&args, targets, &output),
-        Some(Command::Lint(args)) => lint::lint(&args, targets),
-        Some(Command::Fmt(args)) => fmt::fmt(&args, &output),
-        Some(Command::Doc(args)) => documents::doc(&args, targets),
-        Some(Command::Graph(args)) => documents::graph(&args, targets),
-        Some(Command::Explore(args)) => explore::explore(&args, targets),
-        Some(Command::Export(args)) => export::export(&args, targets),
-        Some(Command::Replay(args)) => replay::replay(&args, targets),
-        Some(Command::Trace(args)) => trace::trace(&args, targets, &output),
-        Some(Command::Conform(args)) => conform::conform(&args, targets),
-        Some(Command::Diff(args)) => diff::diff(&args, targets),
-        Some(Command::Migrate(args)) => migrate::migrate(args, targets),
-        Some(Command::Mutants(args)) => mutants::mutants(&args, targets),
-        Some(Command::Init(args)) => init::init(&args),
-        Some(Command::Lsp) => lsp::serve(),
-        Some(Command::Completions(args)) => shell::completions(&args),
-        Some(Command::Man(args)) => shell::man(&args),
-        Some(Command::Explain { words }) => explain::explain(&words.join(" "), targets, &output),
-    };
-
+    let result = chosen_command(cli, targets).and_then(|command| execute(command, targets, output));
     result.unwrap_or_else(|error| {
         output::complain(&error.message);
         error.exit
     })
+}
+
+/// The named command, or else `check`.
+fn chosen_command(cli: Cli, targets: Targets<'_>) -> Result<Command, CommandError> {
+    match cli.command {
+        Some(command) if cli.check == CheckArgs::default() => Ok(command),
+        Some(_) => Err(CommandError::usage("targets and options of a check must follow the word `check`")),
+        None if let Some(error) = targets.mistyped(&cli.check.targets) => Err(error),
+        None => Ok(Command::Check(cli.check)),
+    }
+}
+
+fn execute(command: Command, targets: Targets<'_>, output: Output) -> Result<Exit, CommandError> {
+    match command {
+        Command::Check(args) if args.watch => watch::watch(&args, targets, &output),
+        Command::Check(args) => check::check(&args, targets, &output),
+        Command::Lint(args) => lint::lint(&args, targets),
+        Command::Fmt(args) => fmt::fmt(&args, &output),
+        Command::Doc(args) => documents::doc(&args, targets),
+        Command::Graph(args) => documents::graph(&args, targets),
+        Command::Explore(args) => explore::explore(&args, targets),
+        Command::Export(args) => export::export(&args, targets),
+        Command::Replay(args) => replay::replay(&args, targets),
+        Command::Trace(args) => trace::trace(&args, targets, &output),
+        Command::Conform(args) => conform::conform(&args, targets),
+        Command::Diff(args) => diff::diff(&args, targets),
+        Command::Migrate(args) => migrate::migrate(args, targets),
+        Command::Mutants(args) => mutants::mutants(&args, targets),
+        Command::Init(args) => init::init(&args),
+        Command::Lsp => lsp::serve(),
+        Command::Completions(args) => shell::completions(&args),
+        Command::Man(args) => shell::man(&args),
+        Command::Explain { words } => explain::explain(&words.join(" "), targets, &output),
+    }
 }

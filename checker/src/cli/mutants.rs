@@ -1,8 +1,8 @@
 //! `selvedge mutants`.
 
 use super::ProgressArgs;
+use super::mutant_progress::MutantProgress;
 use super::output::{self, OutputFormat};
-use super::progress::MutantProgress;
 use super::signals::CaughtSignals;
 use super::target::Targets;
 use crate::mutants::{self, OwnRules, SurveyWatch};

@@ -1,5 +1,6 @@
 //! Output: results go to stdout or a file, messages and progress to stderr.
 
+use super::{Colour, wrap};
 use clap::ValueEnum;
 use selvedge_engine::declaration::CommandError;
 use std::fs::{self, File, Metadata};
@@ -34,10 +35,15 @@ fn asked_width() -> Option<usize> {
 }
 
 impl Output {
-    pub(super) fn new(always: bool, never: bool) -> Self {
+    pub(super) fn new(choice: Colour) -> Self {
         let no_colour = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty())
             || std::env::var_os("TERM").is_some_and(|name| name == "dumb");
-        let wanted = |is_terminal: bool| always || (!never && !no_colour && is_terminal);
+        let wanted = |is_terminal: bool| match choice {
+            Colour::Always => true,
+            Colour::Never => false,
+            Colour::Auto => is_terminal && !no_colour,
+        };
+
         let terminal = terminal_size::terminal_size().map(|(width, _)| usize::from(width.0));
         Self {
             colour: wanted(io::stdout().is_terminal()),
@@ -48,70 +54,8 @@ impl Output {
 
     /// Breaks long lines between words if stdout is a terminal. In a pipe they stay whole, for scripts.
     pub(super) fn wrapped(&self, text: String) -> String {
-        if !io::stdout().is_terminal() {
-            return text;
-        }
-        let mut out = String::new();
-        for line in text.lines() {
-            let words = line.trim_start();
-            let indent = line.len() - words.len();
-            let mut used = indent;
-            out.push_str(&line[..indent]);
-            for (index, word) in words.split(' ').enumerate() {
-                let length = word.chars().count();
-                if index > 0 && used + 1 + length > self.width {
-                    used = indent + 2;
-                    out.extend(["\n", &" ".repeat(used)]);
-                } else if index > 0 {
-                    used += 1;
-                    out.push(' ');
-                }
-                used += length;
-                out.push_str(word);
-            }
-            out.push('\n');
-        }
-        out
+        if io::stdout().is_terminal() { wrap::report(&text, self.width) } else { text }
     }
-}
-
-/// The starts of the lines of a diagnostic that are prose. The others show source text, whose columns matter.
-const PROSE: [&str; 2] = ["error", "= help: "];
-
-/// Breaks the messages and the help of diagnostics between words, and indents the further lines.
-fn wrapped_diagnostics(text: &str, width: usize) -> String {
-    let mut lines = Vec::new();
-    for line in text.lines() {
-        let plain = without_colours(line);
-        let start = plain.trim_start();
-        if !PROSE.iter().any(|prose| start.starts_with(prose)) {
-            lines.push(line.to_owned());
-            continue;
-        }
-
-        let indent = plain.len() - start.len() + if start.starts_with('=') { PROSE[1].len() } else { 2 };
-        let mut current = String::new();
-        let mut used = 0;
-        for word in line.split_inclusive(' ') {
-            let length = without_colours(word).chars().count();
-            if used > indent && used + length - usize::from(word.ends_with(' ')) > width {
-                lines.push(current.trim_end().to_owned());
-                current = " ".repeat(indent);
-                used = indent;
-            }
-            current.push_str(word);
-            used += length;
-        }
-        lines.push(current);
-    }
-    lines.join("\n")
-}
-
-/// Removes the escape sequences that set colours. Each ends with `m`.
-fn without_colours(text: &str) -> String {
-    let mut pieces = text.split('\u{1b}');
-    let first = pieces.next().unwrap_or_default();
-    pieces.fold(first.to_owned(), |plain, piece| plain + piece.split_once('m').map_or("", |(_, rest)| rest))
 }
 
 /// Prints a result. A closed pipe is not an error: its reader has read enough.
@@ -129,7 +73,7 @@ pub(super) fn print(text: &str) -> Result<(), CommandError> {
 /// stay whole otherwise, for scripts.
 pub(super) fn complain(text: &str) {
     let terminal = terminal_size::terminal_size_of(io::stderr()).map(|(width, _)| usize::from(width.0));
-    let text = asked_width().or(terminal).map_or_else(|| text.to_owned(), |width| wrapped_diagnostics(text, width));
+    let text = asked_width().or(terminal).map_or_else(|| text.to_owned(), |width| wrap::diagnostics(text, width));
     let _ = writeln!(io::stderr().lock(), "{text}");
 }
 
@@ -142,6 +86,7 @@ pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
     if file.is_symlink() || (file.exists() && !file.is_file()) {
         return fs::write(&file, text).map_err(refuse);
     }
+
     let mut partial = file.clone().into_os_string();
     partial.push(format!(".{}.partial", std::process::id()));
     replace(&file, Path::new(&partial), text).map_err(|error| {
@@ -153,10 +98,15 @@ pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
 /// Writes a text to `partial`, and renames that to `file`.
 fn replace(file: &Path, partial: &Path, text: &str) -> io::Result<()> {
     let mut new = File::create(partial)?;
-    // Only root can change the owner of a file. If that fails, write in place, which keeps the owner but is not atomic.
-    if fs::metadata(file).is_ok_and(|old| copy_mode_and_owner(&new, &old).is_err()) && fs::write(file, text).is_ok() {
-        return fs::remove_file(partial);
+    let would_lose_owner = fs::metadata(file).is_ok_and(|old| copy_mode_and_owner(&new, &old).is_err());
+    if would_lose_owner {
+        // Only root can change the owner of a file. Writing in place keeps the owner, but is not atomic.
+        let written_in_place = fs::write(file, text);
+        if written_in_place.is_ok() {
+            return fs::remove_file(partial);
+        }
     }
+
     new.write_all(text.as_bytes())?;
     fs::rename(partial, file)
 }

@@ -3,9 +3,9 @@
 use super::ProgressArgs;
 use super::output::complain;
 use crate::sync::Mutex;
-use crate::sync::mpsc::{RecvTimeoutError, Sender, channel};
+use crate::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use crate::sync::thread::{self, JoinHandle};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressFinish, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use selvedge_engine::check::PlanProgress;
 use selvedge_engine::memory::bytes_in_use;
 use selvedge_engine::progress::{Progress, Stage, Watch};
@@ -19,7 +19,7 @@ use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The time between two updates on a terminal.
-const FRAME: Duration = Duration::from_millis(100);
+pub(super) const FRAME: Duration = Duration::from_millis(100);
 
 /// The time after which a terminal shows violations ahead of the report. A quick check shows them only once.
 const PATIENCE: Duration = Duration::from_secs(1);
@@ -29,10 +29,15 @@ const MAX_NAMED: usize = 3;
 
 /// Reports the progress of a check until it is dropped.
 pub(super) struct ProgressReporter {
-    /// Dropping the sender ends the thread.
-    end: Option<Sender<()>>,
-    thread: Option<JoinHandle<()>>,
+    /// `None` with `--quiet`.
+    display: Option<DisplayThread>,
     news: Arc<Mutex<PlanNews>>,
+}
+
+struct DisplayThread {
+    /// Dropping the sender ends the thread.
+    end: Sender<()>,
+    handle: JoinHandle<()>,
 }
 
 /// The progress of the plan, for the thread to show.
@@ -51,41 +56,21 @@ impl ProgressReporter {
     pub(super) fn start(name: &str, watch: &Arc<Watch>, args: &ProgressArgs) -> Self {
         let news = Arc::new(Mutex::new(PlanNews::default()));
         if args.quiet {
-            return Self { end: None, thread: None, news };
+            return Self { display: None, news };
         }
-        let on_terminal = is_on_terminal();
-        let every = if on_terminal { FRAME } else { Duration::from_secs(args.progress_every.get()) };
-        let mut line_state = ProgressLine {
+
+        let display = ProgressDisplay {
             name: name.to_owned(),
-            stage: Stage::default(),
-            since: Instant::now(),
-            last_line: Instant::now(),
+            watch: Arc::clone(watch),
+            news: Arc::clone(&news),
+            stage_timer: StageTimer::start(),
         };
-        let (end, ended) = channel::<()>();
-        let watch = Arc::clone(watch);
-        let shared = Arc::clone(&news);
-        let thread = thread::spawn(move || {
-            let started = Instant::now();
-            let bar = on_terminal.then(bar);
-            while ended.recv_timeout(every) == Err(RecvTimeoutError::Timeout) {
-                let mut news = shared.lock().unwrap_or_else(PoisonError::into_inner);
-                let line = line_state.line(&news.method, watch.progress(), bytes_in_use());
-                match &bar {
-                    Some(bar) => {
-                        if started.elapsed() >= PATIENCE && !news.unshown.is_empty() {
-                            bar.suspend(|| complain(&std::mem::take(&mut news.unshown)));
-                        }
-                        bar.set_message(line);
-                        bar.tick();
-                    }
-                    None => complain(&line),
-                }
-            }
-            if let Some(bar) = bar {
-                bar.finish_and_clear();
-            }
+        let interval = Duration::from_secs(args.progress_every.get());
+        let (end, ended) = channel();
+        let handle = thread::spawn(move || {
+            if is_on_terminal() { display.update_bar(&ended) } else { display.print_lines(interval, &ended) }
         });
-        Self { end: Some(end), thread: Some(thread), news }
+        Self { display: Some(DisplayThread { end, handle }), news }
     }
 
     /// Names the method that begins, and the rules or other parts that it is applied to.
@@ -109,83 +94,92 @@ impl ProgressReporter {
 
 impl Drop for ProgressReporter {
     fn drop(&mut self) {
-        self.end = None;
-        if let Some(thread) = self.thread.take() {
+        if let Some(DisplayThread { end, handle }) = self.display.take() {
+            drop(end);
             // A panic of the progress thread must not fail the check.
-            let _ = thread.join();
+            let _ = handle.join();
         }
     }
 }
 
-fn is_on_terminal() -> bool {
+/// The state of the thread that shows the progress.
+struct ProgressDisplay {
+    /// The name of the system.
+    name: String,
+    watch: Arc<Watch>,
+    news: Arc<Mutex<PlanNews>>,
+    stage_timer: StageTimer,
+}
+
+impl ProgressDisplay {
+    /// Redraws one line of a terminal until the check has `ended`, and prints violations above it.
+    fn update_bar(mut self, ended: &Receiver<()>) {
+        let started = Instant::now();
+        let bar = bar();
+        while ended.recv_timeout(FRAME) == Err(RecvTimeoutError::Timeout) {
+            let line = self.next_line();
+            let mut news = self.news.lock().unwrap_or_else(PoisonError::into_inner);
+            if started.elapsed() >= PATIENCE && !news.unshown.is_empty() {
+                bar.suspend(|| complain(&std::mem::take(&mut news.unshown)));
+            }
+            bar.set_message(line);
+            bar.tick();
+        }
+        bar.finish_and_clear();
+    }
+
+    /// Prints a line at intervals until the check has `ended`.
+    fn print_lines(mut self, interval: Duration, ended: &Receiver<()>) {
+        while ended.recv_timeout(interval) == Err(RecvTimeoutError::Timeout) {
+            complain(&self.next_line());
+        }
+    }
+
+    fn next_line(&mut self) -> String {
+        let news = self.news.lock().unwrap_or_else(PoisonError::into_inner);
+        let progress = self.watch.progress();
+        let counts = describe(progress, self.stage_timer.observe(progress.stage), bytes_in_use());
+
+        match news.method.as_str() {
+            "" => format!("{}: {counts}", self.name),
+            // Runs and the solver count no worlds.
+            method if progress == Progress::default() => format!("{}: {method}", self.name),
+            method => format!("{}: {method} · {counts}", self.name),
+        }
+    }
+}
+
+/// Estimates how long the current stage has lasted, from occasional observations.
+struct StageTimer {
+    stage: Stage,
+    stage_start: Instant,
+    last_observation: Instant,
+}
+
+impl StageTimer {
+    fn start() -> Self {
+        Self { stage: Stage::default(), stage_start: Instant::now(), last_observation: Instant::now() }
+    }
+
+    /// Notes the current stage, and returns its duration so far.
+    fn observe(&mut self, stage: Stage) -> Duration {
+        if stage != self.stage {
+            // The stage began after the last observation. Counting from this one would divide its worlds by no time.
+            self.stage = stage;
+            self.stage_start = self.last_observation;
+        }
+        self.last_observation = Instant::now();
+        self.stage_start.elapsed()
+    }
+}
+
+pub(super) fn is_on_terminal() -> bool {
     std::io::stderr().is_terminal() && std::env::var_os("TERM").is_some_and(|term| term != "dumb")
 }
 
-/// Shows how many mutants have been begun, until it is dropped.
-pub(super) struct MutantProgress<'a> {
-    name: &'a str,
-    args: &'a ProgressArgs,
-    bar: Option<ProgressBar>,
-    last_line: Mutex<Instant>,
-}
-
-impl<'a> MutantProgress<'a> {
-    pub(super) fn start(name: &'a str, args: &'a ProgressArgs) -> Self {
-        let bar = (!args.quiet && is_on_terminal()).then(|| {
-            let bar = bar().with_message(format!("{name}: exploring the system without faults"));
-            bar.enable_steady_tick(FRAME);
-            bar.with_finish(ProgressFinish::AndClear)
-        });
-        Self { name, args, bar, last_line: Mutex::new(Instant::now()) }
-    }
-
-    pub(super) fn show(&self, begun: usize, all: usize) {
-        let mut last_line = self.last_line.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(bar) = &self.bar {
-            if bar.length().is_none() {
-                let style = ProgressStyle::with_template("{spinner} {msg} {wide_bar} {pos} of {len} mutants");
-                bar.set_length(all as u64);
-                bar.set_message(self.name.to_owned());
-                bar.set_style(style.expect("the template is a sound one"));
-            }
-            bar.set_position(bar.position().max(begun as u64));
-        } else if !self.args.quiet && last_line.elapsed().as_secs() >= self.args.progress_every.get() {
-            *last_line = Instant::now();
-            complain(&format!("{}: {begun} of {all} mutants", self.name));
-        }
-    }
-}
-
-fn bar() -> ProgressBar {
+pub(super) fn bar() -> ProgressBar {
     let style = ProgressStyle::with_template("{spinner} {wide_msg}").expect("the template is a sound one");
     ProgressBar::with_draw_target(None, ProgressDrawTarget::stderr()).with_style(style)
-}
-
-/// The state behind the progress lines: the name of the system, the current stage and its start.
-struct ProgressLine {
-    name: String,
-    stage: Stage,
-    since: Instant,
-    last_line: Instant,
-}
-
-impl ProgressLine {
-    fn line(&mut self, method: &str, progress: Progress, bytes: u64) -> String {
-        if progress.stage != self.stage {
-            // The stage began after the last line. Counting from now would divide its worlds by no time at all.
-            self.stage = progress.stage;
-            self.since = self.last_line;
-        }
-        self.last_line = Instant::now();
-
-        let counts = describe(progress, self.since.elapsed(), bytes);
-        match method {
-            "" => format!("{}: {counts}", self.name),
-            // Runs and the solver count no worlds.
-            _ if progress == Progress::default() => format!("{}: {method}", self.name),
-            _ => format!("{}: {method} · {counts}", self.name),
-        }
-    }
 }
 
 /// `inference for one, two, three and 2 more`
@@ -219,10 +213,13 @@ fn describe(progress: Progress, took: Duration, bytes: u64) -> String {
 
     let of = progress.total.map_or(String::new(), |total| format!(" of {}", grouped(total)));
     let rate = u128::from(progress.found) * 1000 / took.as_millis().max(1);
-    let left = progress.total.filter(|_| rate > 0).map_or(String::new(), |total| {
-        let seconds = u128::from(total.saturating_sub(progress.found)).div_ceil(rate);
-        format!(" · {} s left", grouped(seconds))
-    });
+    let left = match progress.total {
+        Some(total) if rate > 0 => {
+            let seconds = u128::from(total.saturating_sub(progress.found)).div_ceil(rate);
+            format!(" · {} s left", grouped(seconds))
+        }
+        _ => String::new(),
+    };
 
     format!(
         "{stage}: {}{of} worlds, {}/s · frontier {} · depth {} · {} MiB{left}",

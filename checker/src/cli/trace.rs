@@ -121,11 +121,6 @@ fn milliseconds(text: &str) -> Result<i64, String> {
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
     let unreadable = |error| unreadable_log(args, &error);
-    if args.follow && target.is_loop() {
-        return Err(CommandError::usage(
-            "`--follow` does not apply to the trace of a controller: leave it out".to_owned(),
-        ));
-    }
     if target.is_loop() {
         return trace_controller(args);
     }
@@ -138,32 +133,16 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         return Err(CommandError::usage(format!("`{}` is the log: write the report to another file", path.display())));
     }
 
-    let mapping = Mapping {
-        entity: args.entity.clone(),
-        zone: args.time_zone.clone(),
-        date_order: args.date_order,
-        found: RefCell::default(),
-        columns: args.column.clone(),
-        values: args.value.clone(),
-        conditions: args.conditions.clone(),
-        before: args.before.clone(),
-        deletions: args.deletion.clone(),
-        is_newest_first: args.newest_first,
-        sorts: args.sort,
-        // A live log is written in order, and its findings must not wait for the next line.
-        ties: args.ties.or(args.follow.then_some(Ties::Ordered)),
-        has_only_successes: args.succeeded,
-        tolerance: args.tolerance,
-    };
-    let mapping = mapping.resolved(system).map_err(CommandError::usage)?;
+    let mapping = mapping_of(args).resolved(system).map_err(CommandError::usage)?;
     let mut formats = files.iter().map(|(format, _)| *format).chain([args.format]);
     let keeps_findings = formats.any(|format| matches!(format, TraceFormat::Json | TraceFormat::Csv));
     let options =
         TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
-    let (log, watch) = open_watched(args).map_err(unreadable)?;
-    let print = args.follow.then_some(output::complain as fn(&str));
     let request = TraceRequest { options, mapping: &mapping, keeps_findings };
-    let traced = trace_stream(system, log, request, &watch, print).map_err(unreadable)?;
+
+    let (log, watch) = open_watched(args).map_err(unreadable)?;
+    let print_finding: Option<fn(&str)> = if args.follow { Some(output::complain) } else { None };
+    let traced = trace_stream(system, log, request, &watch, print_finding).map_err(unreadable)?;
 
     let render = |format| match format {
         TraceFormat::Text => logs::text(&traced, system.name.as_str(), &args.log),
@@ -177,16 +156,42 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         output::write(path, &render(*format))?;
     }
 
-    Ok(match traced.checklist.exit() {
-        _ if watch.is_interrupted() => Exit::Interrupted,
-        _ if traced.is_of_another_system() => Exit::Usage,
-        exit => exit,
+    Ok(if watch.is_interrupted() {
+        Exit::Interrupted
+    } else if traced.is_of_another_system() {
+        Exit::Usage
+    } else {
+        traced.checklist.exit()
     })
+}
+
+/// The way to read the lines of the log.
+fn mapping_of(args: &TraceArgs) -> Mapping {
+    Mapping {
+        entity: args.entity.clone(),
+        zone: args.time_zone.clone(),
+        date_order: args.date_order,
+        found: RefCell::default(),
+        columns: args.column.clone(),
+        values: args.value.clone(),
+        conditions: args.conditions.clone(),
+        before: args.before.clone(),
+        deletions: args.deletion.clone(),
+        is_newest_first: args.newest_first,
+        sorts: args.sort,
+        // A live log is written in order, and its findings must not wait for the next line.
+        ties: if args.follow { args.ties.or(Some(Ties::Ordered)) } else { args.ties },
+        has_only_successes: args.succeeded,
+        tolerance: args.tolerance,
+    }
 }
 
 /// Checks the log of the container agent, the example of a controller (`is_loop`). It has rules and a report of its
 /// own.
 fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
+    if args.follow {
+        return Err(CommandError::usage("`--follow` does not apply to the trace of a controller: leave it out"));
+    }
     let render = match (args.format, &args.report[..]) {
         (TraceFormat::Text, []) => reconcile::AgentTrace::text,
         (TraceFormat::Json, []) => reconcile::AgentTrace::json,
@@ -225,7 +230,7 @@ fn given_options_of_logs(args: &TraceArgs) -> impl Iterator<Item = &'static str>
         ("--midway", args.midway),
         ("--reordered", args.reordered > 0),
     ];
-    options.into_iter().filter_map(|(name, is_given)| is_given.then_some(name))
+    options.into_iter().filter(|(_, is_given)| *is_given).map(|(name, _)| name)
 }
 
 fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {
@@ -244,19 +249,28 @@ fn open(log: &str) -> io::Result<Box<dyn Read + Send>> {
 fn open_watched(args: &TraceArgs) -> io::Result<(Box<dyn Read>, Arc<Watch>)> {
     // Opening a named pipe waits for its writer. Signals are caught only afterwards, so that they can end this wait.
     let log = open(&args.log)?;
-    let interrupted = Arc::default();
-    // A second Ctrl-C ends the process at once. A second SIGTERM does not, because `timeout` sends two.
-    register_conditional_default(SIGINT, Arc::clone(&interrupted))?;
-    for signal in [SIGINT, SIGTERM] {
-        register(signal, Arc::clone(&interrupted))?;
-    }
-    let watch = Watch::until(interrupted);
+    let watch = catch_signals()?;
+
     // Only a regular file needs a follower: reading a pipe waits for its writer anyway.
     if args.follow && args.log != "-" && fs::metadata(&args.log)?.is_file() {
         // A signal is the regular end of `--follow`, so the caller gets another watch, which is never interrupted.
         let follower = Follower { path: args.log.clone().into(), file: File::open(&args.log)?, watch };
         return Ok((Box::new(follower), Arc::default()));
     }
+
     let watch = Arc::new(watch);
-    Ok((Box::new(Interruptible::new(log, Arc::clone(&watch), !args.follow)?), watch))
+    let reports_progress = !args.follow;
+    let log = Interruptible::new(log, Arc::clone(&watch), reports_progress)?;
+    Ok((Box::new(log), watch))
+}
+
+/// Returns a watch that Ctrl-C and SIGTERM interrupt.
+fn catch_signals() -> io::Result<Watch> {
+    let interrupted = Arc::default();
+    // A second Ctrl-C ends the process at once. A second SIGTERM does not, because `timeout` sends two.
+    register_conditional_default(SIGINT, Arc::clone(&interrupted))?;
+    for signal in [SIGINT, SIGTERM] {
+        register(signal, Arc::clone(&interrupted))?;
+    }
+    Ok(Watch::until(interrupted))
 }

@@ -20,11 +20,8 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     }
     loop {
         // The targets are read first, so a change of what they include is not missed.
-        let mut paths: Vec<_> = args.targets.iter().map(PathBuf::from).collect();
-        let mut before = contents(&paths);
-        let sources: Vec<_> = args.targets.iter().flat_map(|target| sources_of(target)).collect();
-        before.extend(contents(&sources));
-        paths.extend(sources);
+        let mut snapshots: Vec<_> = args.targets.iter().map(PathBuf::from).map(FileSnapshot::take).collect();
+        snapshots.extend(args.targets.iter().flat_map(|target| sources_of(target)).map(FileSnapshot::take));
 
         match check::check(args, targets, output) {
             Ok(Exit::Interrupted) => return Ok(Exit::Interrupted),
@@ -32,7 +29,7 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
             Err(error) => output::complain(&error.message),
         }
         output::complain(&format!("watching {}", args.targets.join(", ")));
-        while contents(&paths) == before {
+        while snapshots.iter().all(FileSnapshot::is_current) {
             std::thread::sleep(PAUSE);
         }
     }
@@ -46,7 +43,18 @@ fn sources_of(target: &str) -> Vec<PathBuf> {
     }
 }
 
-/// The contents of the files; `None` for one that cannot be read, for example while an editor replaces it.
-fn contents(paths: &[PathBuf]) -> Vec<Option<Vec<u8>>> {
-    paths.iter().map(|path| std::fs::read(path).ok()).collect()
+struct FileSnapshot {
+    path: PathBuf,
+    /// `None` if the file cannot be read, for example while an editor replaces it.
+    content: Option<Vec<u8>>,
+}
+
+impl FileSnapshot {
+    fn take(path: PathBuf) -> Self {
+        Self { content: std::fs::read(&path).ok(), path }
+    }
+
+    fn is_current(&self) -> bool {
+        std::fs::read(&self.path).ok() == self.content
+    }
 }

@@ -9,7 +9,9 @@
 //! of threads.
 
 mod html;
+mod links;
 mod page;
+mod position;
 mod request;
 mod response;
 mod route;

@@ -65,6 +65,7 @@ fn head(stream: &mut TcpStream) -> Result<Vec<u8>, Refusal> {
             }
             Err(_) => return Err(Refusal::Gone),
         }
+
         if let Some(end) = head.windows(4).position(|four| four == b"\r\n\r\n") {
             head.truncate(end);
             return if end > MAX_HEAD_BYTES { Err(Refusal::TooLong) } else { Ok(head) };
@@ -81,13 +82,15 @@ fn parse(head: &[u8], port: u16) -> Result<PageRequest, Refusal> {
     let words: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
     let [method, target, "HTTP/1.1" | "HTTP/1.0"] = words[..] else { return Err(Refusal::Malformed) };
     let headers = lines.map(header).collect::<Option<Vec<_>>>().ok_or(Refusal::Malformed)?;
-    addressed(&headers, port)?;
+
+    require_own_origin(&headers, port)?;
     if !matches!(method, "GET" | "HEAD") {
         return Err(Refusal::OtherMethod);
     }
     if !target.starts_with('/') || target.contains(|c: char| c.is_control()) {
         return Err(Refusal::Malformed);
     }
+
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
     Ok(PageRequest { is_head: method == "HEAD", path: path.to_owned(), query: query.to_owned() })
 }
@@ -96,11 +99,11 @@ fn parse(head: &[u8], port: u16) -> Result<PageRequest, Refusal> {
 fn header(line: &str) -> Option<(String, &str)> {
     let (name, value) = line.split_once(':')?;
     let is_name = !name.is_empty() && !name.contains(|c: char| c.is_whitespace() || c.is_control());
-    is_name.then(|| (name.to_ascii_lowercase(), value.trim()))
+    if is_name { Some((name.to_ascii_lowercase(), value.trim())) } else { None }
 }
 
 /// Checks that the request is addressed to this server and comes from no other origin.
-fn addressed(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
+fn require_own_origin(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
     let named = |name: &'static str| headers.iter().filter(move |header| header.0 == name).map(|header| header.1);
     let hosts: Vec<&str> = named("host").collect();
     match hosts[..] {
@@ -108,6 +111,7 @@ fn addressed(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
         [] => return Err(Refusal::Malformed),
         _ => return Err(Refusal::OtherHost),
     }
+
     let is_ours = |origin: &str| origin.strip_prefix("http://").is_some_and(|host| is_here(host, port));
     // Links from other sites are allowed, but other sites may not embed these pages as images or scripts.
     let is_embedded = named("sec-fetch-site").any(|site| site == "cross-site")

@@ -1,10 +1,12 @@
 //! Maps requests to pages.
 
 use super::html::Html;
+use super::links::LinkError;
 use super::page::{self, SearchTarget};
+use super::position::PathPosition;
 use super::request::{PageRequest, Refusal, field};
 use super::response::Response;
-use super::session::{LinkError, PathPosition, WebSession};
+use super::session::WebSession;
 use crate::replay::saved_from;
 use selvedge_engine::report::THEME;
 use selvedge_engine::state_graph::Action;

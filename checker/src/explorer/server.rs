@@ -120,7 +120,8 @@ mod tests {
     #[test]
     fn clients_are_counted_in_and_out() {
         on_all(|| {
-            let (clients, heard) = (Arc::new(AtomicUsize::new(0)), Arc::new(AtomicUsize::new(0)));
+            let clients = Arc::new(AtomicUsize::new(0));
+            let heard = Arc::new(AtomicUsize::new(0));
             let come = |_| {
                 let present = ClientSlot::acquire(&clients, 1)?;
                 let heard = Arc::clone(&heard);

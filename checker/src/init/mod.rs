@@ -139,12 +139,15 @@ fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> S
     let selvedge = source.dependency("runtime");
     let engine = source.dependency_with("checker/engine", Some(if is_service { "solver" } else { "shared-spec" }));
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
-    let (mut for_service, mut for_its_tests) = (String::new(), String::new());
+
+    let mut for_service = String::new();
+    let mut for_its_tests = String::new();
     if is_service {
         for_service =
             format!("selvedge-http = {}\n{SERVICE_DEPENDENCIES}", source.dependency_with("http", Some("tls")));
         for_its_tests = format!("selvedge-sql-schema = {}\n", source.dependency("sql/schema"));
     }
+
     format!(
         r#"[package]
 name = "{name}"

@@ -12,6 +12,12 @@ use std::sync::Arc;
 /// All longer lists count as one case, so that a search ends although a command can always append.
 const LONGEST_LIST: usize = 12;
 
+/// The position that all texts share which are no candidates.
+const OTHER_TEXT: i64 = -1;
+
+/// The position of an absent value.
+const ABSENT: i64 = i64::MIN;
+
 /// Numbers, instants and strings. For other types every value is a candidate, or a single default.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CandidateValues {
@@ -61,13 +67,16 @@ impl CandidateValues {
             for number in self.numbers.iter().chain(&[0]) {
                 wider.numbers.extend([number.checked_sub(near), number.checked_add(near)].into_iter().flatten());
             }
-            let nanosecond = SignedDuration::from_nanos(near);
+
+            let step = SignedDuration::from_nanos(near);
             for instant in self.instants.iter().chain(&[Timestamp::UNIX_EPOCH]) {
-                let (before, after) = (instant.checked_sub(nanosecond), instant.checked_add(nanosecond));
+                let before = instant.checked_sub(step);
+                let after = instant.checked_add(step);
                 wider.instants.extend([before, after].into_iter().flatten());
             }
-            let other = (near..).map(|number| format!("other {number}").into());
-            wider.texts.extend(other.filter(|text| !self.texts.contains(text)).take(1));
+
+            let mut made_up = (near..).map(|number| Arc::from(format!("other {number}")));
+            wider.texts.extend(made_up.find(|text| !self.texts.contains(text)));
         }
         wider
     }
@@ -78,9 +87,12 @@ impl CandidateValues {
         const MAX_NUMBERS: usize = 50;
         let mut wider = self.clone();
         if self.numbers.len() <= MAX_NUMBERS {
-            let pairs = self.numbers.iter().flat_map(|one| self.numbers.iter().map(move |other| (one, other)));
-            let both = pairs.flat_map(|(one, other)| [one.checked_add(*other), one.checked_sub(*other)]);
-            wider.numbers.extend(both.flatten());
+            for one in &self.numbers {
+                for other in &self.numbers {
+                    wider.numbers.extend(one.checked_add(*other));
+                    wider.numbers.extend(one.checked_sub(*other));
+                }
+            }
         }
         wider
     }
@@ -95,16 +107,16 @@ impl CandidateValues {
             Value::Variant(index) => vec![number(*index)],
             Value::Int(value) => {
                 let is_candidate_at = |by: i64| value.checked_add(by).is_some_and(|near| self.numbers.contains(&near));
-                let candidates_below = self.numbers.range(..value).count();
-                std::iter::once(number(candidates_below))
-                    .chain([-1, 0, 1].map(is_candidate_at).map(i64::from))
-                    .collect()
+                let candidates_below = number(self.numbers.range(..value).count());
+                let [follows_one, equals_one, precedes_one] = [-1, 0, 1].map(|by| i64::from(is_candidate_at(by)));
+                vec![candidates_below, follows_one, equals_one, precedes_one]
             }
             Value::Timestamp(value) => {
-                vec![number(self.instants.range(..value).count()), i64::from(self.instants.contains(value))]
+                let candidates_before = number(self.instants.range(..value).count());
+                let equals_one = i64::from(self.instants.contains(value));
+                vec![candidates_before, equals_one]
             }
-            // All texts that are no candidates share the position -1.
-            Value::Text(text) => vec![self.texts.iter().position(|other| other == text).map_or(-1, number)],
+            Value::Text(text) => vec![self.texts.iter().position(|other| other == text).map_or(OTHER_TEXT, number)],
             Value::Record(fields) => fields.iter().flat_map(|field| self.optional_position(field.as_ref())).collect(),
             Value::List(items) => vec![number(items.len().min(LONGEST_LIST))],
             Value::Json(_) => Vec::new(),
@@ -113,7 +125,7 @@ impl CandidateValues {
 
     /// The position of an optional value. An absent one has a position of its own.
     pub(crate) fn optional_position(&self, value: Option<&Value>) -> Vec<i64> {
-        value.map_or_else(|| vec![i64::MIN], |value| self.relative_position(value))
+        value.map_or_else(|| vec![ABSENT], |value| self.relative_position(value))
     }
 
     /// The candidates of a type, or all values of a Boolean or an enum. The result is never empty: a type without
@@ -124,12 +136,7 @@ impl CandidateValues {
             Type::Int => self.numbers.iter().map(|number| Value::Int(*number)).collect(),
             Type::Timestamp => self.instants.iter().map(|instant| Value::Timestamp(*instant)).collect(),
             Type::String => self.texts.iter().map(|text| Value::Text(Arc::clone(text))).collect(),
-            Type::List(item) | Type::Set(item) => {
-                let items = self.values(system, item);
-                // Each prefix of the candidates, and each further candidate alone.
-                let prefixes = (0..=items.len().min(LONGEST_LIST)).map(|length| &items[..length]);
-                prefixes.chain(items[1..].chunks(1)).map(|items| Value::List(items.into())).collect()
-            }
+            Type::List(item) | Type::Set(item) => lists_of(&self.values(system, item)),
             Type::Ref(entity) => return self.values(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
                 TypeKind::Newtype(_, Some(range)) => {
@@ -147,6 +154,13 @@ impl CandidateValues {
         };
         if values.is_empty() { vec![simplest(system, ty)] } else { values }
     }
+}
+
+/// Each prefix of some items, and each further item alone: `a, b, c` give `[]`, `[a]`, `[a, b]`, `[a, b, c]`, `[b]`, `[c]`.
+fn lists_of(items: &[Value]) -> Vec<Value> {
+    let prefixes = (0..=items.len().min(LONGEST_LIST)).map(|length| &items[..length]);
+    let singletons = items.iter().skip(1).map(std::slice::from_ref);
+    prefixes.chain(singletons).map(|items| Value::List(items.into())).collect()
 }
 
 fn number(index: usize) -> i64 {

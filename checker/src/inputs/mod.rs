@@ -8,12 +8,14 @@
 //! A *path* is a list of [`Step`]s that selects a part of the input or the row, such as `input.address.zip`.
 
 mod candidates;
+mod reads;
 
 pub(crate) use candidates::CandidateValues;
 
+use reads::GuardReads;
 use selvedge_spec::internal::values;
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{Command, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Type, TypeKind, ValueExpr};
+use selvedge_spec::ir::{Command, Expr, Field, FieldId, Slot, Step, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
 /// The greatest number of inputs to try for one outcome.
@@ -29,36 +31,23 @@ const ROOT_SAMPLE: i64 = 3;
 pub(crate) struct InputSearch<'a> {
     system: &'a System,
     command: &'a Command,
-    /// The paths that guards read in the input.
-    input_paths: Vec<Vec<Step>>,
-    /// The paths that guards read in the row.
-    row_paths: Vec<Vec<Step>>,
+    reads: GuardReads,
     /// True if inputs that no guard reads get distinct values, so that a test shows where each is written.
     uses_samples: bool,
     /// The constants in the guards.
     pub(crate) constants: CandidateValues,
-    /// True if the command computes numbers.
-    computes: bool,
 }
+
+/// The values to try for one input, or for one field of a record. `None` is an absent value.
+type ValueChoices = Vec<Option<Value>>;
+
+/// A product of choices has more than [`MAX_INPUTS`] combinations.
+struct TooManyInputs;
 
 impl<'a> InputSearch<'a> {
     pub(crate) fn new(system: &'a System, command: &'a Command) -> Self {
-        let mut search = Self {
-            system,
-            command,
-            input_paths: Vec::new(),
-            row_paths: Vec::new(),
-            uses_samples: false,
-            constants: CandidateValues::default(),
-            computes: false,
-        };
-        for guard in command.outcomes.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-            search.add_reads(guard);
-        }
-        for value in command.outcomes.iter().flat_map(Outcome::sources) {
-            search.add_reads_of_value(value);
-        }
-        search
+        let reads = GuardReads::of(command);
+        Self { system, command, constants: reads.constants(), reads, uses_samples: false }
     }
 
     /// Gives distinct values to the inputs that no guard reads. Optional ones are also tried as absent.
@@ -68,21 +57,22 @@ impl<'a> InputSearch<'a> {
 
     /// Adds the reads of a further condition on the row, such as the filter of a view.
     pub(crate) fn with_condition(mut self, condition: &Expr) -> Self {
-        self.add_reads(condition);
-        self
+        self.reads.add_expr(condition);
+        Self { constants: self.reads.constants(), ..self }
     }
 
     /// Counts an input as read if it is written to one of these fields, which a condition reads later.
     pub(crate) fn with_writes_to(mut self, fields: &BTreeSet<FieldId>) -> Self {
         let sets = self.command.outcomes.iter().flat_map(|outcome| &outcome.sets);
-        sets.filter(|set| fields.contains(&set.field))
-            .for_each(|set| add_input_paths(&set.value, &mut self.input_paths));
+        for set in sets.filter(|set| fields.contains(&set.field)) {
+            self.reads.add_inputs_of(&set.value);
+        }
         self
     }
 
     /// The fields of the row that guards read.
     pub(crate) fn row_fields(&self) -> impl Iterator<Item = FieldId> + '_ {
-        self.row_paths.iter().filter_map(|path| match path.first() {
+        self.reads.row_paths.iter().filter_map(|path| match path.first() {
             Some(Step::Slot(Slot::Field(id))) => Some(*id),
             _ => None,
         })
@@ -90,108 +80,79 @@ impl<'a> InputSearch<'a> {
 
     /// The paths that guards read in the input.
     pub(crate) fn input_paths(&self) -> impl Iterator<Item = &[Step]> {
-        self.input_paths.iter().map(Vec::as_slice)
+        self.reads.input_paths.iter().map(Vec::as_slice)
     }
 
     /// The paths that guards read in the row.
     pub(crate) fn row_paths(&self) -> impl Iterator<Item = &[Step]> {
-        self.row_paths.iter().map(Vec::as_slice)
-    }
-
-    /// Adds what a written value reads to compute a number or to edit a list. A value that is only copied adds nothing.
-    fn add_reads_of_value(&mut self, value: &ValueExpr) {
-        match value {
-            ValueExpr::Number(number) => self.add_reads(number),
-            ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.add_reads_of_value(field)),
-            ValueExpr::List(_, edits) => edits.iter().for_each(|(_, element)| match element {
-                ValueExpr::Path(path) => self.add_path(path),
-                other => self.add_reads_of_value(other),
-            }),
-            ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Absent => {}
-        }
-    }
-
-    /// Adds the paths and the constants of a condition or a number.
-    fn add_reads(&mut self, condition: &Expr) {
-        match condition {
-            Expr::Literal(literal) => self.constants.add(&Value::from(literal)),
-            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path),
-            Expr::Compare(_, left, right) | Expr::Implies(left, right) => {
-                self.add_reads(left);
-                self.add_reads(right);
-            }
-            Expr::Arithmetic(_, left, right) => {
-                self.computes = true;
-                self.add_reads(left);
-                self.add_reads(right);
-            }
-            Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => self.add_reads(inner),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.add_reads(part)),
-            Expr::Elements(elements) => {
-                elements.paths().for_each(|path| self.add_path(path));
-                self.add_reads(&elements.condition);
-            }
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.add_reads(&rows.condition),
-            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.add_path(&lookup.key),
-            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.add_reads(field)),
-            Expr::Time(time) => time.operands().for_each(|operand| self.add_reads(operand)),
-            Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
-        }
-    }
-
-    /// Adds a path into the input or the addressed row. For a path into a row that is looked up, it adds the key.
-    fn add_path(&mut self, path: &Path) {
-        match &path.root {
-            Root::Input => self.input_paths.push(path.steps.clone()),
-            Root::Row => self.row_paths.push(path.steps.clone()),
-            Root::Other(lookup) => self.add_path(&lookup.key),
-            Root::Key(_, key) => self.add_reads(key),
-            _ => {}
-        }
+        self.reads.row_paths.iter().map(Vec::as_slice)
     }
 
     /// Every input for the row of this key, with each candidate for a value that guards read. `None` if there are too many.
     pub(crate) fn inputs(&self, key: &Value, candidates: &CandidateValues) -> Option<Vec<Input>> {
-        let combined = self.computes.then(|| candidates.with_sums());
-        let candidates = combined.as_ref().unwrap_or(candidates);
-        let values = self.command.inputs.iter().enumerate().map(|(index, field)| {
+        let with_sums = if self.reads.computes { Some(candidates.with_sums()) } else { None };
+        let candidates = with_sums.as_ref().unwrap_or(candidates);
+
+        let mut choices = Vec::new();
+        for (index, field) in self.command.inputs.iter().enumerate() {
             if index == self.command.key_input {
-                return Some(vec![Some(key.clone())]);
+                choices.push(vec![Some(key.clone())]);
+            } else {
+                choices.push(self.choices(field, &[Step::Input(index)], candidates).ok()?);
             }
-            self.values(&field.ty, field.optional, &[Step::Input(index)], candidates)
-        });
-        let inputs = product(values.collect::<Option<Vec<_>>>()?)?;
-        Some(inputs.into_iter().map(Input).collect())
+        }
+        Some(product(choices).ok()?.into_iter().map(Input).collect())
     }
 
-    /// The values to try at a path of the input, where an inner `None` is an absent value. `None` if there are too many.
-    fn values(
+    /// The values to try for the field at a path of the input.
+    fn choices(
         &self,
-        ty: &Type,
-        optional: bool,
-        prefix: &[Step],
+        field: &Field,
+        path: &[Step],
         candidates: &CandidateValues,
-    ) -> Option<Vec<Option<Value>>> {
-        let is_read = self.input_paths.iter().any(|path| path.starts_with(prefix));
-        let values = match self.record_fields(ty) {
-            // No guard depends on this value, so one is enough.
-            _ if !is_read && self.uses_samples => vec![sample(self.system, ty, prefix)],
-            // The absent value, which is added below, will do.
-            _ if !is_read && optional => Vec::new(),
-            _ if !is_read => vec![values::simplest(self.system, ty)],
-            Some(fields) => {
-                let inner = fields.iter().enumerate().map(|(index, field)| {
-                    self.values(&field.ty, field.optional, &[prefix, &[Step::Field(index)]].concat(), candidates)
-                });
-                let records = product(inner.collect::<Option<Vec<_>>>()?)?;
-                records.into_iter().map(|fields| Value::Record(fields.into())).collect()
-            }
-            None => candidates.values(self.system, ty),
+    ) -> Result<ValueChoices, TooManyInputs> {
+        let is_read = self.reads.input_paths.iter().any(|read| read.starts_with(path));
+        let present = if !is_read {
+            Vec::from_iter(self.unread_value(field, path))
+        } else if let Some(fields) = self.record_fields(&field.ty) {
+            self.records(fields, path, candidates)?
+        } else {
+            candidates.values(self.system, &field.ty)
         };
-        Some(values.into_iter().map(Some).chain(optional.then_some(None)).collect())
+
+        let mut choices: ValueChoices = present.into_iter().map(Some).collect();
+        if field.optional {
+            choices.push(None);
+        }
+        Ok(choices)
     }
 
-    fn record_fields(&self, ty: &Type) -> Option<&'a [selvedge_spec::ir::Field]> {
+    /// The one value that suffices for a field which no guard reads; `None` if its absence will do.
+    fn unread_value(&self, field: &Field, path: &[Step]) -> Option<Value> {
+        if self.uses_samples {
+            Some(sample(self.system, &field.ty, path))
+        } else if field.optional {
+            None
+        } else {
+            Some(values::simplest(self.system, &field.ty))
+        }
+    }
+
+    /// The records at a path of the input, with every combination of the choices for their fields.
+    fn records(
+        &self,
+        fields: &[Field],
+        path: &[Step],
+        candidates: &CandidateValues,
+    ) -> Result<Vec<Value>, TooManyInputs> {
+        let mut choices = Vec::new();
+        for (index, field) in fields.iter().enumerate() {
+            choices.push(self.choices(field, &[path, &[Step::Field(index)]].concat(), candidates)?);
+        }
+        Ok(product(choices)?.into_iter().map(|fields| Value::Record(fields.into())).collect())
+    }
+
+    fn record_fields(&self, ty: &Type) -> Option<&'a [Field]> {
         match ty {
             Type::Named(id) => match &self.system.type_def(*id).kind {
                 TypeKind::Record(fields) => Some(fields),
@@ -215,28 +176,13 @@ pub(crate) fn sample(system: &System, ty: &Type, prefix: &[Step]) -> Value {
     values::sample(system, ty, number)
 }
 
-/// Adds the paths of the inputs from which a value is made.
-fn add_input_paths(source: &ValueExpr, paths: &mut Vec<Vec<Step>>) {
-    match source {
-        ValueExpr::Path(Path { root: Root::Input, steps }) if !paths.contains(steps) => paths.push(steps.clone()),
-        ValueExpr::Record(..) | ValueExpr::List(..) => {
-            source.parts().into_iter().for_each(|part| add_input_paths(part, paths));
-        }
-        ValueExpr::Number(number) => number.visit_paths(&mut |path| {
-            if path.root == Root::Input && !paths.contains(&path.steps) {
-                paths.push(path.steps.clone());
-            }
-        }),
-        ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Absent => {}
+/// Every combination of one value from each list.
+fn product(lists: Vec<ValueChoices>) -> Result<Vec<Vec<Option<Value>>>, TooManyInputs> {
+    let count = lists.iter().try_fold(1, |count: usize, list| count.checked_mul(list.len()));
+    if count.is_none_or(|count| count > MAX_INPUTS) {
+        return Err(TooManyInputs);
     }
-}
 
-/// The cartesian product of the lists; `None` if it is too large.
-fn product(lists: Vec<Vec<Option<Value>>>) -> Option<Vec<Vec<Option<Value>>>> {
-    let count = lists.iter().try_fold(1, |count: usize, list| count.checked_mul(list.len()))?;
-    if count > MAX_INPUTS {
-        return None;
-    }
     let mut combinations = vec![Vec::with_capacity(lists.len())];
     for list in lists {
         if let [value] = &list[..] {
@@ -249,5 +195,5 @@ fn product(lists: Vec<Vec<Option<Value>>>) -> Option<Vec<Vec<Option<Value>>>> {
             .flat_map(|combination| list.iter().map(|value| [&combination[..], std::slice::from_ref(value)].concat()))
             .collect();
     }
-    Some(combinations)
+    Ok(combinations)
 }

@@ -2,12 +2,10 @@
 //!
 //! A `.life` file has one declaration, and a Rust file one for each `lifecycle!`. Each is analysed by itself, so a
 //! `SpanId` has a meaning only together with its `Analysis`. The `Range` that is made of both holds for the document.
-//!
-//! `analysis.uses` is the record of names: `declared` pairs each use of a name with the place that declares it, and
-//! `candidates` has the valid names at the place of each unknown one.
 
 use super::definitions::{Definition, definitions};
 use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation, WARNING};
+use super::text::IndexedText;
 use selvedge_spec::Analysis;
 use selvedge_spec::internal::{Examined, Problem, Warning, examine};
 use selvedge_spec::ir::{Outcome, SpanId, ValueExpr};
@@ -16,15 +14,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// An open document after analysis.
 pub(super) struct Document {
-    pub(super) text: String,
+    pub(super) text: IndexedText,
     pub(super) is_rust: bool,
     /// An error in the tokens of the text, such as an unclosed quote. There are no declarations then.
     lex_error: Option<LexError>,
     declarations: Vec<AnalysedDeclaration>,
-    /// The byte offset of each line.
-    line_starts: Vec<usize>,
-    /// True if each character is one unit of UTF-16, so that editors count columns as the language does.
-    has_single_units: bool,
 }
 
 /// One declaration of a document.
@@ -33,6 +27,16 @@ struct AnalysedDeclaration {
     problems: Vec<Problem>,
     warnings: Vec<Warning>,
     definitions: BTreeMap<SpanId, Definition>,
+}
+
+impl AnalysedDeclaration {
+    fn new(Examined { analysis, problems, warnings, .. }: Examined) -> Self {
+        let definitions = match &analysis.system {
+            Some(system) => definitions(system, &analysis.uses),
+            None => BTreeMap::new(),
+        };
+        Self { analysis, problems, warnings, definitions }
+    }
 }
 
 /// An occurrence of a name, with the items that it refers to.
@@ -69,15 +73,9 @@ impl Document {
             Err(_) if is_rust && !text.contains("lifecycle!") => (Vec::new(), None),
             Err(error) => (Vec::new(), Some(error)),
         };
-        let declarations = found.into_iter().map(|tokens| {
-            let Examined { analysis, problems, warnings, .. } = examine(tokens, is_rust);
-            let definitions =
-                analysis.system.as_ref().map(|system| definitions(system, &analysis.uses)).unwrap_or_default();
-            AnalysedDeclaration { analysis, problems, warnings, definitions }
-        });
-        let line_starts = std::iter::once(0).chain(text.match_indices('\n').map(|(end, _)| end + 1)).collect();
-        let has_single_units = text.is_ascii() || text.chars().all(|letter| letter.len_utf16() == 1);
-        Self { declarations: declarations.collect(), is_rust, lex_error, text, line_starts, has_single_units }
+
+        let declarations = found.into_iter().map(|tokens| AnalysedDeclaration::new(examine(tokens, is_rust))).collect();
+        Self { text: IndexedText::new(text), is_rust, lex_error, declarations }
     }
 
     /// The analysis of each declaration.
@@ -100,20 +98,18 @@ impl Document {
 
     /// The diagnostics of all declarations.
     pub(super) fn diagnostics<'a>(&self, uri: &'a str) -> Vec<Diagnostic<'a>> {
-        let lexed = self.lex_error.iter().map(|error| {
-            let start = self.position_of(error.offset);
-            error_diagnostic(
-                Range { start, end: Position { character: start.character + 1, ..start } },
-                error.message.clone(),
-            )
-        });
-        let found = self.problems().map(|(analysis, problem)| self.published(analysis, problem, uri));
-        let mut all: Vec<_> = lexed.chain(found).collect();
+        let mut all = Vec::new();
+        if let Some(error) = &self.lex_error {
+            let start = self.text.position_of(error.offset);
+            let end = Position { character: start.character + 1, ..start };
+            all.push(diagnostic(ERROR, Range { start, end }, error.message.clone()));
+        }
+
+        all.extend(self.problems().map(|(analysis, problem)| self.published(analysis, problem, uri)));
         for AnalysedDeclaration { analysis, warnings, .. } in &self.declarations {
-            all.extend(warnings.iter().map(|Warning { at, message, help, .. }| Diagnostic {
-                severity: WARNING,
-                ..error_diagnostic(self.range(analysis, *at), format!("{message}\nhelp: {help}"))
-            }));
+            for Warning { at, message, help, .. } in warnings {
+                all.push(diagnostic(WARNING, self.range(analysis, *at), format!("{message}\nhelp: {help}")));
+            }
         }
         all
     }
@@ -128,7 +124,7 @@ impl Document {
         Diagnostic {
             code: Some(problem.code.name()),
             related_information: Vec::from_iter(related),
-            ..error_diagnostic(self.range(analysis, problem.at), format!("{}{help}", problem.message))
+            ..diagnostic(ERROR, self.range(analysis, problem.at), format!("{}{help}", problem.message))
         }
     }
 
@@ -144,21 +140,24 @@ impl Document {
         self.declarations.iter().flat_map(|declaration| self.names_of(declaration)).collect()
     }
 
-    fn names_of<'d>(&'d self, declaration: &'d AnalysedDeclaration) -> impl Iterator<Item = NameOccurrence<'d>> {
+    /// The names of a declaration: first those that declare an item, and so refer to themselves, then the uses.
+    fn names_of<'d>(&self, declaration: &'d AnalysedDeclaration) -> Vec<NameOccurrence<'d>> {
         let AnalysedDeclaration { analysis, definitions, .. } = declaration;
-        // The name of a definition refers to itself.
-        let defining = definitions.keys().map(|at| (*at, BTreeSet::from([*at])));
-        let mut using: BTreeMap<SpanId, BTreeSet<SpanId>> = BTreeMap::new();
-        for (at, target) in &analysis.uses.declared {
-            using.entry(*at).or_default().insert(*target);
+        let target_at =
+            |at: SpanId| Some(NameTarget { range: self.range(analysis, at), definition: definitions.get(&at)? });
+        let occurrence = |at: SpanId, targets: BTreeSet<SpanId>| NameOccurrence {
+            range: self.range(analysis, at),
+            targets: targets.into_iter().filter_map(target_at).collect(),
+        };
+
+        let mut targets_of_uses: BTreeMap<SpanId, BTreeSet<SpanId>> = BTreeMap::new();
+        for (used_at, declared_at) in &analysis.uses.declared {
+            targets_of_uses.entry(*used_at).or_default().insert(*declared_at);
         }
 
-        defining.chain(using).map(move |(at, targets)| {
-            let targets = targets.iter().filter_map(|target| {
-                Some(NameTarget { range: self.range(analysis, *target), definition: definitions.get(target)? })
-            });
-            NameOccurrence { range: self.range(analysis, at), targets: targets.collect() }
-        })
+        let declaring = definitions.keys().map(|at| occurrence(*at, BTreeSet::from([*at])));
+        let using = targets_of_uses.into_iter().map(|(at, targets)| occurrence(at, targets));
+        declaring.chain(using).collect()
     }
 
     /// The name at the position, or directly before it.
@@ -182,63 +181,22 @@ impl Document {
 
     /// The valid names in place of an unknown name that starts here.
     pub(super) fn candidates(&self, start: Position) -> Vec<String> {
-        let found = self.declarations.iter().find_map(|AnalysedDeclaration { analysis, .. }| {
-            let mut unknown = analysis.uses.candidates.iter();
-            unknown.find(|(at, _)| self.range(analysis, *at).start == start).map(|(_, names)| names.clone())
-        });
-        found.unwrap_or_default()
+        for analysis in self.analyses() {
+            for (unknown_name, valid_names) in &analysis.uses.candidates {
+                if self.range(analysis, *unknown_name).start == start {
+                    return valid_names.clone();
+                }
+            }
+        }
+        Vec::new()
     }
 
     pub(super) fn range(&self, analysis: &Analysis, at: SpanId) -> Range {
         let (start, end) = analysis.spans.range(at);
-        Range { start: self.editor_position(start), end: self.editor_position(end) }
-    }
-
-    /// Converts a position. Editors count lines from 0 and columns in UTF-16 units; the language counts lines from 1
-    /// and columns in characters.
-    fn editor_position(&self, (line, column): (usize, usize)) -> Position {
-        let row = line.saturating_sub(1);
-        if self.has_single_units {
-            return position_at(row, column);
-        }
-
-        let (_, text) = self.line(row);
-        position_at(row, text.chars().take(column).map(char::len_utf16).sum())
-    }
-
-    /// The offset and the text of a line, without its end. Behind the last line, that is the end of the text.
-    fn line(&self, row: usize) -> (usize, &str) {
-        let start_of = |row: usize| self.line_starts.get(row).copied().unwrap_or(self.text.len());
-        let start = start_of(row);
-        (start, self.text[start..start_of(row.saturating_add(1))].trim_end_matches(['\n', '\r']))
-    }
-
-    /// The position of a byte offset.
-    pub(super) fn position_of(&self, offset: usize) -> Position {
-        let offset = self.text.floor_char_boundary(offset);
-        let row = self.line_starts.partition_point(|start| *start <= offset) - 1;
-        position_at(row, self.text[self.line_starts[row]..offset].encode_utf16().count())
-    }
-
-    /// The byte offset of a position, or of the end of its line if the position is behind that.
-    pub(super) fn offset(&self, position: Position) -> usize {
-        let (start, line) = self.line(position.line as usize);
-        let mut units = 0;
-        for (index, letter) in line.char_indices() {
-            units += letter.len_utf16();
-            if units > position.character as usize {
-                return start + index;
-            }
-        }
-        start + line.len()
+        Range { start: self.text.editor_position(start), end: self.text.editor_position(end) }
     }
 }
 
-fn error_diagnostic(range: Range, message: String) -> Diagnostic<'static> {
-    Diagnostic { range, severity: ERROR, code: None, source: "selvedge", message, related_information: Vec::new() }
-}
-
-fn position_at(line: usize, character: usize) -> Position {
-    let small = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
-    Position { line: small(line), character: small(character) }
+fn diagnostic(severity: u8, range: Range, message: String) -> Diagnostic<'static> {
+    Diagnostic { range, severity, code: None, source: "selvedge", message, related_information: Vec::new() }
 }

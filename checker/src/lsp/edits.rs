@@ -28,7 +28,7 @@ pub(super) fn quick_fixes(document: &Document, uri: &str, range: Range) -> Vec<V
 /// The edit that formats a `.life` file as `selvedge fmt` does. There is none if it is formatted, or has a syntax error.
 /// A Rust file gets none either: an editor may apply those of rustfmt at the same time.
 pub(super) fn formatting(document: &Document) -> Option<TextEdit> {
-    let text = &document.text;
+    let text = document.text.as_str();
     if document.is_rust {
         return None;
     }
@@ -37,6 +37,6 @@ pub(super) fn formatting(document: &Document) -> Option<TextEdit> {
 }
 
 fn replacement(document: &Document, bytes: std::ops::Range<usize>, text: &str) -> TextEdit {
-    let range = Range { start: document.position_of(bytes.start), end: document.position_of(bytes.end) };
+    let range = Range { start: document.text.position_of(bytes.start), end: document.text.position_of(bytes.end) };
     TextEdit { range, new_text: text.to_owned() }
 }

@@ -72,7 +72,7 @@ fn body(input: &mut impl BufRead) -> io::Result<Option<Vec<u8>>> {
         {
             let mut body = Vec::new();
             let count = input.take(length).read_to_end(&mut body)?;
-            return Ok((count as u64 == length).then_some(body));
+            return Ok(if count as u64 == length { Some(body) } else { None });
         }
     }
 }

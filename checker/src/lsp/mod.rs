@@ -16,6 +16,8 @@ mod outline;
 mod protocol;
 mod rename;
 mod serve;
+mod server;
+mod text;
 
-pub(crate) use serve::run;
 pub use serve::serve;
+pub(crate) use serve::{SessionEnd, run};

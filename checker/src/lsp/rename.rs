@@ -5,6 +5,7 @@
 
 use super::document::{Document, NameOccurrence};
 use super::protocol::{Position, Range, TextEdit};
+use super::text::IndexedText;
 
 /// The edits that rename the item at the position.
 ///
@@ -32,35 +33,41 @@ pub(super) fn rename(document: &Document, position: Position, to: &str) -> Resul
 
     let mut edits = Vec::new();
     for place in places {
-        let suffix = kept_suffix(text_at(document, &place.range), text_at(document, &target.range));
+        let suffix = kept_suffix(document.text.slice(place.range), document.text.slice(target.range));
         edits.push(TextEdit { range: place.range, new_text: format!("{to}{suffix}") });
     }
     // A name in a constant is resolved wherever the constant is used, so its edit can occur several times.
     edits.sort_by_key(|edit| edit.range.start);
     edits.dedup();
 
-    let renamed = Document::new(applied(document, &edits), document.is_rust);
+    let renamed = Document::new(applied(&document.text, &edits), document.is_rust);
+    require_same_meaning(document, &renamed, to)?;
+    Ok(edits)
+}
+
+/// Refuses the new name `to` if the renamed document has an error, or means something else.
+fn require_same_meaning(document: &Document, renamed: &Document, to: &str) -> Result<(), String> {
     if let Some(error) = renamed.first_error() {
         return Err(format!("renaming to `{to}` causes an error: {error}"));
     }
+
     // Equal references are not enough: a field that is filled by its name can get another value without any name in the
     // text for it. So the value expressions are compared too.
-    if reference_graph(&names) != reference_graph(&renamed.names()) || !document.sources().eq(renamed.sources()) {
+    if reference_graph(&document.names()) != reference_graph(&renamed.names())
+        || !document.sources().eq(renamed.sources())
+    {
         return Err(format!("renaming to `{to}` would change what a name refers to"));
     }
+
     // The server supplies an input because it has the name of a `supplied` value. Under another name, any client could
     // choose it.
-    if !supplied(document).eq(supplied(&renamed)) {
+    if !supplied(document).eq(supplied(renamed)) {
         return Err(format!(
             "renaming to `{to}` would change which inputs the server supplies: rename the `supplied` value and all inputs \
              of its name together, by hand"
         ));
     }
-    Ok(edits)
-}
-
-fn text_at<'d>(document: &'d Document, range: &Range) -> &'d str {
-    &document.text[document.offset(range.start)..document.offset(range.end)]
+    Ok(())
 }
 
 /// The end of a name that stays when its item is renamed: the type `ClaimState` refers to the entity `Claim`.
@@ -85,14 +92,15 @@ fn is_name(text: &str) -> bool {
 }
 
 /// The text after these edits, which must be sorted by position.
-fn applied(document: &Document, edits: &[TextEdit]) -> String {
+fn applied(original: &IndexedText, edits: &[TextEdit]) -> String {
     let mut text = String::new();
-    let mut copied = 0;
+    let mut copied_until = 0;
     for edit in edits {
-        text.extend([&document.text[copied..document.offset(edit.range.start)], &edit.new_text]);
-        copied = document.offset(edit.range.end);
+        text.push_str(&original.as_str()[copied_until..original.offset(edit.range.start)]);
+        text.push_str(&edit.new_text);
+        copied_until = original.offset(edit.range.end);
     }
-    text + &document.text[copied..]
+    text + &original.as_str()[copied_until..]
 }
 
 /// For each name, in the order of the text, the indices of the names that it refers to. This does not depend on their

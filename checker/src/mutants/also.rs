@@ -1,8 +1,8 @@
 //! Faults in the changes of rows that the command does not address.
 
 use super::rewrite::{GuardRewrite, rewrites};
-use super::{Mutant, OutcomeRef, outcomes_of};
-use selvedge_spec::ir::{Effect, Lookup, MoveId, Path, RelatedChange, Root, Step, System, Target};
+use super::{Mutant, OutcomeRef, Variation, outcomes_of};
+use selvedge_spec::ir::{Command, Effect, Lookup, MoveId, Path, RelatedChange, Root, Step, System, Target};
 
 /// Every fault of this family.
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
@@ -51,45 +51,38 @@ fn change_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, index: usize, a
         }));
     }
 
-    mutants.extend(target_mutants(system, outcome_ref, index, also, &place));
+    for Variation { words, value: target } in wrong_targets(system, outcome_ref.command, &also.target) {
+        let place = format!("{place}/{words}");
+        mutants.push(outcome_ref.mutant("also-misplaced", &place, move |outcome| {
+            outcome.also[index].target = target.clone();
+        }));
+    }
     mutants
 }
 
-/// The change affects another row, or other rows.
-fn target_mutants(
-    system: &System,
-    outcome_ref: &OutcomeRef<'_>,
-    index: usize,
-    also: &RelatedChange,
-    place: &str,
-) -> Vec<Mutant> {
-    match &also.target {
-        Target::One(lookup) => other_keys(system, outcome_ref, lookup)
-            .into_iter()
-            .map(|(words, key)| {
-                let target = Target::One(Lookup { entity: lookup.entity, key });
-                let place = format!("{place}/{words}");
-                outcome_ref.mutant("also-misplaced", &place, move |outcome| outcome.also[index].target = target.clone())
-            })
-            .collect(),
-        Target::Each { entity, condition } => rewrites(system, outcome_ref.command.entity, Some(*entity), condition)
-            .into_iter()
-            .map(|GuardRewrite { words, changed: condition, .. }| {
-                let target = Target::Each { entity: *entity, condition };
-                let place = format!("{place}/{words}");
-                outcome_ref.mutant("also-misplaced", &place, move |outcome| outcome.also[index].target = target.clone())
-            })
-            .collect(),
+/// The targets that select another row, or other rows.
+fn wrong_targets(system: &System, command: &Command, target: &Target) -> Vec<Variation<Target>> {
+    match target {
+        Target::One(lookup) => lookups_by_other_inputs(system, command, lookup),
+        Target::Each { entity, condition } => {
+            let as_target = |GuardRewrite { words, changed, .. }| {
+                Variation::new(words, Target::Each { entity: *entity, condition: changed })
+            };
+            rewrites(system, command.entity, Some(*entity), condition).into_iter().map(as_target).collect()
+        }
     }
 }
 
-/// Other inputs whose type allows them as the row's identity.
-fn other_keys(system: &System, outcome_ref: &OutcomeRef<'_>, lookup: &Lookup) -> Vec<(String, Path)> {
+/// The lookups whose key is another input with the type of the row's identity.
+fn lookups_by_other_inputs(system: &System, command: &Command, lookup: &Lookup) -> Vec<Variation<Target>> {
     let identity = system.identity(lookup.entity);
-    let inputs = outcome_ref.command.inputs.iter().enumerate();
-    let named = inputs.map(|(index, input)| (input, Path { root: Root::Input, steps: vec![Step::Input(index)] }));
-    let fits = named.filter(|(input, path)| {
-        !input.optional && system.are_interchangeable(&input.ty, identity) && *path != lookup.key
-    });
-    fits.map(|(input, path)| (format!("input.{}", input.name), path)).collect()
+    let mut targets = Vec::new();
+    for (index, input) in command.inputs.iter().enumerate() {
+        let key = Path { root: Root::Input, steps: vec![Step::Input(index)] };
+        if !input.optional && system.are_interchangeable(&input.ty, identity) && key != lookup.key {
+            let target = Target::One(Lookup { entity: lookup.entity, key });
+            targets.push(Variation::new(format!("input.{}", input.name), target));
+        }
+    }
+    targets
 }

@@ -1,8 +1,8 @@
 //! Faults in the reply of an outcome: its event, its error, and whether it is a rejection.
 
+use super::fault::InterpreterFault;
 use super::sources::{Destination, filled_payload, wrong_values};
-use super::subject::InterpreterFault;
-use super::{Mutant, OutcomeRef, outcomes_of};
+use super::{Mutant, OutcomeRef, Variation, outcomes_of};
 use selvedge_spec::ir::{Effect, Emission, ErrorId, EventId, Outcome, System, ValueExpr};
 
 /// Every fault of this family. An outcome without an event gets only the first event whose fields it can fill, and an
@@ -33,9 +33,10 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
         }));
     }
     mutants.push(Mutant::planted("event-repeated", &name, InterpreterFault::EventRepeated(outcome_ref.id)));
+
     let fields = &system.events[emission.event.0].fields;
     for (index, (source, field)) in emission.payload.iter().zip(fields).enumerate() {
-        for (words, wrong) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
+        for Variation { words, value: wrong } in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("event-source", &place, move |outcome| {
                 if let Some(emission) = &mut outcome.emits {
@@ -65,8 +66,9 @@ fn error_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, error: ErrorId, 
     let name = outcome_ref.name();
     let mut mutants = vec![outcome_ref.mutant("error-to-success", &name, |outcome| outcome.effect = Effect::Keep)];
     mutants.extend(rejecting(system, outcome_ref, "error-exchanged"));
+
     for (index, (source, field)) in payload.iter().zip(&system.errors[error.0].fields).enumerate() {
-        for (words, wrong) in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
+        for Variation { words, value: wrong } in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("error-source", &place, move |outcome| {
                 if let Effect::Reject { payload, .. } = &mut outcome.effect {

@@ -1,21 +1,15 @@
 //! The bounds within which mutants are checked: the given one and two derived from it.
 //!
-//! A small bound hides faults: if `exit_code` is only 0 or 1, `<= 0` is equivalent to `== 0`. So there are two more:
-//!
-//! - The *sharpened* bound has more values: the neighbours of each constant that a guard compares an input with, every
-//!   variant, and a value wherever the given bound has only `none`. A mutant that shows no difference in the given
-//!   bound is checked again in this one.
-//! - The *widened* bound has two identities where the given one has one. Mutants that affect other rows are checked in
-//!   it, because they need a second row to show.
+//! The *sharpened* bound has more values, and the *widened* one more rows.
 
-use super::sources::constants;
+use super::Mutant;
+use super::derived_bounds::{sharpened, widened};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::{Limits, MAX_COMMANDS};
 use selvedge_engine::progress::Watch;
 use selvedge_engine::search::ReachableRows;
-use selvedge_spec::internal::made_up;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{Bound, Command, CommandId, Expr, Field, Inbox, Literal, Root, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{Bound, CommandId, Inbox, System};
 use std::sync::Arc;
 
 /// The lowest limit on the worlds that [`Bounds::explore`] keeps, however many commands the bound has.
@@ -41,10 +35,10 @@ impl SurveyBound {
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
         let name = bound.name.text.clone();
         let mut system = declared.as_declared().clone();
-        let index = system.bounds.iter().position(|other| other.name.text == name).unwrap_or_else(|| {
+        let index = system.bounds.iter().position(|other| other.name.text == name).unwrap_or(system.bounds.len());
+        if index == system.bounds.len() {
             system.bounds.push(bound);
-            system.bounds.len() - 1
-        });
+        }
 
         let system = system.with_messages();
         let bound = &system.bounds[index];
@@ -147,9 +141,9 @@ impl Bounds {
         }
     }
 
-    /// The bounds within which a mutant is checked, in order.
-    pub(super) fn for_mutant(&self, crosses_rows: bool) -> Vec<&SurveyBound> {
-        if crosses_rows {
+    /// The bounds within which a mutant is checked, in order: at least one.
+    pub(super) fn for_mutant(&self, mutant: &Mutant) -> Vec<&SurveyBound> {
+        if mutant.crosses_rows() {
             return vec![self.widened.as_ref().unwrap_or(&self.given)];
         }
         std::iter::once(&self.given).chain(&self.sharpened).collect()
@@ -158,131 +152,5 @@ impl Bounds {
     /// Every bound.
     pub(super) fn all(&self) -> impl Iterator<Item = &SurveyBound> {
         std::iter::once(&self.given).chain(&self.sharpened).chain(&self.widened)
-    }
-}
-
-/// The start of a derived bound: a copy with `suffix` after its name. It has no commands in flight, because they have
-/// the same effects as commands that execute at once.
-fn renamed_copy(bound: &Bound, suffix: &str) -> Bound {
-    let mut copy = bound.clone();
-    copy.name.text = format!("{}, {suffix}", bound.name);
-    copy.late.fill(0);
-    copy
-}
-
-/// The bound with a second key for each entity that has only one; `None` if that adds nothing.
-fn widened(system: &System, bound: &Bound) -> Option<Bound> {
-    let mut wide = renamed_copy(bound, "widened");
-    for keys in &mut wide.keys {
-        if let [only] = &keys[..] {
-            keys.extend(another_key(system, only));
-        }
-    }
-    // A command that could address the only row can address the second one as well.
-    for (command, domains) in system.commands.iter().zip(&mut wide.inputs) {
-        let entity = command.entity.0;
-        if wide.keys[entity] != bound.keys[entity] && !domains[command.key_input].is_empty() {
-            domains[command.key_input] = wide.keys[entity].iter().cloned().map(Some).collect();
-        }
-    }
-    // Twice the rows can send twice the messages.
-    wide.messages.iter_mut().for_each(|room| *room *= 2);
-    (wide.keys != bound.keys).then_some(wide)
-}
-
-/// An identity other than this one.
-fn another_key(system: &System, key: &Literal) -> Option<Literal> {
-    match key {
-        Literal::Int(value) => value.checked_add(1).map(Literal::Int),
-        Literal::Text(text) => Some(Literal::Text(format!("{text}-2"))),
-        Literal::Newtype(id, base) => another_key(system, base).map(|base| made_up(system, *id, base)),
-        // The first field that has another value distinguishes two records.
-        Literal::Record(id, fields) => fields.iter().enumerate().find_map(|(index, field)| {
-            let mut fields = fields.clone();
-            fields[index] = Some(another_key(system, field.as_ref()?)?);
-            Some(Literal::Record(*id, fields))
-        }),
-        Literal::Bool(_) | Literal::Timestamp(_) | Literal::Variant(..) | Literal::List(_) | Literal::Json(_) => None,
-    }
-}
-
-/// The bound with more values for the inputs; `None` if there are none to add.
-fn sharpened(system: &System, bound: &Bound) -> Option<Bound> {
-    let mut sharp = renamed_copy(bound, "sharpened");
-    // Faults across rows use the widened bound, so one key is enough here. With messages all keys stay, because a
-    // message needs its key in the bound.
-    if system.commands.iter().all(|command| command.from.is_none()) {
-        sharp.keys.iter_mut().for_each(|keys| keys.truncate(1));
-    }
-    for (command, inputs) in system.commands.iter().zip(&mut sharp.inputs) {
-        for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
-            // The inputs of a command with `from` come from its message.
-            if index != command.key_input && command.from.is_none() {
-                let added = further_values(system, command, index, field, values);
-                values.extend(added);
-            }
-        }
-    }
-    (sharp.inputs != bound.inputs).then_some(sharp)
-}
-
-/// The values that the sharpened bound adds to the `values` of an input. `field` is the input, and `index` its
-/// position.
-fn further_values(
-    system: &System,
-    command: &Command,
-    index: usize,
-    field: &Field,
-    values: &[Option<Literal>],
-) -> Vec<Option<Literal>> {
-    let mut wanted: Vec<Option<Literal>> = Vec::new();
-    if field.optional {
-        wanted.push(None);
-    }
-    wanted.extend(
-        command
-            .outcomes
-            .iter()
-            .flat_map(|outcome| outcome.guard.iter())
-            .flat_map(|guard| compared_values(guard, index)),
-    );
-
-    let is_finite = match &field.ty {
-        Type::Bool => true,
-        Type::Named(id) => matches!(system.type_def(*id).kind, TypeKind::Enum(_)),
-        _ => false,
-    };
-    if is_finite || values.iter().all(Option::is_none) {
-        wanted.extend(constants(system, &field.ty).into_iter().map(Some));
-    }
-
-    let mut more: Vec<Option<Literal>> = Vec::new();
-    for value in wanted {
-        if !values.contains(&value) && !more.contains(&value) {
-            more.push(value);
-        }
-    }
-    more
-}
-
-/// Each integer constant that a guard compares the input with, and its neighbours.
-fn compared_values(guard: &Expr, input: usize) -> Vec<Option<Literal>> {
-    match guard {
-        Expr::Compare(_, left, right) => match (&**left, &**right) {
-            (Expr::Path(path), Expr::Literal(Literal::Int(value)))
-            | (Expr::Literal(Literal::Int(value)), Expr::Path(path))
-                if path.root == Root::Input && path.steps == [Step::Input(input)] =>
-            {
-                let near = [value.checked_sub(1), Some(*value), value.checked_add(1)];
-                near.into_iter().flatten().map(|value| Some(Literal::Int(value))).collect()
-            }
-            _ => Vec::new(),
-        },
-        Expr::Not(inner) | Expr::Quantified { body: inner, .. } => compared_values(inner, input),
-        Expr::All(parts) | Expr::Any(parts) => parts.iter().flat_map(|part| compared_values(part, input)).collect(),
-        Expr::Implies(premise, conclusion) => {
-            [compared_values(premise, input), compared_values(conclusion, input)].concat()
-        }
-        _ => Vec::new(),
     }
 }

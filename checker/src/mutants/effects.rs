@@ -1,7 +1,7 @@
 //! Faults in the fields that an outcome writes: not set, not cleared, or set from a wrong value.
 
 use super::sources::{Destination, wrong_values};
-use super::{Mutant, OutcomeRef, outcomes_of};
+use super::{Mutant, OutcomeRef, Variation, outcomes_of};
 use selvedge_spec::ir::System;
 
 /// Every fault of this family.
@@ -18,7 +18,9 @@ fn write_mutants(system: &System, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> {
         mutants.push(outcome_ref.mutant("set-dropped", &place, move |outcome| {
             outcome.sets.remove(index);
         }));
-        for (words, source) in wrong_values(system, outcome_ref, &set.value, &Destination::from(field)) {
+        for Variation { words, value: source } in
+            wrong_values(system, outcome_ref, &set.value, &Destination::from(field))
+        {
             let place = format!("{place}{words}");
             mutants.push(
                 outcome_ref.mutant("set-source", &place, move |outcome| outcome.sets[index].value = source.clone()),

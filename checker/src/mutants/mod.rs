@@ -20,9 +20,12 @@ mod also;
 mod answers;
 mod bounds;
 mod compare;
+mod derived_bounds;
 mod effects;
+mod fault;
 mod guards;
 mod moves;
+mod numbers;
 mod outcomes;
 mod own_rules;
 mod planted;
@@ -48,9 +51,9 @@ pub use run::{SurveyWatch, run, run_watched};
 pub use crate::seeded_faults::{MutantResult as Fate, *};
 pub use survey::{Case, MutantResult, Proof, Survey};
 
+use fault::InterpreterFault;
 use selvedge_spec::ir::{Command, CommandId, Outcome, OutcomeId, System};
 use std::collections::BTreeMap;
-use subject::InterpreterFault;
 
 /// A change of a declaration.
 type DeclarationEdit = Box<dyn Fn(&mut System) + Send + Sync>;
@@ -168,6 +171,23 @@ fn number_duplicates(mutants: &mut [Mutant]) {
         if *count > 1 {
             mutant.id = format!("{}#{count}", mutant.id);
         }
+    }
+}
+
+/// A wrong version of a part of a declaration.
+struct Variation<T> {
+    /// The end of the name of its mutant.
+    words: String,
+    value: T,
+}
+
+impl<T> Variation<T> {
+    fn new(words: impl Into<String>, value: T) -> Self {
+        Self { words: words.into(), value }
+    }
+
+    fn map<U>(self, change: impl FnOnce(T) -> U) -> Variation<U> {
+        Variation { words: self.words, value: change(self.value) }
     }
 }
 

@@ -4,7 +4,7 @@
 //! `move-retargeted:Order.pay/Open` lets the move `pay` end in `Open`. Most faults edit the declaration, but
 //! `Mutant::planted` puts one into the interpreter.
 
-use super::subject::InterpreterFault;
+use super::fault::InterpreterFault;
 use super::{Mutant, OutcomeRef, outcomes_of};
 use selvedge_spec::ir::{Change, Effect, Entity, EntityId, Move, MoveId, StateId, System};
 use std::collections::BTreeSet;

@@ -1,7 +1,7 @@
 //! Faults that no declaration can express: state that should not exist, and effects on rows that the command does not
 //! address.
 
-use super::subject::InterpreterFault;
+use super::fault::InterpreterFault;
 use super::{Mutant, outcomes_of};
 use selvedge_spec::ir::{CommandId, Effect, EntityId, System};
 

@@ -49,11 +49,14 @@ impl MutantRunner<'_> {
         mutants: &[Mutant],
         results: &mut [MutantResult],
     ) -> Result<(), CommandError> {
-        let open = mutants.iter().zip(results);
-        let open =
-            open.filter(|(_, result)| matches!(result, MutantResult::Unnoticed { .. } | MutantResult::Survived { .. }));
-        let (subjects, mut open_results): (Vec<_>, Vec<_>) =
-            open.map(|(mutant, result)| (self.subject_for_runs(Some(mutant)), result)).unzip();
+        let mut subjects = Vec::new();
+        let mut open_results = Vec::new();
+        for (mutant, result) in mutants.iter().zip(results) {
+            if matches!(result, MutantResult::Unnoticed { .. } | MutantResult::Survived { .. }) {
+                subjects.push(self.subject_for_runs(Some(mutant)));
+                open_results.push(result);
+            }
+        }
         if subjects.is_empty() {
             return Ok(());
         }

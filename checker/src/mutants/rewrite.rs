@@ -10,11 +10,10 @@
 //! constant-changed     6        in Open && amount > 6
 //! ```
 
-use selvedge_spec::internal::{PathRoots, compare, compute, not};
-use selvedge_spec::ir::{
-    Arithmetic, Comparison, Elements, EntityId, Expr, ListQuery, Literal, StateId, System, Time, TypeKind,
-};
-use selvedge_spec::print::duration;
+use super::Variation;
+use super::numbers::wrong_numbers;
+use selvedge_spec::internal::{PathRoots, compare, not};
+use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListQuery, Literal, StateId, System, TypeKind};
 use std::collections::BTreeSet;
 
 /// A condition with one changed part.
@@ -47,6 +46,7 @@ pub(super) fn rewrites(
     let mut all = vec![GuardRewrite::new("guard-negated", String::new(), not(condition.clone()))];
     all.push(GuardRewrite::new("guard-never", String::new(), Expr::Literal(Literal::Bool(false))));
     all.extend(scope.rewrites_anywhere(condition));
+
     let mut distinct: Vec<GuardRewrite> = Vec::new();
     for rewrite in all {
         if rewrite.changed != *condition && distinct.iter().all(|known| known.changed != rewrite.changed) {
@@ -87,19 +87,15 @@ impl ConditionScope<'_> {
         match condition {
             Expr::Compare(comparison, left, right) => {
                 let mut all = comparisons(*comparison, left, right);
-                for (words, changed) in self.wrong_operands(right) {
-                    all.push(GuardRewrite::new(
-                        "constant-changed",
-                        words,
-                        Expr::Compare(*comparison, left.clone(), Box::new(changed)),
-                    ));
+                let mut add = |words, left: &Expr, right: &Expr| {
+                    let changed = Expr::Compare(*comparison, Box::new(left.clone()), Box::new(right.clone()));
+                    all.push(GuardRewrite::new("constant-changed", words, changed));
+                };
+                for Variation { words, value } in self.wrong_operands(right) {
+                    add(words, left, &value);
                 }
-                for (words, changed) in self.wrong_operands(left) {
-                    all.push(GuardRewrite::new(
-                        "constant-changed",
-                        words,
-                        Expr::Compare(*comparison, Box::new(changed), right.clone()),
-                    ));
+                for Variation { words, value } in self.wrong_operands(left) {
+                    add(words, &value, right);
                 }
                 all
             }
@@ -122,16 +118,7 @@ impl ConditionScope<'_> {
                 let changed = Expr::Quantified { all: !is_universal, entity: *entity, body: body.clone() };
                 vec![GuardRewrite::new("quantifier-exchanged", String::new(), changed)]
             }
-            // One of these three is the original, which `rewrites` drops.
-            Expr::Elements(over) => [("all", ListQuery::All), ("some", ListQuery::Some), ("first", ListQuery::First)]
-                .map(|(word, query)| {
-                    GuardRewrite::new(
-                        "quantifier-exchanged",
-                        word.to_owned(),
-                        Elements { query, ..(**over).clone() }.into(),
-                    )
-                })
-                .into(),
+            Expr::Elements(elements) => list_queries(elements),
             Expr::Not(inner) => vec![GuardRewrite::new("guard-part-dropped", "not".to_owned(), (**inner).clone())],
             Expr::All(parts) => chain_rewrites(parts, Expr::All, Expr::Any),
             Expr::Any(parts) => chain_rewrites(parts, Expr::Any, Expr::All),
@@ -139,83 +126,35 @@ impl ConditionScope<'_> {
         }
     }
 
-    /// Wrong versions of one side of a comparison, each with its words. Only a constant or a computed number has any.
-    fn wrong_operands(&self, side: &Expr) -> Vec<(String, Expr)> {
+    /// Wrong versions of one side of a comparison. Only a constant or a computed number has any.
+    fn wrong_operands(&self, side: &Expr) -> Vec<Variation<Expr>> {
         match side {
             Expr::Literal(Literal::Int(_)) | Expr::Arithmetic(..) => wrong_numbers(side),
-            Expr::Literal(Literal::Bool(value)) => vec![((!value).to_string(), Expr::Literal(Literal::Bool(!value)))],
-            Expr::Literal(Literal::Variant(ty, index)) => match &self.system.type_def(*ty).kind {
-                TypeKind::Enum(variants) => {
-                    let variants = variants.iter().enumerate().filter(|(number, _)| number != index);
-                    variants
-                        .map(|(number, (name, _))| (name.text.clone(), Expr::Literal(Literal::Variant(*ty, number))))
-                        .collect()
-                }
-                _ => Vec::new(),
-            },
+            Expr::Literal(Literal::Bool(value)) => {
+                vec![Variation::new((!value).to_string(), Expr::Literal(Literal::Bool(!value)))]
+            }
+            Expr::Literal(Literal::Variant(ty, declared)) => {
+                let TypeKind::Enum(variants) = &self.system.type_def(*ty).kind else { return Vec::new() };
+                let others = variants.iter().enumerate().filter(|(index, _)| index != declared);
+                others
+                    .map(|(index, (name, _))| {
+                        Variation::new(name.as_str(), Expr::Literal(Literal::Variant(*ty, index)))
+                    })
+                    .collect()
+            }
             _ => Vec::new(),
         }
     }
 }
 
-/// Computed numbers that differ from `number` in one operator, one constant or the order of one difference. Each comes
-/// with the words for the name of its mutant: `total - 5` gives `total + 5` with `-:+`, and `total - 6` with `6`.
-pub(super) fn wrong_numbers(number: &Expr) -> Vec<(String, Expr)> {
-    match number {
-        Expr::Arithmetic(operator, left, right) => wrong_arithmetic(*operator, left, right),
-        condition if condition.is_condition() => vec![("negated".to_owned(), not(condition.clone()))],
-        Expr::Convert(ty, inner) => wrong_numbers(inner)
-            .into_iter()
-            .map(|(words, inner)| (words, Expr::Convert(*ty, Box::new(inner))))
-            .collect(),
-        Expr::Time(Time::Instant(inner)) => wrong_numbers(inner)
-            .into_iter()
-            .map(|(words, inner)| (words, Expr::Time(Time::Instant(inner.into()))))
-            .collect(),
-        // In a computation, only a duration has a type.
-        Expr::Literal(Literal::Newtype(ty, base)) if let Literal::Int(millis) = **base => {
-            let typed = |millis| Expr::Literal(Literal::Newtype(*ty, Literal::Int(millis).into()));
-            [millis.saturating_sub(1), millis.saturating_add(1)].map(|near| (duration(near), typed(near))).into()
-        }
-        Expr::Literal(Literal::Int(value)) => {
-            let near = [value.checked_sub(1), value.checked_add(1)].into_iter().flatten();
-            near.map(|near| (near.to_string(), Expr::Literal(Literal::Int(near)))).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-/// The part of [`wrong_numbers`] for `left operator right`.
-fn wrong_arithmetic(operator: Arithmetic, left: &Expr, right: &Expr) -> Vec<(String, Expr)> {
-    use Arithmetic::{Add, Div, Max, Min, Mul, Rem, Sub};
-    let replacement = match operator {
-        Add => Sub,
-        Sub | Mul => Add,
-        Div => Rem,
-        Rem => Div,
-        Min => Max,
-        Max => Min,
-    };
-    let replaced = compute(replacement, left.clone(), right.clone());
-    let mut all = vec![(format!("{}:{}", operator.symbol(), replacement.symbol()), replaced)];
-    if operator == Sub {
-        all.push(("exchanged".to_owned(), compute(Sub, right.clone(), left.clone())));
-    }
-    for (words, wrong_left) in wrong_numbers(left) {
-        all.push((words, compute(operator, wrong_left, right.clone())));
-    }
-
-    // A divisor must stay positive. The analysis writes a computed one as `max(divisor, 1)`, which is left alone.
-    if matches!((operator, right), (Div | Rem, Expr::Arithmetic(..))) {
-        return all;
-    }
-    for (words, wrong_right) in wrong_numbers(right) {
-        // No right operand becomes 0, so a constant divisor does not either.
-        if wrong_right != Expr::Literal(Literal::Int(0)) {
-            all.push((words, compute(operator, left.clone(), wrong_right)));
-        }
-    }
-    all
+/// A condition on a list with each quantifier. One of them is the original, which `rewrites` drops.
+fn list_queries(elements: &Elements) -> Vec<GuardRewrite> {
+    let queries = [("all", ListQuery::All), ("some", ListQuery::Some), ("first", ListQuery::First)];
+    let rewrites = queries.map(|(word, query)| {
+        let changed = Elements { query, ..elements.clone() };
+        GuardRewrite::new("quantifier-exchanged", word.to_owned(), changed.into())
+    });
+    rewrites.into()
 }
 
 /// Replaces one child of an expression. It is found by its address, because two children can be equal.

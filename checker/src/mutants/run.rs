@@ -66,12 +66,12 @@ pub fn run_watched(
 
     let mut bounds = Bounds::derive(&declaration.system, declaration.bound(bound)?.1)?;
     if !holds(declaration, &bounds.given, threads, observer.watch)? {
-        let message =
-            format!("`{}` violates a rule within `{}` without any fault", declaration.path, bounds.given.name);
-        return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
+        return Err(violation_without_fault(declaration, &format!("a rule within `{}`", bounds.given.name)));
     }
+
     // A derived bound in which the unchanged declaration violates a rule would kill every mutant, so it is dropped.
     bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
+
     // The worlds of the unchanged system can be listed once, in place of a search for each mutant. That pays if a
     // command reads the same data in many worlds, because mutant and system are compared in only one of them. With
     // independent rows, most worlds may be those of a single row, and then few of them repeat that data.
@@ -79,8 +79,15 @@ pub fn run_watched(
         bounds.explore(MAX_STEPS, threads, observer.watch);
     }
 
-    let survey = survey(declaration, Some(&bounds), without, threads, observer)?;
-    Ok(Survey { bounds: bounds.all().map(|within| within.name.clone()).collect(), left_out: bounds.left_out, ..survey })
+    let mutants = mutants_of(&declaration.system);
+    let results =
+        check_each(declaration, &mutants, without, threads, observer, |runner, mutant| runner.check(&bounds, mutant))?;
+
+    Ok(Survey {
+        bounds: bounds.all().map(|within| within.name.clone()).collect(),
+        left_out: bounds.left_out,
+        ..survey_without_bounds(declaration, without, mutants, results)
+    })
 }
 
 /// Executes every mutant in the random runs of a check without a bound.
@@ -93,42 +100,56 @@ pub(crate) fn run_unbounded(
     threads: usize,
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
-    let runner = MutantRunner { declaration, without: &BTreeSet::new(), watch: observer.watch };
-    if let MutantResult::Killed { rules, .. } = runner.check_in_runs(None)? {
-        let message = format!("`{}` violates `{}` without any fault", declaration.path, rules.join("`, `"));
-        return Err(CommandError { message: format!("error: {message}: see `selvedge check`"), exit: Exit::Violated });
+    let with_all_rules = MutantRunner { declaration, without: &BTreeSet::new(), watch: observer.watch };
+    if let MutantResult::Killed { rules, .. } = with_all_rules.check_in_runs(None)? {
+        return Err(violation_without_fault(declaration, &format!("`{}`", rules.join("`, `"))));
     }
-    survey(declaration, None, without, threads, observer)
+
+    // Each mutant gets runs of its own, and those that these leave open then share further runs.
+    let mutants = mutants_of(&declaration.system);
+    let mut results = check_each(declaration, &mutants, without, threads, observer, |runner, mutant| {
+        runner.check_in_own_runs(mutant)
+    })?;
+    MutantRunner { declaration, without, watch: observer.watch }.check_in_shared_runs(&mutants, &mut results)?;
+
+    Ok(survey_without_bounds(declaration, without, mutants, results))
 }
 
-/// Checks each mutant within the bounds. Without bounds, each gets random runs of its own, and those that these leave
-/// open then share further runs. The caller fills in the names of the bounds.
-fn survey(
+fn violation_without_fault(declaration: &Declaration, violated: &str) -> CommandError {
+    let message = format!("error: `{}` violates {violated} without any fault: see `selvedge check`", declaration.path);
+    CommandError { message, exit: Exit::Violated }
+}
+
+/// Applies `check` to each mutant on some thread, and returns the results in the order of the mutants.
+fn check_each(
     declaration: &Declaration,
-    bounds: Option<&Bounds>,
+    mutants: &[Mutant],
     without: &BTreeSet<String>,
     threads: usize,
     observer: SurveyWatch<'_>,
-) -> Result<Survey, CommandError> {
-    let mutants = mutants_of(&declaration.system);
-    let results = for_each_mutant(declaration, &mutants, threads, observer, &|declaration, mutant| {
-        let runner = MutantRunner { declaration, without, watch: observer.watch };
-        bounds.map_or_else(|| runner.check_in_own_runs(mutant), |bounds| runner.check(bounds, mutant))
+    check: impl Fn(&MutantRunner<'_>, &Mutant) -> Result<MutantResult, CommandError> + Sync,
+) -> Result<Vec<MutantResult>, CommandError> {
+    let results = for_each_mutant(declaration, mutants, threads, observer, &|declaration, mutant| {
+        check(&MutantRunner { declaration, without, watch: observer.watch }, mutant)
     })?;
-    let mut results: Vec<_> = results.into_iter().map(|result| result.unwrap_or(MutantResult::Interrupted)).collect();
-    if bounds.is_none() {
-        MutantRunner { declaration, without, watch: observer.watch }.check_in_shared_runs(&mutants, &mut results)?;
-    }
+    Ok(results.into_iter().map(|result| result.unwrap_or(MutantResult::Interrupted)).collect())
+}
 
+fn survey_without_bounds(
+    declaration: &Declaration,
+    without: &BTreeSet<String>,
+    mutants: Vec<Mutant>,
+    results: Vec<MutantResult>,
+) -> Survey {
     let cases = mutants.into_iter().zip(results);
-    Ok(Survey {
+    Survey {
         system: declaration.system.name.text.clone(),
         path: declaration.path.clone(),
         bounds: Vec::new(),
         left_out: Vec::new(),
         without: without.iter().cloned().collect(),
         cases: cases.map(|(mutant, fate)| Case { operator: mutant.operator, id: mutant.id, fate }).collect(),
-    })
+    }
 }
 
 #[cfg(test)]
@@ -168,7 +189,8 @@ mod tests {
         {
             let declaration =
                 Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message));
-            let (system, watch) = (&declaration.system, &Arc::default());
+            let system = &declaration.system;
+            let watch = &Arc::default();
             let runner = MutantRunner { declaration: &declaration, without: &BTreeSet::new(), watch };
             let [pairs, mut shared] = [(); 2].map(|()| {
                 let Ok(mut bounds) = Bounds::derive(system, &system.bounds[0]) else { panic!("the bound is small") };

@@ -37,22 +37,20 @@ pub(super) fn holds(
     watch: &Arc<Watch>,
 ) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
-    let mut options =
-        CheckOptions { threads: Some(threads), ..check_options(within, EngineChoice::Exact, None, watch) };
+    let mut options = CheckOptions { threads: Some(threads), ..check_options(within, watch) };
     options.limits.fail_fast = !declaration.system.uses_time();
     let report = check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
 }
 
-fn check_options(within: &SurveyBound, engine: EngineChoice, depth: Option<u32>, watch: &Arc<Watch>) -> CheckOptions {
-    let watch = Arc::clone(watch);
-    let limits = Limits { depth, ..Limits::default() };
+/// The options for the exact search of a whole bound on one thread.
+fn check_options(within: &SurveyBound, watch: &Arc<Watch>) -> CheckOptions {
     CheckOptions {
         bound: Some(within.name.clone()),
-        engine,
-        limits,
+        engine: EngineChoice::Exact,
+        limits: Limits::default(),
         threads: Some(1),
-        watch,
+        watch: Arc::clone(watch),
         ..CheckOptions::default()
     }
 }
@@ -71,30 +69,31 @@ impl MutantRunner<'_> {
         if self.declaration.system.uses_time() {
             return self.check_with_zones(bounds, mutant);
         }
+
+        let within_each = bounds.for_mutant(mutant);
         let mut proofs = Vec::new();
-        let mut last_unfinished = String::new();
-        for within in bounds.for_mutant(mutant.crosses_rows()) {
-            let bound = within.name.clone();
+        for within in &within_each {
             match compare(within, &MutatedSystem::new(within, mutant), MAX_STEPS, self.watch) {
-                ComparisonResult::Equal(worlds) => proofs.push(Proof { bound, worlds }),
-                ComparisonResult::Unfinished => last_unfinished = bound,
-                ComparisonResult::Differs(depth, differences) => {
-                    return match self.killed_at_first_difference(within, mutant, depth, &differences) {
+                ComparisonResult::Equal { pairs } => proofs.push(Proof { bound: within.name.clone(), worlds: pairs }),
+                ComparisonResult::Unfinished => {}
+                ComparisonResult::Differs { depth, places } => {
+                    return match self.killed_at_first_difference(within, mutant, depth, &places) {
                         Some(killed) => Ok(killed),
                         None => self.search_for_violation(within, mutant, depth),
                     };
                 }
             }
         }
+
         // One finished comparison is enough, because `Equivalent` lists the bounds for which it holds.
-        Ok(if proofs.is_empty() {
-            MutantResult::Undecided { bound: last_unfinished }
-        } else if bounds.given.leaves_out_commands() && !self.is_proved_equivalent(mutant) {
-            // The fault may lie in a command that was never sent.
-            MutantResult::Undecided { bound: bounds.given.name.clone() }
-        } else {
-            MutantResult::Equivalent(proofs)
-        })
+        if proofs.is_empty() {
+            return Ok(MutantResult::Undecided { bound: last_name(&within_each) });
+        }
+        // The fault may lie in a command that was never sent.
+        if bounds.given.leaves_out_commands() && !self.is_proved_equivalent(mutant) {
+            return Ok(MutantResult::Undecided { bound: bounds.given.name.clone() });
+        }
+        Ok(MutantResult::Equivalent(proofs))
     }
 
     /// Checks a mutant of a system with time, whose search groups instants into *zones*. A comparison with the system
@@ -103,17 +102,20 @@ impl MutantRunner<'_> {
         // `Exact` explores independent rows one at a time, but these faults show only between two. `Walk` visits whole
         // worlds.
         let engine = if mutant.crosses_rows() { EngineChoice::Walk } else { EngineChoice::Exact };
-        let mut bound = String::new();
-        for within in bounds.for_mutant(mutant.crosses_rows()) {
-            bound.clone_from(&within.name);
-            let declaration = within.declaration(self.declaration);
-            let options = check_options(within, engine, None, self.watch);
-            let report = check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))?;
-            if let Some(result) = self.killed_or_survived(&report, &bound) {
+
+        let within_each = bounds.for_mutant(mutant);
+        for within in &within_each {
+            let options = CheckOptions { engine, ..check_options(within, self.watch) };
+            if let Some(result) = self.killed_or_survived(&self.search(within, mutant, &options)?, &within.name) {
                 return Ok(result);
             }
         }
-        Ok(MutantResult::Unnoticed { bound })
+        Ok(MutantResult::Unnoticed { bound: last_name(&within_each) })
+    }
+
+    /// Checks the rules of the declaration on a mutant.
+    fn search(&self, within: &SurveyBound, mutant: &Mutant, options: &CheckOptions) -> Result<Report, CommandError> {
+        check_subject(&within.declaration(self.declaration), options, |_, _| Ok(MutatedSystem::new(within, mutant)))
     }
 
     /// Returns true if a mutant is proved equivalent without a bound: it changes no view, and each of its commands has
@@ -138,11 +140,12 @@ impl MutantRunner<'_> {
 
     /// Returns `Killed` if a rule is violated, `Survived` if only ignored rules have a counterexample, and else `None`.
     pub(super) fn killed_or_survived(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        self.killed_in_report(report, bound).or_else(|| {
-            let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
-            let length = violated.filter_map(|rule| rule.path.as_ref().map(Vec::len)).min()?;
-            Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: length.try_into().unwrap_or(u32::MAX) })
-        })
+        if let Some(killed) = self.killed_in_report(report, bound) {
+            return Some(killed);
+        }
+
+        let shortest = violated_rules(report).filter_map(length_of_path).min()?;
+        Some(MutantResult::Survived { bound: bound.to_owned(), shows_after: shortest.try_into().unwrap_or(u32::MAX) })
     }
 
     /// Evaluates the rules where the first difference shows, which kills nearly all mutants. No counterexample is
@@ -174,17 +177,15 @@ impl MutantRunner<'_> {
         depth: u32,
     ) -> Result<MutantResult, CommandError> {
         let bound = within.name.clone();
-        let declaration = within.declaration(self.declaration);
-        let check = |engine, max_depth| {
-            let options = check_options(within, engine, max_depth, self.watch);
-            check_subject(&declaration, &options, |_, _| Ok(MutatedSystem::new(within, mutant)))
-        };
+        let whole_bound = check_options(within, self.watch);
+        let limits = Limits { depth: Some(depth), ..Limits::default() };
+        let up_to_depth = CheckOptions { engine: EngineChoice::Walk, limits, ..whole_bound.clone() };
 
-        if let Some(killed) = self.killed_in_report(&check(EngineChoice::Walk, Some(depth))?, &bound) {
+        if let Some(killed) = self.killed_in_report(&self.search(within, mutant, &up_to_depth)?, &bound) {
             return Ok(killed);
         }
 
-        let report = check(EngineChoice::Exact, None)?;
+        let report = self.search(within, mutant, &whole_bound)?;
         Ok(if let Some(killed) = self.killed_in_report(&report, &bound) {
             killed
         } else if report.incomplete.is_none() {
@@ -197,12 +198,23 @@ impl MutantRunner<'_> {
     /// Returns `Killed` with the rules that have the shortest counterexample. Violated rules without a path count only
     /// if no rule has one.
     fn killed_in_report(&self, report: &Report, bound: &str) -> Option<MutantResult> {
-        let rules = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
-        let rules: Vec<&RuleReport> = rules.filter(|rule| !self.without.contains(&rule.name)).collect();
-        let length = |rule: &RuleReport| rule.path.as_ref().map(Vec::len);
-        let path_length = rules.iter().filter_map(|rule| length(rule)).min();
-        let shortest = rules.iter().filter(|rule| length(rule) == path_length);
+        let killers = || violated_rules(report).filter(|rule| !self.without.contains(&rule.name));
+        let path_length = killers().filter_map(length_of_path).min();
+
+        let shortest = killers().filter(|rule| length_of_path(rule) == path_length);
         let rules: Vec<String> = shortest.map(|rule| rule.name.clone()).collect();
         if rules.is_empty() { None } else { Some(MutantResult::Killed { rules, path_length, bound: bound.to_owned() }) }
     }
+}
+
+fn violated_rules(report: &Report) -> impl Iterator<Item = &RuleReport> {
+    report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated)
+}
+
+fn length_of_path(rule: &RuleReport) -> Option<usize> {
+    rule.path.as_ref().map(Vec::len)
+}
+
+fn last_name(bounds: &[&SurveyBound]) -> String {
+    bounds.last().expect("each mutant has a bound").name.clone()
 }

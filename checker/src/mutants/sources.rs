@@ -3,10 +3,12 @@
 //! If an outcome sets `total = input.amount`, its mutants take another input or stored field of that type, a constant,
 //! or `none`. Each value comes with the words that end the name of its mutant, such as `=input.fee`.
 
-use super::{OutcomeRef, rewrite};
+use super::numbers::wrong_numbers;
+use super::{OutcomeRef, Variation};
 use selvedge_spec::internal::made_up;
 use selvedge_spec::ir::{
-    Command, Entity, Expr, Field, FieldId, Literal, Path, Payload, Root, Slot, Step, System, Type, TypeKind, ValueExpr,
+    Command, Entity, Expr, Field, FieldId, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type, TypeId,
+    TypeKind, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 
@@ -29,72 +31,105 @@ pub(super) fn wrong_values(
     outcome_ref: &OutcomeRef<'_>,
     source: &ValueExpr,
     target: &Destination<'_>,
-) -> Vec<(String, ValueExpr)> {
-    if let ValueExpr::Record(id, parts) = source
-        && let TypeKind::Record(fields) = &system.type_def(*id).kind
-    {
-        let mut all = Vec::new();
-        for (index, (part, field)) in parts.iter().zip(fields).enumerate() {
-            for (words, wrong) in wrong_values(system, outcome_ref, part, &Destination::from(field)) {
-                let mut parts = parts.clone();
-                parts[index] = wrong;
-                all.push((format!(".{}{words}", field.name), ValueExpr::Record(*id, parts)));
-            }
+) -> Vec<Variation<ValueExpr>> {
+    let replacements = match (source, target.ty) {
+        (ValueExpr::Record(id, parts), _) if let TypeKind::Record(fields) = &system.type_def(*id).kind => {
+            return wrong_records(system, outcome_ref, *id, fields, parts);
         }
-        return all;
-    }
-
-    // Each edit of a list gets a wrong element, or is dropped.
-    if let (ValueExpr::List(list, edits), Type::List(ty) | Type::Set(ty)) = (source, target.ty) {
-        let mut all = Vec::new();
-        for (index, (edit, element)) in edits.iter().enumerate() {
-            for (words, wrong) in wrong_values(system, outcome_ref, element, &Destination { ty, optional: false }) {
-                let mut changed = edits.clone();
-                changed[index] = (*edit, wrong);
-                all.push((format!(".{}{words}", edit.name()), ValueExpr::List(list.clone(), changed)));
-            }
-            let mut fewer = edits.clone();
-            fewer.remove(index);
-            all.push((format!(".{}-dropped", edit.name()), ValueExpr::List(list.clone(), fewer)));
+        (ValueExpr::List(list, edits), Type::List(element) | Type::Set(element)) => {
+            return wrong_edits(system, outcome_ref, list, edits, element);
         }
-        return all;
-    }
-
-    if let ValueExpr::Number(number) = source {
-        let wrong = rewrite::wrong_numbers(number).into_iter();
-        return wrong.map(|(words, number)| (format!("={words}"), ValueExpr::Number(Box::new(number)))).collect();
-    }
-
-    let mut all = paths(system.entity(outcome_ref.command.entity), outcome_ref, target.ty);
-    all.extend(
-        constants(system, target.ty)
-            .into_iter()
-            .map(|literal| (constant_text(system, &literal), ValueExpr::Literal(literal))),
-    );
-    if target.optional {
-        all.push(("none".to_owned(), ValueExpr::Absent));
-    }
-    all.retain(|(_, wrong)| wrong != source);
-    all.into_iter().map(|(words, wrong)| (format!("={words}"), wrong)).collect()
+        (ValueExpr::Number(number), _) => {
+            let as_value = |number| ValueExpr::Number(Box::new(number));
+            wrong_numbers(number).into_iter().map(|wrong| wrong.map(as_value)).collect()
+        }
+        _ => other_sources(system, outcome_ref, source, target),
+    };
+    replacements.into_iter().map(|Variation { words, value }| Variation::new(format!("={words}"), value)).collect()
 }
 
-/// The inputs and stored fields of a type. The identity is excluded, because the row's and the input's are equal.
-fn paths(entity: &Entity, outcome_ref: &OutcomeRef<'_>, ty: &Type) -> Vec<(String, ValueExpr)> {
-    let inputs = outcome_ref.command.inputs.iter().enumerate();
-    let inputs = inputs.filter(|(index, field)| field.ty == *ty && *index != outcome_ref.command.key_input);
-    let mut all: Vec<_> =
-        inputs.map(|(index, field)| (format!("input.{}", field.name), path(Root::Input, Step::Input(index)))).collect();
-    if has_row(outcome_ref) {
-        let stored = entity.fields.iter().enumerate().filter(|(_, field)| field.ty == *ty);
-        all.extend(stored.map(|(index, field)| {
-            (format!("self.{}", field.name), path(Root::Row, Step::Slot(Slot::Field(FieldId(index)))))
-        }));
+/// The records in which one of the `parts` is wrong.
+fn wrong_records(
+    system: &System,
+    outcome_ref: &OutcomeRef<'_>,
+    record: TypeId,
+    fields: &[Field],
+    parts: &[ValueExpr],
+) -> Vec<Variation<ValueExpr>> {
+    let mut all = Vec::new();
+    for (index, (part, field)) in parts.iter().zip(fields).enumerate() {
+        for Variation { words, value } in wrong_values(system, outcome_ref, part, &Destination::from(field)) {
+            let mut parts = parts.to_vec();
+            parts[index] = value;
+            all.push(Variation::new(format!(".{}{words}", field.name), ValueExpr::Record(record, parts)));
+        }
     }
     all
 }
 
-fn path(root: Root, step: Step) -> ValueExpr {
-    ValueExpr::Path(Path { root, steps: vec![step] })
+/// The lists in which one of the `edits` has a wrong element, or is dropped.
+fn wrong_edits(
+    system: &System,
+    outcome_ref: &OutcomeRef<'_>,
+    list: &ValueExpr,
+    edits: &[(ListEdit, ValueExpr)],
+    element_type: &Type,
+) -> Vec<Variation<ValueExpr>> {
+    let with_edits = |edits| ValueExpr::List(Box::new(list.clone()), edits);
+    let destination = Destination { ty: element_type, optional: false };
+
+    let mut all = Vec::new();
+    for (index, (edit, element)) in edits.iter().enumerate() {
+        for Variation { words, value } in wrong_values(system, outcome_ref, element, &destination) {
+            let mut changed = edits.to_vec();
+            changed[index] = (*edit, value);
+            all.push(Variation::new(format!(".{}{words}", edit.name()), with_edits(changed)));
+        }
+
+        let mut fewer = edits.to_vec();
+        fewer.remove(index);
+        all.push(Variation::new(format!(".{}-dropped", edit.name()), with_edits(fewer)));
+    }
+    all
+}
+
+/// The inputs, stored fields and constants that fit a destination, except `source`. The identity is excluded, because
+/// the row's and the input's are equal.
+fn other_sources(
+    system: &System,
+    outcome_ref: &OutcomeRef<'_>,
+    source: &ValueExpr,
+    target: &Destination<'_>,
+) -> Vec<Variation<ValueExpr>> {
+    let command = outcome_ref.command;
+    let mut all = Vec::new();
+    for (index, input) in command.inputs.iter().enumerate() {
+        if input.ty == *target.ty && index != command.key_input {
+            all.push(Variation::new(format!("input.{}", input.name), input_at(index)));
+        }
+    }
+    for (index, field) in system.entity(command.entity).fields.iter().enumerate() {
+        if field.ty == *target.ty && has_row(outcome_ref) {
+            all.push(Variation::new(format!("self.{}", field.name), stored_field_at(index)));
+        }
+    }
+    for literal in constants(system, target.ty) {
+        all.push(Variation::new(constant_text(system, &literal), ValueExpr::Literal(literal)));
+    }
+    if target.optional {
+        all.push(Variation::new("none", ValueExpr::Absent));
+    }
+
+    all.retain(|other| other.value != *source);
+    all
+}
+
+fn input_at(index: usize) -> ValueExpr {
+    ValueExpr::Path(Path { root: Root::Input, steps: vec![Step::Input(index)] })
+}
+
+fn stored_field_at(index: usize) -> ValueExpr {
+    ValueExpr::Path(Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(FieldId(index)))] })
 }
 
 /// Returns true if the outcome can read a row.
@@ -155,12 +190,12 @@ pub(super) fn filled_payload(
 /// The source of a field of a payload: the input of its name, or else the stored field, or else none if it is optional.
 fn source_by_name(entity: &Entity, command: &Command, field: &Field, has_row: bool) -> Option<ValueExpr> {
     if let Some(index) = command.inputs.iter().position(|input| can_fill(input, field)) {
-        return Some(path(Root::Input, Step::Input(index)));
+        return Some(input_at(index));
     }
     if has_row && let Some(index) = entity.fields.iter().position(|stored| can_fill(stored, field)) {
-        return Some(path(Root::Row, Step::Slot(Slot::Field(FieldId(index)))));
+        return Some(stored_field_at(index));
     }
-    field.optional.then_some(ValueExpr::Absent)
+    if field.optional { Some(ValueExpr::Absent) } else { None }
 }
 
 fn can_fill(source: &Field, target: &Field) -> bool {

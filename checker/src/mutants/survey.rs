@@ -90,14 +90,16 @@ impl Survey {
     /// The exit code: a surviving mutant counts as a violation, and a system without mutants as vacuous.
     #[must_use]
     pub fn exit(&self) -> Exit {
+        let has_survived = |fate: &MutantResult| matches!(fate, MutantResult::Survived { .. });
+        let is_open = |fate: &MutantResult| {
+            matches!(fate, MutantResult::Undecided { .. } | MutantResult::Unnoticed { .. } | MutantResult::Interrupted)
+        };
+
         if self.cases.is_empty() {
             Exit::Vacuous
-        } else if self.count(|fate| matches!(fate, MutantResult::Survived { .. })) > 0 {
+        } else if self.count(has_survived) > 0 {
             Exit::Violated
-        } else if self.count(|fate| {
-            matches!(fate, MutantResult::Undecided { .. } | MutantResult::Unnoticed { .. } | MutantResult::Interrupted)
-        }) > 0
-        {
+        } else if self.count(is_open) > 0 {
             Exit::Inconclusive
         } else {
             Exit::Holds

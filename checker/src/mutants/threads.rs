@@ -27,13 +27,18 @@ pub(super) fn for_each_mutant<T: Send>(
         Ok(results)
     };
 
-    let done: Vec<Result<Vec<_>, CommandError>> = thread::scope(|scope| {
-        let running: Vec<_> = (0..threads.clamp(1, mutants.len().max(1))).map(|_| scope.spawn(work)).collect();
+    let thread_count = threads.min(mutants.len()).max(1);
+    let of_each_thread: Vec<Result<Vec<_>, CommandError>> = thread::scope(|scope| {
+        let running: Vec<_> = (0..thread_count).map(|_| scope.spawn(work)).collect();
         running.into_iter().map(|handle| handle.join().unwrap_or_else(|_| Err(panicked()))).collect()
     });
-    let mut results: Vec<_> = done.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
+
+    let mut results = Vec::new();
+    for of_thread in of_each_thread {
+        results.extend(of_thread?);
+    }
     results.sort_by_key(|(index, _)| *index);
-    Ok(results.into_iter().map(|(_, fate)| fate).collect())
+    Ok(results.into_iter().map(|(_, result)| result).collect())
 }
 
 /// Reports that the mutant with this index begins, and checks it; `None` after an interruption.

@@ -16,9 +16,7 @@ const MAX_FACTORS: usize = 4;
 pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, contents: &[(EntityId, usize)]) -> String {
     let mut reason = stop.reason().to_owned();
 
-    // A count includes the row's absence. A hidden row always exists, so with a count of 2 it has never changed.
-    let varying: Vec<_> = contents.iter().copied().filter(|(id, count)| *count > 2 || !system.is_hidden(*id)).collect();
-    let entities = by_factor(&varying);
+    let entities = by_factor(system, contents);
     if let (Stop::Memory | Stop::Time, Some(largest)) = (stop, entities.first()) {
         let factors: Vec<_> = entities.iter().take(MAX_FACTORS).map(|factor| factor.text(system)).collect();
         let worlds = if stop == Stop::Memory { "them" } else { "the worlds" };
@@ -55,9 +53,13 @@ impl EntityFactor {
 }
 
 /// Lists the entities that multiply the worlds, most first.
-fn by_factor(contents: &[(EntityId, usize)]) -> Vec<EntityFactor> {
+fn by_factor(system: &System, contents: &[(EntityId, usize)]) -> Vec<EntityFactor> {
+    // A count includes the row's absence. A hidden row always exists, so with a count of 2 it has never changed.
+    let is_constant = |entity, count| system.is_hidden(entity) && count <= 2;
+    let varying: Vec<_> = contents.iter().copied().filter(|&(entity, count)| !is_constant(entity, count)).collect();
+
     let mut entities = Vec::new();
-    for rows in contents.chunk_by(|(one, _), (other, _)| one == other) {
+    for rows in varying.chunk_by(|(one, _), (other, _)| one == other) {
         let (entity, _) = rows[0];
         let counts = rows.iter().map(|(_, count)| *count);
         let max_contents = counts.clone().max().unwrap_or(0);
@@ -73,15 +75,15 @@ fn by_factor(contents: &[(EntityId, usize)]) -> Vec<EntityFactor> {
 /// Names the input with the most values, among the commands that store inputs in the rows of an entity.
 fn widest_input(system: &System, bound: &Bound, entity: EntityId) -> Option<String> {
     let mut widest = None;
-    let mut count = 1;
+    let mut most_values = 1;
     for (command, domains) in system.commands.iter().zip(&bound.inputs) {
         let is_never_sent = domains.iter().any(Vec::is_empty);
         if is_never_sent || command.from.is_some() || !stores_input(command, entity) {
             continue;
         }
         for (index, values) in domains.iter().enumerate() {
-            if index != command.key_input && values.len() > count {
-                count = values.len();
+            if index != command.key_input && values.len() > most_values {
+                most_values = values.len();
                 widest = Some((&command.name, &command.inputs[index].name));
             }
         }
@@ -89,7 +91,7 @@ fn widest_input(system: &System, bound: &Bound, entity: EntityId) -> Option<Stri
 
     let (command, input) = widest?;
     let entity = &system.entity(entity).name;
-    Some(format!("; of the inputs for {entity}, `{command}.{input}` has the most values: {}", grouped(count)))
+    Some(format!("; of the inputs for {entity}, `{command}.{input}` has the most values: {}", grouped(most_values)))
 }
 
 /// Returns true if a command stores a value that depends on its inputs in a row of an entity.

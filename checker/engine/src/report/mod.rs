@@ -3,6 +3,7 @@
 mod build;
 mod incomplete;
 mod messages;
+mod method;
 mod verdicts;
 
 pub(crate) use build::CheckRun;

@@ -1,97 +1,187 @@
-//! Turns the results of a search into the verdict of each rule. An `index` is the number in a [`RuleId`].
+//! Turns the result of a search for one rule, its [`Ruling`], into a verdict.
 //!
-//! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one. A
-//! rule is *open*, and so incomplete, if zones (the search with clocks) or *inexact messages* leave its result in
-//! doubt. Messages are inexact if more of them wait than the bound has room for: the search then forgets their order
-//! and number, and may find a path that no real run takes.
-//!
-//! A *ruling* is the result of the search for one rule:
-//!
-//! | field | meaning |
-//! |---|---|
-//! | `decided` | a path that breaks the rule, or the example if the rule seeks one (`Kind::is_search`) |
-//! | `again` | the step of that path at which its endless cycle starts, if it has one |
-//! | `meaningless` | a path to where the rule cannot be evaluated, which counts as a violation and goes first |
-//! | `exercised` | the number of worlds that have put the rule to the test; without any, it may be *vacuous* |
+//! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one.
 
 use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
-use crate::report::messages::{blocked_messages, merged_reason, uncounted_reason, undone_reason};
-use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, StepReport, describe_path};
+use crate::report::messages::{blocked_messages, inexact_reason};
+use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, Ruling, TimerRule};
 use crate::state_graph::PathStep;
 use crate::verdict::Verdict;
-use selvedge_spec::ir::{Expr, RuleBody};
+use selvedge_spec::internal::forbids_outcome;
+use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
 
 /// The advice for `eventually a implies b`, which is met before `a` has ever held.
 const IMPLICATION: &str =
     "`a implies b` holds as long as `a` does not; for \"whenever `a`, then later `b`\", write `a leads to b`";
 
-/// The results of an exploration, from which the verdict of each rule follows.
-pub(super) struct RuleVerdicts<'a> {
+/// One rule, with the results of the search from which its verdict follows.
+pub(super) struct SearchedRule<'a> {
+    pub(super) id: RuleId,
+    pub(super) info: &'a RuleInfo,
     pub(super) run: &'a CheckRun<'a>,
     pub(super) explored: &'a Explored,
-    pub(super) coverage: Coverage,
+    pub(super) coverage: &'a Coverage,
     /// True if messages make the whole check incomplete: one was lost or rolled back, or merged despite a `delay`.
     pub(super) has_overflow: bool,
 }
 
-/// The state of the coverage that a rule asks for.
-#[derive(Clone, Copy, PartialEq)]
-enum RuleCoverage<'a> {
-    /// The rule is not about coverage.
-    NotAsked,
-    Full,
-    /// The items with these names were not reached.
-    Lacks(&'a [String]),
+/// The answer of a search to the question that a rule asks, before any doubt about that search.
+#[derive(Clone, Copy)]
+enum SearchAnswer<'a> {
+    /// The rule asks for coverage, and everything was reached.
+    FullCoverage,
+    /// The rule asks for coverage, and the items with these names were not reached.
+    MissingCoverage(&'a [String]),
+    /// A path leads to where the rule cannot be evaluated.
+    CannotBeEvaluated,
+    /// The rule seeks an example, and a path is one.
+    Example,
+    NoExample,
+    /// A path breaks the rule.
+    Counterexample,
+    NoCounterexample,
 }
 
-impl RuleVerdicts<'_> {
-    pub(super) fn rule(&self, index: usize, info: &RuleInfo) -> RuleReport {
-        let ruling = &self.explored.rulings[index];
-        let coverage = self.coverage_of(index);
-        let open = self.why_open(index, coverage);
-        let verdict = match coverage {
-            _ if open.is_some() => Verdict::Incomplete,
-            RuleCoverage::Full => Verdict::Holds,
-            RuleCoverage::Lacks(_) => self.verdict_if_unreached(index, info.kind),
-            RuleCoverage::NotAsked => self.verdict_of_ruling(index, info.kind, ruling),
+impl SearchedRule<'_> {
+    /// Reports on the rule; `None` if it does not apply.
+    pub(super) fn report(&self) -> Option<RuleReport> {
+        let answer = self.answer();
+        let worlds_exercised = match answer {
+            SearchAnswer::FullCoverage | SearchAnswer::MissingCoverage(_) => self.explored.worlds,
+            _ => self.ruling().exercised,
+        };
+        if !self.applies(worlds_exercised) {
+            return None;
+        }
+
+        let doubt = self.doubt_about(answer);
+        let verdict = if doubt.is_some() { Verdict::Incomplete } else { self.verdict(answer) };
+        let detail = if let SearchAnswer::MissingCoverage(missing) = answer {
+            format!("never reached: {}", missing.join(", "))
+        } else if verdict == Verdict::Vacuous && self.awaits_implication() {
+            IMPLICATION.to_owned()
+        } else {
+            doubt.unwrap_or_else(|| self.explanation())
         };
 
-        let shows_path = verdict == Verdict::Violated || (info.kind.is_search() && verdict == Verdict::Holds);
-        let path = if shows_path { ruling.meaningless.as_ref().or(ruling.decided.as_ref()) } else { None };
-        RuleReport {
-            name: info.name.clone(),
-            kind: info.kind,
-            says: info.says.clone(),
+        let ShownPath { steps, cycle_start } = self.shown_path(verdict);
+        Some(RuleReport {
+            name: self.info.name.clone(),
+            kind: self.info.kind,
+            says: self.info.says.clone(),
             verdict,
-            worlds_exercised: if coverage == RuleCoverage::NotAsked { ruling.exercised } else { self.explored.worlds },
-            detail: match coverage {
-                RuleCoverage::Lacks(missing) => format!("never reached: {}", missing.join(", ")),
-                _ if verdict == Verdict::Vacuous && self.awaits_implication(index) => IMPLICATION.to_owned(),
-                _ => open.unwrap_or_else(|| self.detail(index, ruling)),
-            },
-            path: path.map(|path| self.describe(path)),
-            start: path.map_or_else(Vec::new, |path| self.start(ruling, path)),
-            loop_from: if shows_path && ruling.meaningless.is_none() { ruling.again } else { None },
+            worlds_exercised,
+            detail,
+            path: steps.map(|steps| describe_path(self.run.declaration, self.run.commands, steps)),
+            start: steps.map_or_else(Vec::new, |steps| self.first_rows(steps)),
+            loop_from: cycle_start,
+        })
+    }
+
+    fn answer(&self) -> SearchAnswer<'_> {
+        let has_path = self.ruling().decided.is_some();
+        if let Some(missing) = self.missing_coverage() {
+            if missing.is_empty() { SearchAnswer::FullCoverage } else { SearchAnswer::MissingCoverage(missing) }
+        } else if self.ruling().meaningless.is_some() {
+            SearchAnswer::CannotBeEvaluated
+        } else if self.info.kind.is_search() {
+            if has_path { SearchAnswer::Example } else { SearchAnswer::NoExample }
+        } else if has_path {
+            SearchAnswer::Counterexample
+        } else {
+            SearchAnswer::NoCounterexample
         }
     }
 
-    /// Returns the reason why zones or inexact messages leave the result of a rule in doubt, if they do.
-    fn why_open(&self, index: usize, coverage: RuleCoverage<'_>) -> Option<String> {
-        let of_zones = self.zones().and_then(|zones| match coverage {
-            RuleCoverage::Full => None,
-            RuleCoverage::Lacks(_) => zones.open_coverage.as_ref(),
-            RuleCoverage::NotAsked => zones.open.get(&RuleId(index)),
+    /// Names the items that the rule wants reached, and that were not; `None` if it is not about coverage.
+    fn missing_coverage(&self) -> Option<&[String]> {
+        let share = match self.id.rule() {
+            RuleRef::Builtin(Builtin::EveryOutcomeReached) => &self.coverage.outcomes,
+            RuleRef::Builtin(Builtin::EveryMoveReached) => &self.coverage.moves,
+            RuleRef::Builtin(Builtin::EveryStateReached) => &self.coverage.states,
+            RuleRef::Builtin(Builtin::EveryCellReached) => &self.coverage.cells,
+            RuleRef::Builtin(_) => return None,
+            RuleRef::Declared(_) => match self.declared_in(self.system())?.body {
+                RuleBody::EveryOutcome => &self.coverage.outcomes,
+                RuleBody::EveryMove => &self.coverage.moves,
+                RuleBody::EveryState => &self.coverage.states,
+                RuleBody::World(_) | RuleBody::Step(_) | RuleBody::Run(_) => return None,
+            },
+        };
+        Some(&share.missing)
+    }
+
+    /// Returns false if the bound has no instance of a built-in rule, or a declared rule names other bounds.
+    fn applies(&self, worlds_exercised: u64) -> bool {
+        let system = self.system();
+        let is_about_timers = TimerRule::of(system, self.id).is_some();
+        if let RuleRef::Declared(index) = self.id.rule()
+            && !is_about_timers
+        {
+            let bound = system.bounds.iter().position(|bound| bound.name.text == self.run.bound.name.text);
+            return bound.is_none_or(|bound| system.rules[index].is_decided_within(bound));
+        }
+
+        // An instance may lie beyond the first violation.
+        worlds_exercised > 0 || self.explored.stop == Some(Stop::Violation)
+    }
+
+    /// Says why an answer does not count, if zones (the search with clocks) or messages were too coarse for it.
+    fn doubt_about(&self, answer: SearchAnswer<'_>) -> Option<String> {
+        let of_zones = zones_of(self.explored).and_then(|zones| match answer {
+            SearchAnswer::FullCoverage => None,
+            SearchAnswer::MissingCoverage(_) => zones.open_coverage.as_ref(),
+            _ => zones.open.get(&self.id),
         });
-        of_zones.cloned().or_else(|| self.inexact_messages(index))
+        of_zones.cloned().or_else(|| inexact_reason(self.run, self.explored, self.id))
+    }
+
+    /// The verdict for an answer that is not in doubt.
+    fn verdict(&self, answer: SearchAnswer<'_>) -> Verdict {
+        use SearchAnswer::{
+            CannotBeEvaluated, Counterexample, Example, FullCoverage, MissingCoverage, NoCounterexample, NoExample,
+        };
+        let is_builtin = self.info.kind == Kind::Builtin;
+        match answer {
+            FullCoverage | Example => Verdict::Holds,
+            CannotBeEvaluated | Counterexample => Verdict::Violated,
+            MissingCoverage(_) | NoExample | NoCounterexample if self.is_search_partial() => Verdict::Incomplete,
+            MissingCoverage(_) | NoExample => {
+                if is_builtin {
+                    Verdict::Vacuous
+                } else {
+                    Verdict::Violated
+                }
+            }
+            NoCounterexample => {
+                // The rule that stands for an `impossible` outcome holds even if its command never answers.
+                let needs_exercise = !is_builtin && !self.declared_in(self.system()).is_some_and(forbids_outcome);
+                if needs_exercise && self.ruling().exercised == 0 { Verdict::Vacuous } else { Verdict::Holds }
+            }
+        }
+    }
+
+    /// Returns true if some steps were not explored for the rule. Doubt about another rule does not affect this one.
+    fn is_search_partial(&self) -> bool {
+        let zones = zones_of(self.explored);
+        let has_stopped_early = match self.explored.stop {
+            None => false,
+            // Zones have left something undecided. They have left out steps only if `declined` gives a reason.
+            Some(Stop::Undecided) => zones.is_none_or(|zones| zones.declined.is_some()),
+            Some(_) => true,
+        };
+        // The search without clocks was complete for such a rule, so it does not matter where zones stopped.
+        let is_settled = zones.is_some_and(|zones| zones.settled.contains(&self.id));
+
+        self.has_overflow || (has_stopped_early && !is_settled)
     }
 
     /// Returns true for an `eventually` rule whose whole condition is `a implies b`, for all rows or for the world.
-    fn awaits_implication(&self, index: usize) -> bool {
-        let RuleRef::Declared(declared) = RuleId(index).rule() else { return false };
-        let rule = self.run.declaration.system.as_declared().rules.get(declared);
-        let Some(RuleBody::Run(body)) = rule.map(|rule| &rule.body) else { return false };
+    fn awaits_implication(&self) -> bool {
+        let as_written = self.declared_in(self.system().as_declared());
+        let Some(RuleBody::Run(body)) = as_written.map(|rule| &rule.body) else { return false };
 
         let goal = match &body.goal {
             Expr::Quantified { all: true, body, .. } => body,
@@ -100,50 +190,11 @@ impl RuleVerdicts<'_> {
         body.premise.is_none() && body.nested.is_empty() && matches!(goal, Expr::Implies(..))
     }
 
-    /// The reason why a rule stays open, if the search has guessed the number or the order of some messages, or its
-    /// path ends within a transaction that is then rolled back.
-    pub(super) fn inexact_messages(&self, index: usize) -> Option<String> {
-        let system = &self.run.declaration.system;
-        let ruling = &self.explored.rulings[index];
-        // Merging equal messages can hide a run that waits forever. So for a rule about such runs, even the absence of
-        // a path proves nothing.
-        let is_about_runs = match RuleId(index).rule() {
-            RuleRef::Builtin(rule) => rule == Builtin::RowsComeBack && ruling.exercised > 0,
-            RuleRef::Declared(declared) => system.rules.get(declared).is_some_and(|rule| {
-                let names_bound = |bound: &usize| system.bounds[*bound].name.text == self.run.bound.name.text;
-                matches!(rule.body, RuleBody::Run(_)) && (rule.within.is_empty() || rule.within.iter().any(names_bound))
-            }),
-        };
-
-        merged_reason(system, self.explored, ruling, is_about_runs)
-            .or_else(|| uncounted_reason(system, self.run.commands, ruling))
-            .or_else(|| undone_reason(system, self.run.commands, ruling))
-    }
-
-    pub(super) fn zones(&self) -> Option<&ZoneSummary> {
-        if let Method::Zones(zones) | Method::Groups { zones, .. } = &self.explored.method { Some(zones) } else { None }
-    }
-
-    /// Returns true if some steps were not explored for a rule. A rule that zones leave open does not affect the others.
-    fn is_partial(&self, index: usize) -> bool {
-        // The search without clocks was complete for these rules, so it does not matter where zones stopped.
-        if self.zones().is_some_and(|zones| zones.settled.contains(&RuleId(index))) {
-            return self.has_overflow;
-        }
-
-        let has_stopped_early = match self.explored.stop {
-            None => false,
-            // Zones have left something undecided. They have left out steps only if `declined` gives a reason.
-            Some(Stop::Undecided) => self.zones().is_none_or(|zones| zones.declined.is_some()),
-            Some(_) => true,
-        };
-        self.has_overflow || has_stopped_early
-    }
-
-    /// The explanation of a ruling. If the search gave none, it names the messages that are blocked at the end of the
+    /// The explanation from the search. If that gave none, it names the messages that are blocked at the end of the
     /// path. For `events_rebuild_rows` it names all faults, so that one check suffices to mend them.
-    fn detail(&self, index: usize, ruling: &Ruling) -> String {
-        if ruling.decided.is_some() && RuleId(index) == Builtin::EventsRebuildRows.into() {
+    fn explanation(&self) -> String {
+        let ruling = self.ruling();
+        if ruling.decided.is_some() && self.id == Builtin::EventsRebuildRows.into() {
             let faults = self.explored.event_faults.iter().map(String::as_str);
             let other_faults: Vec<&str> = faults.filter(|fault| *fault != ruling.detail).collect();
             if !other_faults.is_empty() {
@@ -155,86 +206,53 @@ impl RuleVerdicts<'_> {
         }
 
         let path = ruling.decided.as_deref().unwrap_or_default();
-        blocked_messages(&self.run.declaration.system, self.run.commands, path)
+        blocked_messages(self.system(), self.run.commands, path)
     }
 
-    /// The verdict on a rule that is neither open nor about coverage.
-    fn verdict_of_ruling(&self, index: usize, kind: Kind, ruling: &Ruling) -> Verdict {
-        let is_found = ruling.decided.is_some();
-        match kind {
-            _ if ruling.meaningless.is_some() => Verdict::Violated,
-            kind if kind.is_search() && is_found => Verdict::Holds,
-            kind if kind.is_search() => self.verdict_if_unreached(index, kind),
-            _ if is_found => Verdict::Violated,
-            _ if self.is_partial(index) => Verdict::Incomplete,
-            // A built-in rule that nothing has exercised is not vacuous: see `is_not_applicable`.
-            Kind::Builtin => Verdict::Holds,
-            _ if ruling.exercised == 0 && !self.forbids_outcome(index) => Verdict::Vacuous,
-            _ => Verdict::Holds,
+    /// The path that supports a verdict. One to where the rule cannot be evaluated goes first.
+    fn shown_path(&self, verdict: Verdict) -> ShownPath<'_> {
+        let ruling = self.ruling();
+        let has_example = self.info.kind.is_search() && verdict == Verdict::Holds;
+        if verdict != Verdict::Violated && !has_example {
+            ShownPath { steps: None, cycle_start: None }
+        } else if let Some(steps) = &ruling.meaningless {
+            ShownPath { steps: Some(steps), cycle_start: None }
+        } else {
+            ShownPath { steps: ruling.decided.as_deref(), cycle_start: ruling.again }
         }
-    }
-
-    /// Returns true for the rule that stands for an `impossible` outcome. It holds even if its command never answers.
-    fn forbids_outcome(&self, index: usize) -> bool {
-        let RuleRef::Declared(declared) = RuleId(index).rule() else { return false };
-        self.run.declaration.system.rules.get(declared).is_some_and(selvedge_spec::internal::forbids_outcome)
-    }
-
-    /// Returns true if the rule does not apply: the bound has no instance of a built-in rule, or a declared rule names
-    /// other bounds.
-    pub(super) fn is_not_applicable(&self, index: usize, rule: &RuleReport) -> bool {
-        let system = &self.run.declaration.system;
-        // An instance may lie beyond the first violation.
-        let has_no_instance = rule.worlds_exercised == 0 && self.explored.stop != Some(Stop::Violation);
-        match RuleId(index).rule() {
-            _ if TimerRule::of(system, RuleId(index)).is_some() => has_no_instance,
-            RuleRef::Builtin(_) => has_no_instance,
-            RuleRef::Declared(declared) => {
-                let name = &self.run.bound.name.text;
-                let bound = system.bounds.iter().position(|other| other.name.text == *name);
-                bound.is_some_and(|bound| !system.rules[declared].is_decided_within(bound))
-            }
-        }
-    }
-
-    /// The verdict on a rule that requires something to be reached which was not reached.
-    fn verdict_if_unreached(&self, index: usize, kind: Kind) -> Verdict {
-        match kind {
-            _ if self.is_partial(index) => Verdict::Incomplete,
-            Kind::Builtin => Verdict::Vacuous,
-            _ => Verdict::Violated,
-        }
-    }
-
-    fn coverage_of(&self, index: usize) -> RuleCoverage<'_> {
-        let rules = &self.run.declaration.system.rules;
-        let share = match RuleId(index).rule() {
-            RuleRef::Builtin(rule) => match rule {
-                Builtin::EveryOutcomeReached => &self.coverage.outcomes,
-                Builtin::EveryMoveReached => &self.coverage.moves,
-                Builtin::EveryStateReached => &self.coverage.states,
-                Builtin::EveryCellReached => &self.coverage.cells,
-                _ => return RuleCoverage::NotAsked,
-            },
-            RuleRef::Declared(declared) => match rules.get(declared).map(|rule| &rule.body) {
-                Some(RuleBody::EveryOutcome) => &self.coverage.outcomes,
-                Some(RuleBody::EveryMove) => &self.coverage.moves,
-                Some(RuleBody::EveryState) => &self.coverage.states,
-                Some(RuleBody::World(_) | RuleBody::Step(_) | RuleBody::Run(_)) | None => {
-                    return RuleCoverage::NotAsked;
-                }
-            },
-        };
-        if share.missing.is_empty() { RuleCoverage::Full } else { RuleCoverage::Lacks(&share.missing) }
     }
 
     /// The rows of the world in which a path starts.
-    fn start(&self, ruling: &Ruling, path: &[PathStep]) -> Vec<FirstRowReport> {
-        let first = path.first().map(|step| &step.before).or(ruling.first.as_ref());
-        first.map_or_else(Vec::new, |world| FirstRowReport::all(&self.run.declaration.system, world))
+    fn first_rows(&self, path: &[PathStep]) -> Vec<FirstRowReport> {
+        let first = path.first().map(|step| &step.before).or(self.ruling().first.as_ref());
+        first.map_or_else(Vec::new, |world| FirstRowReport::all(self.system(), world))
     }
 
-    fn describe(&self, path: &[PathStep]) -> Vec<StepReport> {
-        describe_path(self.run.declaration, self.run.commands, path)
+    /// The declaration of the rule; `None` for a built-in one. That includes the rules about timers, which are
+    /// numbered behind the declared ones.
+    fn declared_in<'s>(&self, system: &'s System) -> Option<&'s Rule> {
+        match self.id.rule() {
+            RuleRef::Builtin(_) => None,
+            RuleRef::Declared(index) => system.rules.get(index),
+        }
     }
+
+    fn ruling(&self) -> &Ruling {
+        &self.explored.rulings[self.id.0]
+    }
+
+    fn system(&self) -> &System {
+        &self.run.declaration.system
+    }
+}
+
+struct ShownPath<'a> {
+    steps: Option<&'a [PathStep]>,
+    /// The index of the step at which an endless run starts to repeat.
+    cycle_start: Option<usize>,
+}
+
+/// The details of the search with clocks, if there was one.
+pub(super) fn zones_of(explored: &Explored) -> Option<&ZoneSummary> {
+    if let Method::Zones(zones) | Method::Groups { zones, .. } = &explored.method { Some(zones) } else { None }
 }

@@ -11,7 +11,8 @@ mod rules;
 pub(super) use plain::{SearchTarget, found, no_path, nowhere, reported, search_help, stale, wrong_condition};
 
 use super::html::Html;
-use super::session::{PathPosition, WebSession};
+use super::position::PathPosition;
+use super::session::WebSession;
 use selvedge_engine::state_graph::Action;
 use selvedge_engine::support::numbers::plural;
 

@@ -1,13 +1,14 @@
 //! The top of a world's page: violations, and the lifecycle of each entity, with the present states and the possible moves.
 
 use super::super::html::Html;
-use super::super::session::{OfferedStep, PathPosition, WebSession};
+use super::super::position::{OfferedStep, PathPosition};
+use super::super::session::WebSession;
 use selvedge_engine::state_graph::Delivery;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
 use selvedge_spec::internal::{is_machine, transition_label};
-use selvedge_spec::interpret::{self, RowChange, World};
-use selvedge_spec::ir::{Command, EntityId, OutcomeId, System};
+use selvedge_spec::interpret::{self, RowChange, StepResult, Value, World};
+use selvedge_spec::ir::{Command, EntityId, MoveId, System};
 
 pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str, notice: &Html) -> Html {
     let mut html = Html::default();
@@ -29,18 +30,20 @@ pub(super) fn section(session: &WebSession, position: &PathPosition, title: &str
 
 /// One drawing for each entity. One of them is unfolded: the entity of the last step, or else the first that can move.
 fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Html {
-    let system = session.system();
+    let entities = &session.system().entities;
+    let drawings = linked_drawings(session, position, world);
+
+    let of_last_step =
+        position.steps.last().and_then(|step| entities.iter().position(|it| it.name.text == step.entity));
+    let first_with_move = drawings.iter().position(|drawing| !drawing.marks.links.is_empty());
+    let unfolded = of_last_step.or(first_with_move).unwrap_or(0);
+
     let mut html = Html::default();
-    let marked = marked_diagrams(session, position, world);
-    let last_entity = position
-        .steps
-        .last()
-        .and_then(|step| system.entities.iter().position(|entity| entity.name.text == step.entity));
-    let open = last_entity.or_else(|| marked.iter().position(|(_, marks)| !marks.links.is_empty())).unwrap_or(0);
-    for (index, (entity, (diagram, marks))) in system.entities.iter().zip(&marked).enumerate() {
+    for (index, (entity, EntityDrawing { diagram, marks })) in entities.iter().zip(&drawings).enumerate() {
         let states: Vec<&str> = marks.current.iter().map(|state| entity.states[*state].name.as_str()).collect();
         let states = if states.is_empty() { "no rows".to_owned() } else { format!("now {}", states.join(", ")) };
-        html.raw(if index == open { "<details open>" } else { "<details>" });
+
+        html.raw(if index == unfolded { "<details open>" } else { "<details>" });
         html.raw("<summary><strong>").text(&entity.name.text).raw("</strong> <span class=\"count\">").text(&states);
         html.raw(" · ").text(&plural(marks.links.len(), "possible move")).raw("</span></summary>");
         html.figure(diagram, &format!("e{index}"), marks).raw("</details>");
@@ -48,57 +51,92 @@ fn drawings(session: &WebSession, position: &PathPosition, world: &World) -> Htm
     html
 }
 
-/// The label of the edge that an outcome of a machine takes, unless it rejects.
-fn machine_label(system: &System, command: &Command, outcome: OutcomeId) -> Option<String> {
-    if command.outcome(outcome).is_rejection() { None } else { Some(transition_label(system, command, outcome)) }
+/// The lifecycle of an entity, with the states of its rows and the links on its edges.
+struct EntityDrawing {
+    diagram: Diagram,
+    marks: DiagramMarks,
 }
 
-/// The diagram of each entity. An edge links to the first offered step that takes it.
-fn marked_diagrams(session: &WebSession, position: &PathPosition, world: &World) -> Vec<(Diagram, DiagramMarks)> {
-    let system = session.system();
-    let unlinked = (0..system.as_declared().entities.len()).map(EntityId).map(|id| {
-        let current = world.rows(id).map(|row| row.state.0).collect();
-        (Diagram::new(system.as_declared(), id, AnyState::Once), DiagramMarks { current, ..DiagramMarks::default() })
-    });
-    let mut all: Vec<_> = unlinked.collect();
-    let now = position.here().map_or(system.clock_start, |here| here.now);
+impl EntityDrawing {
+    fn without_links(system: &System, entity: EntityId, world: &World) -> Self {
+        let current = world.rows(entity).map(|row| row.state.0).collect();
+        let marks = DiagramMarks { current, ..DiagramMarks::default() };
+        Self { diagram: Diagram::new(system, entity, AnyState::Once), marks }
+    }
+}
 
-    // The interpreter executes each offered command again, to learn the move of every row that it changes.
+/// The drawing of each declared entity. An edge links to the first offered step that takes it.
+fn linked_drawings(session: &WebSession, position: &PathPosition, world: &World) -> Vec<EntityDrawing> {
+    let system = session.system();
+    let declared = system.as_declared();
+    let entities = (0..declared.entities.len()).map(EntityId);
+    let mut drawings: Vec<_> = entities.map(|id| EntityDrawing::without_links(declared, id, world)).collect();
+
+    let now = position.here().map_or(system.clock_start, |here| here.now);
     let at_once = position.offered.iter().filter(|offer| offer.preview.act.way == Delivery::AtOnce);
     for OfferedStep { report, preview } in at_once {
+        // The interpreter executes the command again, to learn the move of every row that it changes.
         let (command, input) = &session.input.commands[preview.act.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };
-        let addressed =
-            (step.entity, &step.key, &step.change, system.command(*command).outcome(step.outcome).taken_move());
-        let others = step.others.iter().map(|other| (other.entity, &other.key, &other.change, other.taken));
-        for (entity, key, change, taken) in std::iter::once(addressed).chain(others) {
-            // The rows that hold messages have no diagram.
-            let Some((diagram, marks)) = all.get_mut(entity.0) else { continue };
-            let state_before = world.row(entity, key).map(|row| row.state.0);
-            let label = if is_machine(system) {
-                machine_label(system, system.command(*command), step.outcome)
-            } else {
-                taken.map(|id| system.entity(entity).move_(id).wire.clone())
-            };
-            if let Some(edge) =
-                diagram.edges.iter().position(|edge| takes_edge(diagram, edge, state_before, change, label.as_deref()))
-            {
-                let link = || (session.link(&[&position.path[..], &[preview.act]].concat()), report.command.clone());
-                marks.links.entry(edge).or_insert_with(link);
-            }
+
+        for row in row_transitions(system, system.command(*command), &step, world) {
+            // The rows that hold messages have no drawing.
+            let Some(EntityDrawing { diagram, marks }) = drawings.get_mut(row.entity.0) else { continue };
+            let Some(edge) = diagram.edges.iter().position(|edge| row.takes(diagram, edge)) else { continue };
+
+            let path = [&position.path[..], &[preview.act]].concat();
+            marks.links.entry(edge).or_insert_with(|| (session.link(&path), report.command.clone()));
         }
     }
-    all
+    drawings
 }
 
-/// Returns true if a change takes an edge. `state` is that of the row before, and `label` names its move.
-fn takes_edge(diagram: &Diagram, edge: &Edge, state: Option<usize>, change: &RowChange, label: Option<&str>) -> bool {
-    // The node of a state has the index of that state.
-    match (diagram.nodes[edge.from].kind, diagram.nodes[edge.to].kind) {
-        (NodeKind::Start, _) => matches!(change, RowChange::Created(row) if row.state.0 == edge.to),
-        // Any other edge must start at the state of the row, or at the node that stands for all states.
-        (from, _) if from != NodeKind::AnyState && state != Some(edge.from) => false,
-        (_, NodeKind::End) => *change == RowChange::Deleted,
-        _ => edge.step.as_deref() == label,
+/// The effect of a step on one row, in the terms of a diagram.
+struct RowTransition<'a> {
+    entity: EntityId,
+    /// The index of the row's state before the step, which is also that of its node.
+    from: Option<usize>,
+    change: &'a RowChange,
+    /// The name of the move, or of the transition of a machine.
+    label: Option<String>,
+}
+
+impl RowTransition<'_> {
+    fn takes(&self, diagram: &Diagram, edge: &Edge) -> bool {
+        let start = diagram.nodes[edge.from].kind;
+        if start == NodeKind::Start {
+            return matches!(self.change, RowChange::Created(row) if row.state.0 == edge.to);
+        }
+
+        let starts_at_row = start == NodeKind::AnyState || self.from == Some(edge.from);
+        if diagram.nodes[edge.to].kind == NodeKind::End {
+            starts_at_row && *self.change == RowChange::Deleted
+        } else {
+            starts_at_row && edge.step == self.label
+        }
     }
+}
+
+/// The effects of a step on the addressed row, and on all others that it changes.
+fn row_transitions<'s>(
+    system: &System,
+    command: &Command,
+    step: &'s StepResult,
+    before: &World,
+) -> Vec<RowTransition<'s>> {
+    let outcome = command.outcome(step.outcome);
+    let transition = |entity: EntityId, key: &Value, change: &'s RowChange, taken: Option<MoveId>| {
+        let label = if !is_machine(system) {
+            taken.map(|id| system.entity(entity).move_(id).wire.clone())
+        } else if outcome.is_rejection() {
+            None
+        } else {
+            Some(transition_label(system, command, step.outcome))
+        };
+        RowTransition { entity, from: before.row(entity, key).map(|row| row.state.0), change, label }
+    };
+
+    let mut rows = vec![transition(step.entity, &step.key, &step.change, outcome.taken_move())];
+    rows.extend(step.others.iter().map(|other| transition(other.entity, &other.key, &other.change, other.taken)));
+    rows
 }

@@ -1,7 +1,8 @@
 //! The sections with the path to this world: as a diagram, and as a list.
 
 use super::super::html::Html;
-use super::super::session::{PathPosition, WebSession};
+use super::super::position::PathPosition;
+use super::super::session::WebSession;
 use super::rows::side;
 use selvedge_engine::report::internal::messages_in_flight;
 use selvedge_engine::report::{Change, Late, StepReport, skew_text};

@@ -1,7 +1,8 @@
 //! Pages that show no world: search results and errors.
 
 use super::super::html::Html;
-use super::super::session::{PathPosition, WebSession};
+use super::super::position::PathPosition;
+use super::super::session::WebSession;
 use super::{document, example, find, world};
 use selvedge_engine::interactive::SearchResult;
 use selvedge_engine::report::RuleReport;
@@ -86,24 +87,20 @@ pub(in super::super) fn found(
 pub(in super::super) fn reported(session: &WebSession, rule: &RuleReport, position: &PathPosition) -> Html {
     let mut notice = Html::default();
     let steps = rule.path.as_ref().map_or(0, Vec::len);
-    match rule.loop_from {
+    if let Some(start) = rule.loop_from {
         // No single world violates such a rule, so the page would not show it.
-        Some(start) => {
-            notice.raw("<div class=\"banner violation\"><p><strong class=\"bad\">✗ This run violates <code>");
-            notice.text(&rule.name).raw("</code></strong> if ");
-            if start == steps {
-                notice.raw("nothing changes any more");
-            } else {
-                notice.raw("it repeats the last ").text(&plural(steps - start, "step")).raw(" of its path forever");
-            }
-            notice.raw(". ").prose(&rule.says).raw("</p></div>");
+        notice.raw("<div class=\"banner violation\"><p><strong class=\"bad\">✗ This run violates <code>");
+        notice.text(&rule.name).raw("</code></strong> if ");
+        if start == steps {
+            notice.raw("nothing changes any more");
+        } else {
+            notice.raw("it repeats the last ").text(&plural(steps - start, "step")).raw(" of its path forever");
         }
-        None if rule.kind == Kind::Hazard => {
-            notice.raw("<div class=\"banner\" id=\"found\"><p>Hazard <code>").text(&rule.name).raw("</code>: ");
-            notice.prose(&rule.says).raw("</p><p><strong>Found after ").text(&plural(steps, "step"));
-            notice.raw(".</strong></p></div>");
-        }
-        None => {}
+        notice.raw(". ").prose(&rule.says).raw("</p></div>");
+    } else if rule.kind == Kind::Hazard {
+        notice.raw("<div class=\"banner\" id=\"found\"><p>Hazard <code>").text(&rule.name).raw("</code>: ");
+        notice.prose(&rule.says).raw("</p><p><strong>Found after ").text(&plural(steps, "step"));
+        notice.raw(".</strong></p></div>");
     }
     world(session, position, "", &notice)
 }

@@ -1,7 +1,8 @@
 //! The section with all rows of a world, with marks at the fields that the last step changed.
 
 use super::super::html::Html;
-use super::super::session::{PathPosition, WebSession};
+use super::super::position::PathPosition;
+use super::super::session::WebSession;
 use selvedge_engine::state_graph::InFlightCommand;
 use selvedge_spec::interpret::{Row, World, wire};
 use selvedge_spec::ir::{Entity, EntityId, Field, System};

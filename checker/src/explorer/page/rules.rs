@@ -4,26 +4,37 @@
 //! world, and a rule about worlds has it on a step.
 
 use super::super::html::Html;
-use super::super::session::{PathPosition, WebSession};
+use super::super::position::PathPosition;
+use super::super::session::WebSession;
 use super::find;
-use selvedge_engine::interactive::RuleStatus;
+use selvedge_engine::interactive::{RuleStatus, StepPreview};
+use selvedge_engine::report::RuleReport;
 use selvedge_engine::rules::{Kind, RuleInfo};
 use selvedge_engine::support::numbers::plural;
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
+    let mut builtin = Vec::new();
+    let mut exercised = Vec::new();
+    let mut not_exercised = Vec::new();
+    for (rule, local) in statuses(session, position) {
+        if rule.kind == Kind::Builtin {
+            builtin.push((rule, local));
+        } else if local.status == RuleStatus::NotExercised {
+            not_exercised.push((rule, local));
+        } else {
+            exercised.push((rule, local));
+        }
+    }
+
     let mut section = Html::default();
-    section.raw("<section id=\"rules\"><h2>Rules in this world</h2>");
-    let (builtin, declared): (Vec<_>, Vec<_>) =
-        statuses(session, position).into_iter().partition(|(rule, _)| rule.kind == Kind::Builtin);
-    let (not_exercised, exercised): (Vec<_>, Vec<_>) =
-        declared.into_iter().partition(|(_, local)| local.status == RuleStatus::NotExercised);
-    section.add(&list(&exercised));
+    section.raw("<section id=\"rules\"><h2>Rules in this world</h2>").add(&list(&exercised));
     if !not_exercised.is_empty() {
         section.raw("<details><summary>").text(&plural(not_exercised.len(), "rule"));
         section.raw(" with nothing to say here</summary>").add(&list(&not_exercised)).raw("</details>");
     }
-    let broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
-    section.raw(if broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
+
+    let is_broken = builtin.iter().any(|(_, local)| matches!(local.status, RuleStatus::Broken(_)));
+    section.raw(if is_broken { "<details open>" } else { "<details>" }).raw("<summary>Built-in rules: ");
     section.text(&count_statuses(builtin.iter().map(|(_, local)| &local.status))).raw("</summary>");
     section.add(&list(&builtin)).raw("</details><p class=\"faint\">For rules about the whole state space, run ");
     section.raw("<code>selvedge check</code>.</p></section>");
@@ -35,39 +46,43 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
 pub(super) fn alert(session: &WebSession, position: &PathPosition) -> Html {
     let mut lines = Vec::new();
     for (rule, local) in statuses(session, position) {
-        let RuleStatus::Broken(detail) = &local.status else { continue };
-        let mut line = Html::default();
-        line.raw("<p><strong class=\"bad\">✗ ").raw(if local.of_step { "The last step" } else { "This world" });
-        line.raw(" violates <code>")
-            .text(&rule.name)
-            .raw("</code>.</strong> ")
-            .prose(&rule.says)
-            .raw(" ")
-            .prose(detail);
-        line.raw(" <a href=\"#path\">See the path</a>.</p>");
-        lines.push(line);
+        if let RuleStatus::Broken(detail) = &local.status {
+            lines.push(violation_here(rule, &local, detail));
+        }
     }
-
-    for rule in session.violations().filter(|_| position.path.is_empty()) {
-        let mut line = Html::default();
-        line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated within this bound.");
-        line.raw("</strong> ").prose(&rule.says).raw(" ");
-        match &rule.path {
-            Some(path) => {
-                line.add(&find::link("rule", &rule.name, &format!("Go there ({})", plural(path.len(), "step"))))
-            }
-            None => line.raw("No world and no step satisfies it."),
-        };
-        line.raw("</p>");
-        lines.push(line);
+    if position.path.is_empty() {
+        lines.extend(session.violations().map(violation_in_bound));
     }
 
     let mut banner = Html::default();
     if !lines.is_empty() {
         banner.raw("<div class=\"banner violation\">");
-        lines.iter().fold(&mut banner, Html::add).raw("</div>");
+        for line in &lines {
+            banner.add(line);
+        }
+        banner.raw("</div>");
     }
     banner
+}
+
+fn violation_here(rule: &RuleInfo, local: &LocalStatus, detail: &str) -> Html {
+    let mut line = Html::default();
+    line.raw("<p><strong class=\"bad\">✗ ").raw(if local.of_step { "The last step" } else { "This world" });
+    line.raw(" violates <code>").text(&rule.name).raw("</code>.</strong> ");
+    line.prose(&rule.says).raw(" ").prose(detail).raw(" <a href=\"#path\">See the path</a>.</p>");
+    line
+}
+
+fn violation_in_bound(rule: &RuleReport) -> Html {
+    let mut line = Html::default();
+    line.raw("<p><strong class=\"bad\">✗ <code>").text(&rule.name).raw("</code> is violated within this bound.");
+    line.raw("</strong> ").prose(&rule.says).raw(" ");
+    match &rule.path {
+        Some(path) => line.add(&find::link("rule", &rule.name, &format!("Go there ({})", plural(path.len(), "step")))),
+        None => line.raw("No world and no step satisfies it."),
+    };
+    line.raw("</p>");
+    line
 }
 
 /// The status of a rule in this world, or on the last step.
@@ -112,11 +127,10 @@ fn line(rule: &RuleInfo, local: &LocalStatus) -> Html {
         line.text(rule.kind.word()).raw(" ");
     }
     line.raw("<code>").text(&rule.name).raw("</code>");
-    match &local.status {
-        RuleStatus::Broken(detail) if !detail.is_empty() => {
-            line.raw("<small class=\"bad\">").prose(detail).raw("</small>");
-        }
-        _ => {}
+    if let RuleStatus::Broken(detail) = &local.status
+        && !detail.is_empty()
+    {
+        line.raw("<small class=\"bad\">").prose(detail).raw("</small>");
     }
     line.raw("<small>").prose(&rule.says).raw("</small></span></li>");
     line
@@ -153,19 +167,13 @@ fn count_statuses<'l>(statuses: impl Iterator<Item = &'l RuleStatus>) -> String 
     format!("{hold} {verb}, {broken}, {idle} not exercised")
 }
 
-/// Names the rules that an offered step violates or newly reaches. `step` has the lights of the step, and `after` those
-/// of the world after it, if there is one.
-pub(super) fn verdicts(
-    session: &WebSession,
-    position: &PathPosition,
-    step: &[RuleStatus],
-    after: Option<&[RuleStatus]>,
-) -> Html {
-    let lights = step.iter().enumerate().chain(after.into_iter().flatten().enumerate());
-    let mut html = Html::default();
+/// Names the rules that an offered step, or the world after it, violates or newly reaches.
+pub(super) fn verdicts(session: &WebSession, position: &PathPosition, step: &StepPreview) -> Html {
     let before = position.here().map_or(&[][..], |view| &view.lights);
+    let after = step.after().map_or(&[][..], |view| &view.lights);
 
-    for (index, status) in lights {
+    let mut html = Html::default();
+    for (index, status) in step.lights.iter().enumerate().chain(after.iter().enumerate()) {
         let rule = &session.rules[index];
         match status {
             RuleStatus::Broken(detail) => {

@@ -30,6 +30,31 @@ enum CommandFilter<Steps: Iterator> {
     Suspected { commands: BTreeSet<usize>, steps_left: usize },
 }
 
+impl<Steps: Iterator<Item = StepAt>> CommandFilter<Steps> {
+    /// Consumes the next level, and returns the commands that may differ in it, given that no earlier level has a
+    /// difference. `None` if trying them would exceed the limit of steps.
+    fn advance_over(&mut self, level: &Level, comparison: &LevelComparison<'_>) -> Option<BTreeSet<usize>> {
+        match self {
+            Self::DecidingSteps(steps) => {
+                let is_in_level = |(world, _): &StepAt| *world < level.end && !comparison.watch.is_interrupted();
+                let differs = |world, command| comparison.systems.step_differs(&comparison.pair_at(world), command);
+
+                let mut differing = BTreeSet::new();
+                while let Some((world, command)) = steps.next_if(is_in_level) {
+                    if !differing.contains(&command) && differs(world, command) {
+                        differing.insert(command);
+                    }
+                }
+                Some(differing)
+            }
+            Self::Suspected { commands, steps_left } => {
+                *steps_left = steps_left.checked_sub(level.len() * commands.len())?;
+                Some(commands.clone())
+            }
+        }
+    }
+}
+
 /// Compares a mutant in the `reachable` worlds of a bound. Only the steps of a suspected command count towards
 /// `max_steps`.
 pub(super) fn compare(
@@ -41,7 +66,7 @@ pub(super) fn compare(
     watch: &Watch,
 ) -> ComparisonResult {
     let filter = match suspects {
-        Suspects::Declared(system) => CommandFilter::DecidingSteps(reachable.deciding_steps(system).peekable()),
+        Suspects::AnyCommandOf(system) => CommandFilter::DecidingSteps(reachable.deciding_steps(system).peekable()),
         Suspects::Command(id) => {
             let commands = (0..within.commands.len()).filter(|command| within.commands[*command].0 == *id).collect();
             CommandFilter::Suspected { commands, steps_left: max_steps }
@@ -69,51 +94,26 @@ impl LevelComparison<'_> {
         let levels = self.reachable.levels();
         let worlds = self.differing_views(levels.first());
         if !worlds.is_empty() {
-            return ComparisonResult::Differs(0, DifferingPlaces { worlds, steps: Vec::new() });
+            return ComparisonResult::Differs { depth: 0, places: DifferingPlaces { worlds, steps: Vec::new() } };
         }
 
         for (depth, level) in (0..).zip(levels) {
-            let Some(commands) = self.commands_to_try(&mut filter, level) else { return ComparisonResult::Unfinished };
+            let Some(commands) = filter.advance_over(level, self) else { return ComparisonResult::Unfinished };
 
             // The steps from this level lead to the next, so they show at the same depth as the views of the next.
             let next_depth: u32 = depth + 1;
             let steps = self.differing_steps(level, &commands);
             let worlds = self.differing_views(levels.get(next_depth as usize));
-            let found = DifferingPlaces { worlds, steps };
-            if !found.is_empty() {
-                return ComparisonResult::Differs(next_depth, found);
+            let places = DifferingPlaces { worlds, steps };
+            if !places.is_empty() {
+                return ComparisonResult::Differs { depth: next_depth, places };
             }
         }
 
         if self.reachable.is_complete() {
-            ComparisonResult::Equal(levels.iter().map(ExactSizeIterator::len).sum())
+            ComparisonResult::Equal { pairs: levels.iter().map(ExactSizeIterator::len).sum() }
         } else {
             ComparisonResult::Unfinished
-        }
-    }
-
-    /// The commands that may differ in a level, given that no earlier level has a difference. `None` if trying them
-    /// would exceed the limit of steps.
-    fn commands_to_try(
-        &self,
-        filter: &mut CommandFilter<impl Iterator<Item = StepAt>>,
-        level: &Level,
-    ) -> Option<BTreeSet<usize>> {
-        match filter {
-            CommandFilter::DecidingSteps(steps) => {
-                let is_due = |(world, _): &StepAt| *world < level.end && !self.watch.is_interrupted();
-                let mut differing = BTreeSet::new();
-                while let Some((world, command)) = steps.next_if(is_due) {
-                    if !differing.contains(&command) && self.systems.step_differs(&self.pair_at(world), command) {
-                        differing.insert(command);
-                    }
-                }
-                Some(differing)
-            }
-            CommandFilter::Suspected { commands, steps_left } => {
-                *steps_left = steps_left.checked_sub(level.len() * commands.len())?;
-                Some(commands.clone())
-            }
         }
     }
 

@@ -8,7 +8,7 @@
 //! executes each command on pairs of worlds, one of the *sound* (unchanged) system and one of the mutant.
 //!
 //! Both go breadth first. If a mutant drops the event of `Ship`, and the shortest path to that is `Place`, `Pay`,
-//! `Ship`, the result is `Differs(3, ..)`.
+//! `Ship`, the result is a difference at depth 3.
 
 mod known_worlds;
 
@@ -24,10 +24,10 @@ use selvedge_spec::interpret::{World, can_be_sent};
 /// The result of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum ComparisonResult {
-    /// Equal in all reachable pairs of worlds; there are this many.
-    Equal(usize),
-    /// The first difference shows after this many steps.
-    Differs(u32, DifferingPlaces),
+    /// Equal in all reachable pairs of worlds.
+    Equal { pairs: usize },
+    /// The first difference shows after `depth` steps.
+    Differs { depth: u32, places: DifferingPlaces },
     /// Equal so far, but there are too many pairs to compare, or more messages than the bound holds, or an interruption
     /// came.
     Unfinished,
@@ -64,7 +64,7 @@ pub(super) fn compare(
 /// Searches the product of both systems.
 fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize, watch: &Watch) -> ComparisonResult {
     let systems = SystemPair { sound: MutatedSystem::sound(within), mutant };
-    let differs = |depth| ComparisonResult::Differs(depth, DifferingPlaces::default());
+    let differs = |depth| ComparisonResult::Differs { depth, places: DifferingPlaces::default() };
     let mut level: Vec<_> = within.first_worlds().into_iter().map(WorldPair::with_rows).collect();
     if !level.iter().all(|pair| systems.are_observed_equal(pair)) {
         return differs(0);
@@ -77,6 +77,7 @@ fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize,
         if seen.len().saturating_mul(within.commands.len()) > max_steps {
             return ComparisonResult::Unfinished;
         }
+
         let mut next = Vec::new();
         for pair in &level {
             if watch.is_interrupted() {
@@ -86,14 +87,17 @@ fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize,
                 if !can_be_sent(within.system.command(*id), &pair.sound.rows, input) {
                     continue;
                 }
+
                 let Some(after) = systems.step(pair, command) else { return differs(depth) };
-                if after != *pair && !seen.contains(&after) {
-                    if !systems.are_observed_equal(&after) {
-                        return differs(depth);
-                    }
-                    seen.insert(after.clone());
-                    next.push(after);
+                if after == *pair || seen.contains(&after) {
+                    continue;
                 }
+                if !systems.are_observed_equal(&after) {
+                    return differs(depth);
+                }
+
+                seen.insert(after.clone());
+                next.push(after);
             }
         }
         level = next;
@@ -102,7 +106,7 @@ fn compare_pairs(within: &SurveyBound, mutant: &MutatedSystem, max_steps: usize,
     if seen.iter().any(|pair| within.has_lost_message(&pair.sound.rows)) {
         return ComparisonResult::Unfinished;
     }
-    ComparisonResult::Equal(seen.len())
+    ComparisonResult::Equal { pairs: seen.len() }
 }
 
 /// The worlds of the unchanged system and of the mutant after the same commands.
@@ -114,7 +118,7 @@ struct WorldPair {
 
 impl WorldPair {
     fn with_rows(rows: World) -> Self {
-        let world = MutatedSystem::world(rows);
+        let world = MutantWorld::new(rows);
         Self { sound: world.clone(), mutant: world }
     }
 }

@@ -33,22 +33,22 @@ pub(crate) fn text_with(survey: &Survey, declared_rules: Option<&OwnRules>, verb
         let _ = writeln!(text, "ignored rules: {}", quoted(&survey.without));
     }
     text.push('\n');
-    operators(&mut text, survey);
-    killers(&mut text, survey);
-    equivalents(&mut text, survey);
+    write_operators(&mut text, survey);
+    write_killers(&mut text, survey);
+    write_equivalents(&mut text, survey);
     if verbose {
-        results(&mut text, survey, "killed", killed);
+        write_results(&mut text, survey, "killed", killed);
     }
-    results(&mut text, survey, "undecided", undecided);
-    results(&mut text, survey, "survived", survived);
+    write_results(&mut text, survey, "undecided", undecided);
+    write_results(&mut text, survey, "survived", survived);
     if let Some(declared_rules) = declared_rules {
-        own_rules(&mut text, declared_rules, verbose);
+        write_own_rules(&mut text, declared_rules, verbose);
     }
     let _ = writeln!(text, "{}", summary(survey));
     text
 }
 
-fn own_rules(text: &mut String, declared_rules: &OwnRules, verbose: bool) {
+fn write_own_rules(text: &mut String, declared_rules: &OwnRules, verbose: bool) {
     let OwnRules { scope, found, missed } = declared_rules;
     if !missed.is_empty() {
         let shown = if verbose { missed.len() } else { missed.len().min(MAX_MISSED) };
@@ -67,7 +67,7 @@ fn quoted(names: &[String]) -> String {
     names.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
 }
 
-fn operators(text: &mut String, survey: &Survey) {
+fn write_operators(text: &mut String, survey: &Survey) {
     let _ = writeln!(text, "  {:<22} {:>7} {:>7} {:>10} {:>8}", "fault", "mutants", "killed", "equivalent", "survived");
     for OperatorEntry { name: operator, says, counts } in by_operator(survey) {
         let ResultCounts { planted, killed, equivalent, survived, .. } = counts;
@@ -76,28 +76,36 @@ fn operators(text: &mut String, survey: &Survey) {
     text.push('\n');
 }
 
-/// The number of mutants that each rule killed, and the longest path to one.
-fn killers(text: &mut String, survey: &Survey) {
-    let mut killers: BTreeMap<&str, (usize, Option<usize>)> = BTreeMap::new();
+/// The mutants that one rule was the first to kill.
+#[derive(Default)]
+struct KillTally {
+    count: usize,
+    longest_path: Option<usize>,
+}
+
+/// Writes a table of the rules that have killed mutants, most first.
+fn write_killers(text: &mut String, survey: &Survey) {
+    let mut by_rule: BTreeMap<&str, KillTally> = BTreeMap::new();
     for case in &survey.cases {
         if let MutantResult::Killed { rules, path_length, .. } = &case.fate {
-            let (count, longest) = killers.entry(rules.first().map_or("", String::as_str)).or_default();
-            *count += 1;
-            *longest = (*longest).max(*path_length);
+            let tally = by_rule.entry(rules.first().map_or("", String::as_str)).or_default();
+            tally.count += 1;
+            tally.longest_path = tally.longest_path.max(*path_length);
         }
     }
-    let mut killers: Vec<_> = killers.into_iter().collect();
-    killers.sort_by_key(|(_, (count, _))| std::cmp::Reverse(*count));
+    let mut killers: Vec<_> = by_rule.into_iter().collect();
+    killers.sort_by_key(|(_, tally)| std::cmp::Reverse(tally.count));
+
     let _ = writeln!(text, "  {:<28} {:>7} {:>13}", "first rule to find it", "mutants", "longest path");
-    for (rule, (count, longest)) in killers {
-        let longest = longest.map_or("none".to_owned(), |longest| longest.to_string());
+    for (rule, KillTally { count, longest_path }) in killers {
+        let longest = longest_path.map_or("none".to_owned(), |longest| longest.to_string());
         let _ = writeln!(text, "  {rule:<28} {count:>7} {longest:>13}");
     }
     text.push('\n');
 }
 
 /// The equivalent mutants, grouped by their proofs.
-fn equivalents(text: &mut String, survey: &Survey) {
+fn write_equivalents(text: &mut String, survey: &Survey) {
     let mut proved: Vec<(&[Proof], Vec<&Case>)> = Vec::new();
     for case in &survey.cases {
         if let MutantResult::Equivalent(proofs) = &case.fate {
@@ -107,6 +115,7 @@ fn equivalents(text: &mut String, survey: &Survey) {
             }
         }
     }
+
     for (proofs, cases) in proved {
         let bounds: Vec<_> =
             proofs.iter().map(|proof| format!("in all {} worlds of `{}`", proof.worlds, proof.bound)).collect();
@@ -120,7 +129,8 @@ fn equivalents(text: &mut String, survey: &Survey) {
     }
 }
 
-fn results(text: &mut String, survey: &Survey, title: &str, words: impl Fn(&MutantResult) -> Option<String>) {
+/// Writes a section with the mutants for whose result `words` has a description.
+fn write_results(text: &mut String, survey: &Survey, title: &str, words: impl Fn(&MutantResult) -> Option<String>) {
     let selected = survey.cases.iter().filter_map(|case| Some((&case.id, words(&case.fate)?)));
     let lines: Vec<String> = selected.map(|(id, words)| format!("  {id}\n    {words}\n")).collect();
     if !lines.is_empty() {

@@ -19,11 +19,7 @@ use selvedge_spec::ir::{Command, CommandId, EntityId, Outcome, System};
 use std::collections::BTreeSet;
 
 /// Says why no real run need follow the path that decides a rule, if that path relies on uncounted copies.
-pub(in crate::report) fn uncounted_reason(
-    system: &System,
-    commands: &[(CommandId, Input)],
-    ruling: &Ruling,
-) -> Option<String> {
+pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
     if system.commands.iter().all(|command| command.inbox.is_none()) {
         return None;
     }

@@ -1,0 +1,186 @@
+//! `selvedge check`: plans the checks of all targets, runs one after the other, and publishes their reports.
+//!
+//! A target is a file or a compiled system. A *loop* (`is_loop`) is a compiled system together with a controller, which
+//! is code that reads rows and sends commands. It has a search and rules of its own, and no proofs.
+
+mod overrun;
+mod planning;
+mod publish;
+
+pub(super) use publish::{job_summary, report_file};
+
+use super::CheckArgs;
+use super::output::{self, Output};
+use super::progress::ProgressReporter;
+use super::signals::CaughtSignals;
+use super::target::{CliTarget, Targets};
+use super::watchdog::guarded;
+use crate::check::EngineChoice;
+use crate::sync::Mutex;
+use overrun::publish_and_exit;
+use planning::{PlannedCheck, check_options, checks_of, is_main_job, uses_default_targets};
+use publish::{ReportDestination, publish_errors};
+use selvedge_engine::check::{CheckPlan, PlanProgress};
+use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
+use selvedge_engine::internal::{proof_file_problems, require_rules, without_methods};
+use selvedge_engine::limits::Stop;
+use selvedge_engine::report::internal::{proof_path, proof_text, with_proof_file};
+use selvedge_engine::report::{Format, Report, Style};
+use selvedge_engine::verdict::Exit;
+use std::path::Path;
+use std::sync::PoisonError;
+
+/// Checks every target and reports on all of them.
+pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
+    let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
+    if args.engine.unwrap_or_default() != EngineChoice::Exact && args.exact.symmetry {
+        return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
+    }
+
+    let signals = CaughtSignals::new()?;
+    let options = check_options(args, signals.watch());
+
+    let mut targets = match load_targets(known, &args.targets) {
+        Ok(targets) => targets,
+        Err(refused) => return publish_errors(args.format, &files, refused),
+    };
+    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
+    if options.unbounded.enabled && uses_default_targets(args) {
+        targets.retain(|target| !target.is_loop());
+    }
+    validate(args, &targets)?;
+
+    let checks: Vec<_> = targets.iter().flat_map(|target| checks_of(args, target, &options)).collect();
+    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
+    let destination = ReportDestination { args, files: &files, output, has_captions, watch: &options.watch };
+
+    let mut reports = Vec::new();
+    let mut proof_files = Vec::new();
+    for (index, planned) in checks.iter().enumerate() {
+        let give_up = |stop, so_far| publish_and_exit(&destination, &reports, &checks[index..], stop, so_far);
+        let FinishedCheck { report, proofs } = run_check(args, planned, output, give_up)?;
+        reports.push(report);
+        if args.keep_proofs {
+            proof_files.push((planned.target, proofs));
+        }
+    }
+
+    drop(signals);
+
+    // The proofs are kept even if a report cannot be written.
+    let published = destination.publish(&reports);
+    for (target, text) in proof_files {
+        write_proof_file(target, text.as_deref())?;
+    }
+    published
+}
+
+/// Returns the targets with these names, or else all that are refused.
+fn load_targets(known: Targets<'_>, names: &[String]) -> Result<Vec<CliTarget>, Vec<RefusedDeclaration>> {
+    let mut targets = Vec::new();
+    let mut refused = Vec::new();
+    for found in known.all(names) {
+        match found {
+            Ok(target) => targets.push(target),
+            Err(refusal) => refused.push(refusal),
+        }
+    }
+    if refused.is_empty() { Ok(targets) } else { Err(refused) }
+}
+
+/// Warns or fails if the arguments or the proof files do not suit the targets, before any check has taken time.
+fn validate(args: &CheckArgs, targets: &[CliTarget]) -> Result<(), CommandError> {
+    if args.policy.is_some() && !targets.iter().any(CliTarget::is_loop) {
+        output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
+    }
+    for target in targets {
+        if target.is_loop() && !args.rule.is_empty() {
+            return Err(CommandError::usage("the loop of a controller checks all its rules: omit `--rule`"));
+        }
+        require_rules(&target.declaration, &args.rule)?;
+        if args.keep_proofs {
+            proof_text(&target.declaration).map_err(CommandError::usage)?;
+        }
+        warn_of_damaged_proofs(target, args.format);
+    }
+    Ok(())
+}
+
+struct FinishedCheck {
+    report: Report,
+    /// The text for the proof file, if `--keep-proofs` has produced one.
+    proofs: Option<String>,
+}
+
+/// Runs one check, and shows its progress. If it overruns a limit, another thread calls `give_up` with the report of the
+/// methods that have ended.
+fn run_check(
+    args: &CheckArgs,
+    PlannedCheck { target, options }: &PlannedCheck<'_>,
+    output: &Output,
+    give_up: impl FnOnce(Stop, Option<Report>) + Send,
+) -> Result<FinishedCheck, CommandError> {
+    let so_far = Latest::new();
+    let progress = ProgressReporter::start(&target.declaration.system.name.text, &options.watch, &args.progress);
+    let observer = |state: &PlanProgress<'_>| {
+        if args.trace_methods {
+            output::complain(&super::method_trace::line_for(state));
+        }
+        progress.show(state, Style { colour: output.colour, width: output.width, verbose: false });
+        so_far.set(state.report.cloned());
+    };
+
+    let proofs = Latest::new();
+    let keep_proofs = |text: &str| proofs.set(Some(text.to_owned()));
+
+    let check = || {
+        let plan = without_methods(CheckPlan::new(), &args.without_method)?;
+        let plan = plan.only_rules(&args.rule).observed_by(&observer);
+        let plan = if args.keep_proofs { plan.keeping_proofs(&keep_proofs) } else { plan };
+        target.check_with(options, plan)
+    };
+    let report = guarded(options.limits, &options.watch, check, |stop| give_up(stop, so_far.take()))?;
+    Ok(FinishedCheck { report, proofs: proofs.take() })
+}
+
+/// The last value that a callback of the plan has received, for any thread to take.
+struct Latest<T>(Mutex<Option<T>>);
+
+impl<T> Latest<T> {
+    fn new() -> Self {
+        Self(Mutex::new(None))
+    }
+
+    fn set(&self, value: Option<T>) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = value;
+    }
+
+    fn take(&self) -> Option<T> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).take()
+    }
+}
+
+/// Names the damaged parts of a proof file on stderr, if the format has no place for notes.
+fn warn_of_damaged_proofs(target: &CliTarget, format: Format) {
+    if matches!(format, Format::Junit | Format::Sarif | Format::Github) {
+        for problem in proof_file_problems(&target.declaration) {
+            output::complain(&format!("warning: {problem}"));
+        }
+    }
+}
+
+fn write_proof_file(target: &CliTarget, text: Option<&str>) -> Result<(), CommandError> {
+    let path = proof_path(&target.declaration);
+    let Some(text) = text else {
+        let reason = if target.is_loop() { "the loop of a controller has no proofs" } else { "a rule is violated" };
+        output::complain(&format!("warning: `{}` is not written, because {reason}", path.display()));
+        return Ok(());
+    };
+
+    // A check can take minutes, in which the user may have added a lemma.
+    let current = with_proof_file(target.declaration.clone(), Path::new(&target.declaration.path));
+    if proof_text(&current) != proof_text(&target.declaration) {
+        return Err(CommandError::usage(format!("`{}` has changed during the check: check again", path.display())));
+    }
+    output::write(&path, text)
+}

@@ -1,0 +1,94 @@
+//! Turns the arguments of `selvedge check` into a list of checks.
+//!
+//! A target usually gets one check. Only the compiled examples get several, if no target is named:
+//!
+//! - The *main job*, which names no bound either, checks each example within each of its `main_bounds`.
+//! - A system with a controller (`is_loop`) is checked under each *policy*, which is a variant of that controller.
+
+use crate::check::CheckOptions;
+use crate::cli::target::CliTarget;
+use crate::cli::{CheckArgs, ExactArgs};
+use crate::controller::reconcile::Policy;
+use clap::ValueEnum;
+use selvedge_engine::limits::Limits;
+use selvedge_engine::progress::Watch;
+use selvedge_engine::search::Slicing;
+use selvedge_engine::unbounded::UnboundedOptions;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// A target with one bound and one policy.
+pub(super) struct PlannedCheck<'a> {
+    pub(super) target: &'a CliTarget,
+    pub(super) options: CheckOptions,
+}
+
+/// The options that all checks have in common.
+pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
+    let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
+    CheckOptions {
+        bound: args.bound.clone(),
+        policy: args.policy.unwrap_or_default(),
+        engine: args.engine.unwrap_or_default(),
+        limits: Limits {
+            depth: args.max_depth,
+            worlds: args.max_worlds,
+            time: args.timeout.map(Duration::from_secs),
+            bytes: memory.map(|mebibytes| mebibytes.saturating_mul(1 << 20)),
+            fail_fast: args.fail_fast,
+        },
+        symmetry,
+        no_symmetry,
+        slicing: Slicing::default(),
+        threads: args.threads.map(std::num::NonZero::get),
+        watch,
+        unbounded: UnboundedOptions {
+            enabled: args.unbounded || args.certificate.is_some(),
+            solver: args.solver.clone(),
+            certificate: args.certificate.is_some(),
+            after_full_room: true,
+        },
+    }
+}
+
+/// Lists the checks of a target.
+pub(super) fn checks_of<'a>(args: &CheckArgs, target: &'a CliTarget, common: &CheckOptions) -> Vec<PlannedCheck<'a>> {
+    let mut options = common.clone();
+    let mut bounds = vec![options.bound.clone()];
+
+    // The check of all examples has to be quick, and to work without Z3.
+    if is_main_job(args) && !target.main_bounds().is_empty() {
+        bounds = target.main_bounds().iter().map(|&bound| Some(bound.to_owned())).collect();
+        // An option of the exact engine asks for that engine.
+        if args.engine.is_none() && args.exact == ExactArgs::default() {
+            options.engine = target.main_engine();
+        }
+    }
+
+    let mut checks = Vec::new();
+    for &policy in policies(args, target) {
+        checks.extend(bounds.iter().map(|bound| PlannedCheck {
+            target,
+            options: CheckOptions { policy, bound: bound.clone(), ..options.clone() },
+        }));
+    }
+    checks
+}
+
+pub(super) fn uses_default_targets(args: &CheckArgs) -> bool {
+    args.targets.is_empty()
+}
+
+/// Returns true if the arguments choose neither the systems nor their bounds.
+pub(super) fn is_main_job(args: &CheckArgs) -> bool {
+    uses_default_targets(args) && args.bound.is_none() && !args.unbounded && args.certificate.is_none()
+}
+
+/// The policies under which a target is checked.
+fn policies<'p>(args: &'p CheckArgs, target: &CliTarget) -> &'p [Policy] {
+    match &args.policy {
+        Some(policy) => std::slice::from_ref(policy),
+        None if uses_default_targets(args) && target.is_loop() => Policy::value_variants(),
+        None => &[Policy::Seed],
+    }
+}
