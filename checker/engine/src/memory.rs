@@ -49,6 +49,12 @@ pub(crate) fn list_elements(row: &Row) -> usize {
     row.fields.iter().flatten().map(inside).sum()
 }
 
+fn estimated_bytes(world: &World) -> u64 {
+    let values_of_rows = world.all_rows().map(|(_, row)| VALUES_PER_ROW + row.fields.len() + list_elements(row));
+    let values = VALUES_PER_ROW + values_of_rows.sum::<usize>();
+    values as u64 * BYTES_PER_VALUE
+}
+
 /// The growth of this process during a search that cannot compute the size of its worlds.
 ///
 /// An estimate of that size decides only when to measure, so that large worlds are measured as often as small ones.
@@ -68,10 +74,10 @@ pub(crate) struct MemoryGrowth {
 impl MemoryGrowth {
     /// Notes that the search has `total_worlds` in all. Those found since the last call count as large as `recent`.
     pub(crate) fn add(&mut self, total_worlds: u64, recent: &World) {
-        let found = total_worlds - std::mem::replace(&mut self.worlds, total_worlds);
+        let found = total_worlds - self.worlds;
+        self.worlds = total_worlds;
         if found > 0 {
-            let rows = recent.all_rows().map(|(_, row)| VALUES_PER_ROW + row.fields.len() + list_elements(row));
-            self.unmeasured += found * (VALUES_PER_ROW + rows.sum::<usize>()) as u64 * BYTES_PER_VALUE;
+            self.unmeasured += found * estimated_bytes(recent);
         }
     }
 
@@ -80,7 +86,7 @@ impl MemoryGrowth {
         self.worlds
     }
 
-    /// Returns true if the process has grown by more than `limit` bytes.
+    /// Measures the process if that is due, and returns true if it has grown by more than `limit` bytes.
     pub(crate) fn exceeds(&mut self, limit: u64) -> bool {
         let interval = (limit / 32).clamp(MIN_MEASUREMENT_INTERVAL, MAX_MEASUREMENT_INTERVAL);
         if self.unmeasured >= interval {

@@ -10,6 +10,7 @@ use selvedge_engine::report::internal::warning_lines;
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::internal::{Examined, examine, is_machine};
+use selvedge_spec::ir::System;
 use selvedge_spec::{Code, source};
 
 #[derive(Debug, Args)]
@@ -35,6 +36,7 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
             }
             Err(refused) => {
                 output::complain(&refused.error.message);
+                // The first failure decides, unless a target cannot even be read.
                 if exit == Exit::Holds || refused.error.exit == Exit::Usage {
                     exit = refused.error.exit;
                 }
@@ -77,27 +79,28 @@ fn warn_of_macro_errors(declaration: &Declaration) {
 /// The line for a declaration without errors.
 fn contents(declaration: &Declaration) -> String {
     let system = declaration.system.as_declared();
-    let outcomes: usize = system.commands.iter().map(|command| command.outcomes.len()).sum();
-    if is_machine(system) {
-        let states = plural(system.entities[0].states.len(), "state");
-        // The translation adds one outcome to each command, and the one that creates the machine.
-        let transitions = plural(outcomes - system.commands.len() - 1, "transition");
-        return format!(
-            "{}: {states}, {transitions}, {}: no errors\n",
-            declaration.path,
-            plural(system.rules.len(), "rule")
-        );
-    }
+    let rules = plural(system.rules.len(), "rule");
+    let items = if is_machine(system) { items_of_machine(system) } else { items_of_context(system) };
+    format!("{}: {items}, {rules}: no errors\n", declaration.path)
+}
+
+fn items_of_machine(system: &System) -> String {
+    // The translation adds one outcome to each command, and the one that creates the machine.
+    let added_outcomes = system.commands.len() + 1;
+    let transitions = plural(outcome_count(system) - added_outcomes, "transition");
+    format!("{}, {transitions}", plural(system.entities[0].states.len(), "state"))
+}
+
+fn items_of_context(system: &System) -> String {
     let entities = match system.entities.len() {
         count @ (0 | 1) => plural(count, "entity"),
         count => format!("{} entities", grouped(count)),
     };
     let types = if system.types.is_empty() { String::new() } else { plural(system.types.len(), "type") + ", " };
-    format!(
-        "{}: {entities}, {types}{} with {}, {}: no errors\n",
-        declaration.path,
-        plural(system.commands.len(), "command"),
-        plural(outcomes, "outcome"),
-        plural(system.rules.len(), "rule")
-    )
+    let commands = plural(system.commands.len(), "command");
+    format!("{entities}, {types}{commands} with {}", plural(outcome_count(system), "outcome"))
+}
+
+fn outcome_count(system: &System) -> usize {
+    system.commands.iter().map(|command| command.outcomes.len()).sum()
 }

@@ -10,6 +10,7 @@ use clap::Args;
 use selvedge_engine::check::{CheckPlan, Options, all_threads};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::internal::require_rules;
+use selvedge_engine::progress::Watch;
 use selvedge_engine::report::Style;
 use selvedge_engine::report::internal::violation_text;
 use selvedge_engine::verdict::{Exit, Verdict};
@@ -46,7 +47,7 @@ pub(super) struct MutantsArgs {
     progress: ProgressArgs,
 }
 
-/// Seeds every fault in a system and reports which rule finds it.
+/// Checks each *mutant*, a copy of the system with one fault, and reports which rule finds it.
 pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let declaration = targets.find(&args.target)?.declaration;
     require_rules(&declaration, &args.without)?;
@@ -54,29 +55,24 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let threads = args.threads.map_or_else(all_threads, NonZero::get);
     let signals = CaughtSignals::new()?;
     let watch = &signals.watch();
-    let progress = MutantProgress::start(&declaration.system.name.text, &args.progress);
-    let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
-    if args.bound.is_none() {
-        require_no_violation(
-            &declaration,
-            Options { threads: Some(threads), watch: Arc::clone(watch), ..Options::default() },
-        )?;
-    }
 
-    // The survey executes each mutant, a copy of the system with one fault, and records the rule that finds it.
-    let survey = if args.unbounded {
-        mutants::run_unbounded(&declaration, &without, threads, observer)?
-    } else {
-        mutants::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)?
-    };
-    drop(progress);
+    let survey = with_progress(&declaration.system.name.text, args, watch, |observer| {
+        if args.bound.is_none() {
+            require_no_violation(&declaration, threads, watch)?;
+        }
+        if args.unbounded {
+            mutants::run_unbounded(&declaration, &without, threads, observer)
+        } else {
+            mutants::run_watched(&declaration, args.bound.as_deref(), &without, threads, observer)
+        }
+    })?;
 
-    let progress = MutantProgress::start("the declared rules alone", &args.progress);
-    let observer = SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) };
     let mut options = Options { bound: args.bound.clone(), watch: Arc::clone(watch), ..Options::default() };
     options.unbounded.enabled = args.unbounded;
-    let declared_rules = OwnRules::of(&declaration, &survey, options, threads, observer)?;
-    drop((progress, signals));
+    let declared_rules = with_progress("the declared rules alone", args, watch, |observer| {
+        OwnRules::of(&declaration, &survey, options, threads, observer)
+    })?;
+    drop(signals);
 
     output::print(&match args.format {
         OutputFormat::Text => mutants::text_with(&survey, declared_rules.as_ref(), args.verbose),
@@ -85,10 +81,18 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { survey.exit() })
 }
 
+/// Shows the progress of one pass over the mutants, under this title.
+fn with_progress<T>(title: &str, args: &MutantsArgs, watch: &Arc<Watch>, pass: impl FnOnce(SurveyWatch<'_>) -> T) -> T {
+    let progress = MutantProgress::start(title, &args.progress);
+    pass(SurveyWatch { watch, progress: &|begun, all| progress.show(begun, all) })
+}
+
 /// Fails with the counterexample if any method refutes a rule of the unchanged declaration.
-fn require_no_violation(declaration: &Declaration, mut options: Options) -> Result<(), CommandError> {
+fn require_no_violation(declaration: &Declaration, threads: usize, watch: &Arc<Watch>) -> Result<(), CommandError> {
+    let mut options = Options { threads: Some(threads), watch: Arc::clone(watch), ..Options::default() };
     options.limits.fail_fast = true;
     options.limits.worlds = Some(MAX_WORLDS);
+
     let report = match CheckPlan::new().check_interpreted(declaration, &options) {
         // The bound may be too large. Random runs do not use it, and a survey within it reports the error itself.
         Err(error) if error.exit == Exit::Usage => return Ok(()),

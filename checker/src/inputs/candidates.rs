@@ -156,7 +156,9 @@ impl CandidateValues {
     }
 }
 
-/// Each prefix of some items, and each further item alone: `a, b, c` give `[]`, `[a]`, `[a, b]`, `[a, b, c]`, `[b]`, `[c]`.
+/// Each prefix of some items, and each further item alone.
+///
+/// The items `a, b, c` give `[]`, `[a]`, `[a, b]`, `[a, b, c]`, `[b]`, `[c]`.
 fn lists_of(items: &[Value]) -> Vec<Value> {
     let prefixes = (0..=items.len().min(LONGEST_LIST)).map(|length| &items[..length]);
     let singletons = items.iter().skip(1).map(std::slice::from_ref);

@@ -4,7 +4,7 @@ use super::document::Document;
 use super::protocol::{DocumentSymbol, Range, SymbolKind};
 use selvedge_spec::Analysis;
 use selvedge_spec::internal::RuleOrigin;
-use selvedge_spec::ir::{Name, TypeKind};
+use selvedge_spec::ir::{Command, Entity, Name, Rule, TypeDef, TypeKind};
 
 /// The items of all declarations, in the order of the text.
 pub(super) fn outline(document: &Document) -> Vec<DocumentSymbol> {
@@ -23,52 +23,63 @@ impl OutlineBuilder<'_> {
     fn items(&self) -> Vec<DocumentSymbol> {
         let Some(system) = &self.analysis.system else { return Vec::new() };
         let mut items = Vec::new();
-        let mut add = |name, keyword, kind, members| items.push(self.symbol(name, keyword, kind, members));
 
         // `constants` also has the names of each `let`, which do not begin with a capital letter.
-        for (name, ..) in self.analysis.uses.constants.iter().filter(|it| it.0.text.starts_with(char::is_uppercase)) {
-            add(name, "const", SymbolKind::CONSTANT, Vec::new());
-        }
-        // The language adds the built-in types and the enum of an entity's states, so they are not in the text.
-        for def in system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
-            let (keyword, kind) = match def.kind {
-                TypeKind::Newtype(..) => ("newtype", SymbolKind::TYPE_PARAMETER),
-                TypeKind::Enum(_) => ("enum", SymbolKind::ENUM),
-                TypeKind::Record(_) => ("record", SymbolKind::STRUCT),
-                TypeKind::External(_) => ("external", SymbolKind::TYPE_PARAMETER),
-            };
-            add(&def.name, keyword, kind, Vec::new());
-        }
-        for entity in &system.entities {
-            let member = |name, keyword, kind| self.symbol(name, keyword, kind, Vec::new());
-            let mut members = vec![member(&entity.key.name, "key", SymbolKind::KEY)];
-            members.extend(entity.fields.iter().map(|it| member(&it.name, "field", SymbolKind::FIELD)));
-            members.extend(entity.states.iter().map(|it| member(&it.name, "state", SymbolKind::ENUM_MEMBER)));
-            members.extend(entity.moves.iter().map(|it| member(&it.name, "move", SymbolKind::METHOD)));
-            add(&entity.name, "entity", SymbolKind::CLASS, members);
-        }
-        for command in &system.commands {
-            // The first outcome of a timer is not in the text.
-            let outcomes = command.outcomes.iter().skip(usize::from(command.due.is_some()));
-            let outcomes = outcomes.map(|it| self.symbol(&it.name, "outcome", SymbolKind::ENUM_MEMBER, Vec::new()));
-            add(&command.name, "command", SymbolKind::FUNCTION, outcomes.collect());
-        }
+        let constants = self.analysis.uses.constants.iter().map(|(name, ..)| name);
+        let constants = constants.filter(|name| name.text.starts_with(char::is_uppercase));
+        items.extend(constants.map(|name| self.leaf(name, "const", SymbolKind::CONSTANT)));
 
-        system.supplied.iter().for_each(|it| add(&it.field.name, "supplied", SymbolKind::VARIABLE, Vec::new()));
-        system.events.iter().for_each(|it| add(&it.name, "event", SymbolKind::EVENT, Vec::new()));
-        system.errors.iter().for_each(|it| add(&it.name, "error", SymbolKind::STRUCT, Vec::new()));
-        system.views.iter().for_each(|it| add(&it.name, "view", SymbolKind::INTERFACE, Vec::new()));
-        system.bounds.iter().for_each(|it| add(&it.name, "bound", SymbolKind::OBJECT, Vec::new()));
-        for rule in &system.rules {
-            match RuleOrigin::of(rule) {
-                RuleOrigin::Declared | RuleOrigin::Until(_) => {
-                    add(&rule.name, rule.kind.keyword(), SymbolKind::BOOLEAN, Vec::new());
-                }
-                // Its outcome is listed with the command.
-                RuleOrigin::Impossible => {}
-            }
-        }
+        // The language adds the built-in types and the enum of an entity's states, so they are not in the text.
+        let types = system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none());
+        items.extend(types.map(|def| self.type_def(def)));
+
+        items.extend(system.entities.iter().map(|entity| self.entity(entity)));
+        items.extend(system.commands.iter().map(|command| self.command(command)));
+        items.extend(system.supplied.iter().map(|it| self.leaf(&it.field.name, "supplied", SymbolKind::VARIABLE)));
+        items.extend(system.events.iter().map(|it| self.leaf(&it.name, "event", SymbolKind::EVENT)));
+        items.extend(system.errors.iter().map(|it| self.leaf(&it.name, "error", SymbolKind::STRUCT)));
+        items.extend(system.views.iter().map(|it| self.leaf(&it.name, "view", SymbolKind::INTERFACE)));
+        items.extend(system.bounds.iter().map(|it| self.leaf(&it.name, "bound", SymbolKind::OBJECT)));
+        items.extend(system.rules.iter().filter_map(|rule| self.rule(rule)));
         items
+    }
+
+    fn type_def(&self, def: &TypeDef) -> DocumentSymbol {
+        match def.kind {
+            TypeKind::Newtype(..) => self.leaf(&def.name, "newtype", SymbolKind::TYPE_PARAMETER),
+            TypeKind::Enum(_) => self.leaf(&def.name, "enum", SymbolKind::ENUM),
+            TypeKind::Record(_) => self.leaf(&def.name, "record", SymbolKind::STRUCT),
+            TypeKind::External(_) => self.leaf(&def.name, "external", SymbolKind::TYPE_PARAMETER),
+        }
+    }
+
+    fn entity(&self, entity: &Entity) -> DocumentSymbol {
+        let mut members = vec![self.leaf(&entity.key.name, "key", SymbolKind::KEY)];
+        members.extend(entity.fields.iter().map(|it| self.leaf(&it.name, "field", SymbolKind::FIELD)));
+        members.extend(entity.states.iter().map(|it| self.leaf(&it.name, "state", SymbolKind::ENUM_MEMBER)));
+        members.extend(entity.moves.iter().map(|it| self.leaf(&it.name, "move", SymbolKind::METHOD)));
+        self.symbol(&entity.name, "entity", SymbolKind::CLASS, members)
+    }
+
+    fn command(&self, command: &Command) -> DocumentSymbol {
+        // The first outcome of a timer is not in the text.
+        let written = command.outcomes.iter().skip(usize::from(command.due.is_some()));
+        let outcomes = written.map(|outcome| self.leaf(&outcome.name, "outcome", SymbolKind::ENUM_MEMBER));
+        self.symbol(&command.name, "command", SymbolKind::FUNCTION, outcomes.collect())
+    }
+
+    fn rule(&self, rule: &Rule) -> Option<DocumentSymbol> {
+        match RuleOrigin::of(rule) {
+            RuleOrigin::Declared | RuleOrigin::Until(_) => {
+                Some(self.leaf(&rule.name, rule.kind.keyword(), SymbolKind::BOOLEAN))
+            }
+            // Its outcome is listed with the command.
+            RuleOrigin::Impossible => None,
+        }
+    }
+
+    fn leaf(&self, name: &Name, keyword: &str, kind: SymbolKind) -> DocumentSymbol {
+        self.symbol(name, keyword, kind, Vec::new())
     }
 
     /// A symbol that reaches from its name to that of its last member.

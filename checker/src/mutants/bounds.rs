@@ -35,10 +35,12 @@ impl SurveyBound {
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
         let name = bound.name.text.clone();
         let mut system = declared.as_declared().clone();
-        let index = system.bounds.iter().position(|other| other.name.text == name).unwrap_or(system.bounds.len());
-        if index == system.bounds.len() {
+        let index = if let Some(index) = system.bounds.iter().position(|other| other.name.text == name) {
+            index
+        } else {
             system.bounds.push(bound);
-        }
+            system.bounds.len() - 1
+        };
 
         let system = system.with_messages();
         let bound = &system.bounds[index];
@@ -52,6 +54,10 @@ impl SurveyBound {
         Ok(Self { system: Arc::new(system), name, commands, index, reachable: None })
     }
 
+    fn bound(&self) -> &Bound {
+        &self.system.bounds[self.index]
+    }
+
     /// Returns true if a message did not fit into the bound on the way to these rows, so that some runs are missing.
     pub(super) fn has_lost_message(&self, rows: &World) -> bool {
         let mut inboxes = self.system.commands.iter().filter_map(|command| command.inbox.as_ref());
@@ -59,12 +65,12 @@ impl SurveyBound {
     }
 
     pub(super) fn leaves_out_commands(&self) -> bool {
-        (0..self.system.commands.len()).any(|id| self.system.bounds[self.index].leaves_out(&self.system, CommandId(id)))
+        (0..self.system.commands.len()).any(|id| self.bound().leaves_out(&self.system, CommandId(id)))
     }
 
     /// The rows of each first world.
     pub(super) fn first_worlds(&self) -> Vec<World> {
-        let bound = &self.system.bounds[self.index];
+        let bound = self.bound();
         if bound.start.is_empty() {
             vec![World::empty(&self.system)]
         } else {
@@ -133,6 +139,7 @@ impl Bounds {
         if self.given.system.command_with_sender().is_some() {
             return;
         }
+
         for within in std::iter::once(&mut self.given).chain(&mut self.sharpened).chain(&mut self.widened) {
             let worlds = MIN_WORLDS.max(max_steps / within.commands.len().max(1));
             let limits = Limits { worlds: Some(worlds), ..Limits::default() };

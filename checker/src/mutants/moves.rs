@@ -44,9 +44,11 @@ fn move_mutants(entity_index: usize, entity: &Entity, move_index: usize, mv: &Mo
     let with_ends = |operator, place: &str, to: StateId, from: BTreeSet<StateId>| {
         Mutant::declared(operator, place, move |system| {
             let mv = &mut system.entities[entity_index].moves[move_index];
-            (mv.to, mv.from) = (to, from.clone());
+            mv.to = to;
+            mv.from.clone_from(&from);
         })
     };
+
     let name = format!("{}.{}", entity.name, mv.name);
     let mut mutants = Vec::new();
     for state in entity.state_ids().filter(|state| *state != mv.to) {

@@ -15,10 +15,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
         for second in first.0 + 1..outcome_ref.command.outcomes.len() {
             let place = format!("{}/{}", outcome_ref.name(), outcome_ref.command.outcomes[second].name);
             mutants.push(Mutant::declared("outcomes-swapped", &place, move |system| {
-                let outcomes = &mut system.commands[command.0].outcomes;
-                let guard = outcomes[first.0].guard.take();
-                outcomes[first.0].guard = std::mem::replace(&mut outcomes[second].guard, guard);
-                spell_out_otherwise(outcomes, first.0);
+                swap_guards(&mut system.commands[command.0].outcomes, first.0, second);
             }));
         }
         mutants.extend(evaluated_after_the_next(&outcome_ref));
@@ -26,17 +23,20 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// If a swap has moved `otherwise` up to `index`, where it would hide all later outcomes, replaces it by the guard that
-/// none of them answers.
+/// Exchanges the guards of two outcomes. An `otherwise` that moves up would hide all later outcomes, so it becomes the
+/// guard that none of them answers.
 ///
 /// For the guards `a`, `b`, `otherwise`, a swap of the first and the last gives `!a && !b`, `b`, `a`. The negations are
 /// listed from the last outcome upwards, because `b` was written below `a` and may rely on `a` being false.
-fn spell_out_otherwise(outcomes: &mut [Outcome], index: usize) {
-    if outcomes[index].guard.is_none() {
-        let later_guards = outcomes[index + 1..].iter().filter_map(|outcome| outcome.guard.clone());
-        let negations: Vec<Expr> = later_guards.map(not).rev().collect();
-        outcomes[index].guard = Some(Expr::All(negations));
-    }
+fn swap_guards(outcomes: &mut [Outcome], upper: usize, lower: usize) {
+    let moves_up = outcomes[lower].guard.take();
+    outcomes[lower].guard = outcomes[upper].guard.take();
+
+    let guard = moves_up.unwrap_or_else(|| {
+        let later_guards = outcomes[upper + 1..].iter().filter_map(|outcome| outcome.guard.clone());
+        Expr::All(later_guards.map(not).rev().collect())
+    });
+    outcomes[upper].guard = Some(guard);
 }
 
 /// The mutant in which the next outcome takes precedence: the guard `a` before `b` becomes `!b && a`.

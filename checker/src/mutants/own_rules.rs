@@ -40,13 +40,7 @@ impl OwnRules {
         threads: usize,
         observer: SurveyWatch<'_>,
     ) -> Result<Option<Self>, CommandError> {
-        let mut mutants = Vec::new();
-        for (mutant, case) in mutants_of(&declaration.system).into_iter().zip(&survey.cases) {
-            if matches!((&mutant.seed, &case.fate), (FaultKind::Declaration(_), MutantResult::Killed { .. })) {
-                mutants.push(mutant);
-            }
-        }
-
+        let mutants = killed_changes(declaration, survey);
         let check = DesignCheck::new(declaration, survey, options)?;
         let results =
             for_each_mutant(declaration, &mutants, threads, observer, &|parsed, mutant| check.finds(parsed, mutant))?;
@@ -63,21 +57,32 @@ impl OwnRules {
     }
 }
 
+/// The killed mutants that change the declaration. A survey has a case for each of [`mutants_of`], in that order.
+fn killed_changes(declaration: &Declaration, survey: &Survey) -> Vec<Mutant> {
+    let mut mutants = Vec::new();
+    for (mutant, case) in mutants_of(&declaration.system).into_iter().zip(&survey.cases) {
+        if matches!(mutant.seed, FaultKind::Declaration(_)) && matches!(case.fate, MutantResult::Killed { .. }) {
+            mutants.push(mutant);
+        }
+    }
+    mutants
+}
+
 impl DesignCheck {
     fn new(declaration: &Declaration, survey: &Survey, options: Options) -> Result<Self, CommandError> {
         let plan = RefutationPlan::new(declaration, Options { threads: Some(1), ..options })?;
-        let rules = declaration.system.rules.iter().filter(|rule| plan.can_refute(rule));
-        let rules = rules.map(|rule| rule.name.text.clone()).filter(|name| !survey.without.contains(name)).collect();
-        let mut check = Self { plan, rules };
+        let refutable = declaration.system.rules.iter().filter(|rule| plan.can_refute(rule));
+        let mut rules: Vec<String> = refutable.map(|rule| rule.name.text.clone()).collect();
+        rules.retain(|name| !survey.without.contains(name));
 
         // The unchanged declaration may break a rule beyond the bound of the survey. Such a rule would seem to find
         // every fault, so it is dropped. `refuted` stops at the first method that breaks any rule, hence the loop.
         loop {
-            let broken = check.plan.refuted(declaration, &check.rules)?;
+            let broken = plan.refuted(declaration, &rules)?;
             if broken.is_empty() {
-                return Ok(check);
+                return Ok(Self { plan, rules });
             }
-            check.rules.retain(|rule| !broken.contains(rule));
+            rules.retain(|rule| !broken.contains(rule));
         }
     }
 
@@ -88,11 +93,14 @@ impl DesignCheck {
         if unused.is_empty() { method } else { format!("{method}, without `{}`", unused.join("`, `")) }
     }
 
+    /// Returns true if the declaration, with the change of a mutant, breaks one of the rules.
     fn finds(&self, declaration: &Declaration, mutant: &Mutant) -> Result<bool, CommandError> {
         let mut changed = declaration.system.as_declared().clone();
         if let FaultKind::Declaration(change) = &mutant.seed {
             change(&mut changed);
         }
-        Ok(!self.plan.refuted(&with_system(declaration, changed), &self.rules)?.is_empty())
+
+        let broken = self.plan.refuted(&with_system(declaration, changed), &self.rules)?;
+        Ok(!broken.is_empty())
     }
 }

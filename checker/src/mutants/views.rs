@@ -20,19 +20,19 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
     let entity = system.entity(view.entity);
     let mut mutants = hidden(index, view, entity);
     if let Some(filter) = &view.filter {
-        let dropped = Mutant::declared("view-filter", &format!("{}/all", view.name), move |system| {
-            system.views[index].filter = None;
-        });
-        mutants.push(dropped);
+        mutants.push(with_filter(index, "view-filter", &format!("{}/all", view.name), None));
         for GuardRewrite { operator, words, changed } in rewrites(system, view.entity, None, filter) {
             let place = format!("{}/{operator}/{words}", view.name);
-            mutants.push(Mutant::declared("view-filter", place.trim_end_matches('/'), move |system| {
-                system.views[index].filter = Some(changed.clone());
-            }));
+            mutants.push(with_filter(index, "view-filter", place.trim_end_matches('/'), Some(changed)));
         }
     }
     mutants.extend(columns(index, view, entity));
     mutants
+}
+
+/// The mutant in which the view at `index` has this filter.
+fn with_filter(index: usize, operator: &'static str, place: &str, filter: Option<Expr>) -> Mutant {
+    Mutant::declared(operator, place, move |system| system.views[index].filter.clone_from(&filter))
 }
 
 /// For each state, the view leaves out the rows in that state.
@@ -40,9 +40,8 @@ fn hidden(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     let mutants = entity.state_ids().map(|state| {
         let elsewhere = not(Expr::In(Root::Row, BTreeSet::from([state])));
         let filter = Expr::All(view.filter.iter().cloned().chain([elsewhere]).collect());
-        Mutant::declared("view-hides-state", &format!("{}/{}", view.name, entity.state(state).name), move |system| {
-            system.views[index].filter = Some(filter.clone());
-        })
+        let place = format!("{}/{}", view.name, entity.state(state).name);
+        with_filter(index, "view-hides-state", &place, Some(filter))
     });
     mutants.collect()
 }

@@ -114,7 +114,8 @@ impl CheckRun<'_> {
         let inexact = (0..explored.rulings.len()).filter_map(|index| inexact_reason(self, explored, RuleId(index)));
         let inexact: BTreeSet<_> = inserted(inexact.filter(|reason| !is_in_overflow(reason)));
 
-        stopped.into_iter().chain(overflow).chain(inexact).reduce(|joined, next| format!("{joined}; {next}"))
+        let reasons: Vec<String> = stopped.into_iter().chain(overflow).chain(inexact).collect();
+        if reasons.is_empty() { None } else { Some(reasons.join("; ")) }
     }
 }
 

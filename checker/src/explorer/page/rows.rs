@@ -52,23 +52,27 @@ enum PreviousRow<'a> {
     Was(&'a Row),
 }
 
+impl<'a> PreviousRow<'a> {
+    fn of(before: Option<&'a World>, entity: EntityId, row: &Row) -> Self {
+        let Some(before) = before else { return Self::NoStep };
+        before.row(entity, &row.key).map_or(Self::Absent, Self::Was)
+    }
+}
+
 fn tables(system: &System, before: Option<&World>, now: &World) -> Html {
     let mut tables = Html::default();
     for (index, entity) in system.as_declared().entities.iter().enumerate() {
         let id = EntityId(index);
         for row in now.rows(id) {
-            let was = match before.map(|before| before.row(id, &row.key)) {
-                None => PreviousRow::NoStep,
-                Some(None) => PreviousRow::Absent,
-                Some(Some(was)) => PreviousRow::Was(was),
-            };
-            tables.add(&table(system, entity, was, row));
+            tables.add(&table(system, entity, PreviousRow::of(before, id, row), row));
         }
+
         let gone = before.into_iter().flat_map(|before| before.rows(id)).filter(|row| now.row(id, &row.key).is_none());
         for row in gone {
             tables.raw("<p><mark>Deleted</mark> by the last step: ").add(&name(system, entity, row)).raw("</p>");
         }
     }
+
     if now.all_rows().all(|(entity, _)| system.is_hidden(entity)) {
         tables.raw("<p class=\"faint\">There are no rows.</p>");
     }
@@ -95,6 +99,7 @@ fn table(system: &System, entity: &Entity, before: PreviousRow<'_>, row: &Row) -
         }
         PreviousRow::Was(_) | PreviousRow::NoStep => {}
     }
+
     table.raw("</caption><tbody>");
     for (index, field) in entity.fields.iter().enumerate() {
         let value = shown(system, field, row, index);
