@@ -11,7 +11,7 @@ pub use crate::induction::{ConditionSolver, Satisfiability};
 pub use crate::options::UnboundedOptions;
 pub use crate::plan::check_unbounded;
 
-/// What `selvedge migrate`, `selvedge mutants` and the test vectors need. It can change in any release.
+/// Items for `selvedge migrate`, `selvedge mutants` and the test vectors. They can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::evidence::interpreter;

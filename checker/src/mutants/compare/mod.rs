@@ -134,7 +134,7 @@ impl SystemPair<'_> {
     fn step(&self, pair: &WorldPair, command: usize) -> Option<WorldPair> {
         let (sound, expected) = self.sound.step(&pair.sound, command).ok()?;
         let (mutant, reply) = self.mutant.step(&pair.mutant, command).ok()?;
-        (expected == reply).then_some(WorldPair { sound, mutant })
+        if expected == reply { Some(WorldPair { sound, mutant }) } else { None }
     }
 
     fn step_differs(&self, pair: &WorldPair, command: usize) -> bool {
