@@ -7,39 +7,33 @@
 //!
 //! After each step, the search replaces the values of a gap by evenly spaced ones, their *representatives*. A real run
 //! cannot do that. So each symbolic value of the path becomes a variable, and each step orders the variables that it
-//! sees. The longest chain in a gap is the number of integers that the path needs there.
+//! sees. [`Chains`] finds integers that keep this order.
 //!
 //! The search assumes that another integer fits between any two. That only adds runs, so a proof stays valid, but a
 //! path may need more integers between two constants than exist.
-//!
-//! For example, a path raises a bid three times, so it has the chain `a < b < c`, with the heights 1, 2 and 3. Between
-//! the constants 0 and 100, the bids become 1, 2 and 3. Between 0 and 3 they would not fit: that is a [`NarrowGap`].
 
 use super::arrangement::RenamedValue;
+use super::chains::{Chains, NarrowGap, OrderedId};
 use super::classes::ValueClasses;
-use super::gaps::ValueGap;
 use super::usage::ValueUse;
-use selvedge_spec::internal::places::{EXAMPLE_INSTANT, FlatValues, SECOND, ValueSort};
+use selvedge_spec::internal::places::FlatValues;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::CommandId;
-
-/// A gap that has too few integers for a path.
-pub(super) struct NarrowGap {
-    pub(super) class: usize,
-    pub(super) gap: ValueGap,
-}
 
 /// A symbolic value that a command brought in.
 struct PathVariable {
     class: usize,
     /// Its representative in the current arrangement; `None` once no row stores it.
     current: Option<Value>,
-    /// Its real value if the class is equated, and some value of its gap if the class is ordered.
-    value: Value,
-    /// The variables that must be greater.
-    greater: Vec<usize>,
-    /// The length of the longest chain that ends in this variable.
-    height: i128,
+    real: RealValue,
+}
+
+/// The value that a variable has in the real run.
+enum RealValue {
+    /// A value of an equated class, which is chosen at once.
+    Equated(Value),
+    /// A value of an ordered class, which can be chosen only when the whole path is known.
+    Ordered(OrderedId),
 }
 
 /// An input of the path that has the value of a variable.
@@ -55,6 +49,7 @@ struct VariableOccurrence {
 pub(super) struct ConcretePath<'a> {
     classes: &'a ValueClasses<'a>,
     variables: Vec<PathVariable>,
+    chains: Chains,
     commands: Vec<(CommandId, FlatValues)>,
     occurrences: Vec<VariableOccurrence>,
     /// The number of inputs so far that are only copied. It is the seed of their values.
@@ -63,7 +58,14 @@ pub(super) struct ConcretePath<'a> {
 
 impl<'a> ConcretePath<'a> {
     pub(super) fn new(classes: &'a ValueClasses<'a>) -> Self {
-        Self { classes, variables: Vec::new(), commands: Vec::new(), occurrences: Vec::new(), copied: 0 }
+        Self {
+            classes,
+            variables: Vec::new(),
+            chains: Chains::default(),
+            commands: Vec::new(),
+            occurrences: Vec::new(),
+            copied: 0,
+        }
     }
 
     /// Appends a command whose values refer to the current arrangement.
@@ -93,99 +95,72 @@ impl<'a> ConcretePath<'a> {
         }
     }
 
-    /// Returns the index of the variable of a symbolic value. A new one is ordered among those of its gap.
-    fn find_or_add_variable(&mut self, class_index: usize, value: &Value) -> usize {
-        let class = &self.classes.all[class_index];
-        let is_same = |earlier: &PathVariable| earlier.class == class_index && earlier.current.as_ref() == Some(value);
+    /// Returns the index of the variable of a symbolic value of the current arrangement.
+    fn find_or_add_variable(&mut self, class: usize, value: &Value) -> usize {
+        let is_same = |earlier: &PathVariable| earlier.class == class && earlier.current.as_ref() == Some(value);
         if let Some(known) = self.variables.iter().position(is_same) {
             return known;
         }
 
-        // Only the variables that are still in use constrain the new one: no step compares it with the others.
-        let new = self.variables.len();
-        let mut greater = Vec::new();
-        let mut free_values = class.pool.clone();
-        let mut height = 1;
-        for (index, earlier) in self.variables.iter_mut().enumerate() {
-            if earlier.class != class_index {
-                continue;
-            }
-            let Some(current) = &earlier.current else { continue };
-            free_values.retain(|free| *free != earlier.value);
-            if class.usage == ValueUse::Ordered && class.gap(current) == class.gap(value) {
-                if current < value {
-                    earlier.greater.push(new);
-                    height = height.max(earlier.height + 1);
-                } else {
-                    greater.push(index);
-                }
-            }
-        }
-
-        let current = Some(value.clone());
-        // Only an equated class has a pool. An ordered variable gets its real value in `finish`.
-        let value = free_values.first().unwrap_or(value).clone();
-        self.variables.push(PathVariable { class: class_index, current, value, greater, height });
-        self.raise_heights_above(new);
-        new
+        let real = if self.classes.all[class].usage == ValueUse::Ordered {
+            RealValue::Ordered(self.add_to_chains(class, value))
+        } else {
+            RealValue::Equated(self.unused_value(class).unwrap_or(value).clone())
+        };
+        self.variables.push(PathVariable { class, current: Some(value.clone()), real });
+        self.variables.len() - 1
     }
 
-    /// Lengthens the chains that pass through a new variable.
-    fn raise_heights_above(&mut self, new: usize) {
-        let mut raised = vec![new];
-        while let Some(lower) = raised.pop() {
-            for upper in self.variables[lower].greater.clone() {
-                if self.variables[upper].height <= self.variables[lower].height {
-                    self.variables[upper].height = self.variables[lower].height + 1;
-                    raised.push(upper);
+    /// Lists the representative and the real value of each variable of a class that is still in use. Only these
+    /// constrain a new variable, because no step compares it with the others.
+    fn variables_in_use(&self, class: usize) -> impl Iterator<Item = (&Value, &RealValue)> {
+        let of_class = self.variables.iter().filter(move |variable| variable.class == class);
+        of_class.filter_map(|variable| Some((variable.current.as_ref()?, &variable.real)))
+    }
+
+    /// Returns the first value in the pool of an equated class that no variable in use has.
+    fn unused_value(&self, class: usize) -> Option<&Value> {
+        let is_taken = |value: &Value| {
+            self.variables_in_use(class).any(|(_, real)| matches!(real, RealValue::Equated(taken) if taken == value))
+        };
+        self.classes.all[class].pool.iter().find(|value| !is_taken(value))
+    }
+
+    /// Orders a new value among the variables in use of its gap, as their representatives are ordered.
+    fn add_to_chains(&mut self, class: usize, value: &Value) -> OrderedId {
+        let gap = self.classes.all[class].gap(value);
+        let mut less = Vec::new();
+        let mut greater = Vec::new();
+        for (current, real) in self.variables_in_use(class) {
+            if let RealValue::Ordered(other) = *real
+                && self.classes.all[class].gap(current) == gap
+            {
+                if current < value {
+                    less.push(other);
+                } else {
+                    greater.push(other);
                 }
             }
         }
+        self.chains.add(class, gap, &less, greater)
     }
 
     /// Checks that integers exist for the path and for any one command after it.
     pub(super) fn check_room(&self) -> Result<(), NarrowGap> {
-        for variable in &self.variables {
-            let class = &self.classes.all[variable.class];
-            let gap = class.gap(&variable.value);
-            if class.usage == ValueUse::Ordered && variable.height + class.inputs_per_command as i128 >= gap.width() {
-                return Err(NarrowGap { class: variable.class, gap });
-            }
-        }
-        Ok(())
+        self.chains.check_room(self.classes)
     }
 
     /// Returns the commands with real values. Requires that the path had room before its last command.
     pub(super) fn finish(mut self) -> Vec<(CommandId, Input)> {
         for occurrence in &self.occurrences {
-            let value = self.real_value(&self.variables[occurrence.variable]);
+            let value = match &self.variables[occurrence.variable].real {
+                RealValue::Equated(value) => value.clone(),
+                RealValue::Ordered(id) => self.chains.value(*id, self.classes),
+            };
             let (_, input) = &mut self.commands[occurrence.command];
             input[occurrence.offset] = Some(value);
         }
         self.commands.iter().map(|(command, input)| self.classes.nested(*command, input)).collect()
-    }
-
-    /// Chooses a variable's value: a small integer or a whole second, where the gap allows it.
-    fn real_value(&self, variable: &PathVariable) -> Value {
-        let class = &self.classes.all[variable.class];
-        if class.usage != ValueUse::Ordered {
-            return variable.value.clone();
-        }
-
-        let gap = class.gap(&variable.value);
-        // The units that the longest chain of the gap needs, with one more up to the end of the gap.
-        let mut span = 0;
-        for neighbour in &self.variables {
-            if neighbour.class == variable.class && class.gap(&neighbour.value) == gap {
-                span = span.max(neighbour.height + 1);
-            }
-        }
-
-        let has_seconds = class.sort == ValueSort::Instant && span * SECOND <= gap.width();
-        let (origin, unit) = if has_seconds { (EXAMPLE_INSTANT, SECOND) } else { (0, 1) };
-        // All chains of the gap start at one base, as near to the origin as the longest of them allows.
-        let base = origin.min(gap.high - span * unit).max(gap.low);
-        class.sort.value(base + variable.height * unit)
     }
 }
 

@@ -54,10 +54,11 @@ impl SupportAnalysis<'_> {
             Expr::Not(inner) => self.condition(inner, !value, roots),
             Expr::All(parts) | Expr::Any(parts) => {
                 // A true conjunction and a false disjunction depend on all their parts. Otherwise one part decides.
-                let both = matches!(condition, Expr::All(_)) == value;
+                let needs_all_parts = matches!(condition, Expr::All(_)) == value;
                 let mut support = self.no_rows();
                 for part in parts {
-                    support = support.with(&self.condition(part, value, roots)?, both);
+                    let of_part = self.condition(part, value, roots)?;
+                    support = if needs_all_parts { support.and(&of_part) } else { support.or(&of_part) };
                 }
                 Ok(support)
             }
@@ -73,17 +74,18 @@ impl SupportAnalysis<'_> {
             }
             // Values stay unique if no further row becomes selected, and each row keeps its value.
             Expr::Unique(path, rows) if value => {
-                self.stays_unselected(rows, roots)?.and(&self.root(&path.root, true)?).for_all()
+                self.stays_unselected(rows, roots)?.and(&self.row(&path.root)?).for_all()
             }
             // A duplicate needs its two rows, each of which stays selected and keeps its value.
             Expr::Unique(path, rows) => {
-                let one_row = self.stays_selected(rows, roots)?.and(&self.root(&path.root, true)?);
+                let one_row = self.stays_selected(rows, roots)?.and(&self.row(&path.root)?);
                 Ok(one_row.for_some(rows.entity, 2))
             }
             // A dropped row is absent, and in no state. Only the opposite needs the row.
-            Expr::In(root, _) => self.root(root, value),
-            Expr::Exists(root, exists) => self.root(root, *exists == value),
-            Expr::Is(path, _) => self.root(&path.root, true),
+            Expr::In(root, _) if value => self.row(root),
+            Expr::Exists(root, exists) if *exists == value => self.row(root),
+            Expr::In(root, _) | Expr::Exists(root, _) => self.key(root),
+            Expr::Is(path, _) => self.row(&path.root),
             Expr::Compare(comparison, left, right) => {
                 let comparison = if value { *comparison } else { comparison.negated() };
                 if Aggregate::is_number(right) {
@@ -135,8 +137,9 @@ impl SupportAnalysis<'_> {
                     self.ensure_selection_cannot_grow(rows, roots)?;
                 }
                 // `count >= 2` needs two of the counted rows. `count > 2` needs three, and so may `count != 2`.
-                let count = limit.saturating_add(matches!(comparison, Gt | Ne).into()).max(0);
-                self.stays_selected(rows, roots)?.for_some(rows.entity, count.try_into().unwrap_or(usize::MAX))
+                let needed = if matches!(comparison, Gt | Ne) { limit.saturating_add(1) } else { *limit };
+                let needed = usize::try_from(needed.max(0)).unwrap_or(usize::MAX);
+                self.stays_selected(rows, roots)?.for_some(rows.entity, needed)
             }
             _ => self.operand(left)?,
         };
@@ -153,7 +156,7 @@ impl SupportAnalysis<'_> {
     fn operand(&self, operand: &Expr) -> Supported {
         match operand {
             Expr::Literal(_) => Ok(self.no_rows()),
-            Expr::Path(path) => self.root(&path.root, true),
+            Expr::Path(path) => self.row(&path.root),
             Expr::Convert(_, inner) => self.operand(inner),
             Expr::Arithmetic(_, left, right) => Ok(self.operand(left)?.and(&self.operand(right)?)),
             Expr::Record(_, fields) => {
@@ -183,7 +186,7 @@ impl SupportAnalysis<'_> {
     fn source(&self, source: &ValueExpr) -> Supported {
         match source {
             ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.no_rows()),
-            ValueExpr::Path(path) => self.root(&path.root, true),
+            ValueExpr::Path(path) => self.row(&path.root),
             ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.no_rows()),
             ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
             ValueExpr::Number(number) => self.operand(number),
@@ -194,17 +197,20 @@ impl SupportAnalysis<'_> {
         }
     }
 
-    /// Returns the support of a row's key, with the row itself if it `must_exist`.
-    fn root(&self, root: &Root, must_exist: bool) -> Supported {
+    /// Returns the support that keeps a row: the row itself if it is looked up, and the support of its key.
+    fn row(&self, root: &Root) -> Supported {
+        let mut support = self.key(root)?;
+        if let Root::Other(lookup) = root {
+            support.lookups.push((**lookup).clone());
+        }
+        Ok(support)
+    }
+
+    /// Returns the support that keeps the key of a row, although the row itself may be dropped.
+    fn key(&self, root: &Root) -> Supported {
         match root {
             Root::Key(_, key) => self.operand(key),
-            Root::Other(lookup) => {
-                let mut support = self.root(&lookup.key.root, true)?;
-                if must_exist {
-                    support.lookups.push((**lookup).clone());
-                }
-                Ok(support)
-            }
+            Root::Other(lookup) => self.row(&lookup.key.root),
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Bound(_) | Root::Element(_) => {
                 Ok(self.no_rows())
             }

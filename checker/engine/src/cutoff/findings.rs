@@ -8,9 +8,7 @@
 //! coverage counts only if [`ConcretePath`] finds integers for its path, and a rule is decided only by a replay with
 //! real values.
 //!
-//! A graph has a record for each rule. Its `decided` is a world or a step that breaks the rule, or is the example that
-//! the rule seeks. Its `meaningless` is one in which the rule cannot be evaluated, which counts as a violation and goes
-//! first. A rule is *exercised* where its premise holds.
+//! A rule is *exercised* where its premise holds.
 //!
 //! An `index` is that of an arrangement in [`ArrangementSearch::reached`].
 
@@ -30,11 +28,13 @@ struct SearchedPath<'a> {
     issued_after: Option<usize>,
 }
 
-/// A step from an arrangement that decides a rule.
+/// The thing that breaks a rule, or is the example that the rule seeks.
 #[derive(Clone, Copy)]
-struct DecidingCommand<'a> {
-    command: &'a (CommandId, FlatValues),
-    was_in_flight: bool,
+enum Decider<'a> {
+    /// The arrangement itself.
+    World,
+    /// A step from the arrangement.
+    Step { command: &'a (CommandId, FlatValues), was_in_flight: bool },
 }
 
 impl<'s> ArrangementSearch<'s, '_> {
@@ -46,58 +46,80 @@ impl<'s> ArrangementSearch<'s, '_> {
         inputs: &[(CommandId, FlatValues)],
         rules: &[PlannedRule],
     ) -> Result<(), SearchBreak> {
-        if self.shows_more(graph, rules) {
-            // Only the error matters here: a path without integers must not add to what was found.
-            self.path_to(index)?;
-            let found = &mut self.evidence.found;
-            found.cells.extend(&graph.cells);
-            found.moves.extend(&graph.moves);
-            found.states.extend(&graph.states);
-            // Faults of events concern a built-in rule, and not every search decides those.
-            if self.plan.builtin {
-                found.event_faults.extend(graph.event_faults.iter().cloned());
-            }
+        if self.has_new_coverage(graph) || self.exercises_new_rule(graph, rules) {
+            self.ensure_path_is_real(index)?;
+            self.add_coverage(graph);
         }
-
-        // The search has only some of the rules, so a rule has one id in its graph and another in the evidence.
-        for &PlannedRule { in_search, in_check: rule } in rules {
-            let record = graph.record(in_search);
-            self.evidence.found.rulings[rule.0].exercised += record.exercised.min(1);
-            let Some(witness) = record.meaningless.or(record.decided) else { continue };
-            let last = graph.path(witness).pop().map(|(_, action)| DecidingCommand {
-                command: &inputs[action.command as usize],
-                was_in_flight: matches!(action.way, Delivery::Late(_)),
-            });
-            let length = self.reached[index].depth as usize + usize::from(last.is_some());
-            if length < self.evidence.path_length(rule) {
-                self.replay(index, last, rule)?;
-            }
-        }
-        Ok(())
+        rules.iter().try_for_each(|rule| self.record_rule(index, graph, inputs, *rule))
     }
 
-    /// Returns true if a graph has coverage or faults that the evidence lacks, or is the first to exercise a rule.
-    fn shows_more(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
+    fn has_new_coverage(&self, graph: &StateGraph) -> bool {
         let found = &self.evidence.found;
         !graph.cells.is_subset(&found.cells)
             || !graph.moves.is_subset(&found.moves)
             || !graph.states.is_subset(&found.states)
             || (self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults))
-            || rules
-                .iter()
-                .any(|rule| graph.record(rule.in_search).exercised > 0 && found.rulings[rule.in_check.0].exercised == 0)
     }
 
-    /// Replays the path to an arrangement with real values. `last` is `None` if the arrangement itself decides the rule.
-    fn replay(&mut self, index: usize, last: Option<DecidingCommand<'_>>, rule: RuleId) -> Result<(), SearchBreak> {
+    fn add_coverage(&mut self, graph: &StateGraph) {
+        let found = &mut self.evidence.found;
+        found.cells.extend(&graph.cells);
+        found.moves.extend(&graph.moves);
+        found.states.extend(&graph.states);
+        // Faults of events concern a built-in rule, and not every search decides those.
+        if self.plan.builtin {
+            found.event_faults.extend(graph.event_faults.iter().cloned());
+        }
+    }
+
+    fn exercises_new_rule(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
+        rules.iter().any(|rule| {
+            let is_exercised = graph.record(rule.in_search).exercised > 0;
+            let was_exercised = self.evidence.found.rulings[rule.in_check.0].exercised > 0;
+            is_exercised && !was_exercised
+        })
+    }
+
+    /// Records that a graph exercises a rule. If it also decides the rule by a shorter path, replays that path.
+    fn record_rule(
+        &mut self,
+        index: usize,
+        graph: &StateGraph,
+        inputs: &[(CommandId, FlatValues)],
+        rule: PlannedRule,
+    ) -> Result<(), SearchBreak> {
+        let record = graph.record(rule.in_search);
+        self.evidence.found.rulings[rule.in_check.0].exercised += record.exercised.min(1);
+
+        // A world or a step in which the rule cannot be evaluated counts as a violation, and goes first.
+        let Some(witness) = record.meaningless.or(record.decided) else { return Ok(()) };
+        let depth = self.reached[index].depth as usize;
+        let (decider, length) = match graph.path(witness).pop() {
+            None => (Decider::World, depth),
+            Some((_, action)) => {
+                let command = &inputs[action.command as usize];
+                let was_in_flight = matches!(action.way, Delivery::Late(_));
+                (Decider::Step { command, was_in_flight }, depth + 1)
+            }
+        };
+
+        if length < self.evidence.path_length(rule.in_check) {
+            self.replay(index, decider, rule.in_check)?;
+        }
+        Ok(())
+    }
+
+    /// Replays the path to an arrangement with real values, followed by the deciding step if there is one.
+    fn replay(&mut self, index: usize, decider: Decider<'_>, rule: RuleId) -> Result<(), SearchBreak> {
         let SearchedPath { first_world, mut path, issued_after } = self.path_to(index)?;
         let mut only_last = Vec::new();
-        if let Some(DecidingCommand { command: (command, input), .. }) = last {
+        if let Decider::Step { command: (command, input), .. } = decider {
             path.push(*command, input);
             only_last.push(self.classes.nested(*command, input));
         }
 
-        let issued_after = if last.is_some_and(|last| last.was_in_flight) { issued_after } else { None };
+        let uses_flight = matches!(decider, Decider::Step { was_in_flight: true, .. });
+        let issued_after = if uses_flight { issued_after } else { None };
         let first = &self.evidence.setting.first[first_world];
         if self.evidence.replay(rule, first, &path.finish(), issued_after) {
             return Ok(());
@@ -109,6 +131,10 @@ impl<'s> ArrangementSearch<'s, '_> {
             return Ok(());
         }
         Err(SearchStop::Failed("a path of the search could not be replayed".to_owned()).into())
+    }
+
+    fn ensure_path_is_real(&self, index: usize) -> Result<(), SearchBreak> {
+        self.path_to(index).map(drop)
     }
 
     /// Returns the path to an arrangement, unless there are too few integers for it between two constants.

@@ -12,15 +12,17 @@
 //! | `value_class`, `gaps`, `inputs` | choose the values that stand for all others |
 //! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
-//! | `arrangement`, `search`, `step_limits` | explore one representative of each arrangement |
-//! | `concrete`, `findings` | turn a path between representatives into a real one, and record it |
+//! | `arrangement`, `search`, `basis`, `step_limits` | explore one representative of each arrangement |
+//! | `concrete`, `chains`, `findings` | turn a path between representatives into a real one, and record it |
 //! | `proof`, `too_few_values`, `descriptions`, `records` | record what a search proves |
 //! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
 
 mod arrangement;
+mod basis;
 mod builtin_usage;
 #[cfg(feature = "solver")]
 mod certificate;
+mod chains;
 mod classes;
 mod concrete;
 mod condition_support;
@@ -46,23 +48,17 @@ pub(crate) use records::SearchRecords;
 use crate::evidence::{Evidence, Setting};
 use crate::rules::RuleId;
 use plan::SearchPlan;
-use records::SearchRecord;
-use std::mem::take;
 
 /// The searches of arrangements, at work on the evidence of a check.
 pub(crate) struct Cutoffs<'e, 'a> {
     setting: &'a Setting<'a>,
     evidence: &'e mut Evidence<'a>,
     records: &'e mut SearchRecords,
-    /// The reasons why the running search is no proof. `proof.rs` lists them.
-    obstacles: Vec<String>,
-    /// True if the running search has been put off until the other methods have had their turn.
-    is_postponed: bool,
 }
 
 impl<'e, 'a> Cutoffs<'e, 'a> {
     pub(crate) fn new(evidence: &'e mut Evidence<'a>, records: &'e mut SearchRecords) -> Self {
-        Self { setting: evidence.setting, evidence, records, obstacles: Vec::new(), is_postponed: false }
+        Self { setting: evidence.setting, evidence, records }
     }
 
     /// Searches for all rules. If `may_be_postponed`, a search that is unlikely to finish is put off.
@@ -92,13 +88,7 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
     }
 
     fn search_and_record(&mut self, plan: SearchPlan) {
-        let end = self.carry_out(&plan);
-        let record = SearchRecord {
-            plan,
-            end,
-            obstacles: take(&mut self.obstacles),
-            is_postponed: take(&mut self.is_postponed),
-        };
+        let record = self.carry_out(plan);
         self.records.add(record, &mut self.evidence.rules);
     }
 }

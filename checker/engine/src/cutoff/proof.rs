@@ -11,7 +11,7 @@
 //! | it tries only *samples* of a number with which the declaration computes | `obstruct_for_samples` |
 //! | it has too few different values of a type | `too_few_values.rs` |
 //! | it gave up for its number of steps or inputs | `conclude` |
-//! | it reached a limit of the whole check, or a step or a replay failed | `records.rs`, from the error of `conclude` |
+//! | it reached a limit of the whole check, or a step or a replay failed | `records.rs`, from `SearchEnd::Stopped` |
 //!
 //! The two other early ends need no record. After a path for which too few integers exist, `explore` starts again. And
 //! once each rule of a search has its path, none is left to prove.
@@ -19,6 +19,7 @@
 use super::Cutoffs;
 use super::classes::ValueClasses;
 use super::plan::SearchPlan;
+use super::records::SearchRecord;
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak, SearchStop};
 use super::step_limits::{PROOF_STEPS, Postponement, StepLimits, TRIAL_STEPS};
 use crate::support::numbers::plural;
@@ -36,66 +37,105 @@ struct Exploration {
     reached: Vec<ReachedArrangement>,
     /// The reason why it ended early; `None` if it is complete.
     stop: Option<SearchStop>,
+    is_postponed: bool,
 }
 
-/// The description of a search that reached no limit of the check.
-struct FinishedSearch {
-    text: String,
-    /// True if the search gave up for its number of steps or inputs, and so was only a test.
-    is_cut: bool,
+/// The reservations about all searches for one plan. They stay even if a smaller search replaces the one that had them.
+#[derive(Default)]
+struct Reservations {
+    /// The reasons why the searches are no proof.
+    obstacles: Vec<String>,
+    /// True if a search has been put off until the other methods have had their turn.
+    is_postponed: bool,
+}
+
+/// The most that a search can show.
+#[derive(Clone, Copy, PartialEq)]
+enum Purpose {
+    /// It proves its rules if it is complete.
+    Proof,
+    /// It can only find violations, because it lacks a cutoff or has samples. Its rules have an obstacle for that.
+    Trial,
+}
+
+/// The way in which a search has ended, with the text for the report.
+enum SearchEnd {
+    Complete(String),
+    /// It gave up for its number of steps or inputs, and so was only a test.
+    GaveUp(String),
+    /// It reached a limit of the whole check, or something failed.
+    Stopped(String),
 }
 
 impl<'a> Cutoffs<'_, 'a> {
-    /// Runs the searches of a plan. Returns the grounds for its rules, or else the reason why the search has stopped.
-    pub(super) fn carry_out(&mut self, plan: &SearchPlan) -> Result<String, String> {
-        if plan.has_cutoff { self.search(plan).map(|searched| searched.text) } else { self.search_growing_rows(plan) }
+    /// Runs the searches of a plan.
+    pub(super) fn carry_out(&mut self, plan: SearchPlan) -> SearchRecord {
+        let mut reservations = Reservations::default();
+        let end = if plan.has_cutoff {
+            self.search(&plan, &mut reservations)
+        } else {
+            self.search_growing_rows(&plan, &mut reservations)
+        };
+
+        let end = match end {
+            SearchEnd::Complete(grounds) | SearchEnd::GaveUp(grounds) => Ok(grounds),
+            SearchEnd::Stopped(reason) => Err(reason),
+        };
+        SearchRecord { plan, end, obstacles: reservations.obstacles, is_postponed: reservations.is_postponed }
     }
 
     /// Searches with more and more rows, and describes the largest complete search. If not even the first is complete,
     /// its result counts.
-    fn search_growing_rows(&mut self, plan: &SearchPlan) -> Result<String, String> {
-        let mut largest = None;
-        let mut plan = plan.clone();
-        plan.rows = self.setting.first_row_counts();
-        for _ in 0..TRIAL_ROWS {
-            plan.rows.iter_mut().for_each(|rows| *rows += 1);
-            match self.search(&plan) {
-                Ok(searched) if searched.is_cut => return Ok(largest.unwrap_or(searched.text)),
-                Ok(searched) => largest = Some(searched.text),
-                Err(stop) => return largest.ok_or(stop),
+    fn search_growing_rows(&mut self, plan: &SearchPlan, reservations: &mut Reservations) -> SearchEnd {
+        let first_rows = self.setting.first_row_counts();
+        let with_further_rows = |further: usize| SearchPlan {
+            rows: first_rows.iter().map(|rows| rows + further).collect(),
+            ..plan.clone()
+        };
+
+        let mut largest = match self.search(&with_further_rows(1), reservations) {
+            SearchEnd::Complete(text) => text,
+            incomplete => return incomplete,
+        };
+        for further in 2..=TRIAL_ROWS {
+            match self.search(&with_further_rows(further), reservations) {
+                SearchEnd::Complete(text) => largest = text,
+                SearchEnd::GaveUp(_) | SearchEnd::Stopped(_) => break,
             }
         }
-        Ok(largest.unwrap_or_default())
+        SearchEnd::Complete(largest)
     }
 
     /// Runs one search, and describes it. If it has too many steps or inputs, a search with samples may replace it.
-    fn search(&mut self, plan: &SearchPlan) -> Result<FinishedSearch, String> {
+    fn search(&mut self, plan: &SearchPlan, reservations: &mut Reservations) -> SearchEnd {
         let system = self.system_with_rules_of(plan);
         let mut classes = ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first);
-        let has_samples = self.obstruct_for_samples(plan, &classes);
+        let has_samples = obstruct_for_samples(plan, &classes, reservations);
         self.obstruct_for_too_few_values(plan, &classes);
 
-        let is_proof = plan.has_cutoff && !has_samples;
+        let purpose = if plan.has_cutoff && !has_samples { Purpose::Proof } else { Purpose::Trial };
         let limits = StepLimits {
-            max_steps: self.max_steps(is_proof),
-            postponement: self.postponement(plan, &classes, &system, is_proof),
+            max_steps: self.max_steps(purpose),
+            postponement: self.postponement(plan, &classes, &system, purpose),
         };
-        let Exploration { reached, stop } = self.explore(plan, &system, &mut classes, limits);
+        let exploration = self.explore(plan, &system, &mut classes, limits);
+        let Exploration { reached, stop, is_postponed } = &exploration;
+        reservations.is_postponed |= is_postponed;
 
         // A wide type is sampled from the start. A narrow one whose values turn out to be too many is sampled too, so
         // that narrowing a type never makes the check find less.
         let is_too_large = matches!(stop, Some(SearchStop::TooManySteps(_) | SearchStop::TooManyInputs(_)));
         if is_too_large && self.is_smaller_with_samples(plan, &classes, &system) {
-            return self.search(&plan.with_samples());
+            return self.search(&plan.with_samples(), reservations);
         }
 
         self.evidence.found.worlds += reached.len() as u64;
         self.evidence.found.depth = self.evidence.found.depth.max(reached.last().map_or(0, |last| last.depth));
         #[cfg(feature = "solver")]
-        if is_proof && stop.is_none() && self.setting.options.unbounded.certificate {
-            self.certify(plan, &classes, &reached);
+        if purpose == Purpose::Proof && stop.is_none() && self.setting.options.unbounded.certificate {
+            self.certify(plan, &classes, reached);
         }
-        self.conclude(plan, &classes, Exploration { reached, stop }, is_proof)
+        self.conclude(plan, &classes, exploration, purpose, reservations)
     }
 
     /// Copies the system, without the declared rules that other searches decide.
@@ -105,20 +145,9 @@ impl<'a> Cutoffs<'_, 'a> {
         Arc::new(system)
     }
 
-    /// Records an obstacle if the search tries only samples of some field or input. Returns true if it does.
-    fn obstruct_for_samples(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>) -> bool {
-        let sampled = classes.names(&|place| classes.is_sampled(place) && classes.takes_part(plan, place));
-        if sampled.is_empty() {
-            return false;
-        }
-
-        self.obstacles.push(format!("the declaration computes with {sampled}, so only samples of them were tried"));
-        true
-    }
-
     /// Returns the steps after which a search gives up.
-    fn max_steps(&self, is_proof: bool) -> u128 {
-        if !is_proof {
+    fn max_steps(&self, purpose: Purpose) -> u128 {
+        if purpose == Purpose::Trial {
             return TRIAL_STEPS;
         }
 
@@ -135,11 +164,11 @@ impl<'a> Cutoffs<'_, 'a> {
         plan: &SearchPlan,
         classes: &ValueClasses<'_>,
         system: &System,
-        is_proof: bool,
+        purpose: Purpose,
     ) -> Postponement {
         if !plan.may_be_postponed {
             Postponement::Never
-        } else if is_proof && classes.stores_far_counts(plan) {
+        } else if purpose == Purpose::Proof && classes.stores_far_counts(plan) {
             Postponement::IfCounting
         } else if self.is_smaller_with_samples(plan, classes, system) {
             Postponement::IfLong
@@ -163,48 +192,62 @@ impl<'a> Cutoffs<'_, 'a> {
         classes: &mut ValueClasses<'a>,
         limits: StepLimits,
     ) -> Exploration {
+        let mut is_postponed = false;
         loop {
-            let mut search = ArrangementSearch::new(self, plan, system, classes);
+            let mut search = ArrangementSearch::new(self.evidence, plan, system, classes);
             let end = search.run(limits);
+            is_postponed |= search.is_postponed;
             let reached = search.reached;
             match end {
-                Ok(()) => return Exploration { reached, stop: None },
-                Err(SearchBreak::Stopped(stop)) => return Exploration { reached, stop: Some(stop) },
+                Ok(()) => return Exploration { reached, stop: None, is_postponed },
+                Err(SearchBreak::Stopped(stop)) => return Exploration { reached, stop: Some(stop), is_postponed },
                 Err(SearchBreak::Narrow(narrow)) => classes.all[narrow.class].fill(narrow.gap),
             }
         }
     }
 
-    /// Describes how a search has ended, and records an obstacle if it gave up. `is_proof` is false if it lacks a cutoff
-    /// or has samples, for which its rules have an obstacle already.
+    /// Describes how a search has ended, and records an obstacle if it gave up.
     fn conclude(
         &mut self,
         plan: &SearchPlan,
         classes: &ValueClasses<'_>,
         exploration: Exploration,
-        is_proof: bool,
-    ) -> Result<FinishedSearch, String> {
-        let Exploration { reached, stop } = exploration;
+        purpose: Purpose,
+        reservations: &mut Reservations,
+    ) -> SearchEnd {
+        let Exploration { reached, stop, .. } = exploration;
         match stop {
-            None => Ok(FinishedSearch { text: classes.describe(plan, reached.len()), is_cut: false }),
+            None => SearchEnd::Complete(classes.describe(plan, reached.len())),
             // A postponed search ends here too; `search_postponed` removes its obstacle before repeating it.
             // The search has still tested the built-in rules, and other methods may decide the declared ones.
             Some(SearchStop::TooManySteps(limit)) => {
-                if is_proof {
-                    self.obstacles.push(format!("the search is not complete{}", classes.causes_of_size(&reached)));
+                if purpose == Purpose::Proof {
+                    reservations
+                        .obstacles
+                        .push(format!("the search is not complete{}", classes.causes_of_size(&reached)));
                 }
-                let text = format!("searched {} until {limit}", plural(reached.len(), "arrangement"));
-                Ok(FinishedSearch { text, is_cut: true })
+                SearchEnd::GaveUp(format!("searched {} until {limit}", plural(reached.len(), "arrangement")))
             }
             Some(SearchStop::TooManyInputs(reason)) => {
-                self.obstacles.push(reason);
+                reservations.obstacles.push(reason);
                 if plan.builtin {
                     self.evidence.reason_for_runs.get_or_insert(TOO_MANY_INPUTS);
                 }
-                Ok(FinishedSearch { text: "the search could not begin".to_owned(), is_cut: true })
+                SearchEnd::GaveUp("the search could not begin".to_owned())
             }
-            Some(SearchStop::LimitOfCheck(limit)) => Err(limit + &classes.causes_of_size(&reached)),
-            Some(SearchStop::Failed(reason)) => Err(reason),
+            Some(SearchStop::LimitOfCheck(limit)) => SearchEnd::Stopped(limit + &classes.causes_of_size(&reached)),
+            Some(SearchStop::Failed(reason)) => SearchEnd::Stopped(reason),
         }
     }
+}
+
+/// Records an obstacle if the search tries only samples of some field or input. Returns true if it does.
+fn obstruct_for_samples(plan: &SearchPlan, classes: &ValueClasses<'_>, reservations: &mut Reservations) -> bool {
+    let sampled = classes.names(&|place| classes.is_sampled(place) && classes.takes_part(plan, place));
+    if sampled.is_empty() {
+        return false;
+    }
+
+    reservations.obstacles.push(format!("the declaration computes with {sampled}, so only samples of them were tried"));
+    true
 }

@@ -38,18 +38,18 @@ impl RowSupport {
 
     /// Combines the supports of two conditions that both have to keep their values.
     pub(super) fn and(self, other: &Self) -> Self {
-        self.with(other, true)
+        self.combined(other, usize::saturating_add)
     }
 
     /// Combines the supports of two conditions of which one has to keep its value.
     pub(super) fn or(self, other: &Self) -> Self {
-        self.with(other, false)
+        self.combined(other, usize::max)
     }
 
-    /// Combines the supports of two conditions, of which `both` or only one has to keep its value.
-    pub(super) fn with(mut self, other: &Self, both: bool) -> Self {
+    /// Combines the numbers of rows of each entity by a function, and keeps the lookups of both supports.
+    fn combined(mut self, other: &Self, combine: fn(usize, usize) -> usize) -> Self {
         for (entity, rows) in self.rows.iter_mut().enumerate() {
-            *rows = if both { rows.saturating_add(other.rows[entity]) } else { other.rows[entity].max(*rows) };
+            *rows = combine(*rows, other.rows[entity]);
         }
         for lookup in &other.lookups {
             if !self.lookups.contains(lookup) {

@@ -5,7 +5,7 @@
 //! input for each way in which its values can compare. [`ValueClasses`] supplies representatives and inputs.
 //!
 //! At most one command is *in flight*: issued, but not yet executed. Its *basis* is a copy of the addressed row from
-//! the time of issue. The basis is the last row of the arrangement, because rows sort by their role.
+//! the time of issue.
 //!
 //! A complete search is not yet a proof, because it drops two kinds of worlds:
 //!
@@ -16,22 +16,20 @@
 //!
 //! `step_limits.rs` decides when a search gives up, and `findings.rs` records what its steps have shown.
 
-use super::Cutoffs;
-use super::arrangement::{FlatRow, RenamedValue, RowRole};
+use super::arrangement::{FlatRow, RenamedValue};
+use super::basis::{Basis, copy_as_basis};
+use super::chains::NarrowGap;
 use super::classes::ValueClasses;
-use super::concrete::NarrowGap;
 use super::plan::{PlannedRule, SearchPlan};
-use super::step_limits::StepLimits;
+use super::step_limits::{GiveUp, SearchProgress, StepLimits};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
-use crate::state_graph::{
-    Action, ActionExt, CommandIndex, Delivery, InFlightCommand, StateGraph, SystemState, WorldId,
-};
+use crate::rules::RuleId;
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::support::fast_map::Set;
 use selvedge_spec::internal::places::FlatValues;
-use selvedge_spec::internal::searched_condition;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, EntityId, Root, Slot, Step, System};
+use selvedge_spec::ir::{CommandId, EntityId, System};
 use std::sync::Arc;
 
 /// An arrangement that the search reached.
@@ -81,19 +79,24 @@ impl From<SearchStop> for SearchBreak {
     }
 }
 
-/// A step that led to a new world, or failed.
-struct NewSuccessor {
-    /// The index among the executed commands.
-    command: usize,
-    /// `None` if the step failed.
-    world: Option<WorldId>,
+/// The result of a step, unless it has led to a world that an earlier step from the same world has reached.
+enum StepResult {
+    NewWorld {
+        /// The index among the executed commands.
+        command: usize,
+        world: WorldId,
+    },
+    Failed,
 }
+
+/// The ID of the world from which a graph of single steps starts.
+const START: WorldId = 0;
 
 /// One search.
 pub(super) struct ArrangementSearch<'s, 'a> {
     pub(super) evidence: &'s mut Evidence<'a>,
-    /// Set when the search is put off.
-    pub(super) is_postponed: &'s mut bool,
+    /// True if the search has given up in order to be repeated after the other methods.
+    pub(super) is_postponed: bool,
     pub(super) plan: &'s SearchPlan,
     /// The system with only the rules of the plan.
     system: &'s Arc<System>,
@@ -110,15 +113,14 @@ pub(super) struct ArrangementSearch<'s, 'a> {
 
 impl<'s, 'a> ArrangementSearch<'s, 'a> {
     pub(super) fn new(
-        cutoffs: &'s mut Cutoffs<'_, 'a>,
+        evidence: &'s mut Evidence<'a>,
         plan: &'s SearchPlan,
         system: &'s Arc<System>,
         classes: &'s ValueClasses<'a>,
     ) -> Self {
-        let Cutoffs { evidence, is_postponed, .. } = cutoffs;
         Self {
             evidence,
-            is_postponed,
+            is_postponed: false,
             plan,
             system,
             classes,
@@ -155,13 +157,21 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
 
             let steps = self.evidence.found.steps - steps_before;
-            self.check_step_limits(steps, self.expanded, limits)?;
+            let progress = SearchProgress { steps, expanded: self.expanded, reached: self.reached.len() };
+            if let Some(cause) = limits.cause_to_give_up(progress, || self.declared_rules_have_paths()) {
+                self.is_postponed = cause == GiveUp::Postponed;
+                return Err(limits.stop().into());
+            }
 
             self.expand(self.expanded, rules)?;
             self.evidence.setting.options.watch.expanded(1);
             self.expanded += 1;
         }
         Ok(())
+    }
+
+    fn declared_rules_have_paths(&self) -> bool {
+        self.plan.rules.iter().all(|rule| self.evidence.has_path(RuleId::declared(*rule)))
     }
 
     /// Evaluates the rules in the first worlds that a stopped search has not expanded. Every other world is evaluated by
@@ -226,29 +236,39 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let depth = self.reached[index].depth + 1;
         let inputs = self.inputs(&rows)?;
         let commands: Vec<_> = inputs.iter().map(|(command, input)| self.classes.nested(*command, input)).collect();
-        let basis = rows.last().filter(|row| row.role != RowRole::Stored);
-        let (graph, successors) = self.execute(&rows, basis, &commands).map_err(SearchStop::Failed)?;
+        let basis = Basis::among(self.classes.places, &rows);
+        let (graph, results) = self.execute(&rows, basis.as_ref(), &commands).map_err(SearchStop::Failed)?;
         self.evidence.found.steps += u128::from(graph.steps);
         self.record(index, &graph, &inputs, rules)?;
 
-        for NewSuccessor { command, world } in successors {
-            let Some(world) = world.and_then(|world| graph.rows(world)) else {
-                return Err(SearchStop::Failed("a step failed".to_owned()).into());
-            };
+        let failure = || SearchStop::Failed("a step failed".to_owned());
+        for result in results {
+            let StepResult::NewWorld { command, world } = result else { return Err(failure().into()) };
+            let world = graph.rows(world).ok_or_else(failure)?;
             if self.fits_planned_rows(&world) {
-                let reached_by = || ReachedBy::Command { parent: index, command: inputs[command].clone() };
-                self.insert(self.with_basis(&world, basis), depth, reached_by);
+                let mut rows_after = self.classes.flat_rows(&world);
+                rows_after.extend(basis.as_ref().map(|basis| basis.after_step_to(&world)));
+                self.insert(rows_after, depth, || ReachedBy::Command {
+                    parent: index,
+                    command: inputs[command].clone(),
+                });
             }
         }
 
-        // Issuing a command on a row is a step too.
-        for row in &rows {
-            if basis.is_none() && self.plan.basis == Some(row.entity) {
-                let with_basis = [rows.as_slice(), &[self.as_basis(row)]].concat();
-                self.insert(with_basis, depth, || ReachedBy::Issue { parent: index });
-            }
+        if basis.is_none() {
+            self.issue_on_each_row(index, &rows, depth);
         }
         Ok(())
+    }
+
+    /// Takes the steps that put a command in flight, if the rules of the plan read its basis.
+    fn issue_on_each_row(&mut self, parent: usize, rows: &[FlatRow], depth: u32) {
+        for row in rows {
+            if self.plan.basis == Some(row.entity) {
+                let basis = copy_as_basis(self.classes.places, &self.system.rules, row);
+                self.insert([rows, &[basis]].concat(), depth, || ReachedBy::Issue { parent });
+            }
+        }
     }
 
     /// Lists the commands to execute in an arrangement, each with its input.
@@ -271,65 +291,42 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         Ok(all)
     }
 
-    /// Returns the graph of all steps from one world, and the commands that led to a new world or failed.
+    /// Returns the graph of all steps from one world, and their results.
     fn execute(
         &mut self,
         rows: &[FlatRow],
-        basis: Option<&FlatRow>,
+        basis: Option<&Basis<'_>>,
         commands: &[(CommandId, Input)],
-    ) -> Result<(StateGraph, Vec<NewSuccessor>), String> {
+    ) -> Result<(StateGraph, Vec<StepResult>), String> {
         let world = self.classes.world(rows);
         let (lockstep, before) = self.evidence.start(self.system, self.plan.builtin, commands, &world)?;
-        let basis = basis.map(|flat| (flat, Arc::new(self.classes.places.row(flat.entity, flat.state, &flat.values))));
-        let mut successors = Vec::new();
+
+        let mut results = Vec::new();
         for (index, (id, input)) in commands.iter().enumerate() {
-            let declared = self.system.command(*id);
             let command = CommandIndex::new(index);
-            match lockstep.step_from(0, &before, Action::send(command, Delivery::AtOnce)) {
-                Some(after) if !after.is_new => {}
-                after => successors.push(NewSuccessor { command: index, world: after.map(|after| after.number) }),
+            match lockstep.step_from(START, &before, Action::send(command, Delivery::AtOnce)) {
+                Some(after) if after.is_new => {
+                    results.push(StepResult::NewWorld { command: index, world: after.number });
+                }
+                Some(_known) => {}
+                None => results.push(StepResult::Failed),
             }
-            // A late command leads to the same world, so only the rules see this step.
-            if let Some((flat, row)) = &basis
-                && flat.entity == declared.entity
-                && input.0[declared.key_input].as_ref() == Some(&row.key)
+
+            // The command may also be the one in flight. It then leads to the same world, so only the rules see that step.
+            if let Some(basis) = basis
+                && basis.is_addressed_by(self.system.command(*id), input)
             {
-                let is_gone = flat.role == RowRole::DeletedBasis;
-                let flights = vec![InFlightCommand { is_gone, ..InFlightCommand::new(command, Some(Arc::clone(row))) }];
+                let flights = vec![basis.in_flight(command)];
                 let waiting = SystemState { store: before.store.clone(), flights, clock: None };
-                if lockstep.step_from(0, &waiting, Action::send(command, Delivery::Late(0))).is_none() {
-                    successors.push(NewSuccessor { command: index, world: None });
+                let deliver_only_flight = Action::send(command, Delivery::Late(0));
+                if lockstep.step_from(START, &waiting, deliver_only_flight).is_none() {
+                    results.push(StepResult::Failed);
                 }
             }
         }
-        Ok((lockstep.finish().0, successors))
-    }
 
-    /// Returns the rows after a step, with the basis of the command that is still in flight.
-    fn with_basis(&self, world: &World, basis: Option<&FlatRow>) -> Vec<FlatRow> {
-        let mut rows = self.classes.flat_rows(world);
-        if let Some(basis) = basis {
-            let key = self.classes.places.row(basis.entity, basis.state, &basis.values).key;
-            let role = if world.row(basis.entity, &key).is_some() { basis.role } else { RowRole::DeletedBasis };
-            rows.push(FlatRow { role, ..basis.clone() });
-        }
-        rows
-    }
-
-    /// Copies a row without the fields that no rule reads of the basis.
-    fn as_basis(&self, row: &FlatRow) -> FlatRow {
-        let places = self.classes.places;
-        let mut basis = places.row(row.entity, row.state, &row.values);
-        let fields = basis.fields.clone();
-        basis.fields.fill(None);
-        for condition in self.system.rules.iter().filter_map(searched_condition) {
-            condition.visit_paths(&mut |path| {
-                if let (Root::Basis, Step::Slot(Slot::Field(field))) = (&path.root, path.steps[0]) {
-                    basis.fields[field.0].clone_from(&fields[field.0]);
-                }
-            });
-        }
-        FlatRow { role: RowRole::Basis, values: places.flatten(row.entity, &basis), ..*row }
+        let (graph, _) = lockstep.finish();
+        Ok((graph, results))
     }
 }
 

@@ -8,8 +8,7 @@
 //!
 //! A search that gives up proves nothing, so these limits cannot make a verdict wrong.
 
-use super::search::{ArrangementSearch, SearchStop};
-use crate::rules::RuleId;
+use super::search::SearchStop;
 use crate::support::numbers::grouped;
 
 /// The steps after which a proof gives up, unless the user sets a limit.
@@ -44,7 +43,7 @@ pub(super) enum Postponement {
 
 /// The cause for which a search gives up.
 #[derive(PartialEq)]
-enum GiveUp {
+pub(super) enum GiveUp {
     /// It has taken more than `max_steps`.
     OverLimit,
     /// The condition of its [`Postponement`] holds.
@@ -53,73 +52,61 @@ enum GiveUp {
     Hopeless,
 }
 
+/// The work that a search has done so far.
+#[derive(Clone, Copy)]
+pub(super) struct SearchProgress {
+    pub(super) steps: u128,
+    /// The number of arrangements in which these steps were taken.
+    pub(super) expanded: usize,
+    /// The number of known arrangements, including the expanded ones.
+    pub(super) reached: usize,
+}
+
+impl SearchProgress {
+    /// Estimates the steps for expanding all reached arrangements; `None` if it is too early to tell.
+    fn expected_steps(self) -> Option<u128> {
+        if self.steps <= TRIAL_STEPS {
+            return None;
+        }
+        let steps_per_arrangement = self.steps / self.expanded as u128;
+        Some(steps_per_arrangement * self.reached as u128)
+    }
+}
+
 impl StepLimits {
-    fn should_postpone(self, steps: u128, expected: Option<u128>) -> bool {
+    /// Returns `None` if a search can go on. `all_have_paths` tells whether each of its declared rules has a path.
+    pub(super) fn cause_to_give_up(
+        self,
+        progress: SearchProgress,
+        all_have_paths: impl Fn() -> bool,
+    ) -> Option<GiveUp> {
+        if progress.steps > self.max_steps {
+            return Some(GiveUp::OverLimit);
+        }
+
+        let expected = progress.expected_steps();
+        let is_long = expected.is_some_and(|expected| expected > SHORT_SEARCH_STEPS);
+        let is_far_too_long = expected.is_some_and(|expected| expected / 2 > self.max_steps);
         match self.postponement {
-            Postponement::Never => false,
-            Postponement::IfLong => expected.is_some_and(|expected| expected > SHORT_SEARCH_STEPS),
-            Postponement::IfCounting => steps > COUNTING_SEARCH_STEPS,
+            Postponement::IfLong if is_long => Some(GiveUp::Postponed),
+            Postponement::IfCounting if progress.steps > COUNTING_SEARCH_STEPS => Some(GiveUp::Postponed),
+            // Going on could only shorten the paths, or test the built-in rules further. While a declared rule has no
+            // path, the search uses all its steps, because it may still find one.
+            Postponement::Never if is_far_too_long && all_have_paths() => Some(GiveUp::Hopeless),
+            Postponement::IfLong | Postponement::IfCounting | Postponement::Never => None,
         }
     }
 
-    /// Returns the limit that the report names as reached. It is the same for every cause, also for a hopeless search,
-    /// which was only expected to reach it.
-    fn reported_limit(self) -> u128 {
-        match self.postponement {
+    /// Describes a search that gives up. The text is the same for every cause, also for a hopeless search, which was
+    /// only expected to reach its limit.
+    pub(super) fn stop(self) -> SearchStop {
+        let limit = match self.postponement {
             // Such a search is a proof, whose `max_steps` is at least `PROOF_STEPS`. So it passes this limit first.
             Postponement::IfCounting => COUNTING_SEARCH_STEPS,
             // A search postponed by `IfLong` has not reached this limit. But the report does not show its error: a
             // search with samples runs in its place, and the report describes that one.
             Postponement::Never | Postponement::IfLong => self.max_steps,
-        }
-    }
-}
-
-impl ArrangementSearch<'_, '_> {
-    /// Returns an error if the search has to give up after `steps`, in which it has `expanded` some arrangements.
-    ///
-    /// A postponement is also recorded in `is_postponed`. Unlike the error, that flag is still there after a search with
-    /// samples has replaced this one.
-    pub(super) fn check_step_limits(
-        &mut self,
-        steps: u128,
-        expanded: usize,
-        limits: StepLimits,
-    ) -> Result<(), SearchStop> {
-        let Some(cause) = self.cause_to_give_up(steps, expanded, limits) else { return Ok(()) };
-        if cause == GiveUp::Postponed {
-            *self.is_postponed = true;
-        }
-        Err(SearchStop::TooManySteps(format!("the limit of {} steps was reached", grouped(limits.reported_limit()))))
-    }
-
-    fn cause_to_give_up(&self, steps: u128, expanded: usize, limits: StepLimits) -> Option<GiveUp> {
-        if steps > limits.max_steps {
-            return Some(GiveUp::OverLimit);
-        }
-
-        let expected = self.expected_steps(steps, expanded);
-        if limits.should_postpone(steps, expected) {
-            Some(GiveUp::Postponed)
-        } else if self.is_hopeless(expected, limits) {
-            Some(GiveUp::Hopeless)
-        } else {
-            None
-        }
-    }
-
-    /// Estimates the steps for expanding all arrangements reached so far; `None` if it is too early to tell.
-    fn expected_steps(&self, steps: u128, expanded: usize) -> Option<u128> {
-        if steps > TRIAL_STEPS { Some(steps / expanded as u128 * self.reached.len() as u128) } else { None }
-    }
-
-    /// Returns true if a search that cannot be postponed is far too large, and each of its declared rules has a path.
-    ///
-    /// Going on could then only shorten these paths, or test the built-in rules further. While a declared rule has no
-    /// path, the search uses all its steps, because it may still find one.
-    fn is_hopeless(&self, expected: Option<u128>, limits: StepLimits) -> bool {
-        limits.postponement == Postponement::Never
-            && expected.is_some_and(|expected| expected / 2 > limits.max_steps)
-            && self.plan.rules.iter().all(|rule| self.evidence.has_path(RuleId::declared(*rule)))
+        };
+        SearchStop::TooManySteps(format!("the limit of {} steps was reached", grouped(limit)))
     }
 }

@@ -19,7 +19,7 @@ use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::internal::places::{PerPlace, PlaceId};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Arithmetic, Assignment, CommandId, Comparison, EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, Target,
+    Arithmetic, Assignment, CommandId, Comparison, EntityId, Expr, Lookup, Outcome, Path, Root, Rule, RuleBody, Target,
     ValueExpr,
 };
 
@@ -128,26 +128,30 @@ impl<'a> PlaceUsage<'a> {
             self.condition(guard, roots);
         }
         for source in outcome.own_sources() {
-            self.copy(None, source, roots);
+            self.read(source, roots);
         }
         self.assign(roots.entity, &outcome.sets, roots);
         for also in &outcome.also {
-            for source in also.emits.iter().flat_map(|emission| &emission.payload) {
-                let is_each = matches!(also.target, Target::Each { .. });
-                let roots = if is_each { roots.bind(also.entity()) } else { roots.clone() };
-                self.copy(None, source, &roots);
-            }
+            let payload = also.emits.iter().flat_map(|emission| &emission.payload);
             match &also.target {
                 Target::One(lookup) => {
-                    self.root(&Root::Other(Box::new(lookup.clone())), roots);
+                    payload.for_each(|source| self.read(source, roots));
+                    self.lookup(lookup, roots);
                     self.assign(lookup.entity, &also.sets, roots);
                 }
                 Target::Each { entity, condition } => {
-                    self.condition(condition, &roots.bind(*entity));
-                    self.assign(*entity, &also.sets, &roots.bind(*entity));
+                    let with_each_row = roots.bind(*entity);
+                    payload.for_each(|source| self.read(source, &with_each_row));
+                    self.condition(condition, &with_each_row);
+                    self.assign(*entity, &also.sets, &with_each_row);
                 }
             }
         }
+    }
+
+    /// Records what computing a value reads, without storing that value anywhere.
+    fn read(&mut self, source: &ValueExpr, roots: &PathRoots) {
+        self.copy(None, source, roots);
     }
 
     fn assign(&mut self, entity: EntityId, sets: &[Assignment], roots: &PathRoots) {
@@ -161,7 +165,7 @@ impl<'a> PlaceUsage<'a> {
         let operand = match source {
             // A list is searched only if nothing reads it, so its new elements go nowhere.
             ValueExpr::List(list, edits) => {
-                edits.iter().for_each(|(_, element)| self.copy(None, element, roots));
+                edits.iter().for_each(|(_, element)| self.read(element, roots));
                 return self.copy(target, list, roots);
             }
             ValueExpr::Absent => return,
@@ -284,11 +288,16 @@ impl<'a> PlaceUsage<'a> {
         self.places.of_path(path, roots)
     }
 
-    /// Records that a lookup such as `Seat[self.seat]` compares its key with those of the entity.
+    /// Records the lookup by which a root finds its row, if there is one.
     fn root(&mut self, root: &Root, roots: &PathRoots) {
         if let Root::Other(lookup) = root {
-            let key = self.places.key(lookup.entity);
-            self.relate(Some(key), &[&Expr::Path(lookup.key.clone())], ValueUse::Equated, roots);
+            self.lookup(lookup, roots);
         }
+    }
+
+    /// Records that a lookup such as `Seat[self.seat]` compares its key with those of the entity.
+    fn lookup(&mut self, lookup: &Lookup, roots: &PathRoots) {
+        let key = self.places.key(lookup.entity);
+        self.relate(Some(key), &[&Expr::Path(lookup.key.clone())], ValueUse::Equated, roots);
     }
 }

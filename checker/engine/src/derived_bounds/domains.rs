@@ -3,13 +3,14 @@
 //! They are collected from runs. After `Pay(order 7, amount 30)`, the bound has the key 7 for `Order` and the value 30
 //! for `amount`. [`Domains::fill_gaps`] has to supply what no run has used before the bound is written.
 
+use super::value_text::value_text;
 use crate::simulation::{RunStep, declared_rows};
 use crate::support::random::Rng;
 use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RunBody, System, Type, TypeKind};
-use selvedge_spec::print::{Printer, duration};
+use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
 /// The maximum number of keys that are collected for an entity. A declaration can number its rows without end.
@@ -72,30 +73,21 @@ impl<'a> Domains<'a> {
     /// `Refund` gets the `amount` 30 too. A type that no run has used gets a made-up value.
     pub(super) fn fill_gaps(&mut self) {
         let system = self.system;
-        let fields = system.commands.iter().flat_map(|command| &command.inputs);
-        let mut used: Vec<(&Field, Value)> = Vec::new();
-        for (field, values) in fields.zip(self.inputs.iter().flatten()) {
-            if let Some(value) = values.iter().flatten().next() {
-                used.push((field, value.clone()));
-            }
-        }
-
-        let value_for = |field: &Field| {
-            let of_type = used.iter().filter(|(other, _)| system.are_interchangeable(&other.ty, &field.ty));
-            // `false` is less than `true`, so a field with the same name wins.
-            let best = of_type.min_by_key(|(other, _)| other.name.text != field.name.text);
-            best.map_or_else(|| nth(system, &field.ty, 0), |(_, value)| value.clone())
-        };
+        let used = UsedValues::of(self);
 
         for (entity, keys) in system.entities.iter().zip(&mut self.keys) {
             if keys.is_empty() {
-                keys.insert(value_for(&entity.key));
+                keys.insert(used.value_for(&entity.key));
             }
         }
+
         for (command, inputs) in system.commands.iter().zip(&mut self.inputs) {
-            for (input, values) in command.inputs.iter().zip(inputs).filter(|(_, values)| values.is_empty()) {
-                let key = if let Type::Ref(entity) = input.ty { self.keys[entity.0].first().cloned() } else { None };
-                values.insert(key.or_else(|| Some(value_for(input))));
+            for (input, values) in command.inputs.iter().zip(inputs) {
+                if values.is_empty() {
+                    let key =
+                        if let Type::Ref(entity) = input.ty { self.keys[entity.0].first().cloned() } else { None };
+                    values.insert(Some(key.unwrap_or_else(|| used.value_for(input))));
+                }
             }
         }
     }
@@ -149,20 +141,54 @@ impl<'a> Domains<'a> {
             entries.push(format!("{}: {{{}}};", entity.name, keys.join(", ")));
         }
 
-        entries.extend(Printer::new(system).input_entries(&|id, index| {
-            let command = system.command(id);
-            let input = &command.inputs[index];
-            let text = |value: &Option<Value>| match value {
-                Some(value) => value_text(system, &input.ty, value),
-                None => "none".to_owned(),
-            };
-            // No entry is needed: a message brings its inputs, and a small type has all its values by default.
-            if command.from.is_some() || has_few_values(system, input) {
-                return None;
-            }
-            Some(self.inputs[id.0][index].iter().map(text).collect::<Vec<_>>().join(", "))
-        }));
+        entries.extend(Printer::new(system).input_entries(&|id, index| self.text_of_input(id, index)));
         entries.join(" ")
+    }
+
+    /// Writes the values of one input of a command; `None` if it needs no entry.
+    fn text_of_input(&self, id: CommandId, index: usize) -> Option<String> {
+        let command = self.system.command(id);
+        let input = &command.inputs[index];
+        // A message brings its inputs, and a small type has all its values by default.
+        if command.from.is_some() || has_few_values(self.system, input) {
+            return None;
+        }
+
+        let texts = self.inputs[id.0][index].iter().map(|value| match value {
+            Some(value) => value_text(self.system, &input.ty, value),
+            None => "none".to_owned(),
+        });
+        Some(texts.collect::<Vec<_>>().join(", "))
+    }
+}
+
+/// The least value of each input that has one, from which other inputs and keys can borrow.
+struct UsedValues<'a> {
+    system: &'a System,
+    by_input: Vec<(&'a Field, Value)>,
+}
+
+impl<'a> UsedValues<'a> {
+    fn of(domains: &Domains<'a>) -> Self {
+        let mut by_input = Vec::new();
+        for (command, inputs) in domains.system.commands.iter().zip(&domains.inputs) {
+            for (input, values) in command.inputs.iter().zip(inputs) {
+                let least_present = values.iter().flatten().next();
+                by_input.extend(least_present.map(|value| (input, value.clone())));
+            }
+        }
+        Self { system: domains.system, by_input }
+    }
+
+    /// Borrows the value of an input with the same type, and if possible the same name, or else makes one up.
+    fn value_for(&self, field: &Field) -> Value {
+        let mut of_type =
+            self.by_input.iter().filter(|(input, _)| self.system.are_interchangeable(&input.ty, &field.ty));
+        let with_same_name = of_type.clone().find(|(input, _)| input.name.text == field.name.text);
+        match with_same_name.or_else(|| of_type.next()) {
+            Some((_, value)) => value.clone(),
+            None => nth(self.system, &field.ty, 0),
+        }
     }
 }
 
@@ -188,27 +214,4 @@ fn other_value(system: &System, ty: &Type, value: &Value) -> Value {
 
     let mut examples = (0..2).map(|seed| nth(system, ty, seed));
     examples.find(|other| other != value).unwrap_or_else(|| value.clone())
-}
-
-/// Writes a value as a constant of a bound.
-fn value_text(system: &System, ty: &Type, value: &Value) -> String {
-    match (value, system.underlying_type(ty), system.underlying_kind(ty)) {
-        (Value::Int(millis), ..) if system.is_duration(ty) => duration(*millis),
-        (Value::Variant(index), _, Some(TypeKind::Enum(variants))) => variants[*index].0.text.clone(),
-        (Value::Record(values), Type::Named(id), Some(TypeKind::Record(fields))) => {
-            let present = fields.iter().zip(values.iter()).filter_map(|(field, value)| Some((field, value.as_ref()?)));
-            let parts =
-                present.map(|(field, value)| format!("{} = {}", field.name, value_text(system, &field.ty, value)));
-            format!("{} {{ {} }}", system.type_def(*id).name, parts.collect::<Vec<_>>().join(", "))
-        }
-        (Value::List(items), Type::List(item) | Type::Set(item), _) => {
-            format!("[{}]", items.iter().map(|value| value_text(system, item, value)).collect::<Vec<_>>().join(", "))
-        }
-        (Value::Bool(value), ..) => value.to_string(),
-        (Value::Int(value), ..) => value.to_string(),
-        (Value::Text(text), ..) => format!("{text:?}"),
-        (Value::Timestamp(instant), ..) => format!("\"{instant}\""),
-        (Value::Json(text), ..) => text.to_string(),
-        (Value::Variant(_) | Value::Record(_) | Value::List(_), ..) => unreachable!("a value has its type"),
-    }
 }

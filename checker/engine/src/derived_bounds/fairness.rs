@@ -25,26 +25,17 @@ impl DerivedBound {
         let path = rule.path.as_deref().unwrap_or_default();
         let cycle_states = states_in_cycle(path, rule.loop_from.unwrap_or(0));
 
-        body.fair.iter().flat_map(Fairness::commands).all(|(id, outcome)| {
+        body.fair.iter().flat_map(Fairness::commands).all(|(id, fair_outcome)| {
             let command = system.command(id);
-            let entity = system.entity(command.entity);
-            let occurs_in_cycle =
-                |state: &StateId| cycle_states.contains(&(entity.name.as_str(), entity.state(*state).name.as_str()));
-            let acts_without_row = can_act(command, None, outcome);
-            let acts_on_row =
-                entity.state_ids().filter(occurs_in_cycle).any(|state| can_act(command, Some(state), outcome));
+            let has_all_values = |index: usize| has_few_values(system, &command.inputs[index]);
+            let mut inputs = 0..command.inputs.len();
 
-            let is_disabled_for_any_input = !acts_without_row && !acts_on_row;
-            if is_disabled_for_any_input {
-                return true;
-            }
-
-            // The command may be enabled, so the bound must have all its inputs.
-            // A key that the bound lacks has no row, so it matters only if the command can act without one.
-            let has_values = |index: usize| {
-                has_few_values(system, &command.inputs[index]) || index == command.key_input && !acts_without_row
+            let has_all_inputs = match where_it_acts(system, command, fair_outcome, &cycle_states) {
+                Acts::Nowhere => return true,
+                // A key that the bound lacks has no row, so the command cannot act on it.
+                Acts::OnlyOnRows => inputs.all(|index| index == command.key_input || has_all_values(index)),
+                Acts::WithoutRow => inputs.all(has_all_values),
             };
-            let has_all_inputs = (0..command.inputs.len()).all(has_values);
             has_all_inputs && self.has_all_keys(system, command.entity, path)
         })
     }
@@ -60,27 +51,63 @@ impl DerivedBound {
     }
 }
 
+/// The keys for which some input may enable a fair command during a cycle.
+enum Acts {
+    Nowhere,
+    OnlyOnRows,
+    /// Keys without a row, and perhaps others.
+    WithoutRow,
+}
+
+/// A state by the names that a report has for it, such as `Order` and `Paid`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct NamedState<'p> {
+    entity: &'p str,
+    state: &'p str,
+}
+
+/// Finds where a command can act while rows have some states. Without a `fair_outcome`, all its outcomes are fair.
+fn where_it_acts(
+    system: &System,
+    command: &Command,
+    fair_outcome: Option<OutcomeId>,
+    states: &BTreeSet<NamedState<'_>>,
+) -> Acts {
+    if can_act(command, None, fair_outcome) {
+        return Acts::WithoutRow;
+    }
+
+    let entity = system.entity(command.entity);
+    for state in entity.state_ids() {
+        let named = NamedState { entity: entity.name.as_str(), state: entity.state(state).name.as_str() };
+        if states.contains(&named) && can_act(command, Some(state), fair_outcome) {
+            return Acts::OnlyOnRows;
+        }
+    }
+    Acts::Nowhere
+}
+
 /// Returns true if an outcome that counts as fair, and has an effect, can answer in a state or without a row.
 fn can_act(command: &Command, state: Option<StateId>, fair_outcome: Option<OutcomeId>) -> bool {
     let answers = command.answers.at(state).iter().filter(|it| fair_outcome.is_none_or(|fair| fair == **it));
     answers.map(|id| command.outcome(*id)).any(|outcome| outcome.changes_rows() || outcome.emissions().next().is_some())
 }
 
-/// Lists the states that rows have once a path has come to its cycle, as names such as `("Order", "Paid")`. A derived
+/// Lists the states that rows have once a path has come to its cycle, which begins at the step `loop_from`. A derived
 /// bound has no first rows, so the path names every row.
-fn states_in_cycle(path: &[StepReport], loop_from: usize) -> BTreeSet<(&str, &str)> {
-    let mut before_cycle = BTreeMap::new();
-    let mut in_cycle = BTreeSet::new();
+fn states_in_cycle(path: &[StepReport], loop_from: usize) -> BTreeSet<NamedState<'_>> {
+    let mut last_before_cycle = BTreeMap::new();
+    let mut entered_in_cycle = BTreeSet::new();
     for (index, step) in path.iter().enumerate() {
         let others = step.others.iter().map(|other| (&other.entity, &other.row, &other.to));
-        for (entity, row, state) in others.chain([(&step.entity, &step.row, &step.to)]) {
+        for (entity, key, state) in others.chain([(&step.entity, &step.row, &step.to)]) {
+            let entered = NamedState { entity, state };
             if index < loop_from {
-                before_cycle.insert((entity.as_str(), row), state.as_str());
+                last_before_cycle.insert((entity, key), entered);
             } else {
-                in_cycle.insert((entity.as_str(), state.as_str()));
+                entered_in_cycle.insert(entered);
             }
         }
     }
-    in_cycle.extend(before_cycle.into_iter().map(|((entity, _), state)| (entity, state)));
-    in_cycle
+    entered_in_cycle.into_iter().chain(last_before_cycle.into_values()).collect()
 }

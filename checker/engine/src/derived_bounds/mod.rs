@@ -5,38 +5,36 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `of_runs`, `domains`, `counters` | bounds for liveness rules, with the values of random runs |
+//! | `of_runs`, `example_runs`, `domains`, `value_text`, `counters` | bounds for liveness rules, with the values of random runs |
 //! | `fairness` | tells whether a counterexample to liveness is only due to the bound |
 //! | `exhaustive` | tells whether a bound has every run of a row |
+//! | `results` | takes the paths and the proofs from a search within a bound |
 //! | `default` | the bound for tools that need one |
 
 mod counters;
 mod default;
 mod domains;
+mod example_runs;
 mod exhaustive;
 mod fairness;
 mod of_runs;
+mod results;
+mod value_text;
 
 pub(crate) use counters::endless_counters;
 pub use default::with_derived_bound;
 pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
+pub(crate) use results::{take_paths, take_proofs};
 
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
-use crate::evidence::{Evidence, RuleEvidence, Setting};
-use crate::report::Report;
+use crate::evidence::{Evidence, Setting};
 use crate::report::internal::{with_bound, with_system};
-use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
-use crate::support::numbers::plural;
-use crate::verdict::Verdict;
-use exhaustive::{has_every_run, is_about_any_row};
+use exhaustive::has_every_run;
 use selvedge_spec::internal::{searched_condition, until_name};
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
-
-/// The grounds of a path from a derived bound.
-const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so a shorter one may exist";
 
 /// The maximum number of rows of an entity in a bound whose values the analysis derives.
 pub(crate) const MAX_SMALL_ROWS: usize = 3;
@@ -117,17 +115,29 @@ pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<Derive
         return with_entries(evidence.setting, "");
     }
 
-    // The type of a key may have fewer values.
-    let entries = contending_entities(evidence)
-        .into_iter()
-        .map(|id| format!("{}: {rows};", evidence.setting.system.entity(id).name));
-    let entries: Vec<_> = entries.filter(|entry| with_entries(evidence.setting, entry).is_some()).collect();
+    let mut entries = Vec::new();
+    for entity in contending_entities(evidence) {
+        let entry = format!("{}: {rows};", evidence.setting.system.entity(entity).name);
+        // The type of the key may have fewer values.
+        let is_valid = with_entries(evidence.setting, &entry).is_some();
+        if is_valid {
+            entries.push(entry);
+        }
+    }
     if entries.is_empty() { None } else { with_entries(evidence.setting, &entries.join(" ")) }
 }
 
 /// Lists the entities that get several rows: those that the undecided rules read, without the targets of their
 /// references. Two bookings get in each other's way if they refer to the same seat, so one seat is enough.
 fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
+    let system = evidence.setting.system;
+    let read = read_by_undecided_rules(evidence);
+    let refers = |from: EntityId, to| from != to && system.entity(from).fields.iter().any(|it| it.ty == Type::Ref(to));
+    let is_referred_to = |to: EntityId| read.iter().any(|from| refers(*from, to));
+    read.iter().copied().filter(|entity| !is_referred_to(*entity)).collect()
+}
+
+fn read_by_undecided_rules(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
     let system = evidence.setting.system;
     let mut reads = EntityReads::default();
     for (index, rule) in system.rules.iter().enumerate() {
@@ -143,65 +153,5 @@ fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
             searched_condition(rule).into_iter().for_each(|condition| reads.expr(condition));
         }
     }
-
-    let refers = |from: EntityId, to| from != to && system.entity(from).fields.iter().any(|it| it.ty == Type::Ref(to));
-    let is_referred_to = |to: EntityId| reads.0.iter().any(|from| refers(*from, to));
-    reads.0.iter().copied().filter(|entity| !is_referred_to(*entity)).collect()
-}
-
-/// Takes what a search has reached. Each run of a derived bound is a run of the system, so its paths count. What the
-/// search has not reached says nothing.
-pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
-    let system = evidence.setting.system;
-    // A report has one start of the clock for all its paths.
-    if derived.declaration.system.clock_start != system.clock_start {
-        return;
-    }
-
-    let reached = &report.coverage.reached;
-    evidence.found.cells.extend(&reached.cells);
-    evidence.found.moves.extend(&reached.moves);
-    evidence.found.states.extend(&reached.states);
-
-    for (index, info) in rules_of(system).iter().enumerate() {
-        let id = RuleId(index);
-        let Some(rule) = report.rules.iter().find(|rule| rule.name == info.name) else { continue };
-
-        // The path of these two ends where something is impossible, which may be due to the bound.
-        if id == Builtin::RowsComeBack.into() || TimerRule::of(system, id) == Some(TimerRule::TimePasses) {
-            continue;
-        }
-        if rule.path.is_some() && evidence.accepts_path(id) {
-            evidence.rules[index].from_derived_bound = Some(rule.clone());
-            evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
-        } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
-            // Induction has proved the rule, and the bound shows that its premise occurs.
-            evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
-        }
-    }
-}
-
-/// Proves the open rules about single rows that have held in a complete search, if its bound has every run of a row.
-///
-/// A real violation of such a rule lies in the run of one row (`is_about_any_row`). The bound has that run too
-/// (`has_every_run`), provided that its clock starts at the same instant. So a complete search would have found it.
-pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
-    let system = evidence.setting.system;
-    let searched = &derived.declaration.system;
-    if report.incomplete.is_some() || searched.clock_start != system.clock_start || !derived.has_every_run() {
-        return;
-    }
-
-    for (index, rule) in system.rules.iter().enumerate() {
-        let holds = report.rules.iter().any(|it| it.name == rule.name.text && it.verdict == Verdict::Holds);
-        if holds && evidence.is_open(index) && is_about_any_row(system, rule) {
-            let id = RuleId::declared(index);
-            let grounds = vec![format!(
-                "visited all {} that one row can reach with any input, which is enough for any number",
-                plural(report.worlds, "world")
-            )];
-            evidence.rules[id.0] = RuleEvidence { grounds, ..RuleEvidence::default() };
-            evidence.found.rulings[id.0].exercised += 1;
-        }
-    }
+    reads.0
 }

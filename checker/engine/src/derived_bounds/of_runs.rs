@@ -5,28 +5,19 @@
 //!
 //! Take `r in Paid leads to r in Shipped`, and the run `Place, Pay, Ship`. The smallest bound for that rule has only these
 //! commands, besides timers and messages. The next adds `Cancel`, which changes the same entity, and the next all others.
-//!
-//! The short runs come from the random ones. Of these, `runs_to_cells` lists some whose last steps together reach each
-//! *cell* that any has reached: an outcome for a row in one state, or for a key without a row.
 
 use super::counters::counter_beyond;
 use super::domains::Domains;
+use super::example_runs::{last_step, run_through, run_to_effect};
 use super::{BoundSketch, DerivedBound};
 use crate::entity_reads::EntityReads;
 use crate::rules::compiled::sent_for_certain;
 use crate::runs::RandomRuns;
-use crate::simulation::{Run, RunStep, TakenStep};
+use crate::simulation::{Run, RunStep};
 use crate::support::random::Rng;
-use selvedge_spec::internal::not;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{CommandId, Expr, Fairness, RuleBody, RunBody, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, Fairness, RuleBody, RunBody, System, Type, TypeKind};
 use std::collections::BTreeSet;
-
-/// The number of runs that seek the goal after a premise.
-const RUNS_TO_GOAL: usize = 20;
-
-/// A longer run is shortened by lowering its numbers before they go into a bound.
-const LONG_RUN: usize = 40;
 
 /// The number of runs that seek the keys which messages and `also` need.
 const RUNS_FOR_KEYS: usize = 100;
@@ -64,7 +55,10 @@ impl<'a> Samples<'a> {
         }
 
         let mut domains = Domains::new(runs.setting.system, &rules);
-        let worlds = examples.iter().flat_map(|run| add_values(runs, run, &mut domains)).collect();
+        let mut worlds = Vec::new();
+        for run in &examples {
+            worlds.extend(add_values(runs, run, &mut domains));
+        }
         add_fair_inputs(runs, &rules, &mut domains);
         domains.fill_gaps();
         add_reached_keys(runs, &examples, &mut domains);
@@ -123,7 +117,9 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
 
     samples.add_second_rows(runs);
     let wider = samples.with_commands(system, &needed);
-    RuleBounds { with_second_row: if wider == growing[0] { None } else { Some(wider) }, growing }
+    let has_gained_keys = wider != growing[0];
+    let with_second_row = if has_gained_keys { Some(wider) } else { None };
+    RuleBounds { growing, with_second_row }
 }
 
 fn all_commands(system: &System) -> impl Iterator<Item = CommandId> + use<> {
@@ -148,65 +144,12 @@ fn takes_record(system: &System, id: CommandId) -> bool {
     })
 }
 
-/// Returns a short run whose last step is a command with an effect.
-fn run_to_effect(runs: &RandomRuns<'_, '_>, id: CommandId) -> Option<Run> {
-    let ends_with_effect = |run: &Run| {
-        matches!(run.steps.last(), Some(RunStep::Command(last, _)) if *last == id)
-            && last_step(runs, run).is_some_and(|taken| taken.has_effect)
-    };
-    let run = runs.runs_to_cells().filter(|run| ends_with_effect(run)).min_by_key(|run| run.steps.len())?;
-    Some(run.clone().shortened(ends_with_effect))
-}
-
-fn last_step(runs: &RandomRuns<'_, '_>, run: &Run) -> Option<TakenStep> {
-    let (last, earlier) = run.steps.split_last()?;
-    runs.setting.end_of(&Run { first: run.first, steps: earlier.to_vec() }).take(last)
-}
-
 /// Lists the commands that address the entities which a rule reads.
 fn commands_on_rows_of(system: &System, rule: &RunBody) -> BTreeSet<CommandId> {
     let mut reads = EntityReads::default();
     reads.0.extend(rule.entity);
     rule.conditions().for_each(|condition| reads.expr(condition));
     all_commands(system).filter(|id| reads.0.contains(&system.command(*id).entity)).collect()
-}
-
-/// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
-fn run_through(runs: &mut RandomRuns<'_, '_>, rule: &RunBody) -> Option<Run> {
-    let for_some_row = |condition: Expr| match rule.entity {
-        Some(entity) => Expr::Quantified { all: false, entity, body: condition.into() },
-        None => condition,
-    };
-    let is_pending = rule.premise.iter().cloned().chain([not(rule.goal.clone())]);
-    // First some row waits for the goal, and then some row has reached it.
-    let stages = [for_some_row(Expr::All(is_pending.collect())), for_some_row(rule.goal.clone())];
-    let first_stage = &stages[..1];
-
-    runs.run_at_least_once();
-    let reaching = runs.runs_to_cells().filter_map(|run| runs.setting.up_to(run, first_stage));
-    let to_premise = with_smaller_numbers(runs, reaching.min_by_key(|run| run.steps.len())?, first_stage);
-    let to_premise = shortened(runs, to_premise, first_stage);
-
-    let mut inputs = runs.random_inputs();
-    let longer: Vec<_> = (0..RUNS_TO_GOAL).map(|_| runs.extended(to_premise.clone(), &mut inputs)).collect();
-    let to_goal = longer.iter().filter_map(|run| runs.setting.up_to(run, &stages)).min_by_key(|run| run.steps.len());
-    Some(to_goal.map_or(to_premise, |run| shortened(runs, run, &stages)))
-}
-
-/// Shortens a long run by lowering a number at its beginning to a constant of the guards. A download of the largest size
-/// needs thousands of chunks, and a bound with that size has as many worlds.
-fn with_smaller_numbers(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) -> Run {
-    if run.steps.len() <= LONG_RUN {
-        return run;
-    }
-
-    let variants = runs.with_lower_numbers(&run).into_iter().filter_map(|variant| runs.setting.up_to(&variant, stages));
-    let effective = variants.map(|variant| runs.without_idle_steps(variant));
-    effective.min_by_key(|variant| variant.steps.len()).unwrap_or(run)
-}
-
-fn shortened(runs: &RandomRuns<'_, '_>, run: Run, stages: &[Expr]) -> Run {
-    run.shortened(|shorter| runs.evidence.stop().is_none() && runs.setting.up_to(shorter, stages).is_some())
 }
 
 /// Adds the keys and the inputs of a run, and returns its worlds.
@@ -226,13 +169,17 @@ fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) -
 /// gives its own numbers, so that the bound also has those with which a row may get stuck.
 fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut Domains<'_>) {
     let fair = fair_commands(rules);
-    let mut outcomes = BTreeSet::new();
+    let mut seen_outcomes = BTreeSet::new();
     for run in runs.runs_to_cells() {
-        if let Some(RunStep::Command(id, input)) = run.steps.last()
-            && fair.contains(id)
-            && let Some(taken) = last_step(runs, run).filter(|taken| taken.has_effect)
-            && taken.cells.first().is_some_and(|(_, _, outcome)| outcomes.insert((*id, *outcome)))
-        {
+        let Some(RunStep::Command(id, input)) = run.steps.last() else { continue };
+        if !fair.contains(id) {
+            continue;
+        }
+
+        let Some(taken) = last_step(runs, run) else { continue };
+        // Any further answers are those to the messages of the command.
+        let Some(&(_, _, own_outcome)) = taken.cells.first() else { continue };
+        if taken.has_effect && seen_outcomes.insert((*id, own_outcome)) {
             domains.add_numbers(*id, input);
         }
     }
@@ -253,7 +200,9 @@ fn add_reached_keys(runs: &RandomRuns<'_, '_>, examples: &[Run], domains: &mut D
                 domains.add_key(command.entity, delivery.input.0[command.key_input].as_ref());
                 candidates.push(delivery.into_step());
             }
-            candidates.extend(simulation.timers().map(|(_, due)| RunStep::Wait(due - simulation.now)).take(1));
+            if let Some((_, due)) = simulation.timers().next() {
+                candidates.push(RunStep::Wait(due - simulation.now));
+            }
 
             if let Some(step) = random.choice(&candidates) {
                 simulation.take(step);

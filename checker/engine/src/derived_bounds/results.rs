@@ -1,0 +1,69 @@
+//! Adds to the evidence what a search within a derived bound shows about the system without that bound.
+
+use super::DerivedBound;
+use super::exhaustive::is_about_any_row;
+use crate::evidence::{Evidence, RuleEvidence};
+use crate::report::Report;
+use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
+use crate::support::numbers::plural;
+use crate::verdict::Verdict;
+
+/// The grounds of a path from a derived bound.
+const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so a shorter one may exist";
+
+/// Takes what a search has reached. Each run of a derived bound is a run of the system, so its paths count. What the
+/// search has not reached says nothing.
+pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
+    let system = evidence.setting.system;
+    // A report has one start of the clock for all its paths.
+    if derived.declaration.system.clock_start != system.clock_start {
+        return;
+    }
+
+    let reached = &report.coverage.reached;
+    evidence.found.cells.extend(&reached.cells);
+    evidence.found.moves.extend(&reached.moves);
+    evidence.found.states.extend(&reached.states);
+
+    for (index, info) in rules_of(system).iter().enumerate() {
+        let id = RuleId(index);
+        let Some(rule) = report.rules.iter().find(|rule| rule.name == info.name) else { continue };
+
+        // The path of these two ends where something is impossible, which may be due to the bound.
+        if id == Builtin::RowsComeBack.into() || TimerRule::of(system, id) == Some(TimerRule::TimePasses) {
+            continue;
+        }
+        if rule.path.is_some() && evidence.accepts_path(id) {
+            evidence.rules[index].from_derived_bound = Some(rule.clone());
+            evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
+        } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
+            // Induction has proved the rule, and the bound shows that its premise occurs.
+            evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
+        }
+    }
+}
+
+/// Proves the open rules about single rows that have held in a complete search, if its bound has every run of a row.
+///
+/// A real violation of such a rule lies in the run of one row (`is_about_any_row`). The bound has that run too
+/// (`has_every_run`), provided that its clock starts at the same instant. So a complete search would have found it.
+pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
+    let system = evidence.setting.system;
+    let searched = &derived.declaration.system;
+    if report.incomplete.is_some() || searched.clock_start != system.clock_start || !derived.has_every_run() {
+        return;
+    }
+
+    for (index, rule) in system.rules.iter().enumerate() {
+        let holds = report.rules.iter().any(|it| it.name == rule.name.text && it.verdict == Verdict::Holds);
+        if holds && evidence.is_open(index) && is_about_any_row(system, rule) {
+            let id = RuleId::declared(index);
+            let grounds = vec![format!(
+                "visited all {} that one row can reach with any input, which is enough for any number",
+                plural(report.worlds, "world")
+            )];
+            evidence.rules[id.0] = RuleEvidence { grounds, ..RuleEvidence::default() };
+            evidence.found.rulings[id.0].exercised += 1;
+        }
+    }
+}
