@@ -2,39 +2,52 @@
 //!
 //! If a rule reads `basis`, the script also has the earlier world in which the command was issued, and the claims hold
 //! there too. A claim without an encoding is left out. That only admits more worlds, so it cannot give a false proof.
+//!
+//! A *switch* is a numbered Boolean on which an assumption depends. So one script serves many questions, each of which
+//! turns on other switches.
 
 use super::claims::InductiveClaim;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::SmtScript;
 
+/// A claim to assume.
+struct Hypothesis<'c, 'a> {
+    claim: &'c InductiveClaim<'a>,
+    /// The number of its switch; `None` if it is always assumed.
+    switch: Option<usize>,
+}
+
 /// Asserts that the world before the step satisfies some claims. Call it after encoding the step and the violation,
 /// because the claims are instantiated with the keys that the script has named so far.
 pub(super) fn assume<'c>(script: &mut SmtScript<'_>, claims: impl IntoIterator<Item = &'c InductiveClaim<'c>>) {
-    assume_if(script, claims.into_iter().map(|claim| (None, claim)).collect());
+    write_hypotheses(script, claims.into_iter().map(|claim| Hypothesis { claim, switch: None }).collect());
 }
 
-/// Asserts claims like [`assume`], but lets a question switch the numbered ones on and off: a claim with the number 7
-/// is assumed only if the new Boolean `a7` is true.
-pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usize>, &InductiveClaim<'_>)>) {
-    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
-    for number in claims.iter().filter_map(|(number, _)| *number) {
-        script.text += &format!("(declare-const a{number} Bool)\n");
+/// Asserts numbered claims like [`assume`], each under a new switch with its number.
+pub(super) fn assume_if<'c, 'a: 'c>(
+    script: &mut SmtScript<'_>,
+    claims: impl IntoIterator<Item = (usize, &'c InductiveClaim<'a>)>,
+) {
+    let mut hypotheses = Vec::new();
+    for (number, claim) in claims {
+        declare_switch(script, number);
+        hypotheses.push(Hypothesis { claim, switch: Some(number) });
     }
+    write_hypotheses(script, hypotheses);
+}
 
-    // A claim about all rows of an entity (its `subject`) that nothing reads cannot help: it is true if that entity has
-    // no rows. Only a script in which just a few named keys can have rows (`is_finite`) gets every claim.
-    let matters = |script: &SmtScript<'_>, claim: &InductiveClaim<'_>| {
-        script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
-    };
+fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, '_>>) {
+    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
+
     // An assumption can read further entities, so the claims that were passed over are tested again.
-    while let Some(next) = claims.iter().position(|(_, claim)| matters(script, claim)) {
-        let (number, claim) = claims.remove(next);
+    while let Some(next) = waiting.iter().position(|hypothesis| can_help(hypothesis.claim, script)) {
+        let Hypothesis { claim, switch } = waiting.remove(next);
         for moment in moments {
             let Some(formula) = script.attempt(|script| claim.assumption_at(script, *moment)).flatten() else {
                 continue;
             };
-            match number {
-                Some(number) => script.assert(&format!("(=> a{number} {formula})")),
+            match switch {
+                Some(number) => script.assert(&under_switch(number, &formula)),
                 None => script.assert(&formula),
             }
         }
@@ -42,7 +55,28 @@ pub(super) fn assume_if(script: &mut SmtScript<'_>, mut claims: Vec<(Option<usiz
     script.relate_sums();
 }
 
-/// Asserts a formula that a question can switch on and off by its number, like a numbered claim of [`assume_if`].
+/// Returns false for a claim about all rows of an entity that nothing reads, since it is true if there are no such
+/// rows. But a script in which just a few named keys can have rows (`is_finite`) gets every claim.
+fn can_help(claim: &InductiveClaim<'_>, script: &SmtScript<'_>) -> bool {
+    script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
+}
+
+/// Asserts a formula under a new switch.
 pub(super) fn assert_if(script: &mut SmtScript<'_>, number: usize, formula: &str) {
-    script.text += &format!("(declare-const a{number} Bool)\n(assert (=> a{number} {formula}))\n");
+    declare_switch(script, number);
+    script.text += &format!("(assert {})\n", under_switch(number, formula));
+}
+
+/// Names a switch. Its only digits are the number, by which a session finds it in an unsat core.
+pub(super) fn switch_name(number: usize) -> String {
+    format!("a{number}")
+}
+
+pub(super) fn declare_switch(script: &mut SmtScript<'_>, number: usize) {
+    script.text += &format!("(declare-const {} Bool)\n", switch_name(number));
+}
+
+/// States that a formula holds if a switch is on.
+pub(super) fn under_switch(number: usize, formula: &str) -> String {
+    format!("(=> {} {formula})", switch_name(number))
 }

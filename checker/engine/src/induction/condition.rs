@@ -17,6 +17,9 @@ use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Pa
 /// The maximum number of rows of each entity in a world from which values are read.
 const MAX_ROWS: usize = 3;
 
+const ONLY_COMMAND: CommandId = CommandId(0);
+const ONLY_OUTCOME: OutcomeId = OutcomeId(0);
+
 /// The answer of Z3 about a condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Satisfiability {
@@ -48,17 +51,16 @@ impl<'a> ConditionSolver<'a> {
         command: &Command,
         condition: &Expr,
     ) -> Result<Satisfiability, String> {
-        let mut command = command.clone();
-        let condition = without_lists(condition, &mut command, &mut Vec::new());
+        let (command, condition) = without_lists(command, condition);
         let commands = vec![command.with_only_guard(condition)];
         let system = System { commands, views: Vec::new(), rules: Vec::new(), ..system.clone() };
         let places = ValuePlaces::new(&system).ok_or(format!("Z3 is not asked about more than {MAX_PLACES} fields"))?;
 
-        let any = encode(&places, None);
-        if let Some(construct) = any.unsupported {
+        let any_rows = encode(&places, None);
+        if let Some(construct) = any_rows.unsupported {
             return Err(format!("the encoding for Z3 does not cover {construct}"));
         }
-        let answer = self.0.is_satisfiable(&any.text)?;
+        let answer = self.0.is_satisfiable(&any_rows.text)?;
         if answer == SolverAnswer::Unsat {
             return Ok(Satisfiability::Never);
         }
@@ -74,10 +76,10 @@ impl<'a> ConditionSolver<'a> {
         }
     }
 
-    /// Reads the values of the rows, and then those of the input. Strings have only codes in the script.
-    fn values(&mut self, script: &mut SmtScript<'_>) -> Vec<(String, Value)> {
+    /// Lists the terms for the values of the rows that exist in the model, and then for those of the input.
+    fn terms_of_values(&mut self, script: &mut SmtScript<'_>) -> Vec<(PlaceId, String)> {
         let places = script.places;
-        let mut terms: Vec<(PlaceId, String)> = Vec::new();
+        let mut terms = Vec::new();
         for (index, keys) in script.named.clone().iter().enumerate() {
             for key in keys {
                 let mut read = |function| script.read(EntityId(index), function, key, Moment::Before);
@@ -86,10 +88,19 @@ impl<'a> ConditionSolver<'a> {
                 }
             }
         }
-        terms.extend(places.commands[0].iter().map(|place| (place, script.input(place).1)));
 
+        for place in places.commands[ONLY_COMMAND.0].iter() {
+            let (_, value) = script.input(place);
+            terms.push((place, value));
+        }
+        terms
+    }
+
+    /// Reads the values from the model. It leaves out the strings, which have only codes there.
+    fn values(&mut self, script: &mut SmtScript<'_>) -> Vec<(String, Value)> {
+        let places = script.places;
         let mut values = Vec::new();
-        for (place, term) in terms {
+        for (place, term) in self.terms_of_values(script) {
             let place = &places.all[place];
             if matches!(place.sort, ValueSort::Record | ValueSort::Unordered) {
                 continue;
@@ -109,8 +120,8 @@ impl<'a> ConditionSolver<'a> {
 /// States that the only outcome of the only command answers, in a world that satisfies the facts.
 fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<'a> {
     let mut script = SmtScript::new(places, rows);
-    let scope = script.step((CommandId(0), OutcomeId(0)));
-    script.assert_answers(OutcomeId(0), &scope);
+    let scope = script.step((ONLY_COMMAND, ONLY_OUTCOME));
+    script.assert_answers(ONLY_OUTCOME, &scope);
     for entity in (0..places.entities.len()).map(EntityId) {
         let facts = script.facts(entity, true, Moment::Before);
         script.assert(&facts);
@@ -119,25 +130,43 @@ fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<
     script
 }
 
-/// Replaces each atom that looks into a list by a new Boolean input. The input can take the value of the atom, so the
-/// result is satisfiable if the condition is.
-fn without_lists<'e>(condition: &'e Expr, command: &mut Command, replaced: &mut Vec<&'e Expr>) -> Expr {
-    let mut inner = |part: &'e Expr| without_lists(part, command, replaced);
-    match condition {
-        Expr::Not(part) => not(inner(part)),
-        Expr::All(parts) => Expr::All(parts.iter().map(inner).collect()),
-        Expr::Any(parts) => Expr::Any(parts.iter().map(inner).collect()),
-        atom if atom.reads_elements() => {
-            if !replaced.contains(&atom) {
-                let mut input = Field { ty: Type::Bool, optional: false, ..command.inputs[0].clone() };
-                input.name.text = format!("atom {}", replaced.len());
-                command.inputs.push(input);
-                replaced.push(atom);
-            }
-            // The last inputs stand for the replaced atoms, in the same order.
-            let later = replaced.iter().rev().take_while(|other| **other != atom).count();
-            Expr::Path(Path { root: Root::Input, steps: vec![Step::Input(command.inputs.len() - 1 - later)] })
+/// Replaces each atom that looks into a list by a new Boolean input of the command. The input can take the value of the
+/// atom, so the result is satisfiable if the condition is.
+fn without_lists(command: &Command, condition: &Expr) -> (Command, Expr) {
+    let mut atoms = ListAtoms { first_input: command.inputs.len(), replaced: Vec::new() };
+    let condition = atoms.replace_in(condition);
+
+    let mut command = command.clone();
+    for number in 0..atoms.replaced.len() {
+        let mut input = Field { ty: Type::Bool, optional: false, ..command.inputs[0].clone() };
+        input.name.text = format!("atom {number}");
+        command.inputs.push(input);
+    }
+    (command, condition)
+}
+
+/// The different atoms that look into a list, which get consecutive inputs.
+struct ListAtoms<'e> {
+    first_input: usize,
+    replaced: Vec<&'e Expr>,
+}
+
+impl<'e> ListAtoms<'e> {
+    fn replace_in(&mut self, condition: &'e Expr) -> Expr {
+        match condition {
+            Expr::Not(part) => not(self.replace_in(part)),
+            Expr::All(parts) => Expr::All(parts.iter().map(|part| self.replace_in(part)).collect()),
+            Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.replace_in(part)).collect()),
+            atom if atom.reads_elements() => self.input_for(atom),
+            atom => atom.clone(),
         }
-        atom => atom.clone(),
+    }
+
+    fn input_for(&mut self, atom: &'e Expr) -> Expr {
+        let number = self.replaced.iter().position(|known| *known == atom).unwrap_or_else(|| {
+            self.replaced.push(atom);
+            self.replaced.len() - 1
+        });
+        Expr::Path(Path { root: Root::Input, steps: vec![Step::Input(self.first_input + number)] })
     }
 }

@@ -8,11 +8,11 @@
 //! |---|---|
 //! | `strategy` | carries out the tasks that the plan gives |
 //! | `stages` | runs the induction over all claims, or postpones a part of it |
-//! | `claims`, `assumptions`, `proof` | the statements of an induction, and their proof |
+//! | `claims`, `assumptions`, `proof`, `refutation` | the statements of an induction, and their proof |
 //! | `inference` | finds the invariants that a rule needs |
 //! | `explanations`, `counterexample` | show the step at which an induction fails |
 //! | `ranks` | decides the liveness rules about one row |
-//! | `paths`, `pattern`, `path_goals` | ask for paths |
+//! | `paths`, `path_sizes`, `pattern`, `path_goals` | ask for paths |
 //! | `solver`, `session`, `model` | talk to the solver; `selvedge_smt::encoding` writes the formulas |
 //! | `alone`, `condition` | the induction and single questions, for `selvedge migrate` and `selvedge diff` |
 
@@ -25,10 +25,12 @@ mod explanations;
 mod inference;
 mod model;
 mod path_goals;
+mod path_sizes;
 mod paths;
 mod pattern;
 mod proof;
 mod ranks;
+mod refutation;
 mod session;
 pub(crate) mod solver;
 mod stages;

@@ -14,7 +14,7 @@ use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_spec::internal::RustType;
 use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
 use selvedge_spec::internal::values::nth;
-use selvedge_spec::interpret::{Input, Value, World, admits};
+use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System, Type};
 
 /// The maximum number of times that one value occurs in a list that is read from a model, unless the declaration has a
@@ -71,63 +71,59 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
                 if self.solver.evaluate(&exists)? != 1 {
                     continue;
                 }
-                let state = self.script.read(entity, RowFunction::State, key, moment);
-                let state = StateId(self.index(&state)?);
-                let values = self.values(places.entities[index], &|script, place| PlaceTerms {
-                    has: script.read(entity, RowFunction::Has(place), key, moment),
-                    value: script.read(entity, RowFunction::At(place), key, moment),
-                    list: if script.is_list(place) {
-                        Some(script.stored_list(entity, place, key, moment))
-                    } else {
-                        None
-                    },
-                })?;
-                world.put(entity, places.row(entity, state, &values));
+                world.put(entity, self.row(entity, key, moment)?);
             }
         }
         Some(world)
+    }
+
+    fn row(&mut self, entity: EntityId, key: &str, moment: Moment) -> Option<Row> {
+        let places = self.script.places;
+        let state = self.script.read(entity, RowFunction::State, key, moment);
+        let state = StateId(self.index(&state)?);
+        let values = self.values(places.entities[entity.0], Holder::Row { entity, key, moment })?;
+        Some(places.row(entity, state, &values))
     }
 
     /// Reads the input of a command in the step that has this index.
     pub(super) fn input(&mut self, command: CommandId, step: usize) -> Option<Input> {
         let places = self.script.places;
         let inputs = places.commands[command.0];
-        let values = self.values(inputs, &|script, place| {
-            let (has, value) = script.input_at(place, step);
-            let list = if script.is_list(place) { Some(script.input_list_at(place, step)) } else { None };
-            PlaceTerms { has, value, list }
-        });
+        let values = self.values(inputs, Holder::Input { step })?;
 
         // With messages, the encoded command has further inputs, which choose rows in their logs. These are cut off.
-        let mut input = places.nest(inputs.start, &values?);
-        if places.entities.len() > places.system.as_declared().entities.len() {
-            input.truncate(places.system.as_declared().command(command).inputs.len());
+        let mut input = places.nest(inputs.start, &values);
+        let declared = places.system.as_declared();
+        let has_logs = places.entities.len() > declared.entities.len();
+        if has_logs {
+            input.truncate(declared.command(command).inputs.len());
         }
         Some(Input(input))
     }
 
     /// Evaluates the presence and the value of consecutive places.
-    fn values(
-        &mut self,
-        range: PlaceRange,
-        terms: &dyn Fn(&mut SmtScript<'p>, PlaceId) -> PlaceTerms,
-    ) -> Option<FlatValues> {
+    fn values(&mut self, range: PlaceRange, holder: Holder<'_>) -> Option<FlatValues> {
         let places = self.script.places;
-        let terms: Vec<_> = range.iter().map(|place| terms(self.script, place)).collect();
+        let terms: Vec<_> = range.iter().map(|place| holder.terms(self.script, place)).collect();
         let asked: Vec<_> = terms.iter().flat_map(|it| [it.has.as_str(), &it.value]).collect();
-        let numbers = self.solver.evaluate_all(&asked)?;
+        let answers = self.solver.evaluate_all(&asked)?;
+        let (pairs, _) = answers.as_chunks::<2>();
 
-        let mut values = Vec::new();
-        for ((place, terms), [has, value]) in range.iter().zip(terms).zip(numbers.as_chunks().0) {
-            let is_in_absent_record = places.all[place]
-                .parent
-                .is_some_and(|record| values.get(record.offset_from(range.start)) == Some(&None));
-            values.push(match terms.list {
-                _ if *has != 1 || is_in_absent_record => None,
-                _ if places.all[place].sort == ValueSort::Record => Some(PRESENT),
-                Some(list) => Some(self.list(place, &list, *value)?),
-                None => Some(self.value(&places.all[place].ty, *value)?),
-            });
+        let mut values: FlatValues = Vec::new();
+        for ((place, terms), &[has, number]) in range.iter().zip(terms).zip(pairs) {
+            // A record comes before its fields.
+            let is_absent = |record: PlaceId| values.get(record.offset_from(range.start)) == Some(&None);
+            let declared = &places.all[place];
+            let value = if has != 1 || declared.parent.is_some_and(is_absent) {
+                None
+            } else if declared.sort == ValueSort::Record {
+                Some(PRESENT)
+            } else if let Some(list) = terms.list {
+                Some(self.list(place, &list, number)?)
+            } else {
+                Some(self.value(&declared.ty, number)?)
+            };
+            values.push(value);
         }
         Some(values)
     }
@@ -140,22 +136,27 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         let first = if is_set { None } else { self.script.known_first_element(&integer(list_number)) };
         let first = first.and_then(|term| self.solver.evaluate(&term));
 
-        let mut items = Vec::new();
+        let mut front = Vec::new();
+        let mut others = Vec::new();
         for element in self.script.elements.clone() {
-            let mut count = self.index(&list.count(&element))?;
-            if count > MAX_OCCURRENCES {
-                count = count.min(max_occurrences(self.system()));
-            }
+            let count = self.occurrences(list, &element)?;
             if count > 0 {
                 let number = self.solver.evaluate(&element)?;
                 let value = self.value(places.element_type(place)?, number)?;
-                // `false` sorts before `true`, which brings the first element to the front.
-                let is_later = first != Some(number);
-                items.extend(std::iter::repeat_n((is_later, value), count));
+                let part = if first == Some(number) { &mut front } else { &mut others };
+                part.extend(std::iter::repeat_n(value, count));
             }
         }
-        items.sort();
-        Some(Value::List(items.into_iter().map(|(_, value)| value).collect()))
+
+        // The values in `front` have one number, and so are equal.
+        others.sort();
+        Some(Value::List(front.into_iter().chain(others).collect()))
+    }
+
+    /// Reads how often an element occurs in a list, up to a limit.
+    fn occurrences(&mut self, list: &ListTerm, element: &str) -> Option<usize> {
+        let count = self.index(&list.count(element))?;
+        Some(if count > MAX_OCCURRENCES { count.min(max_occurrences(self.system())) } else { count })
     }
 
     /// Converts a number of the model to a value of a type, and adds it to `numbers` if that is an integer.
@@ -172,18 +173,23 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
 
     /// Returns the string constant that has a code, or else an example of the type that stands for this code.
     fn value_of_code(&mut self, ty: &Type, code: i128) -> Option<Value> {
-        let system = self.script.places.system;
-        let strings = &self.script.strings;
-        let constant = usize::try_from(code).ok().and_then(|index| strings.get(index));
-        // The code can be that of a constant of another type, which has other lengths.
-        if let (Some(text @ Value::Text(_)), Type::String) = (constant, system.underlying_type(ty))
-            && admits(system, ty, text)
-            && RustType::of(system, ty).is_none()
-        {
-            return constant.cloned();
-        }
+        self.constant_with_code(ty, code).or_else(|| self.example_for_code(ty, code))
+    }
 
-        // The nth other code stands for the nth example that is no constant, so equal codes give equal values.
+    /// Returns the string constant of the script that has a code, if it is a value of the type.
+    fn constant_with_code(&self, ty: &Type, code: i128) -> Option<Value> {
+        let system = self.system();
+        let constant = self.script.strings.get(usize::try_from(code).ok()?)?;
+        let are_strings = matches!((constant, system.underlying_type(ty)), (Value::Text(_), Type::String));
+        // The code can be that of a constant of another type, which has other lengths.
+        let fits = are_strings && admits(system, ty, constant) && RustType::of(system, ty).is_none();
+        if fits { Some(constant.clone()) } else { None }
+    }
+
+    /// Returns the nth example that is no constant for the nth such code, so that equal codes give equal values.
+    fn example_for_code(&mut self, ty: &Type, code: i128) -> Option<Value> {
+        let system = self.system();
+        let strings = &self.script.strings;
         if !self.other_codes.contains(&code) {
             self.other_codes.push(code);
         }
@@ -204,4 +210,37 @@ struct PlaceTerms {
     has: String,
     value: String,
     list: Option<ListTerm>,
+}
+
+/// A row or an input, which has a value at each of its places.
+#[derive(Clone, Copy)]
+enum Holder<'k> {
+    Row {
+        entity: EntityId,
+        key: &'k str,
+        moment: Moment,
+    },
+    /// The input of the step with this index.
+    Input {
+        step: usize,
+    },
+}
+
+impl Holder<'_> {
+    fn terms(self, script: &mut SmtScript<'_>, place: PlaceId) -> PlaceTerms {
+        match self {
+            Self::Row { entity, key, moment } => {
+                let has = script.read(entity, RowFunction::Has(place), key, moment);
+                let value = script.read(entity, RowFunction::At(place), key, moment);
+                let list =
+                    if script.is_list(place) { Some(script.stored_list(entity, place, key, moment)) } else { None };
+                PlaceTerms { has, value, list }
+            }
+            Self::Input { step } => {
+                let (has, value) = script.input_at(place, step);
+                let list = if script.is_list(place) { Some(script.input_list_at(place, step)) } else { None };
+                PlaceTerms { has, value, list }
+            }
+        }
+    }
 }

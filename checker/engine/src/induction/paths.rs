@@ -13,6 +13,7 @@
 use super::Prover;
 use super::claims::{StepId, steps_of};
 use super::path_goals::{conditions_of, reaches};
+use super::path_sizes::{PathRows, SIZES};
 use super::pattern::{Loops, SymbolicPath};
 use super::session::SmtSession;
 use super::solver::SolverAnswer;
@@ -22,61 +23,8 @@ use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::or;
 use selvedge_spec::internal::{searched_condition, sort_by_key};
-use selvedge_spec::ir::{Entity, EntityId, Expr, System, Type, TypeKind};
+use selvedge_spec::ir::{Expr, System};
 use std::collections::BTreeMap;
-
-#[derive(Clone, Copy)]
-struct PathSize {
-    rows: PathRows,
-    passes: usize,
-    loops: Loops,
-}
-
-#[derive(Clone, Copy)]
-enum PathRows {
-    /// This many of each entity.
-    Each(usize),
-    /// Two of each entity, and four of one whose key is a record. Such a key mostly relates two rows, so each pair gets one.
-    Pairs,
-    /// This many rows of each entity to which nothing refers, and one row of every other entity. So the many rows refer
-    /// to the same row, and compete for its limits.
-    Sharing(usize),
-}
-
-impl PathRows {
-    /// Returns the number of rows for each entity of `with_logs`; `None` for `Pairs` if no key is a record.
-    fn counts(self, with_logs: &System, declared: &System) -> Option<Vec<usize>> {
-        let entities = &with_logs.entities;
-        let has_record_key =
-            |entity: &Entity| matches!(with_logs.underlying_kind(&entity.key.ty), Some(TypeKind::Record(_)));
-        Some(match self {
-            Self::Each(count) => vec![count; entities.len()],
-            Self::Pairs if !entities.iter().any(has_record_key) => return None,
-            Self::Pairs => entities.iter().map(|entity| if has_record_key(entity) { 4 } else { 2 }).collect(),
-            // A reference in the log of a message does not count.
-            Self::Sharing(count) => (0..entities.len())
-                .map(|entity| if is_referred_to(declared, EntityId(entity)) { 1 } else { count })
-                .collect(),
-        })
-    }
-}
-
-/// The sizes that are tried in turn.
-const SIZES: [PathSize; 13] = [
-    PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::None },
-    PathSize { rows: PathRows::Each(2), passes: 2, loops: Loops::None },
-    PathSize { rows: PathRows::Each(2), passes: 4, loops: Loops::None },
-    PathSize { rows: PathRows::Each(1), passes: 2, loops: Loops::Steps },
-    PathSize { rows: PathRows::Pairs, passes: 3, loops: Loops::None },
-    PathSize { rows: PathRows::Sharing(4), passes: 4, loops: Loops::None },
-    PathSize { rows: PathRows::Each(1), passes: 3, loops: Loops::Passes },
-    PathSize { rows: PathRows::Each(1), passes: 4, loops: Loops::Steps },
-    PathSize { rows: PathRows::Each(3), passes: 3, loops: Loops::None },
-    PathSize { rows: PathRows::Each(1), passes: 5, loops: Loops::Passes },
-    PathSize { rows: PathRows::Each(1), passes: 8, loops: Loops::Steps },
-    PathSize { rows: PathRows::Each(6), passes: 1, loops: Loops::None },
-    PathSize { rows: PathRows::Each(1), passes: 12, loops: Loops::None },
-];
 
 /// The passes of a path to a row that may hang.
 const PASSES_TO_ROW: usize = 4;
@@ -103,6 +51,13 @@ const FOUND_BY_SOLVER: &str = "Z3 found the path; a shorter one may exist";
 
 /// Lists the goals that a check still lacks.
 type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
+
+/// A goal for which a path is being sought.
+struct OpenGoal {
+    goal: PathGoal,
+    /// A Boolean constant that implies that the last step reaches the goal.
+    constant: String,
+}
 
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
@@ -152,25 +107,23 @@ impl<'a> Prover<'_, 'a> {
         wanted: Wanted<'a>,
     ) -> Result<(), String> {
         let last = path.script.last_step();
-        // Each goal gets a Boolean constant, which implies that the last step reaches it.
         let mut open = Vec::new();
         for goal in wanted(self.evidence) {
             if let Some(formula) = path.script.attempt(|script| reaches(script, goal, &last)) {
-                open.push((goal, path.script.implying(&formula)));
+                open.push(OpenGoal { goal, constant: path.script.implying(&formula) });
             }
         }
         path.add_last_step(last);
 
         while !open.is_empty() && !self.evidence.fails_fast() {
-            let names: Vec<_> = open.iter().map(|(_, name)| name.clone()).collect();
-            path.script.assert(&or(&names));
-            let Some(SolvedPath { run, claimed }) = short_run(session, &mut path, &names)? else { break };
+            let constants: Vec<_> = open.iter().map(|open| open.constant.clone()).collect();
+            path.script.assert(&or(&constants));
+            let Some(SolvedPath { run, claimed }) = short_run(session, &mut path, &constants)? else { break };
             self.runs().follow_and_continue(&run, FOUND_BY_SOLVER);
 
             // A goal that the solver claims for this path waits for the next size, even if the execution has missed it.
-            let left = wanted(self.evidence);
-            let unclaimed = open.into_iter().zip(claimed).filter(|(_, is_claimed)| !is_claimed);
-            open = unclaimed.map(|(entry, _)| entry).filter(|(goal, _)| left.contains(goal)).collect();
+            let still_wanted = wanted(self.evidence);
+            open.retain(|open| !claimed.contains(&open.constant) && still_wanted.contains(&open.goal));
         }
         Ok(())
     }
@@ -188,11 +141,10 @@ impl<'a> Prover<'_, 'a> {
 
         let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
         session.add(&mut path.script)?;
-        Ok(if session.check_unrolled(QUESTION_WORK)? == SolverAnswer::Sat {
-            path.run_in_model(&mut session)
-        } else {
-            None
-        })
+        if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
+            return Ok(None);
+        }
+        Ok(path.run_in_model(&mut session))
     }
 }
 
@@ -204,15 +156,11 @@ fn pattern_of(system: &System, shortest: &BTreeMap<StepId, Run>) -> Vec<StepId> 
     pattern
 }
 
-fn is_referred_to(system: &System, entity: EntityId) -> bool {
-    system.entities.iter().flat_map(|other| &other.fields).any(|field| field.ty == Type::Ref(entity))
-}
-
 /// A run from the solver.
 struct SolvedPath {
     run: Run,
-    /// For each goal, true if the run reaches it in the solver's model.
-    claimed: Vec<bool>,
+    /// The constants of the goals that the run reaches in the solver's model.
+    claimed: Vec<String>,
 }
 
 /// Seeks a run that satisfies the script of a path, and skips few steps. `goals` has a Boolean constant for each goal.
@@ -244,9 +192,14 @@ fn solve(
     if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
         return Ok(None);
     }
-    let claimed = session.values(goals)?;
+
+    let values = goals.iter().zip(session.values(goals)?);
+    let claimed: Vec<_> = values.filter(|(_, is_true)| *is_true).map(|(goal, _)| goal.clone()).collect();
     // Without a claimed goal, the same question would come again and again.
-    Ok(if claimed.contains(&true) { path.run_in_model(session).map(|run| SolvedPath { run, claimed }) } else { None })
+    if claimed.is_empty() {
+        return Ok(None);
+    }
+    Ok(path.run_in_model(session).map(|run| SolvedPath { run, claimed }))
 }
 
 /// Returns the deepest nesting of quantifiers. Each multiplies the size of a script by the number of rows.

@@ -142,29 +142,62 @@ impl<'a> SymbolicPath<'a> {
 
     /// Reads the steps that the solver has chosen.
     pub(super) fn run_in_model(&mut self, session: &mut SmtSession<'_>) -> Option<Run> {
-        let end = self.rounds.iter().flat_map(|round| &round.steps).next_back().map_or(0, |last| last.index + 1);
-        let mut now = self.script.places.system.clock_start;
+        let now = self.script.places.system.clock_start;
         let mut model = SolverModel::new(&mut session.solver, &mut self.script);
-        let mut run = Run { first: model.index(&self.start)?, steps: Vec::new() };
+        let first = model.index(&self.start)?;
+
+        let mut reader = RunReader { model, now, steps: Vec::new() };
         for round in &self.rounds {
-            let mut commands = Vec::new();
-            for step in &round.steps {
-                if let Some(answer) = step.answers.iter().find(|answer| model.index(&answer.is_taken) == Some(1)) {
-                    let command = RunStep::Command(answer.command, model.input(answer.command, step.index)?);
-                    run.steps.extend(wait_before(step.index, &mut now, &mut model));
-                    run.steps.push(command.clone());
-                    commands.push(command);
-                }
-            }
-            // The skipped rounds repeat the commands of this one, without its waits.
-            if let Some(repeats) = &round.repeats
-                && !commands.is_empty()
-            {
-                run.steps.extend(std::iter::repeat_n(commands, model.index(repeats)?).flatten());
-            }
+            reader.read_round(round)?;
         }
-        run.steps.extend(wait_before(end, &mut now, &mut model));
-        Some(run)
+
+        // Time can also pass after the last step, until the instant that a further step would have.
+        let last_step = self.rounds.iter().flat_map(|round| &round.steps).next_back();
+        reader.wait_until_step(last_step.map_or(0, |last| last.index + 1));
+        Some(Run { first, steps: reader.steps })
+    }
+}
+
+/// A run that is being read from a model of the solver.
+struct RunReader<'m, 's, 'p> {
+    model: SolverModel<'m, 's, 'p>,
+    /// The instant at the end of `steps`.
+    now: i64,
+    steps: Vec<RunStep>,
+}
+
+impl RunReader<'_, '_, '_> {
+    /// Appends the taken steps of a round, and its repeats; `None` if a value cannot be read.
+    fn read_round(&mut self, round: &Round) -> Option<()> {
+        let mut commands = Vec::new();
+        for step in &round.steps {
+            let taken = step.answers.iter().find(|answer| self.model.index(&answer.is_taken) == Some(1));
+            let Some(answer) = taken else { continue };
+
+            let command = RunStep::Command(answer.command, self.model.input(answer.command, step.index)?);
+            self.wait_until_step(step.index);
+            self.steps.push(command.clone());
+            commands.push(command);
+        }
+
+        // The skipped rounds repeat the commands of this one, without its waits.
+        if let Some(repeats) = &round.repeats
+            && !commands.is_empty()
+        {
+            let repeats = self.model.index(repeats)?;
+            self.steps.extend(std::iter::repeat_n(commands, repeats).flatten());
+        }
+        Some(())
+    }
+
+    /// Appends a wait if the step with an index has a later instant.
+    fn wait_until_step(&mut self, index: usize) {
+        if let Some(instant) = self.model.instant(&SmtScript::time_of_step(index))
+            && instant > self.now
+        {
+            self.steps.push(RunStep::Wait(instant - self.now));
+            self.now = instant;
+        }
     }
 }
 
@@ -184,10 +217,4 @@ fn without_influence(system: &System, conditions: &[&Expr]) -> BTreeSet<(EntityI
         fields.extend(all.filter(|field| !influencing.contains(field)).map(|field| (entity, field)));
     }
     fields
-}
-
-/// Moves `now` on to the instant of the step with an index, and returns that wait.
-fn wait_before(step: usize, now: &mut i64, model: &mut SolverModel<'_, '_, '_>) -> Option<RunStep> {
-    let later = model.instant(&SmtScript::time_of_step(step)).filter(|later| later > now)?;
-    Some(RunStep::Wait(later - std::mem::replace(now, later)))
 }

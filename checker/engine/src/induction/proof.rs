@@ -7,13 +7,13 @@
 //! can cost a proof, but cannot produce one.
 
 use super::Prover;
-use super::assumptions::assume;
-use super::claims::{InductiveClaim, StepId, assume_invariants_after};
-use super::solver::{SmtSolver, Tactic};
+use super::claims::{InductiveClaim, StepId};
+use super::refutation::{Proof, refute};
+use super::solver::SmtSolver;
 use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
+use selvedge_smt::encoding::sums::limit_rows;
 
 /// A claim that induction does not prove.
 #[derive(Clone)]
@@ -51,12 +51,62 @@ pub(super) struct InductionResult<'a> {
     pub(super) failures: Vec<FailedClaim<'a>>,
 }
 
-/// The evidence that every step keeps a claim.
+/// The point at which an induction gives up although some claims are undecided.
+#[derive(Clone, Copy)]
+pub(super) enum GiveUp {
+    Never,
+    /// When a rule fails, and the solver has got more than this number of questions since its start.
+    IfRuleFailsAfter(usize),
+}
+
+/// The result of the induction step for one claim.
+enum Inductive<'a> {
+    Yes(Proof),
+    No(Box<FailedClaim<'a>>),
+}
+
+/// A change of the world that may break a claim.
+#[derive(Clone, Copy)]
+enum Transition {
+    Step(StepId),
+    /// Time passes without a command.
+    Waiting,
+}
+
+/// A walk around a list of claims, which goes on until it has proved each of them in a row.
+///
+/// Take the claims A, B and C, of which B fails. The walk proves A, drops B, and forgets the proof of A, which has
+/// assumed B. It then proves C and A, and is complete.
 #[derive(Default)]
-struct Proof {
-    /// The questions, for a certificate.
-    text: String,
-    row_limits: RowLimits,
+struct ProofCycle {
+    /// The index of the claim whose turn it is.
+    current: usize,
+    /// A proof for each of the claims just before the current one.
+    proofs: Vec<Proof>,
+}
+
+impl ProofCycle {
+    fn is_complete(&self, claims: &[InductiveClaim<'_>]) -> bool {
+        self.proofs.len() == claims.len()
+    }
+
+    fn accept_current(&mut self, proof: Proof, claims: &[InductiveClaim<'_>]) {
+        self.proofs.push(proof);
+        self.current = (self.current + 1) % claims.len();
+    }
+
+    /// Removes the current claim, so that the following one takes its place.
+    fn drop_current(&mut self, claims: &mut Vec<InductiveClaim<'_>>) {
+        let dropped = claims.remove(self.current);
+        if self.current == claims.len() {
+            self.current = 0;
+        }
+
+        // The proofs so far have assumed the dropped claim, unless it is about steps: those are never assumed.
+        if !dropped.is_about_steps() {
+            self.proofs.clear();
+        }
+    }
 }
 
 impl<'a> Prover<'_, 'a> {
@@ -67,7 +117,7 @@ impl<'a> Prover<'_, 'a> {
         solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
     ) -> Result<InductionResult<'a>, String> {
-        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, None)?;
+        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::Never)?;
         Ok(InductionResult { proved: claims, failures })
     }
 
@@ -79,7 +129,8 @@ impl<'a> Prover<'_, 'a> {
         mut claims: Vec<InductiveClaim<'a>>,
         questions: usize,
     ) -> Result<Option<InductionResult<'a>>, String> {
-        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, Some(questions))?;
+        let failures =
+            self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::IfRuleFailsAfter(questions))?;
         let is_complete = claims.iter().all(|claim| claim.is_proved);
         Ok(is_complete.then_some(InductionResult { proved: claims, failures }))
     }
@@ -89,44 +140,33 @@ impl<'a> Prover<'_, 'a> {
     ///
     /// It ends early in two cases, and then marks nothing as proved:
     /// - no unproved claim of the `target` remains;
-    /// - a rule fails when the solver has got more questions since its start than `give_up_on_failure_after`.
+    /// - the condition of `give_up` holds.
     pub(super) fn prove_until(
         &mut self,
         solver: &mut SmtSolver<'_>,
         claims: &mut Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
-        give_up_on_failure_after: Option<usize>,
+        give_up: GiveUp,
     ) -> Result<Vec<FailedClaim<'a>>, String> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
-        // `next` cycles through the claims. `proofs` has a proof for each of the claims just before `next`, so all are
-        // proved once there are as many proofs as claims.
         let mut failures = Vec::new();
-        let mut next = 0;
-        let mut proofs = Vec::new();
+        let mut cycle = ProofCycle::default();
         while claims.iter().any(|claim| target.includes(claim) && !claim.is_proved) {
-            if proofs.len() == claims.len() {
-                self.record_proofs(claims, &proofs);
+            if cycle.is_complete(claims) {
+                self.record_proofs(claims, &cycle.proofs);
                 break;
             }
 
-            next %= claims.len();
-            match self.prove(solver, &claims[next], claims)? {
-                Ok(proof) => {
-                    proofs.push(proof);
-                    next += 1;
-                }
-                Err(failure) => {
-                    // The following claim moves to `next`. The proofs so far have assumed the dropped claim, and must be
-                    // repeated. Only a claim about steps is never assumed, so then they stay valid.
-                    let dropped = claims.remove(next);
-                    if !dropped.is_about_steps() {
-                        proofs.clear();
-                    }
-
-                    let is_late = give_up_on_failure_after.is_some_and(|limit| solver.questions > limit);
-                    let gives_up = dropped.is_rule() && is_late;
+            match self.prove(solver, claims, cycle.current)? {
+                Inductive::Yes(proof) => cycle.accept_current(proof, claims),
+                Inductive::No(failure) => {
+                    let gives_up = match give_up {
+                        GiveUp::Never => false,
+                        GiveUp::IfRuleFailsAfter(questions) => failure.claim.is_rule() && solver.questions > questions,
+                    };
+                    cycle.drop_current(claims);
                     failures.push(*failure);
                     if gives_up {
                         break;
@@ -154,10 +194,9 @@ impl<'a> Prover<'_, 'a> {
         }
 
         for proof in proofs {
-            proof
-                .row_limits
-                .iter()
-                .for_each(|(entity, rows)| limit_rows(&mut self.evidence.row_limits, *entity, *rows));
+            for (entity, rows) in &proof.row_limits {
+                limit_rows(&mut self.evidence.row_limits, *entity, *rows);
+            }
             if self.setting.options.unbounded.certificate {
                 self.evidence.report.certificate += &proof.text;
             }
@@ -182,18 +221,19 @@ impl<'a> Prover<'_, 'a> {
         }
     }
 
-    /// Proves that every step keeps a claim, which is one of `all`. The outer error ends the induction.
+    /// Proves that every transition keeps the claim with an index, if `all` claims hold before it.
     fn prove(
         &self,
         solver: &mut SmtSolver<'_>,
-        claim: &InductiveClaim<'a>,
         all: &[InductiveClaim<'a>],
-    ) -> Result<Result<Proof, Box<FailedClaim<'a>>>, String> {
+        index: usize,
+    ) -> Result<Inductive<'a>, String> {
+        let claim = &all[index];
         let mut proof = Proof::default();
         if claim.is_proved {
             proof.text =
                 format!("; The induction assumes {}, which a search or an earlier induction proved.\n", claim.name);
-            return Ok(Ok(proof));
+            return Ok(Inductive::Yes(proof));
         }
 
         let mut world = SmtScript::untyped(self.setting.places, None);
@@ -203,30 +243,36 @@ impl<'a> Prover<'_, 'a> {
             world.declare_basis();
         }
 
-        let fail =
-            |reason, step| Ok(Err(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() })));
-        // Each way to break the claim has a script, and a step unless it is the passing of time.
-        let waiting = claim.broken_by_waiting(&world).map(|script| (None, script));
-        let steps = claim.steps(self.setting.places.system).into_iter();
-        let commands = steps.filter_map(|step| Some((Some(step), claim.broken_by(world.clone(), step)?)));
-
-        for (step, script) in commands.chain(waiting) {
-            if let Some(construct) = script.unsupported {
-                return fail(format!("induction does not cover {construct}"), None);
+        let failure = |reason, step| {
+            Inductive::No(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() }))
+        };
+        for (transition, broken) in ways_to_break(claim, &world) {
+            if let Some(construct) = broken.unsupported {
+                return Ok(failure(format!("induction does not cover {construct}"), None));
             }
 
-            let name = step.map_or("waiting".to_owned(), |step| self.step_name(step));
-            if !refute(solver, &script, claim, all, &format!("{name} breaks {}", claim.name), &mut proof)? {
-                let kept = match step {
-                    Some(_) => format!("`{name}` keeps the rule"),
-                    None => "the rule stays true while time passes, however late the timers are".to_owned(),
-                };
-                // The scripts that infer invariants and show a step have no basis.
-                let step = if script.has_basis { None } else { step };
-                return fail(format!("Z3 could not prove that {kept}"), step);
+            let name = match transition {
+                Transition::Step(step) => self.step_name(step),
+                Transition::Waiting => "waiting".to_owned(),
+            };
+            if let Some(refutation) = refute(solver, &broken, all, index)? {
+                proof.add(refutation, &format!("{name} breaks {}", claim.name));
+                continue;
             }
+
+            return Ok(match transition {
+                Transition::Step(step) => {
+                    // The scripts that infer invariants and show a step have no basis.
+                    let shown_step = if broken.has_basis { None } else { Some(step) };
+                    failure(format!("Z3 could not prove that `{name}` keeps the rule"), shown_step)
+                }
+                Transition::Waiting => {
+                    let kept = "the rule stays true while time passes, however late the timers are";
+                    failure(format!("Z3 could not prove that {kept}"), None)
+                }
+            });
         }
-        Ok(Ok(proof))
+        Ok(Inductive::Yes(proof))
     }
 
     pub(super) fn step_name(&self, step: StepId) -> String {
@@ -236,111 +282,12 @@ impl<'a> Prover<'_, 'a> {
     }
 }
 
-/// The claims that a question assumes before the step.
-#[derive(Clone, Copy)]
-enum Assumed {
-    /// The claim to prove, and those that neither count, add nor ask for rows.
-    CheapClaims,
-    AllClaims,
-}
-
-/// The *laws* that a question has. They are axioms about counts and sums over rows.
-#[derive(Clone, Copy, PartialEq)]
-enum Laws {
-    Basic,
-    /// Also those that few proofs need.
-    Further,
-}
-
-/// The assumption that a question makes about the size of sums.
-#[derive(Clone, Copy, PartialEq)]
-enum Sums {
-    MayOverflow,
-    /// No sum overflows. That holds up to a number of rows, which the proof reports.
-    Exact,
-}
-
-/// The questions that follow if the cheap claims with the basic laws give no proof, in their order.
-const LATER_TRIES: [(Assumed, Laws, Sums); 7] = [
-    (Assumed::AllClaims, Laws::Basic, Sums::MayOverflow),
-    (Assumed::CheapClaims, Laws::Basic, Sums::Exact),
-    (Assumed::AllClaims, Laws::Basic, Sums::Exact),
-    (Assumed::CheapClaims, Laws::Further, Sums::MayOverflow),
-    (Assumed::AllClaims, Laws::Further, Sums::MayOverflow),
-    (Assumed::CheapClaims, Laws::Further, Sums::Exact),
-    (Assumed::AllClaims, Laws::Further, Sums::Exact),
-];
-
-/// Returns true, and extends the proof, if no world that satisfies all claims has the step of a script.
-///
-/// Each try assumes some of the claims and some laws, so `unsat` for any of them is a proof; `unknown` is none. The
-/// cheap ones come first, because a needless assumption can make Z3 give up. So do the tactics:
-/// 1. [`Tactic::Triggers`] instantiates quantifiers only with terms that occur. It gets the cheap claims, and then the
-///    [`LATER_TRIES`].
-/// 2. [`Tactic::Models`] also instantiates them with the values of Z3's models. It gets all claims.
-/// 3. [`Tactic::Products`] first multiplies products out. It gets the cheap claims, if the script has a product.
-fn refute(
-    solver: &mut SmtSolver<'_>,
-    broken: &SmtScript<'_>,
+/// Lists the transitions that may break a claim, each with the script that says that it does so from a world.
+fn ways_to_break<'s>(
     claim: &InductiveClaim<'_>,
-    all: &[InductiveClaim<'_>],
-    title: &str,
-    proof: &mut Proof,
-) -> Result<bool, String> {
-    // Two tries can have the same script, for example if no claim is costly. The solver gets it only once.
-    let mut asked = Vec::new();
-    let mut ask = |script: &SmtScript<'_>, tactic: Tactic, row_limits: RowLimits| -> Result<bool, String> {
-        let question = (tactic, script.text.clone());
-        let is_refuted = !asked.contains(&question) && solver.refutes(&script.text, tactic)?;
-        asked.push(question);
-        if is_refuted {
-            proof.text += &tactic.certificate(&script.text, title);
-            row_limits.into_iter().for_each(|(entity, rows)| limit_rows(&mut proof.row_limits, entity, rows));
-        }
-        Ok(is_refuted)
-    };
-
-    let mut with_cheap_claims = broken.clone();
-    assume(&mut with_cheap_claims, all.iter().filter(|other| !other.is_costly() || std::ptr::eq(*other, claim)));
-    if ask(&with_cheap_claims, Tactic::Triggers, RowLimits::new())? {
-        return Ok(true);
-    }
-    let mut with_all_claims = broken.clone();
-    assume(&mut with_all_claims, all);
-
-    // The number of rows up to which sums are exact follows from the types of the summands. So a proof may assume exact
-    // sums only if no claim about types has been dropped.
-    let entity_count = broken.named.len();
-    let has_types = all.iter().filter(|other| other.is_about_types()).count() == entity_count;
-    for (assumed, laws, sums) in LATER_TRIES {
-        if sums == Sums::Exact && !has_types {
-            continue;
-        }
-        let mut script = match assumed {
-            Assumed::CheapClaims => with_cheap_claims.clone(),
-            Assumed::AllClaims => with_all_claims.clone(),
-        };
-        if laws == Laws::Further {
-            script.relate_sums_further();
-        }
-        let row_limits = if sums == Sums::Exact { script.assume_exact_sums() } else { RowLimits::new() };
-        if ask(&script, Tactic::Triggers, row_limits)? {
-            return Ok(true);
-        }
-    }
-
-    with_all_claims.drop_laws_of_products();
-    if ask(&with_all_claims, Tactic::Models, RowLimits::new())? {
-        return Ok(true);
-    }
-    if !with_cheap_claims.has_products {
-        return Ok(false);
-    }
-
-    // Take the invariant `heat + dose * shots <= 100`, and the rule `heat <= 100`. Z3 hardly finds that the invariant
-    // before the step leaves room for one more dose. But it sees that the invariant after the step implies the rule.
-    if claim.is_rule() {
-        assume_invariants_after(&mut with_cheap_claims, all);
-    }
-    ask(&with_cheap_claims, Tactic::Products, RowLimits::new())
+    world: &SmtScript<'s>,
+) -> impl Iterator<Item = (Transition, SmtScript<'s>)> {
+    let waiting = claim.broken_by_waiting(world).map(|script| (Transition::Waiting, script));
+    let steps = claim.steps(world.places.system).into_iter();
+    steps.filter_map(|step| Some((Transition::Step(step), claim.broken_by(world.clone(), step)?))).chain(waiting)
 }

@@ -3,7 +3,8 @@
 //! No answer from a session is a proof. Sessions only suggest invariants, which the induction confirms, and paths, which
 //! the system executes.
 
-use super::solver::{SmtSolver, SolverAnswer, Tactic};
+use super::assumptions::switch_name;
+use super::solver::{SmtSolver, SolverAnswer, Tactic, UNLIMITED_WORK};
 use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::LOGIC;
@@ -19,7 +20,7 @@ pub(super) struct SmtSession<'a> {
 impl<'a> SmtSession<'a> {
     pub(super) fn start(options: &'a Options, started: Instant, budget: u64) -> Result<Self, String> {
         let mut session = Self { solver: SmtSolver::start(options, started)?, budget, spent: 0 };
-        let reset = session.solver.reset(0);
+        let reset = session.solver.reset(UNLIMITED_WORK);
         session.execute(&format!(
             "{reset}(set-option :produce-unsat-cores true)\n{}{LOGIC}",
             Tactic::Triggers.settings()
@@ -40,10 +41,9 @@ impl<'a> SmtSession<'a> {
         self.spent
     }
 
-    /// Calls [`SmtSession::check`] with a literal for each number: `a7` for 7. `assume_if` declares such
-    /// literals.
+    /// Calls [`SmtSession::check`] with the [switches](super::assumptions) that have these numbers turned on.
     pub(super) fn check_numbered(&mut self, numbers: &[usize], work: u64) -> Result<SolverAnswer, String> {
-        self.check(&numbers.iter().map(|number| format!("a{number}")).collect::<Vec<_>>(), work)
+        self.check(&numbers.iter().copied().map(switch_name).collect::<Vec<_>>(), work)
     }
 
     /// Sends commands that have no answer.
@@ -107,7 +107,7 @@ impl<'a> SmtSession<'a> {
         Ok(answer)
     }
 
-    /// Returns the numbers in the names of the literals that the last proof used.
+    /// Returns the numbers of the switches that the last proof used.
     pub(super) fn core(&mut self) -> Result<Vec<usize>, String> {
         Ok(numbers(&self.solver.send("(get-unsat-core)")?.join(" ")).collect())
     }

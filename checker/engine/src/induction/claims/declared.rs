@@ -66,7 +66,9 @@ impl<'a> Prover<'_, 'a> {
     fn claim_of_rule(&self, index: usize) -> InductiveClaim<'a> {
         let rule = &self.setting.places.system.rules[index];
         let body = match &rule.body {
-            RuleBody::World(condition) => ClaimBody::World(condition.clone(), rule.kind == RuleKind::Always),
+            RuleBody::World(condition) => {
+                ClaimBody::World { condition: condition.clone(), value: rule.kind == RuleKind::Always }
+            }
             _ => ClaimBody::Step(rule),
         };
 

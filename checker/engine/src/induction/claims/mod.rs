@@ -53,8 +53,8 @@ enum ClaimRole {
 /// The content of a claim.
 #[derive(Clone)]
 enum ClaimBody<'a> {
-    /// The condition has this value in every world.
-    World(Expr, bool),
+    /// The condition has this value in every world: true for an `always`, and false for a `never`.
+    World { condition: Expr, value: bool },
     /// The keys and values of an entity are within their types.
     Types(EntityId),
     /// The facts of the static analysis hold for an entity.
@@ -72,7 +72,7 @@ impl<'a> InductiveClaim<'a> {
 
     /// Claims that a condition holds in every world.
     pub(super) fn invariant(name: String, condition: Expr) -> Self {
-        Self::auxiliary(name, ClaimBody::World(condition, true))
+        Self::auxiliary(name, ClaimBody::World { condition, value: true })
     }
 
     /// Claims a guessed invariant.
@@ -104,8 +104,8 @@ impl<'a> InductiveClaim<'a> {
     /// The condition that the claim states of every world, unless it is about types, facts or steps.
     pub(super) fn condition(&self) -> Option<Expr> {
         match &self.body {
-            ClaimBody::World(condition, true) => Some(condition.clone()),
-            ClaimBody::World(condition, false) => Some(not(condition.clone())),
+            ClaimBody::World { condition, value: true } => Some(condition.clone()),
+            ClaimBody::World { condition, value: false } => Some(not(condition.clone())),
             ClaimBody::Types(_) | ClaimBody::Facts(_) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
@@ -119,8 +119,10 @@ impl<'a> InductiveClaim<'a> {
     pub(super) fn assumption_at(&self, script: &mut SmtScript<'_>, moment: Moment) -> Option<String> {
         match &self.body {
             // The script has no term for the time at which the command was issued.
-            ClaimBody::World(condition, _) if moment == Moment::Issued && condition.reads_clock() => None,
-            ClaimBody::World(condition, value) => Some(script.condition(condition, *value, &TermScope::world(moment))),
+            ClaimBody::World { condition, .. } if moment == Moment::Issued && condition.reads_clock() => None,
+            ClaimBody::World { condition, value } => {
+                Some(script.condition(condition, *value, &TermScope::world(moment)))
+            }
             ClaimBody::Types(entity) => Some(script.types(*entity, moment)),
             ClaimBody::Facts(entity) => Some(script.facts(*entity, true, moment)),
             ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
@@ -133,12 +135,14 @@ impl<'a> InductiveClaim<'a> {
             return None;
         }
         match &self.body {
-            ClaimBody::World(Expr::Quantified { body, .. }, value) if !body.relates_rows() && !body.reads_clock() => {
+            ClaimBody::World { condition: Expr::Quantified { body, .. }, value }
+                if !body.relates_rows() && !body.reads_clock() =>
+            {
                 Some(script.condition(body, *value, &row.scope(Moment::Before)))
             }
             ClaimBody::Types(entity) => Some(script.types_of_row(*entity, &row.key, Moment::Before)),
             ClaimBody::Facts(entity) => Some(script.facts_of_row(*entity, &row.key, Moment::Before)),
-            ClaimBody::World(..) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+            ClaimBody::World { .. } | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
 
@@ -157,7 +161,7 @@ impl<'a> InductiveClaim<'a> {
     pub(super) fn entities(&self) -> Option<BTreeSet<EntityId>> {
         let mut reads = EntityReads::default();
         match &self.body {
-            ClaimBody::World(condition, _) => reads.expr(condition),
+            ClaimBody::World { condition, .. } => reads.expr(condition),
             ClaimBody::Types(entity) | ClaimBody::Facts(entity) => _ = reads.0.insert(*entity),
             ClaimBody::Step(_) | ClaimBody::TimersAdvance => return None,
         }
@@ -167,10 +171,12 @@ impl<'a> InductiveClaim<'a> {
     /// Returns the entity if the claim says something of all its rows, such as that none satisfies a condition.
     pub(super) fn subject(&self) -> Option<EntityId> {
         match &self.body {
-            ClaimBody::World(Expr::Quantified { all, entity, .. }, value) if all == value => Some(*entity),
-            ClaimBody::World(Expr::Unique(_, rows), true) => Some(rows.entity),
+            ClaimBody::World { condition: Expr::Quantified { all, entity, .. }, value } if all == value => {
+                Some(*entity)
+            }
+            ClaimBody::World { condition: Expr::Unique(_, rows), value: true } => Some(rows.entity),
             ClaimBody::Types(entity) | ClaimBody::Facts(entity) => Some(*entity),
-            ClaimBody::World(..) | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
+            ClaimBody::World { .. } | ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
 
@@ -190,12 +196,12 @@ impl<'a> InductiveClaim<'a> {
     /// Returns true if the claim counts or adds rows, or asks for a row that no key names. Assuming it brings further
     /// rows into a question, and the solver instantiates all other assumptions with these rows too.
     pub(super) fn is_costly(&self) -> bool {
-        matches!(&self.body, ClaimBody::World(condition, value) if brings_rows(condition, *value))
+        matches!(&self.body, ClaimBody::World { condition, value } if brings_rows(condition, *value))
     }
 
     /// Returns true if the claim asks for a row that no key names.
     pub(super) fn needs_witness(&self) -> bool {
-        matches!(&self.body, ClaimBody::World(condition, value) if asks_for_row(condition, *value))
+        matches!(&self.body, ClaimBody::World { condition, value } if asks_for_row(condition, *value))
     }
 
     /// Tests the base case of the induction.
@@ -207,7 +213,7 @@ impl<'a> InductiveClaim<'a> {
     /// Evaluates the claim in a world. No single world contradicts a claim about steps.
     pub(super) fn holds_at(&self, system: &System, world: &World, now: i64) -> bool {
         match &self.body {
-            ClaimBody::World(condition, value) => {
+            ClaimBody::World { condition, value } => {
                 Scope::world(system, world).at(now).holds(condition).ok() == Some(*value)
             }
             ClaimBody::Facts(entity) => {

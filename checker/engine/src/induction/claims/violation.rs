@@ -53,7 +53,9 @@ impl InductiveClaim<'_> {
         scope: &TermScope,
     ) -> Option<String> {
         match &self.body {
-            ClaimBody::World(condition, value) => if_affected(script, |script| loses_value(script, condition, *value)),
+            ClaimBody::World { condition, value } => {
+                if_affected(script, |script| loses_value(script, condition, *value))
+            }
             ClaimBody::Types(entity) => if_affected(script, |script| script.breaks_types(*entity)),
             ClaimBody::Facts(entity) => if_affected(script, |script| script.facts(*entity, false, Moment::After)),
             ClaimBody::Step(rule) => script.breaks(rule, outcome, scope),
@@ -74,7 +76,7 @@ impl InductiveClaim<'_> {
 
     /// Asks for a time after which the claim breaks without a command; `None` if the claim does not read the clock.
     pub(in crate::induction) fn broken_by_waiting<'s>(&self, world: &SmtScript<'s>) -> Option<SmtScript<'s>> {
-        let ClaimBody::World(condition, value) = &self.body else { return None };
+        let ClaimBody::World { condition, value } = &self.body else { return None };
         if !condition.reads_clock() {
             return None;
         }

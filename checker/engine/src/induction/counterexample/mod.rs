@@ -5,11 +5,15 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | `world_size` | chooses its number of rows |
 //! | `wishes` | makes the world plausible and easy to read |
 //! | `description` | reads the world from the solver, and describes it |
 
 mod description;
 mod wishes;
+mod world_size;
+
+pub(super) use world_size::rows_for_step;
 
 use super::Prover;
 use super::assumptions::assume;
@@ -19,10 +23,7 @@ use super::proof::FailedClaim;
 use super::session::SmtSession;
 use super::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::ir::{EntityId, Type};
-
-/// The maximum number of rows of each entity that a step and a claim name in a small world.
-const MAX_NAMED: usize = 3;
+use selvedge_spec::ir::EntityId;
 
 /// The maximum number of further rows of each entity.
 pub(super) const MAX_SPARE: usize = 2;
@@ -161,33 +162,4 @@ impl<'a> Prover<'_, 'a> {
             self.step_name(step)
         )
     }
-}
-
-/// Chooses the number of rows of each entity for a small world in which to seek the step of a script.
-///
-/// The world has a row for each key that the script names, up to `MAX_NAMED`, and one more if the script counts or adds
-/// the rows of that entity. It has at least one row of each entity that is read or referred to, and `spare` further
-/// rows of each entity that is not a log of messages.
-pub(super) fn rows_for_step(script: &SmtScript<'_>, claim: &InductiveClaim<'_>, spare: usize) -> Vec<usize> {
-    let places = script.places;
-    let system = places.system;
-    let entities = || (0..system.entities.len()).map(EntityId);
-
-    let mut read = claim.entities().unwrap_or_default();
-    read.extend(entities().filter(|entity| script.is_read[entity.0]));
-    let refers = |from: &EntityId, to: EntityId| {
-        let is_key = |ty: &Type| *ty == Type::Ref(to) || matches!(ty, Type::Named(_)) && ty == system.identity(to);
-        places.entities[from.0].iter().any(|place| is_key(&places.all[place].ty))
-    };
-    while let Some(next) = entities().find(|to| !read.contains(to) && read.iter().any(|from| refers(from, *to))) {
-        read.insert(next);
-    }
-
-    let rows = |entity: EntityId| {
-        let named = script.named[entity.0].len().min(MAX_NAMED) + usize::from(script.sums_over(entity));
-        let least = usize::from(read.contains(&entity));
-        let spare = if system.is_hidden(entity) { 0 } else { spare };
-        named.max(least) + spare
-    };
-    entities().map(rows).collect()
 }

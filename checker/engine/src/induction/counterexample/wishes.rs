@@ -13,7 +13,7 @@ use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{between, has_value};
-use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::internal::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::EntityId;
 
 const NANOS_PER_MILLI: i128 = 1_000_000;
@@ -30,23 +30,14 @@ pub(super) fn simplify(
     let mut wishes = write_wishes(script, step, likely);
     session.add(script)?;
 
-    // An unsat core need not be minimal. So a wish is given up only if the wishes before it can be fulfilled.
-    // Say the core is {1, 4}. The next round asks only for the wishes before 4, so `end` is 4. If these can be
-    // fulfilled, wish 4 is given up, and the round after that asks for all the others.
-    let mut end = wishes.len();
     loop {
-        match session.check_numbered(&wishes[..end], QUESTION_WORK)? {
-            SolverAnswer::Unsat => {
-                let core = session.core()?;
-                let Some(last) = wishes.iter().rposition(|wish| core.contains(wish)) else { break };
-                end = last;
-            }
-            SolverAnswer::Sat if end < wishes.len() => {
-                wishes.remove(end);
-                end = wishes.len();
-            }
+        match session.check_numbered(&wishes, QUESTION_WORK)? {
             SolverAnswer::Sat => return Ok(()),
             SolverAnswer::Unknown => break,
+            SolverAnswer::Unsat => {
+                let Some(position) = wish_to_give_up(session, &wishes)? else { break };
+                wishes.remove(position);
+            }
         }
     }
 
@@ -55,64 +46,116 @@ pub(super) fn simplify(
     session.check(&[], QUESTION_WORK).map(drop)
 }
 
+/// Finds the position of the first wish that conflicts with those before it, after the solver has refuted them all
+/// together. Returns `None` if the solver gives up.
+///
+/// Say the unsat core is {1, 4}. A core need not be minimal, so the next question has only the wishes before 4. If these
+/// can be fulfilled, the result is wish 4. Otherwise their core leads to an earlier one.
+fn wish_to_give_up(session: &mut SmtSession<'_>, wishes: &[usize]) -> Result<Option<usize>, String> {
+    loop {
+        let core = session.core()?;
+        let Some(last) = wishes.iter().rposition(|wish| core.contains(wish)) else { return Ok(None) };
+        match session.check_numbered(&wishes[..last], QUESTION_WORK)? {
+            SolverAnswer::Sat => return Ok(Some(last)),
+            SolverAnswer::Unknown => return Ok(None),
+            SolverAnswer::Unsat => {}
+        }
+    }
+}
+
 /// Writes the wishes into a script, and returns their numbers, the most important first.
 fn write_wishes(script: &mut SmtScript<'_>, step: StepId, likely: &[&InductiveClaim<'_>]) -> Vec<usize> {
-    assume_if(script, likely.iter().enumerate().map(|(number, claim)| (Some(number), *claim)).collect());
+    assume_if(script, likely.iter().copied().enumerate());
 
-    let formulas = simple_values(script, step);
+    let formulas = SimpleValues::of(script, step).by_importance();
     for (index, formula) in formulas.iter().enumerate() {
         assert_if(script, likely.len() + index, formula);
     }
     (0..likely.len() + formulas.len()).collect()
 }
 
-/// Lists wishes, the most important first: no mixed tenants, a single tenant, few rows, small numbers, short lists, and
-/// recent instants.
-fn simple_values(script: &mut SmtScript<'_>, step: StepId) -> Vec<String> {
-    let places = script.places;
-    let (command, _) = step;
-    let mut absent_rows = Vec::new();
-    let mut empty_lists = Vec::new();
-    let mut values = script.input_values(command);
-    let mut unmixed = Vec::from_iter(script.same_tenants(&values));
-    // `named` has the keys that the script mentions. Each gets the wish to have no row, and its lists to be empty.
-    for (entity, keys) in script.named.clone().iter().enumerate() {
-        for key in keys {
-            absent_rows.push(has_value(script.read(EntityId(entity), RowFunction::Exists, key, Moment::Before), false));
-            let start_of_row = values.len();
-            for place in places.entities[entity].iter() {
-                values.push((place, script.read(EntityId(entity), RowFunction::At(place), key, Moment::Before)));
-                if script.is_list(place) {
-                    let length = script.read(EntityId(entity), RowFunction::Length(place), key, Moment::Before);
-                    empty_lists.push(between(&length, (0, 0)));
-                }
+/// The term for the value of a key, a field or an input.
+type PlaceTerm = (PlaceId, String);
+
+/// The wishes for simple values, by kind.
+#[derive(Default)]
+struct SimpleValues {
+    /// The input and each row belong to one tenant.
+    unmixed_tenants: Vec<String>,
+    /// That tenant is the same everywhere.
+    single_tenant: Vec<String>,
+    absent_rows: Vec<String>,
+    /// The clock is at its start, and each number within 100 of zero.
+    small: Vec<String>,
+    /// Each number is between 0 and 3, and each instant is the start of the clock.
+    smallest: Vec<String>,
+    empty_lists: Vec<String>,
+}
+
+impl SimpleValues {
+    fn of(script: &mut SmtScript<'_>, step: StepId) -> Self {
+        let (command, _) = step;
+        let mut wishes = Self::default();
+
+        let mut values = script.input_values(command);
+        wishes.unmixed_tenants.extend(script.same_tenants(&values));
+        // `named` has the keys that the script mentions.
+        for (entity, keys) in script.named.clone().iter().enumerate() {
+            for key in keys {
+                values.extend(wishes.add_row(script, EntityId(entity), key));
             }
-            unmixed.extend(script.same_tenants(&values[start_of_row..]));
         }
+
+        wishes.add_values(script, &values);
+        wishes
     }
 
-    let start = i128::from(places.system.clock_start);
-    let tenant = script.constant();
-    let mut tenants = Vec::new();
-    // A number gets two wishes, so that it can stay within 100 of zero if it cannot be between 0 and 3.
-    let mut small = Vec::new();
-    let mut smaller = Vec::new();
-    if script.has_clock {
-        small.push(between(NOW, (start, start)));
+    fn by_importance(self) -> Vec<String> {
+        [self.unmixed_tenants, self.single_tenant, self.absent_rows, self.small, self.smallest, self.empty_lists]
+            .concat()
     }
-    for (place, term) in &values {
-        let place = &places.all[*place];
-        let nearest_zero = 0.clamp(place.range.0, place.range.1);
-        match place.sort {
-            ValueSort::Record => {}
-            _ if places.system.is_tenant(&place.ty) => tenants.push(format!("(= {term} {tenant})")),
-            ValueSort::Int => {
-                small.push(between(term, (nearest_zero - 100, nearest_zero + 100)));
-                smaller.push(between(term, (nearest_zero, nearest_zero + 3)));
+
+    /// Adds the wishes for the row with a key as a whole, and returns its values.
+    fn add_row(&mut self, script: &mut SmtScript<'_>, entity: EntityId, key: &str) -> Vec<PlaceTerm> {
+        let exists = script.read(entity, RowFunction::Exists, key, Moment::Before);
+        self.absent_rows.push(has_value(exists, false));
+
+        let mut values = Vec::new();
+        for place in script.places.entities[entity.0].iter() {
+            values.push((place, script.read(entity, RowFunction::At(place), key, Moment::Before)));
+            if script.is_list(place) {
+                let length = script.read(entity, RowFunction::Length(place), key, Moment::Before);
+                self.empty_lists.push(between(&length, (0, 0)));
             }
-            ValueSort::Instant => smaller.push(between(term, (start * NANOS_PER_MILLI, start * NANOS_PER_MILLI))),
-            ValueSort::Bool | ValueSort::Enum | ValueSort::Unordered => {}
+        }
+        self.unmixed_tenants.extend(script.same_tenants(&values));
+        values
+    }
+
+    /// Adds the wishes for the clock, and for each of some values.
+    fn add_values(&mut self, script: &mut SmtScript<'_>, values: &[PlaceTerm]) {
+        let places = script.places;
+        let start = i128::from(places.system.clock_start);
+        let start_in_nanos = start * NANOS_PER_MILLI;
+        if script.has_clock {
+            self.small.push(between(NOW, (start, start)));
+        }
+
+        let tenant = script.constant();
+        for (place, term) in values {
+            let place = &places.all[*place];
+            match place.sort {
+                ValueSort::Record => {}
+                _ if places.system.is_tenant(&place.ty) => self.single_tenant.push(format!("(= {term} {tenant})")),
+                ValueSort::Int => {
+                    let (least, greatest) = place.range;
+                    let nearest_zero = 0.clamp(least, greatest);
+                    self.small.push(between(term, (nearest_zero - 100, nearest_zero + 100)));
+                    self.smallest.push(between(term, (nearest_zero, nearest_zero + 3)));
+                }
+                ValueSort::Instant => self.smallest.push(between(term, (start_in_nanos, start_in_nanos))),
+                ValueSort::Bool | ValueSort::Enum | ValueSort::Unordered => {}
+            }
         }
     }
-    [unmixed, tenants, absent_rows, small, smaller, empty_lists].concat()
 }

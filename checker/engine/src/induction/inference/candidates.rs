@@ -8,11 +8,13 @@
 //! The induction proves each guess that is used, so a guess that is wrong or missing can only lose a proof.
 
 use super::equations::{EquationGuesser, Speculation};
+use super::generalisation::generalised;
 use super::listing;
+use super::observations::{TimedWorld, has_rows, spread};
 use super::premises::NO_PREMISES;
 use super::ranking::ClauseRanking;
 use super::spaces::{ClauseSpaces, SpaceId};
-use super::table::{Clause, TimedWorld, has_rows, spread};
+use super::table::Clause;
 use super::wider_limits::guess_wider_limits;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId, brings_rows};
@@ -153,7 +155,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
 
     /// Returns a clause as an invariant for all states in which no observed row refutes it, such as `Packed | Shipped`.
     pub(super) fn generalised_invariant(&mut self, ranked: &RankedClause) -> Expr {
-        self.spaces.table(ranked.space).generalised(&ranked.clause)
+        generalised(self.spaces.table(ranked.space), &ranked.clause)
     }
 
     /// Returns a clause as an invariant for only the states in which it was found, such as `Packed`.
@@ -168,11 +170,14 @@ impl<'f, 'a> Candidates<'f, 'a> {
         }
         let mut invariants = self.without_premise(entity, &|conclusion| conclusion.contains(is_aggregate));
 
-        // Equations come first. One about the rows in some states is mostly an accident, or follows from one about all.
+        // One about the rows in some states is mostly an accident, or follows from one about all. So these go last, and
+        // within each kind the equations go first.
+        let is_equation =
+            |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) && part.contains(is_aggregate);
         invariants.sort_by_key(|invariant| {
-            let is_equation =
-                |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) && part.contains(is_aggregate);
-            (invariant.contains(|part| matches!(part, Expr::Implies(..))), !invariant.contains(is_equation))
+            let is_about_some_states = invariant.contains(|part| matches!(part, Expr::Implies(..)));
+            let lacks_equation = !invariant.contains(is_equation);
+            (is_about_some_states, lacks_equation)
         });
         invariants
     }
@@ -191,7 +196,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
     fn without_premise(&mut self, entity: EntityId, is_wanted: &dyn Fn(&Expr) -> bool) -> Vec<Expr> {
         let clauses = self.spaces.clauses_of_entity(entity, NO_PREMISES, is_wanted);
         let table = self.spaces.table(SpaceId::of_entity(entity));
-        clauses.iter().map(|clause| table.generalised(clause)).collect()
+        clauses.iter().map(|clause| generalised(table, clause)).collect()
     }
 
     /// Lists the guesses about whole worlds, and the clauses over one row whose premise is at most a Boolean or an enum.

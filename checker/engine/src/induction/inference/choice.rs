@@ -11,11 +11,11 @@
 //! `benches/scoreboard.sh right/` shows what a change wins or loses.
 
 use super::candidates::RankedClause;
+use super::observations::TimedWorld;
 use super::pool::ClaimSet;
 use super::question::{Question, RankedGuess};
 use super::ranking::ClauseRanking;
 use super::selection::Selection;
-use super::table::TimedWorld;
 
 /// One world adds at most this many clauses, or as many as the question has guesses if that is more.
 const BATCH_LIMIT: usize = 8;

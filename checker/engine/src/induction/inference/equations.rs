@@ -13,8 +13,9 @@
 //! | a relation of counters that wrap around, as in a ring buffer | `(tail - head) % 65536 <= 256` |
 //! | an extreme of the runs | `retries <= 5` |
 
+use super::observations::TimedWorld;
 use super::polyhedra;
-use super::table::{ClauseTable, TimedWorld};
+use super::table::ClauseTable;
 use crate::support::fast_map::Set;
 use selvedge_smt::guesses::templates::{Guesses, Vocabulary};
 use selvedge_smt::guesses::{equations, rings};

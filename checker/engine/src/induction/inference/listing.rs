@@ -5,7 +5,7 @@
 //! observed rows that satisfy its premise. The conclusion `NO_ROWS` says that there is no such row. A *speculative*
 //! conclusion is one that is worth a try only when it excludes a counterexample from the solver, so it is not listed.
 
-use super::premises::Premises;
+use super::premises::first_premises;
 use super::ranking::MIN_SUPPORT;
 use super::spaces::{ClauseSpaces, SpaceId};
 use selvedge_smt::guesses::candidates::{Candidate, CandidateRows};
@@ -16,9 +16,8 @@ use std::collections::BTreeSet;
 /// Lists the clauses that hold in the observed rows of an entity, and have at most one premise, which is a *flag*: a
 /// test of a Boolean or an enum.
 pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId) -> Vec<Candidate> {
-    // The flags are the first premises of a space, and a set of premises has a bit for each.
-    let flags = spaces.vocabularies()[entity.0].flags().len().min(Premises::BITS as usize - 1);
-    let flag_premises: Premises = (1 << flags) - 1;
+    // The flags are the first premises of a space.
+    let flag_premises = first_premises(spaces.vocabularies()[entity.0].flags().len());
     let clauses = spaces.clauses_of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS);
 
     let table = spaces.table(SpaceId::of_entity(entity));

@@ -3,7 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
-//! | `table`, `premises` | find the clauses that hold in the observed worlds, and fail in another |
+//! | `table`, `observations`, `premises`, `generalisation` | find the clauses that hold in the observed worlds, and fail in another |
 //! | `spaces`, `equations` | build the tables when they are needed, and add equations to them |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | selects the invariants that a rule needs, with its records in `pool` and `step_proofs` |
@@ -30,7 +30,9 @@ mod blind_tries;
 mod candidates;
 mod choice;
 mod equations;
+mod generalisation;
 mod listing;
+mod observations;
 mod polyhedra;
 mod pool;
 mod premises;
@@ -49,12 +51,13 @@ mod table;
 mod wider_limits;
 
 use super::claims::InductiveClaim;
-use super::proof::{FailedClaim, ProofTarget};
+use super::proof::{GiveUp, ProofTarget};
 use super::session::SmtSession;
 use super::stages::InductionState;
 use crate::induction::Prover;
 use crate::rules::RuleId;
 use candidates::Candidates;
+use pool::ClaimSet;
 use selection::Selection;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
@@ -79,24 +82,22 @@ impl<'a> Prover<'_, 'a> {
         for breadth in breadths {
             // The inference works on the step at which a claim fails. A failure without a step, such as a missing
             // encoding, is left alone.
-            let fails_at_step = |it: &&FailedClaim<'_>| it.step.is_some();
-            let is_open_goal = |it: &&FailedClaim<'_>| {
-                it.claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
-            };
-            let rules = state.failures.iter().filter(fails_at_step).filter(is_open_goal);
-            if rules.clone().count() == 0 {
+            let failed = state.failures.iter().filter(|failure| failure.step.is_some()).map(|failure| &failure.claim);
+            let rules: Vec<_> = failed.clone().filter(|claim| self.is_open_goal(claim, is_goal)).collect();
+            if rules.is_empty() {
                 break;
             }
 
-            let lemmas = state
-                .failures
-                .iter()
-                .filter(fails_at_step)
-                .filter(|it| self.evidence.kept.lemma(&it.claim.name).is_some());
-            let goals: Vec<_> = lemmas.chain(rules).map(|failure| failure.claim.clone()).collect();
+            let lemmas = failed.filter(|claim| self.evidence.kept.lemma(&claim.name).is_some());
+            let goals: Vec<_> = lemmas.chain(rules).cloned().collect();
             self.infer_for(&goals, *breadth, &flow, state)?;
         }
         Ok(())
+    }
+
+    /// Returns true for the claim of an undecided rule whose index `is_goal` accepts.
+    fn is_open_goal(&self, claim: &InductiveClaim<'_>, is_goal: &dyn Fn(usize) -> bool) -> bool {
+        claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
     }
 
     /// Seeks invariants for each goal in turn among one range of guesses, and lets the induction confirm them.
@@ -112,20 +113,13 @@ impl<'a> Prover<'_, 'a> {
         let mut selection = Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth));
 
         for goal in goals {
+            // The proof of an earlier goal may have proved this one too.
             let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
             session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
 
             let goal_index = selection.claims.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
-                let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-                let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
-                // `confirm` keeps the order, so if it has dropped nothing, the two lists pair up. The selection then
-                // takes over the names and proofs of the claims, which the later goals can use.
-                if not_dropped.len() == needed.len() {
-                    for (index, claim) in needed.into_iter().zip(not_dropped) {
-                        selection.claims.update(index, claim);
-                    }
-                }
+                self.confirm_selected(state, &mut selection, needed, goal)?;
             } else if let Some((step, guesses)) = selection.obstacle(goal_index) {
                 state.failures[failure].step = Some(step);
                 state.failures[failure].guesses = guesses;
@@ -134,6 +128,25 @@ impl<'a> Prover<'_, 'a> {
             if let Some(rule) = goal.rule().filter(|rule| self.evidence.is_open(*rule)) {
                 let is_cut = selection.is_exhausted(&session) || selection.candidates.is_cut();
                 self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= is_cut;
+            }
+        }
+        Ok(())
+    }
+
+    /// Lets the induction confirm the claims that a goal needs. If it drops none, the selection takes over their names
+    /// and proofs, which the later goals can use.
+    fn confirm_selected(
+        &mut self,
+        state: &mut InductionState<'a>,
+        selection: &mut Selection<'_, 'a>,
+        needed: ClaimSet,
+        goal: &InductiveClaim<'a>,
+    ) -> Result<(), String> {
+        let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+        let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
+        if not_dropped.len() == needed.len() {
+            for (index, claim) in needed.into_iter().zip(not_dropped) {
+                selection.claims.update(index, claim);
             }
         }
         Ok(())
@@ -152,7 +165,7 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<Vec<InductiveClaim<'a>>, String> {
         let names_of_guesses = self.name_guesses(&mut claims);
         let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
-        self.prove_until(&mut state.solver, &mut claims, target, None)?;
+        self.prove_until(&mut state.solver, &mut claims, target, GiveUp::Never)?;
 
         let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
         let newly_proved = claims.iter().filter(is_new).cloned().collect();

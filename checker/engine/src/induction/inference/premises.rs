@@ -13,6 +13,11 @@ pub(super) fn singleton(index: usize) -> Premises {
     1 << index
 }
 
+/// Returns the set of the first premises, but of no more than 127.
+pub(super) fn first_premises(count: usize) -> Premises {
+    singleton(count.min(Premises::BITS as usize - 1)) - 1
+}
+
 pub(super) fn is_subset(part: Premises, set: Premises) -> bool {
     set & part == part
 }

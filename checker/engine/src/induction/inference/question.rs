@@ -18,6 +18,7 @@ use crate::induction::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::places::PlaceId;
 use std::collections::BTreeSet;
+use std::mem::take;
 
 /// The work that Z3 may spend on one question, in its own units.
 pub(super) const WORK: u64 = 300_000;
@@ -102,44 +103,54 @@ impl Selection<'_, '_> {
         self.assume(&mut script, &[always_assumed, guesses].concat());
         script.assume_exact_sums();
 
-        // After this, the text of the script has only the further laws.
-        let text = std::mem::take(&mut script.text);
+        let with_basic_laws = take(&mut script.text);
         script.relate_sums_further();
-        session.with(&text, |session| match best_core(session, always_assumed, guesses)? {
-            None if laws == SumLaws::All && !script.text.is_empty() => {
-                session.add(&mut script)?;
-                best_core(session, always_assumed, guesses)
+        let has_further_laws = laws == SumLaws::All && !script.text.is_empty();
+
+        session.with(&with_basic_laws, |session| {
+            let core = best_core(session, always_assumed, guesses)?;
+            if core.is_some() || !has_further_laws {
+                return Ok(core);
             }
-            core => Ok(core),
+            session.add(&mut script)?;
+            best_core(session, always_assumed, guesses)
         })
     }
 
     /// Writes claims into a script. Each counts only in the checks that list its index.
     pub(super) fn assume(&self, script: &mut SmtScript<'_>, claims: &[usize]) {
-        assume_if(script, claims.iter().map(|index| (Some(*index), &self.claims[*index])).collect());
+        assume_if(script, claims.iter().map(|index| (*index, &self.claims[*index])));
     }
 }
 
 /// Returns the claims that a proof uses; `None` if there is no proof. It uses a guess only if the earlier ones are not enough.
+///
+/// Say the guesses are 1, 2, 3 and 4, and the first core has 1 and 3. The next question has only 1 and 2. If it gives no
+/// proof, 3 is required, and the last question has 3 without 1.
 pub(super) fn best_core(
     session: &mut SmtSession<'_>,
     always_assumed: &[usize],
-    mut guesses: &[usize],
+    guesses: &[usize],
 ) -> Result<Option<ClaimSet>, String> {
-    let mut core_with = |claims: Vec<usize>| {
-        let is_proof = session.check_numbered(&claims, WORK)? == SolverAnswer::Unsat;
-        if is_proof { session.core().map(ClaimSet::from_iter).map(Some) } else { Ok(None) }
-    };
+    let Some(mut core) = any_core(session, &[always_assumed, guesses].concat())? else { return Ok(None) };
 
     let mut required = always_assumed.to_vec();
-    let Some(mut core) = core_with([always_assumed, guesses].concat())? else { return Ok(None) };
-    // Each round tries to do without the worst guess of the core, which is required if that fails.
-    while let Some(last) = guesses.iter().rposition(|guess| core.contains(guess)) {
-        match core_with([&required, &guesses[..last]].concat())? {
+    let mut undecided = guesses;
+    while let Some(worst) = undecided.iter().rposition(|guess| core.contains(guess)) {
+        let better_guesses = &undecided[..worst];
+        match any_core(session, &[&required, better_guesses].concat())? {
             Some(better) => core = better,
-            None => required.push(guesses[last]),
+            None => required.push(undecided[worst]),
         }
-        guesses = &guesses[..last];
+        undecided = better_guesses;
     }
     Ok(Some(core))
+}
+
+/// Returns those of some claims that the solver's proof happens to use; `None` if there is no proof.
+fn any_core(session: &mut SmtSession<'_>, claims: &[usize]) -> Result<Option<ClaimSet>, String> {
+    match session.check_numbered(claims, WORK)? {
+        SolverAnswer::Unsat => Ok(Some(session.core()?.into_iter().collect())),
+        SolverAnswer::Sat | SolverAnswer::Unknown => Ok(None),
+    }
 }

@@ -25,6 +25,30 @@ const NO_WITNESS_PENALTY: usize = 9;
 /// The penalty for an equation that has failed in another spelling, or for other states. Its `<=` and `>=` then come first.
 const FAILED_PENALTY: usize = 8;
 
+/// The penalty for each premise, and for each row after the first.
+const PART_PENALTY: usize = 3;
+
+/// The penalty for each value that a clause reads, and that the step and the claim do not.
+const FOREIGN_PENALTY: usize = 1;
+
+/// The penalty for a conclusion that is worth a try only if it excludes a world that the solver has shown.
+const SPECULATIVE_PENALTY: usize = 3;
+
+/// The penalty for comparing two stored values in a way that the declaration never does.
+const UNSUGGESTED_PENALTY: usize = 4;
+
+/// The penalty for less support than [`MIN_SUPPORT`].
+const LITTLE_SUPPORT_PENALTY: usize = 4;
+
+/// The penalty for a conclusion with `!=`.
+const DISEQUALITY_PENALTY: usize = 2;
+
+/// The penalty for a conclusion that has a count or a sum, or asks for a row.
+const COSTLY_PENALTY: usize = 5;
+
+/// The penalty that such a conclusion gets instead if it is an equation.
+const COSTLY_EQUATION_PENALTY: usize = 4;
+
 /// The minimum support of a likely clause. With less, nearly every conclusion would hold.
 pub(super) const MIN_SUPPORT: usize = 4;
 
@@ -81,22 +105,24 @@ fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_
     let foreign =
         read.difference(of_question).filter(|place| flow.places.all[**place].sort != ValueSort::Record).count();
 
-    let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
-    // Pairs of a weight and the number of times that it applies.
-    let penalties = [
-        (3, premises.len()),
-        (3, table.space.entities.len() - 1),
-        (1, foreign),
-        // The conclusion is worth a try only if it excludes a world that the solver has shown.
-        (3, usize::from(table.is_speculative(clause.conclusion))),
-        // It compares two stored values in a way that the declaration never does.
-        (4, usize::from(!flow.suggests(conclusion, &roots))),
-        (4, usize::from(clause.support < MIN_SUPPORT)),
-        (2, usize::from(matches!(conclusion, Expr::Compare(Comparison::Ne, ..)))),
-        // It has a count or a sum, or asks for a row.
-        (if is_equation { 4 } else { 5 }, usize::from(brings_rows(conclusion, true))),
-    ];
-    penalties.iter().map(|(weight, count)| weight * count).sum()
+    let mut rank = PART_PENALTY * (premises.len() + table.space.entities.len() - 1) + FOREIGN_PENALTY * foreign;
+    if table.is_speculative(clause.conclusion) {
+        rank += SPECULATIVE_PENALTY;
+    }
+    if !flow.suggests(conclusion, &roots) {
+        rank += UNSUGGESTED_PENALTY;
+    }
+    if clause.support < MIN_SUPPORT {
+        rank += LITTLE_SUPPORT_PENALTY;
+    }
+    if matches!(conclusion, Expr::Compare(Comparison::Ne, ..)) {
+        rank += DISEQUALITY_PENALTY;
+    }
+    if brings_rows(conclusion, true) {
+        let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
+        rank += if is_equation { COSTLY_EQUATION_PENALTY } else { COSTLY_PENALTY };
+    }
+    rank
 }
 
 /// Returns the values, constants and states in an equation with an aggregate, which are the same in any order of its parts.

@@ -6,7 +6,9 @@
 //! A *claim* is a statement to prove by induction, and a *candidate* is a guessed invariant. Screening proves nothing:
 //! the caller passes the survivors to the induction.
 
+use crate::evidence::Setting;
 use crate::induction::Prover;
+use crate::induction::assumptions::{declare_switch, switch_name, under_switch};
 use crate::induction::claims::{InductiveClaim, StepId, steps_of};
 use crate::induction::session::SmtSession;
 use crate::induction::solver::SolverAnswer;
@@ -14,6 +16,7 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::candidates::Candidate;
 use selvedge_smt::guesses::merging::merge;
 use std::collections::VecDeque;
+use std::mem::take;
 
 /// The rows of each entity.
 const ROWS: usize = 2;
@@ -21,19 +24,31 @@ const ROWS: usize = 2;
 /// The work for one question. It is hardest to show that no claim breaks, and giving up has the same effect.
 const WORK: u64 = 400_000;
 
-/// The questions about one outcome.
+/// The question whether one step breaks a claim that is assumed.
 struct StepQuestion {
-    /// Defines `b7` as "the step breaks claim 7", and asserts that it breaks a claim that is assumed.
+    /// Defines the [`broken_name`] of each concerned claim, and asserts that one of them is assumed and broken.
     text: String,
-    /// The claims that it can break.
+    /// The claims that the step can break.
     concerned: Vec<usize>,
 }
 
-/// The claims of the declaration, followed by the candidates.
+/// The end of the questions about one step.
+#[derive(PartialEq)]
+enum StepEnd {
+    /// It breaks none of the remaining claims, as long as all of these are assumed.
+    Settled,
+    /// The solver has given up, and the remaining claims stay. The induction examines the step anyway.
+    GaveUp,
+}
+
+/// Some claims, of which more and more are dropped.
 struct Screening<'s, 'a> {
     claims: &'s [InductiveClaim<'a>],
     /// For each claim, true until it is dropped.
     is_alive: Vec<bool>,
+    /// A small world, in which each claim is assumed under the switch with its index. The script has the declarations,
+    /// but not their text.
+    world: SmtScript<'a>,
 }
 
 impl<'a> Prover<'_, 'a> {
@@ -46,52 +61,39 @@ impl<'a> Prover<'_, 'a> {
         candidates: &[Candidate],
     ) -> Result<Vec<InductiveClaim<'a>>, String> {
         let system = self.setting.places.system;
-        let own = claims.len();
-        let all: Vec<_> =
-            claims.into_iter().chain(candidates.iter().map(|it| InductiveClaim::guess(it.invariant(system)))).collect();
-        // A claim that fails in a first world is no invariant.
-        let is_alive = all.iter().map(|claim| claim.holds_at_first(self.setting)).collect();
-        let mut screening = Screening { claims: &all, is_alive };
+        let claim_count = claims.len();
+        let mut all = claims;
+        all.extend(candidates.iter().map(|candidate| InductiveClaim::guess(candidate.invariant(system))));
 
-        let mut world = SmtScript::small(
-            self.setting.places,
-            &vec![ROWS; system.entities.len()],
-            &self.setting.first[..1],
-            &|_| false,
-        );
-        screening.assume_all(&mut world);
-        let text = std::mem::take(&mut world.text);
-        session.with(&text, |session| self.drop_claims(session, &world, &mut screening))?;
+        let (mut screening, text_of_world) = Screening::new(self.setting, &all);
+        session.with(&text_of_world, |session| self.drop_claims(session, &mut screening))?;
 
-        let is_alive = &screening.is_alive;
-        let guesses = merge(system, survivors(candidates, &is_alive[own..])).into_iter().map(InductiveClaim::guess);
-        Ok(survivors(&all[..own], &is_alive[..own]).cloned().chain(guesses).collect())
+        let (is_claim_alive, is_candidate_alive) = screening.is_alive.split_at(claim_count);
+        let claims = survivors(&all[..claim_count], is_claim_alive).cloned();
+        let guesses = merge(system, survivors(candidates, is_candidate_alive)).into_iter().map(InductiveClaim::guess);
+        Ok(claims.chain(guesses).collect())
     }
 
     /// Asks about each outcome in turn, until none breaks a claim.
-    fn drop_claims(
-        &self,
-        session: &mut SmtSession<'_>,
-        world: &SmtScript<'_>,
-        screening: &mut Screening<'_, 'a>,
-    ) -> Result<(), String> {
+    fn drop_claims(&self, session: &mut SmtSession<'_>, screening: &mut Screening<'_, 'a>) -> Result<(), String> {
         let system = self.setting.places.system;
         let changes_rows = |&(command, outcome): &StepId| system.command(command).outcome(outcome).changes_rows();
-        let mut steps: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
-        // The steps that break nothing under the present assumptions.
+        let mut waiting: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
         let mut settled = Vec::new();
-        while let Some(step) = steps.pop_front()
+        while let Some(step) = waiting.pop_front()
             && !session.is_exhausted()
         {
-            let before = screening.count();
-            let Some(question) = screening.question(world.clone(), step) else { continue };
-            let is_settled = session.with(&question.text, |session| screening.ask(session, &question))?;
-            self.setting.options.watch.found((before - screening.count()) as u64, 0);
-            if screening.count() < before {
-                steps.extend(settled.drain(..));
+            let alive_before = screening.alive_count();
+            let Some(question) = screening.pose_question(step) else { continue };
+            let end = session.with(&question.text, |session| screening.drop_broken(session, &question))?;
+
+            let dropped = alive_before - screening.alive_count();
+            self.setting.options.watch.found(dropped as u64, 0);
+            // The settled steps have assumed the dropped claims.
+            if dropped > 0 {
+                waiting.extend(settled.drain(..));
             }
-            // A step about which the solver has given up is not asked about again. The induction examines it anyway.
-            if is_settled {
+            if end == StepEnd::Settled {
                 settled.push(step);
             }
         }
@@ -103,28 +105,45 @@ fn survivors<'i, T>(items: &'i [T], is_alive: &[bool]) -> impl Iterator<Item = &
     items.iter().zip(is_alive).filter(|(_, is_alive)| **is_alive).map(|(item, _)| item)
 }
 
-impl Screening<'_, '_> {
-    fn count(&self) -> usize {
+/// Names the Boolean that says that the step breaks the claim with an index.
+fn broken_name(claim: usize) -> String {
+    format!("b{claim}")
+}
+
+impl<'s, 'a> Screening<'s, 'a> {
+    /// Begins with the claims that hold in the first worlds and have an encoding. Also returns the text that declares
+    /// the world and its assumptions.
+    fn new(setting: &Setting<'a>, claims: &'s [InductiveClaim<'a>]) -> (Self, String) {
+        let mut is_alive: Vec<_> = claims.iter().map(|claim| claim.holds_at_first(setting)).collect();
+
+        let rows = vec![ROWS; setting.places.system.entities.len()];
+        let is_opaque = |_| false;
+        let mut world = SmtScript::small(setting.places, &rows, &setting.first[..1], &is_opaque);
+        for (index, claim) in claims.iter().enumerate() {
+            declare_switch(&mut world, index);
+            let Some(encoded) = world.attempt(|script| claim.assumption(script)) else {
+                is_alive[index] = false;
+                continue;
+            };
+            // A claim about steps says nothing of a world.
+            if let Some(formula) = encoded {
+                world.assert(&under_switch(index, &formula));
+            }
+        }
+
+        let text = take(&mut world.text);
+        (Self { claims, is_alive, world }, text)
+    }
+
+    fn alive_count(&self) -> usize {
         self.is_alive.iter().filter(|is_alive| **is_alive).count()
     }
 
-    /// Lets `a7` stand for "claim 7 is assumed".
-    fn assume_all(&mut self, script: &mut SmtScript<'_>) {
-        for (index, claim) in self.claims.iter().enumerate() {
-            script.text += &format!("(declare-const a{index} Bool)\n");
-            match script.attempt(|script| claim.assumption(script)) {
-                Some(Some(formula)) => script.assert(&format!("(=> a{index} {formula})")),
-                // A claim about steps says nothing of a world.
-                Some(None) => {}
-                // The claim has no encoding.
-                None => self.is_alive[index] = false,
-            }
-        }
-    }
-
-    /// Writes the question about a step; `None` if the step has no encoding, or concerns no claim.
-    fn question(&mut self, mut script: SmtScript<'_>, step: StepId) -> Option<StepQuestion> {
+    /// Writes the question about a step, and drops the claims whose violation has no encoding. Returns `None` if the
+    /// step has no encoding, or concerns no claim.
+    fn pose_question(&mut self, step: StepId) -> Option<StepQuestion> {
         let (_, outcome) = step;
+        let mut script = self.world.clone();
         let scope = script.attempt(|script| {
             let scope = script.step(step);
             script.assert_answers(outcome, &scope);
@@ -136,42 +155,56 @@ impl Screening<'_, '_> {
             if !self.is_alive[index] || claim.is_proved {
                 continue;
             }
-            let broken = claim.violation(&mut script, outcome, &scope);
+            let violation = claim.violation(&mut script, outcome, &scope);
             // With finitely many rows, a failed encoding leaves nothing behind that the solver cannot read.
             if script.unsupported.take().is_some() {
                 self.is_alive[index] = false;
-            } else if let Some(formula) = broken {
-                script.text += &format!("(declare-const b{index} Bool)\n(assert (= b{index} {formula}))\n");
+            } else if let Some(formula) = violation {
+                let name = broken_name(index);
+                script.text += &format!("(declare-const {name} Bool)\n(assert (= {name} {formula}))\n");
                 concerned.push(index);
             }
         }
+        if concerned.is_empty() {
+            return None;
+        }
 
-        let cases: String = concerned.iter().map(|index| format!(" (and a{index} b{index})")).collect();
+        let is_assumed_and_broken = |index: &usize| format!(" (and {} {})", switch_name(*index), broken_name(*index));
+        let cases: String = concerned.iter().map(is_assumed_and_broken).collect();
         script.assert(&format!("(or false{cases})"));
-        if concerned.is_empty() { None } else { Some(StepQuestion { text: script.text, concerned }) }
+        Some(StepQuestion { text: script.text, concerned })
     }
 
-    /// Drops claims until the step breaks none. Returns false if the solver gives up; the rest then stay.
-    fn ask(&mut self, session: &mut SmtSession<'_>, question: &StepQuestion) -> Result<bool, String> {
-        let names: Vec<_> = question.concerned.iter().map(|index| format!("b{index}")).collect();
+    /// Asks a question again and again, and drops the claims that each model breaks.
+    fn drop_broken(&mut self, session: &mut SmtSession<'_>, question: &StepQuestion) -> Result<StepEnd, String> {
+        let names: Vec<_> = question.concerned.iter().copied().map(broken_name).collect();
         loop {
-            let literal = |(index, is_alive): (usize, &bool)| {
-                if *is_alive { format!("a{index}") } else { format!("(not a{index})") }
-            };
-            let literals: Vec<_> = self.is_alive.iter().enumerate().map(literal).collect();
-            let answer = session.check(&literals, WORK)?;
-            if answer != SolverAnswer::Sat {
-                return Ok(answer == SolverAnswer::Unsat);
+            match session.check(&self.switch_positions(), WORK)? {
+                SolverAnswer::Unsat => return Ok(StepEnd::Settled),
+                SolverAnswer::Unknown => return Ok(StepEnd::GaveUp),
+                SolverAnswer::Sat => {}
             }
-            let before = self.is_alive.clone();
+
+            let alive_before = self.alive_count();
             for (index, is_broken) in question.concerned.iter().zip(session.values(&names)?) {
-                self.is_alive[*index] &= !is_broken;
+                if is_broken {
+                    self.is_alive[*index] = false;
+                }
             }
             // A model that shows no broken claim would come again and again.
-            if before == self.is_alive {
-                break;
+            if self.alive_count() == alive_before {
+                return Ok(StepEnd::GaveUp);
             }
         }
-        Ok(false)
+    }
+
+    /// Lists the literals that switch the remaining claims on, and the dropped ones off.
+    fn switch_positions(&self) -> Vec<String> {
+        let mut literals = Vec::new();
+        for (index, is_alive) in self.is_alive.iter().enumerate() {
+            let switch = switch_name(index);
+            literals.push(if *is_alive { switch } else { format!("(not {switch})") });
+        }
+        literals
     }
 }

@@ -9,11 +9,11 @@
 //! orders are paid"). The caller proves the selected claims again, so a mistake here can only lose a proof.
 
 use super::candidates::Candidates;
+use super::observations::TimedWorld;
 use super::pool::{ClaimPool, ClaimSet};
 use super::ranking::FailedEquations;
 use super::step_proofs::StepProofs;
 use super::support::Support;
-use super::table::TimedWorld;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId};
 use crate::induction::session::SmtSession;
@@ -47,6 +47,16 @@ enum NextTask {
     ProveStep(usize, StepId),
     /// Each step keeps each needed claim.
     Finish,
+}
+
+/// The way in which a world was reached.
+#[derive(Clone, Copy)]
+pub(super) enum WorldSource<'w> {
+    /// A real run has it, so a guess that it refutes is false.
+    Run,
+    /// Some steps lead to it from this world, which may be unreachable. A guess that holds here and not there is not
+    /// inductive.
+    StepsFrom(&'w TimedWorld),
 }
 
 impl<'f, 'a> Selection<'f, 'a> {
@@ -113,7 +123,7 @@ impl<'f, 'a> Selection<'f, 'a> {
     /// Tests a claim in the first worlds and in those of the runs. Either its proof begins, or it fails.
     fn test(&mut self, evidence: &Evidence<'a>, claim: usize) {
         if let Some(world) = self.candidates.refuting(&self.claims[claim]) {
-            self.observe(world, None);
+            self.observe(world, WorldSource::Run);
             self.fail(claim);
         } else if self.claims[claim].holds_at_first(evidence.setting) {
             self.proofs.begin(claim);
@@ -145,18 +155,19 @@ impl<'f, 'a> Selection<'f, 'a> {
         Ok(())
     }
 
-    /// Drops the guesses that are false in `world`, and shows that world to the candidates.
-    ///
-    /// Without an `origin`, the world is reachable. Otherwise some steps lead to it from that origin, which may be
-    /// unreachable. It then shows only that a guess which holds in the origin is not inductive.
-    pub(super) fn observe(&mut self, world: TimedWorld, origin: Option<&TimedWorld>) {
+    /// Drops the guesses that a world refutes, and shows that world to the candidates.
+    pub(super) fn observe(&mut self, world: TimedWorld, source: WorldSource<'_>) {
         let system = self.candidates.flow.places.system;
         let guesses = self.claims.world_guesses().chain(self.proofs.begun_among(self.claims.clauses()));
         let is_open = |claim: &usize| !self.failed.contains(claim) && !self.claims[*claim].is_proved;
         let open: Vec<_> = guesses.filter(is_open).collect();
         for claim in open {
             let holds = |(world, now): &TimedWorld| self.claims[claim].holds_at(system, world, *now);
-            if !holds(&world) && origin.is_none_or(holds) {
+            let is_refuted = match source {
+                WorldSource::Run => !holds(&world),
+                WorldSource::StepsFrom(origin) => !holds(&world) && holds(origin),
+            };
+            if is_refuted {
                 self.drop_claim(claim);
             }
         }

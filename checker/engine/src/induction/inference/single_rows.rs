@@ -47,7 +47,7 @@ impl<'a> Prover<'_, 'a> {
         let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
         let proved_at_start = state.proved.clone();
         for claim in failed {
-            if !claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule)) {
+            if !self.is_open_goal(&claim, is_goal) {
                 continue;
             }
             let Some(problem) = RowProblem::of(self.setting.places.system, &claim) else { continue };

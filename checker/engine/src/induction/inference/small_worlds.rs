@@ -9,9 +9,9 @@
 //!
 //! No edit here can prove a false rule, since the selected guesses are proved again.
 
+use super::observations::TimedWorld;
 use super::question::{Question, RankedGuess, WORK, best_core};
-use super::selection::Selection;
-use super::table::TimedWorld;
+use super::selection::{Selection, WorldSource};
 use crate::evidence::Evidence;
 use crate::induction::counterexample::rows_for_step;
 use crate::induction::model::SolverModel;
@@ -35,8 +35,11 @@ pub(super) enum WorldSize {
 
 /// The result of a search among small worlds.
 pub(super) enum SmallWorlds {
-    /// No world is left. Of the costly guesses, those in this list are enough. It may contain other claims too.
-    Excluded(Vec<usize>),
+    /// No world is left.
+    Excluded {
+        /// Claims that include enough of the costly guesses for that.
+        enough: Vec<usize>,
+    },
     /// Some world satisfies all guesses.
     Remain,
     /// The search has reached a limit, could not read a world, or could not exclude a crowd.
@@ -94,10 +97,10 @@ impl<'a> Selection<'_, 'a> {
                 return Ok(SmallWorlds::Unknown);
             }
             if answer == SolverAnswer::Unsat {
-                return self.needed_costly(session, &posed).map(SmallWorlds::Excluded);
+                return Ok(SmallWorlds::Excluded { enough: self.needed_costly(session, &posed)? });
             }
 
-            let number = self.count_counterexample();
+            let seed = self.count_counterexample() as u64;
             let mut model = SolverModel::new(&mut session.solver, &mut posed.script);
             let now = model.instant(NOW).unwrap_or(evidence.setting.system.clock_start);
             let Some(world) = model.world(Moment::Before) else { return Ok(SmallWorlds::Unknown) };
@@ -114,7 +117,7 @@ impl<'a> Selection<'_, 'a> {
                 return Ok(SmallWorlds::Unknown);
             }
             if let Some(after) = model.world(Moment::After) {
-                self.drop_guesses_broken_later(evidence, &before, after, number as u64);
+                self.drop_guesses_broken_later(evidence, &before, after, seed);
             }
             self.note_obstacle(posed.question.claim, posed.question.step, posed.question.all_guesses());
             return Ok(SmallWorlds::Remain);
@@ -129,7 +132,7 @@ impl<'a> Selection<'_, 'a> {
     fn drop_guesses_broken_later(&mut self, evidence: &Evidence<'a>, before: &TimedWorld, after: World, seed: u64) {
         let (_, now) = before;
         for later in worlds_from(evidence.setting, after, *now, seed) {
-            self.observe(later, Some(before));
+            self.observe(later, WorldSource::StepsFrom(before));
         }
     }
 

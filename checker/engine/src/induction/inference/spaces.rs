@@ -12,8 +12,9 @@
 //! that has refuted a guess.
 
 use super::equations::EquationGuesser;
+use super::observations::TimedWorld;
 use super::premises::Premises;
-use super::table::{Clause, ClauseTable, TimedWorld};
+use super::table::{Clause, ClauseTable};
 use selvedge_smt::guesses::clauses::ClauseSpace;
 use selvedge_smt::guesses::templates::Vocabulary;
 use selvedge_spec::ir::{EntityId, Expr};

@@ -45,9 +45,11 @@ enum GuidedProof {
     Found(ClaimSet),
     /// The step breaks the claim from a world that no guess excludes.
     Impossible,
-    /// There is neither a proof nor such a world. The list has the costly guesses, apart from accepted claims, that
-    /// were needed to exclude the largest worlds so far.
-    Open(Vec<usize>),
+    /// There is neither a proof nor such a world.
+    Open {
+        /// The costly guesses, apart from accepted claims, that were needed to exclude the largest worlds so far.
+        costly_guesses: Vec<usize>,
+    },
 }
 
 impl<'a> Selection<'_, 'a> {
@@ -87,7 +89,7 @@ impl<'a> Selection<'_, 'a> {
         match self.try_small_worlds(evidence, session, &mut question)? {
             GuidedProof::Found(used) => Ok(Support::Proved(used)),
             GuidedProof::Impossible => Ok(self.no_support(session)),
-            GuidedProof::Open(costly_guesses) => {
+            GuidedProof::Open { costly_guesses } => {
                 self.try_beyond_small_worlds(evidence, session, question, &costly_guesses)
             }
         }
@@ -113,33 +115,25 @@ impl<'a> Selection<'_, 'a> {
             // If larger worlds have added no guess, the proof has already been tried.
             let is_new_question = spare == 0 || question.guesses.len() > count_before;
 
-            let excluding_guesses = match worlds {
-                SmallWorlds::Excluded(guesses) => guesses,
+            let guesses = match &worlds {
                 SmallWorlds::Remain => return Ok(GuidedProof::Impossible),
-                // It is unknown which guesses this size needs, so a last proof gets them all. If that fails, the result
-                // has the guesses that the previous size has needed.
-                SmallWorlds::Unknown => {
-                    if is_new_question
-                        && let Some(used) =
-                            self.prove_with_guesses(session, question, &question.all_guesses(), SumLaws::All)?
-                    {
-                        return Ok(GuidedProof::Found(used));
-                    }
-                    return Ok(GuidedProof::Open(needed_costly_guesses));
+                SmallWorlds::Excluded { enough } => {
+                    question.guesses_by_rank(|guess| !self.claims[guess].is_costly() || enough.contains(&guess))
                 }
+                // It is unknown which guesses this size needs, so a last proof gets them all.
+                SmallWorlds::Unknown => question.all_guesses(),
             };
-
-            let cheap_or_needed =
-                question.guesses_by_rank(|it| !self.claims[it].is_costly() || excluding_guesses.contains(&it));
-            if is_new_question
-                && let Some(used) = self.prove_with_guesses(session, question, &cheap_or_needed, SumLaws::All)?
-            {
+            if is_new_question && let Some(used) = self.prove_with_guesses(session, question, &guesses, SumLaws::All)? {
                 return Ok(GuidedProof::Found(used));
             }
-            needed_costly_guesses = cheap_or_needed;
-            needed_costly_guesses.retain(|it| self.claims[*it].is_costly() && !question.accepted_costly.contains(it));
+            if matches!(worlds, SmallWorlds::Unknown) {
+                break;
+            }
+
+            let is_costly_guess = |it: &usize| self.claims[*it].is_costly() && !question.accepted_costly.contains(it);
+            needed_costly_guesses = guesses.into_iter().filter(is_costly_guess).collect();
         }
-        Ok(GuidedProof::Open(needed_costly_guesses))
+        Ok(GuidedProof::Open { costly_guesses: needed_costly_guesses })
     }
 
     /// Makes the last attempts for a step that small worlds have not decided. `costly_guesses` come from these worlds.

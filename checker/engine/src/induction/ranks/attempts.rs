@@ -10,17 +10,15 @@
 //! | second | only those that also satisfy guessed facts, which it proves | the small fields |
 //! | third | the same | also the comparisons in the guards |
 //!
-//! Sets of rows are [`Regions`]: some nodes, each with those *candidate facts* that all its rows satisfy. Each question to
-//! the solver is about one step of the row. `contains` is a formula that the row *before* the step is in the set. `grow`
-//! asks for a step that satisfies some formulas and ends outside the set, and adds the row *after* that step.
-//!
-//! Take `(self in Queued && self.is_urgent) leads to self in Done`. The set of waiting rows first gets the node `Queued`
-//! with the fact `is_urgent`. A step `Start` adds the node `Running`, which has that fact too unless `Start` can clear it.
+//! Sets of rows are [`Regions`]: some nodes, each with those *candidate facts* that all its rows satisfy. Take
+//! `(self in Queued && self.is_urgent) leads to self in Done`. The set of waiting rows first gets the node `Queued` with
+//! the fact `is_urgent`. A step `Start` adds the node `Running`, which has that fact too unless `Start` can clear it.
 //! A step `Finish` reaches the goal, and so adds nothing.
 
-use super::elimination::{Assumption, Elimination};
+use super::elimination::{Elimination, EliminationEnd, EndlessWait};
+use super::fairness::Assumption;
 use super::questions::{Abort, QuestionBudget, RowQuestions};
-use super::regions::Regions;
+use super::regions::{Growth, Regions};
 use crate::induction::Prover;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
@@ -44,7 +42,7 @@ impl<'a> Prover<'_, 'a> {
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
     ) -> Result<Attempt, String> {
-        self.attempt(rule, questions, any_row(), Vec::new())
+        self.attempt(rule, questions, &any_row(), Vec::new())
     }
 
     /// Makes the second attempt with some guessed facts, and the third if that fails.
@@ -62,8 +60,8 @@ impl<'a> Prover<'_, 'a> {
         let coarse = flags(rule.system, rule.entity, &read, Vec::new());
         let fine = flags(rule.system, rule.entity, &read, row_comparisons(rule.system, rule.entity, Some(rule.goal)));
         let is_finer = fine.len() > coarse.len();
-        match self.attempt(rule, questions, reachable.clone(), coarse)? {
-            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, reachable, fine),
+        match self.attempt(rule, questions, &reachable, coarse)? {
+            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, &reachable, fine),
             attempt => Ok(attempt),
         }
     }
@@ -74,10 +72,10 @@ impl<'a> Prover<'_, 'a> {
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        reachable: String,
+        reachable: &str,
         flags: Vec<Expr>,
     ) -> Result<Attempt, String> {
-        questions.budget = QuestionBudget::FOR_PROOF;
+        questions.start_budget(QuestionBudget::FOR_PROOF);
         let attempt = unless_given_up(self.try_to_prove(rule, questions, reachable, flags))?;
         Ok(attempt.unwrap_or(Attempt::Failed(Vec::new())))
     }
@@ -86,23 +84,25 @@ impl<'a> Prover<'_, 'a> {
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        reachable: String,
+        reachable: &str,
         flags: Vec<Expr>,
     ) -> Result<Attempt, Abort> {
-        let waiting = &waiting_rows(rule, questions, &reachable, flags)?;
+        let waiting = &waiting_rows(rule, questions, reachable, flags)?;
 
         let groups = self.measures_in_order_of_trial(rule);
-        let assumptions = &Assumption::all(rule, questions);
-        let mut elimination =
-            Elimination { rule, questions, waiting, reachable, assumptions, measures: &groups, rank: Vec::new() };
+        let assumptions = &Assumption::all(rule, &questions.formulas.step);
+        let wait = EndlessWait { rule, waiting, reachable, assumptions };
+        let elimination = Elimination { wait, questions, measures: &groups };
 
-        let stuck = elimination.run()?;
-        if stuck.is_empty() {
-            return Ok(Attempt::Proved(elimination.rank.iter().map(|measure| measure.text.clone()).collect()));
-        }
-        Ok(Attempt::Failed(
-            stuck.iter().map(|nodes| all([waiting.condition_of(nodes), not(rule.goal.clone())])).collect(),
-        ))
+        Ok(match elimination.run()? {
+            EliminationEnd::Proved { rank } => {
+                Attempt::Proved(rank.iter().map(|measure| measure.text.clone()).collect())
+            }
+            EliminationEnd::Stuck { components } => {
+                let waits_in = |nodes: &Vec<_>| all([waiting.condition_of(nodes), not(rule.goal.clone())]);
+                Attempt::Failed(components.iter().map(waits_in).collect())
+            }
+        })
     }
 
     /// Lists the possible measures in groups, which are tried in turn. The first group repeats those measures of the other
@@ -122,7 +122,7 @@ impl<'a> Prover<'_, 'a> {
         questions: &mut RowQuestions<'a>,
         guesses: &[Expr],
     ) -> Result<String, Abort> {
-        questions.budget = QuestionBudget::FOR_PROOF;
+        questions.start_budget(QuestionBudget::FOR_PROOF);
         let small_fields = flags(rule.system, rule.entity, &rule.read_fields(), Vec::new());
         let candidate_facts = guesses.to_vec();
         let mut reached = Regions::new(rule, small_fields, candidate_facts);
@@ -132,9 +132,9 @@ impl<'a> Prover<'_, 'a> {
 
         // A step starts from a row of the set, or creates the row.
         loop {
-            let known = reached.contains(questions, &reached.nodes());
-            let source = or(&[known.clone(), questions.is_absent(Moment::Before)]);
-            if !reached.grow(questions, &[source])? {
+            let known = reached.contains_row(&mut questions.formulas);
+            let source = or(&[known.clone(), questions.formulas.is_absent(Moment::Before)]);
+            if reached.grow(questions, &[source])? == Growth::Closed {
                 return Ok(known);
             }
         }
@@ -164,15 +164,16 @@ fn waiting_rows<'a>(
 ) -> Result<Regions<'a>, Abort> {
     let candidate_facts = parts_of(rule.premise);
     let mut waiting = Regions::new(rule, flags, candidate_facts);
-    let starts = and(&[questions.exists(Moment::Before), questions.holds(rule.premise, Moment::Before)]);
-    let lacks_goal = [Moment::Before, Moment::After].map(|moment| questions.fails(rule.goal, moment));
+    let starts =
+        and(&[questions.formulas.exists(Moment::Before), questions.formulas.holds(rule.premise, Moment::Before)]);
+    let lacks_goal = [Moment::Before, Moment::After].map(|moment| questions.formulas.fails(rule.goal, moment));
 
     // The solver may also choose a step that leaves the row unchanged. So `grow` adds the rows that satisfy the premise
     // themselves, and not only their successors.
     loop {
-        let source = or(&[starts.clone(), waiting.contains(questions, &waiting.nodes())]);
+        let source = or(&[starts.clone(), waiting.contains_row(&mut questions.formulas)]);
         let step_while_waiting = [[reachable.to_owned(), source], lacks_goal.clone()].concat();
-        if !waiting.grow(questions, &step_while_waiting)? {
+        if waiting.grow(questions, &step_while_waiting)? == Growth::Closed {
             return Ok(waiting);
         }
     }

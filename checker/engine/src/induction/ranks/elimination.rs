@@ -13,14 +13,16 @@
 //! Take a fair `tick`, which counts `waited` up to 500 and then ends the wait. By rank, the measure `-waited` stays
 //! constant, which leaves no step of `tick`. By fairness, `tick` is then disabled. But every waiting row enables it.
 
+use super::components::components;
+use super::fairness::Assumption;
+use super::formulas::RowFormulas;
 use super::questions::{Abort, RowQuestions};
 use super::regions::{Node, Regions};
-use crate::rules::row_liveness::{RowLiveness, covers};
+use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
-use selvedge_smt::guesses::enabling::Enabling;
 use selvedge_smt::guesses::progress::Measure;
-use selvedge_spec::ir::{Due, Expr, Path, Slot, Step};
+use selvedge_spec::ir::{Expr, Path, Slot, Step};
 use std::collections::BTreeSet;
 
 /// A list that can grow beyond this length counts as endless. Every other part of a measure has a finite type.
@@ -28,40 +30,6 @@ const ENDLESS_LENGTH: i64 = 1 << 62;
 
 /// The maximum number of components without a proof that are reported.
 const MAX_STUCK: usize = 3;
-
-/// An assumption of fairness about the row. A timer is a weak one.
-pub(super) struct Assumption {
-    /// True if a command has to be executed when it is enabled again and again, and not only when it stays enabled.
-    is_strong: bool,
-    /// States that the step is one of its commands.
-    executes: String,
-    /// A condition on the row that enables a command once time has passed its *deadlines*, which are stored values.
-    /// Time is sure to pass them only if no step changes them.
-    enabling: Enabling,
-}
-
-impl Assumption {
-    /// Lists the assumptions of a rule. Leaving one out only admits more runs.
-    pub(super) fn all(rule: RowLiveness<'_>, questions: &RowQuestions<'_>) -> Vec<Self> {
-        let system = rule.system;
-        let mut all = Vec::new();
-        // Steps on other rows can satisfy an assumption about any row.
-        for fair in rule.fair.iter().filter(|fair| !fair.any_row && system.command(fair.command).entity == rule.entity)
-        {
-            let enabling = Enabling::of_assumption(system, fair);
-            let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-            // With a deadline, a strong assumption counts as weak, which only admits more runs.
-            all.push(Self { is_strong: fair.strong && enabling.deadlines.is_empty(), executes, enabling });
-        }
-        for timer in rule.timers() {
-            let executes =
-                questions.step.is_answered_by(|command, outcome| command == timer && outcome != Due::NOT_DUE);
-            let enabling = Enabling::of_timer(system.command(timer));
-            all.extend(enabling.map(|enabling| Self { is_strong: false, executes, enabling }));
-        }
-        all
-    }
-}
 
 /// The facts that hold in the run from some world on.
 #[derive(Clone, Default)]
@@ -78,146 +46,133 @@ struct Remainder {
     step: String,
 }
 
-pub(super) struct Elimination<'p, 'a> {
+/// The run that the proof refutes, in which a row waits forever.
+#[derive(Clone, Copy)]
+pub(super) struct EndlessWait<'p, 'a> {
     pub(super) rule: RowLiveness<'a>,
-    pub(super) questions: &'p mut RowQuestions<'a>,
     /// The waiting rows.
     pub(super) waiting: &'p Regions<'a>,
     /// A formula that is true of every reachable row.
-    pub(super) reachable: String,
+    pub(super) reachable: &'p str,
     pub(super) assumptions: &'p [Assumption],
-    /// The measures to try, one group after the other.
-    pub(super) measures: &'p [Vec<Measure>],
-    /// The measures that the proof has used so far, in that order.
-    pub(super) rank: Vec<&'p Measure>,
 }
 
-impl<'p> Elimination<'p, '_> {
-    /// Returns some components to which neither rank nor fairness applies. Without any, the liveness rule is proved.
-    pub(super) fn run(&mut self) -> Result<Vec<Vec<Node>>, Abort> {
-        let mut stuck = Vec::new();
-        self.eliminate(&self.waiting.nodes(), &Eventually::default(), &mut stuck)?;
-        Ok(stuck)
+impl EndlessWait<'_, '_> {
+    /// Describes the waiting rows in some nodes, and the steps among them, that agree with what is `known`.
+    fn remainder(self, formulas: &mut RowFormulas<'_>, nodes: &[Node], known: &Eventually) -> Remainder {
+        let mut of_row = self.still_waits(formulas, known, Moment::Before);
+        let mut of_step = self.still_waits(formulas, known, Moment::After);
+
+        of_row.extend([self.reachable.to_owned(), self.waiting.contains_row_in(formulas, nodes)]);
+        let row = and(&of_row);
+
+        let targets: Vec<_> = nodes.iter().map(|node| self.waiting.is_in_node(formulas, node, Moment::After)).collect();
+        of_step.extend([row.clone(), formulas.step.has_effect.clone(), or(&targets), and(&known.constant)]);
+        Remainder { row, step: and(&of_step) }
     }
 
-    /// Applies fairness or a rank to each component of some nodes, and starts again with what is left of that
-    /// component. A component to which neither applies goes into `stuck`.
-    fn eliminate(&mut self, nodes: &[Node], known: &Eventually, stuck: &mut Vec<Vec<Node>>) -> Result<(), Abort> {
-        for component in self.components(nodes, known)? {
-            let remainder = self.remainder(&component, known);
-            // A component is skipped if the proof has failed anyway, or if no row is left in it.
-            if stuck.len() == MAX_STUCK || !self.questions.is_possible(std::slice::from_ref(&remainder.row))? {
+    /// Lists formulas that say that the row exists, lacks the goal, and enables none of the disabled commands.
+    fn still_waits(self, formulas: &mut RowFormulas<'_>, known: &Eventually, moment: Moment) -> Vec<String> {
+        let mut parts = vec![formulas.exists(moment), formulas.fails(self.rule.goal, moment)];
+        for index in &known.disabled {
+            parts.push(formulas.fails(&self.assumptions[*index].enabling.condition, moment));
+        }
+        parts
+    }
+}
+
+pub(super) struct Elimination<'p, 'a> {
+    pub(super) wait: EndlessWait<'p, 'a>,
+    pub(super) questions: &'p mut RowQuestions<'a>,
+    /// The measures to try, one group after the other.
+    pub(super) measures: &'p [Vec<Measure>],
+}
+
+pub(super) enum EliminationEnd<'p> {
+    /// No row is left. The rank has the measures that the proof has used, in that order.
+    Proved { rank: Vec<&'p Measure> },
+    /// Neither rank nor fairness applies to these components. There may be more.
+    Stuck { components: Vec<Vec<Node>> },
+}
+
+/// The results for the components that were examined so far.
+#[derive(Default)]
+struct Findings<'p> {
+    rank: Vec<&'p Measure>,
+    stuck: Vec<Vec<Node>>,
+}
+
+impl<'p, 'a> Elimination<'p, 'a> {
+    pub(super) fn run(mut self) -> Result<EliminationEnd<'p>, Abort> {
+        let mut findings = Findings::default();
+        self.eliminate(&self.wait.waiting.nodes(), &Eventually::default(), &mut findings)?;
+
+        let Findings { rank, stuck } = findings;
+        Ok(if stuck.is_empty() { EliminationEnd::Proved { rank } } else { EliminationEnd::Stuck { components: stuck } })
+    }
+
+    /// Applies fairness or a rank to each component of some nodes, and starts again with what is left of that component.
+    fn eliminate(&mut self, nodes: &[Node], known: &Eventually, findings: &mut Findings<'p>) -> Result<(), Abort> {
+        let wait = self.wait;
+        let steps_left = |questions: &mut RowQuestions<'a>| wait.remainder(&mut questions.formulas, nodes, known).step;
+
+        for component in components(self.questions, wait.waiting, nodes, steps_left)? {
+            let remainder = wait.remainder(&mut self.questions.formulas, &component, known);
+            let has_failed_anyway = findings.stuck.len() == MAX_STUCK;
+            if has_failed_anyway || !self.questions.is_possible(std::slice::from_ref(&remainder.row))? {
                 continue;
             }
 
             let mut more = known.clone();
-            if self.apply_fairness(&remainder, &mut more)? || self.apply_rank(&remainder, &mut more)? {
-                self.eliminate(&component, &more, stuck)?;
+            if let Some(assumption) = self.apply_fairness(&remainder, known)? {
+                more.disabled.insert(assumption);
+            } else if let Some(measure) = self.apply_rank(&remainder, known)? {
+                more.constant.push(self.compared("=", measure));
+                if !findings.rank.contains(&measure) {
+                    findings.rank.push(measure);
+                }
             } else {
-                stuck.push(component);
+                findings.stuck.push(component);
+                continue;
             }
+            self.eliminate(&component, &more, findings)?;
         }
         Ok(())
     }
 
-    /// Describes the waiting rows in some nodes, and the steps among them, that agree with what is `known`.
-    fn remainder(&mut self, nodes: &[Node], known: &Eventually) -> Remainder {
-        let [mut before, mut after] = [Moment::Before, Moment::After].map(|moment| {
-            let mut parts = vec![self.questions.exists(moment), self.questions.fails(self.rule.goal, moment)];
-            for index in &known.disabled {
-                parts.push(self.questions.fails(&self.assumptions[*index].enabling.condition, moment));
-            }
-            parts
-        });
-        before.extend([self.reachable.clone(), self.waiting.contains(self.questions, nodes)]);
-        let row = and(&before);
-
-        let targets: Vec<_> =
-            nodes.iter().map(|it| self.waiting.is_in_node(self.questions, it, Moment::After)).collect();
-        after.extend([row.clone(), self.questions.step.has_effect.clone(), or(&targets), and(&known.constant)]);
-        Remainder { row, step: and(&after) }
-    }
-
-    /// Divides some nodes into the strongly connected components of the steps that are left.
-    fn components(&mut self, nodes: &[Node], known: &Eventually) -> Result<Vec<Vec<Node>>, Abort> {
-        if nodes.len() < 2 {
-            return Ok(nodes.iter().map(|node| vec![node.clone()]).collect());
-        }
-
-        // Each example is a step from one node to another. Its edge is then excluded, until no example is left.
-        let [terms_before, terms_after] =
-            [Moment::Before, Moment::After].map(|moment| self.waiting.node_terms(self.questions, moment));
-        let differs: Vec<_> = terms_before
-            .iter()
-            .zip(&terms_after)
-            .map(|(before, after)| format!("(distinct {before} {after})"))
-            .collect();
-        let mut parts = vec![self.remainder(nodes, known).step, or(&differs)];
-        let terms = [terms_before, terms_after].concat();
-
-        let mut edges = BTreeSet::new();
-        while let Some(values) = self.questions.example(&parts, &terms)? {
-            let (node_before, node_after) = values.split_at(values.len() / 2);
-            // After `unknown`, an example need not satisfy the question. It can then show a foreign node or a known
-            // edge.
-            let [Some(from), Some(to)] = [node_before, node_after].map(|end| nodes.iter().position(|node| node == end))
-            else {
-                return Err(Abort::GaveUp);
-            };
-            if !edges.insert((from, to)) {
-                return Err(Abort::GaveUp);
-            }
-            let source = self.waiting.is_in_node(self.questions, &nodes[from], Moment::Before);
-            let target = self.waiting.is_in_node(self.questions, &nodes[to], Moment::After);
-            parts.push(format!("(not (and {source} {target}))"));
-        }
-        Ok(strongly_connected(nodes, &edges))
-    }
-
-    /// Notes that the commands of one more assumption are disabled. Returns false if that follows for none.
-    fn apply_fairness(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
-        for (index, assumption) in self.assumptions.iter().enumerate() {
-            let step = remainder.step.clone();
-            if known.disabled.contains(&index)
-                || self.questions.is_possible(&[step.clone(), assumption.executes.clone()])?
-            {
+    /// Returns the index of a further assumption whose commands are disabled from some world on.
+    fn apply_fairness(&mut self, remainder: &Remainder, known: &Eventually) -> Result<Option<usize>, Abort> {
+        for (index, assumption) in self.wait.assumptions.iter().enumerate() {
+            if known.disabled.contains(&index) || self.some_step(remainder, assumption.executes.clone())? {
                 continue;
             }
-            let disables = self.disables(&assumption.enabling);
-            if assumption.is_strong || !self.questions.is_possible(&[step, disables])? {
-                known.disabled.insert(index);
-                return Ok(true);
+
+            // The commands are never executed. Weak fairness allows that if they are disabled again and again.
+            let is_interrupted = assumption.is_interrupted(&mut self.questions.formulas);
+            if assumption.is_strong || !self.some_step(remainder, is_interrupted)? {
+                return Ok(Some(index));
             }
         }
-        Ok(false)
+        Ok(None)
     }
 
-    /// States that the step disables a command, or changes one of its deadlines.
-    fn disables(&mut self, enabling: &Enabling) -> String {
-        let mut cases = vec![self.questions.fails(&enabling.condition, Moment::After)];
-        for deadline in &enabling.deadlines {
-            let [before, after] = self.values_of(&Expr::Path(deadline.clone()));
-            cases.push(format!("(distinct {before} {after})"));
-        }
-        and(&[self.questions.holds(&enabling.condition, Moment::Before), or(&cases)])
+    /// Returns false if none of the steps that are left satisfies a formula.
+    fn some_step(&mut self, remainder: &Remainder, formula: String) -> Result<bool, Abort> {
+        self.questions.is_possible(&[remainder.step.clone(), formula])
     }
 
-    /// Notes that one more measure is constant. Returns false if no step lowers a measure that none raises.
-    fn apply_rank(&mut self, remainder: &Remainder, known: &mut Eventually) -> Result<bool, Abort> {
+    /// Returns a further measure that is constant from some world on: some step lowers it, and none raises it.
+    fn apply_rank(&mut self, remainder: &Remainder, known: &Eventually) -> Result<Option<&'p Measure>, Abort> {
         for group in self.measures {
             let mut candidates = self.never_raised(remainder, group)?;
             // A measure that is already constant adds nothing, even if the solver fails to see that no step lowers it.
             candidates.retain(|measure| !known.constant.contains(&self.compared("=", measure)));
 
             if let Some(measure) = self.first_lowered(remainder, &candidates)? {
-                known.constant.push(self.compared("=", measure));
-                if !self.rank.contains(&measure) {
-                    self.rank.push(measure);
-                }
-                return Ok(true);
+                return Ok(Some(measure));
             }
         }
-        Ok(false)
+        Ok(None)
     }
 
     /// Returns the first of some measures that a step lowers. The earlier ones make the simpler ranks.
@@ -241,7 +196,7 @@ impl<'p> Elimination<'p, '_> {
 
     /// Compares a measure after the step with that before it.
     fn compared(&mut self, operator: &str, measure: &Measure) -> String {
-        let [before, after] = self.values_of(&measure.number);
+        let [before, after] = self.questions.formulas.before_and_after(&measure.number);
         format!("({operator} {after} {before})")
     }
 
@@ -258,7 +213,8 @@ impl<'p> Elimination<'p, '_> {
             if !has_fault.contains(&1) {
                 return Ok(Vec::new());
             }
-            left = left.into_iter().zip(has_fault).filter(|(_, has_fault)| *has_fault == 0).map(|(it, _)| it).collect();
+            let unspoilt = left.into_iter().zip(has_fault).filter(|(_, has_fault)| *has_fault == 0);
+            left = unspoilt.map(|(measure, _)| measure).collect();
         }
         Ok(left)
     }
@@ -268,21 +224,16 @@ impl<'p> Elimination<'p, '_> {
         let mut cases = vec![self.compared(">", measure)];
         measure.number.visit(&mut |part| {
             if matches!(part, Expr::Elements(_)) {
-                let [before, after] = self.values_of(part);
+                let [before, after] = self.questions.formulas.before_and_after(part);
                 cases.push(format!("(and (> {after} {before}) (> {after} {ENDLESS_LENGTH}))"));
             }
-            if let Some(path) = optional_value(self.rule, part) {
+            if let Some(path) = optional_value(self.wait.rule, part) {
                 for moment in [Moment::Before, Moment::After] {
-                    cases.push(self.questions.holds(&Expr::Is(path.clone(), false), moment));
+                    cases.push(self.questions.formulas.holds(&Expr::Is(path.clone(), false), moment));
                 }
             }
         });
         or(&cases)
-    }
-
-    /// Returns the terms for a number before and after the step.
-    fn values_of(&mut self, number: &Expr) -> [String; 2] {
-        [Moment::Before, Moment::After].map(|moment| self.questions.number(number, moment))
     }
 }
 
@@ -295,22 +246,4 @@ fn optional_value<'e>(rule: RowLiveness<'_>, part: &'e Expr) -> Option<&'e Path>
     };
     let Some(Step::Slot(Slot::Field(field))) = path.steps.first() else { return None };
     rule.system.entity(rule.entity).field(*field).optional.then_some(path)
-}
-
-/// Groups the nodes that lead to each other. There are few, so the transitive closure is fast enough.
-fn strongly_connected(nodes: &[Node], edges: &BTreeSet<(usize, usize)>) -> Vec<Vec<Node>> {
-    let all = 0..nodes.len();
-    let mut leads: Vec<Vec<_>> =
-        all.clone().map(|from| all.clone().map(|to| from == to || edges.contains(&(from, to))).collect()).collect();
-    for over in all.clone() {
-        for from in all.clone() {
-            for to in all.clone() {
-                leads[from][to] |= leads[from][over] && leads[over][to];
-            }
-        }
-    }
-
-    let component = |one: usize| all.clone().filter(|other| leads[one][*other] && leads[*other][one]).collect();
-    let components: BTreeSet<Vec<_>> = all.clone().map(component).collect();
-    components.iter().map(|members| members.iter().map(|member| nodes[*member].clone()).collect()).collect()
 }

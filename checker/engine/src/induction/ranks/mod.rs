@@ -6,9 +6,9 @@
 //! | module | job |
 //! |---|---|
 //! | `attempts` | tries to find a rank, with ever more knowledge about the row |
-//! | `questions` | talks to the solver about one row and one step |
+//! | `formulas`, `questions` | talk to the solver about one row and one step |
 //! | `regions` | finds a set that has all reachable rows, and one that has all waiting rows |
-//! | `elimination` | the proof by ranks and fairness |
+//! | `elimination`, `fairness`, `components` | the proof by ranks and fairness |
 //! | `traps` | helps the search for hangs, if there is no proof |
 //!
 //! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
@@ -16,7 +16,10 @@
 //! neither a proof nor a hang stays open.
 
 mod attempts;
+mod components;
 mod elimination;
+mod fairness;
+mod formulas;
 mod questions;
 mod regions;
 mod traps;

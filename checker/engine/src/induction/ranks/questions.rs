@@ -1,21 +1,18 @@
 //! Asks the solver about one row and one step, for the proof of a liveness rule.
 //!
 //! A *question* is a list of formulas, such as "the row is `Copying` before the step" and "the step lowers `done`".
-//! Methods like `holds` and `number` build its parts as SMT-LIB text, and `example` asks it. The *certificate* is a
+//! [`RowFormulas`] builds its parts as SMT-LIB text, and `example` asks it. The *certificate* is a
 //! script that repeats the questions whose answer was "impossible".
 //!
 //! All questions share one script, which admits every world that satisfies the proved claims about that row. Each question
 //! adds formulas that are true of the worlds and steps that it is about. So "impossible" is a proof, and an example is a hint.
 
+use super::formulas::RowFormulas;
 use crate::evidence::Setting;
 use crate::induction::claims::InductiveClaim;
-use crate::induction::solver::{SmtSolver, SolverAnswer, Tactic};
-use selvedge_smt::encoding::formula::Moment;
-use selvedge_smt::encoding::row_step::RowStep;
-use selvedge_smt::encoding::script::SmtScript;
+use crate::induction::solver::{SmtSolver, SolverAnswer, Tactic, UNLIMITED_WORK};
 use selvedge_smt::encoding::{LOGIC, and, question};
-use selvedge_spec::ir::{EntityId, Expr, Root};
-use std::collections::BTreeMap;
+use selvedge_spec::ir::EntityId;
 
 /// The work for most questions, in the solver's units.
 const QUESTION_WORK: u32 = 300_000;
@@ -29,7 +26,7 @@ const ATTEMPT_WORK: u64 = 60_000_000;
 /// The questions that may still be asked.
 #[derive(Clone, Copy)]
 pub(super) struct QuestionBudget {
-    pub(super) questions: usize,
+    questions: usize,
     /// The work for all of them together.
     work: u64,
     /// True if a question that needs more work is asked again in *cases*: for each outcome, and for no step at all.
@@ -44,6 +41,10 @@ impl QuestionBudget {
     /// The budget for questions that are not worth a second try.
     pub(super) fn brief(questions: usize) -> Self {
         Self { questions, work: ATTEMPT_WORK, splits_hard_questions: false }
+    }
+
+    fn is_used_up(self) -> bool {
+        self.questions == 0 || self.work == 0
     }
 }
 
@@ -61,43 +62,25 @@ impl From<String> for Abort {
     }
 }
 
-/// An expression on the row before or after the step.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct ExprInStep {
-    expr: Expr,
-    is_after: bool,
-}
-
-impl ExprInStep {
-    fn new(expr: &Expr, moment: Moment) -> Self {
-        Self { expr: expr.clone(), is_after: moment == Moment::After }
-    }
-}
-
-struct QuestionResult {
-    /// False if the solver has proved that there is no example.
-    is_possible: bool,
-    needs_more_work: bool,
-    /// The values of the terms in an example.
-    values: Option<Vec<i128>>,
+enum Answer {
+    /// The solver has proved that there is no example.
+    Impossible,
+    /// It has an example, or has given up.
+    Possible {
+        /// The values of the terms in an example; `None` if the solver has none.
+        values: Option<Vec<i128>>,
+        needs_more_work: bool,
+    },
 }
 
 pub(super) struct RowQuestions<'a> {
     solver: SmtSolver<'a>,
-    script: SmtScript<'a>,
-    pub(super) step: RowStep,
-    /// The name of the formula for each condition and its value.
-    names: BTreeMap<(ExprInStep, bool), String>,
-    /// The name of the term for each number.
-    numbers: BTreeMap<ExprInStep, String>,
-    /// The name for each formula that many questions have.
-    abbreviations: BTreeMap<String, String>,
-    /// The part of the script that the solver has received.
+    pub(super) formulas: RowFormulas<'a>,
+    /// The definitions that the solver has received.
     sent: String,
     /// The questions without an example, on which a proof may rest.
     refuted: Vec<String>,
-    /// The caller sets this before each attempt, and `example` uses it up.
-    pub(super) budget: QuestionBudget,
+    budget: QuestionBudget,
     /// The work that the solver has done since it started.
     spent: u64,
 }
@@ -109,89 +92,26 @@ impl<'a> RowQuestions<'a> {
         entity: EntityId,
         proved: &[InductiveClaim<'a>],
     ) -> Result<Option<Self>, String> {
-        let mut script = SmtScript::untyped(setting.places, None);
-        let step = script.step_on_row(entity);
-        if script.unsupported.is_some() {
-            return Ok(None);
-        }
-
-        let exists = script.condition(&Expr::Exists(Root::Row, true), true, &step.scope(Moment::Before));
-        for claim in proved {
-            if let Some(formula) = script.attempt(|script| claim.assumption_for_row(script, &step)).flatten() {
-                script.assert(&format!("(=> {exists} {formula})"));
-            }
-        }
+        let Some(formulas) = RowFormulas::new(setting.places, entity, proved) else { return Ok(None) };
 
         let mut solver = SmtSolver::start(setting.options, setting.started)?;
-        solver.execute(&(solver.reset(0) + &Tactic::Triggers.settings()))?;
-        Ok(Some(Self {
-            solver,
-            script,
-            step,
-            names: BTreeMap::new(),
-            numbers: BTreeMap::new(),
-            abbreviations: BTreeMap::new(),
-            sent: String::new(),
-            refuted: Vec::new(),
-            budget: QuestionBudget::FOR_PROOF,
-            spent: 0,
-        }))
+        solver.execute(&(solver.reset(UNLIMITED_WORK) + &Tactic::Triggers.settings()))?;
+        let budget = QuestionBudget::FOR_PROOF;
+        Ok(Some(Self { solver, formulas, sent: String::new(), refuted: Vec::new(), budget, spent: 0 }))
+    }
+
+    /// Gives the next questions a budget, in place of what is left of the previous one.
+    pub(super) fn start_budget(&mut self, budget: QuestionBudget) {
+        self.budget = budget;
+    }
+
+    pub(super) fn questions_left(&self) -> usize {
+        self.budget.questions
     }
 
     /// Leaves the questions so far out of the certificate.
     pub(super) fn clear_certificate(&mut self) {
         self.refuted.clear();
-    }
-
-    /// States that a condition on the row is true.
-    pub(super) fn holds(&mut self, condition: &Expr, moment: Moment) -> String {
-        self.condition(condition, true, moment)
-    }
-
-    /// States that a condition on the row is false.
-    pub(super) fn fails(&mut self, condition: &Expr, moment: Moment) -> String {
-        self.condition(condition, false, moment)
-    }
-
-    /// States that a condition on the row has a value.
-    fn condition(&mut self, condition: &Expr, value: bool, moment: Moment) -> String {
-        let key = (ExprInStep::new(condition, moment), value);
-        if let Some(name) = self.names.get(&key) {
-            return name.clone();
-        }
-
-        let formula = self.script.condition(condition, value, &self.step.scope(moment));
-        let name = self.script.named_formula(&formula);
-        self.names.insert(key, name.clone());
-        name
-    }
-
-    /// States that the row exists.
-    pub(super) fn exists(&mut self, moment: Moment) -> String {
-        self.holds(&Expr::Exists(Root::Row, true), moment)
-    }
-
-    /// States that the row does not exist.
-    pub(super) fn is_absent(&mut self, moment: Moment) -> String {
-        self.fails(&Expr::Exists(Root::Row, true), moment)
-    }
-
-    /// Returns the term for a number of the row.
-    pub(super) fn number(&mut self, number: &Expr, moment: Moment) -> String {
-        let key = ExprInStep::new(number, moment);
-        if let Some(name) = self.numbers.get(&key) {
-            return name.clone();
-        }
-
-        let term = self.script.number(number, &self.step.scope(moment));
-        let name = self.script.named_number(&term);
-        self.numbers.insert(key, name.clone());
-        name
-    }
-
-    /// Returns a name for a formula. Z3 takes longer to read most questions than to answer them.
-    pub(super) fn abbreviated(&mut self, formula: String) -> String {
-        self.abbreviations.entry(formula).or_insert_with_key(|formula| self.script.named_formula(formula)).clone()
     }
 
     /// Returns false if no world and no step satisfy all these formulas.
@@ -201,51 +121,70 @@ impl<'a> RowQuestions<'a> {
 
     /// Returns the values of some terms for a world and a step that may satisfy all these formulas. True is 1.
     pub(super) fn example(&mut self, parts: &[String], terms: &[String]) -> Result<Option<Vec<i128>>, Abort> {
-        if self.script.unsupported.is_some() || self.budget.questions == 0 || self.budget.work == 0 {
+        if self.formulas.is_unsupported() || self.budget.is_used_up() {
             return Err(Abort::GaveUp);
         }
         self.budget.questions -= 1;
 
-        let definitions = std::mem::take(&mut self.script.text);
+        let definitions = self.formulas.take_definitions();
         self.sent += &definitions;
         if !definitions.is_empty() {
             self.solver.execute(&definitions)?;
         }
 
         let mut answer = self.ask(&and(parts), terms, QUESTION_WORK)?;
-        if answer.needs_more_work && self.budget.splits_hard_questions {
-            // One outcome at a time is far easier than all at once.
-            for case in self.step.cases() {
-                answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
-                if answer.is_possible {
-                    break;
-                }
-            }
+        if self.budget.splits_hard_questions && matches!(answer, Answer::Possible { needs_more_work: true, .. }) {
+            answer = self.ask_in_cases(parts, terms)?;
         }
-        if answer.is_possible { answer.values.map(Some).ok_or(Abort::GaveUp) } else { Ok(None) }
+        match answer {
+            Answer::Impossible => Ok(None),
+            Answer::Possible { values: Some(values), .. } => Ok(Some(values)),
+            Answer::Possible { values: None, .. } => Err(Abort::GaveUp),
+        }
     }
 
-    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<QuestionResult, String> {
+    /// Asks about one outcome at a time, which is far easier than all at once. The cases cover all steps.
+    fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<Answer, String> {
+        for case in self.formulas.step.cases() {
+            let answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
+            if matches!(answer, Answer::Possible { .. }) {
+                return Ok(answer);
+            }
+        }
+        Ok(Answer::Impossible)
+    }
+
+    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<Answer, String> {
         let assertion = format!("(push)\n(assert {formula})\n");
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
-        let answer = self.solver.ask(&format!("{assertion}{check}"))?;
+        let verdict = self.solver.ask(&format!("{assertion}{check}"))?;
         self.solver.check_time()?;
 
-        // After `unknown` the solver mostly has a world that satisfies all but the laws of lists.
-        let is_possible = answer != SolverAnswer::Unsat;
-        let needs_more_work = answer == SolverAnswer::Unknown && self.solver.has_used_up_work()?;
-        let terms: Vec<_> = terms.iter().map(String::as_str).collect();
-        let values = if is_possible { self.solver.evaluate_all(&terms) } else { None };
+        let answer = match verdict {
+            SolverAnswer::Unsat => Answer::Impossible,
+            // After `unknown` the solver mostly has a world that satisfies all but the laws of lists.
+            SolverAnswer::Sat | SolverAnswer::Unknown => {
+                let needs_more_work = verdict == SolverAnswer::Unknown && self.solver.has_used_up_work()?;
+                let terms: Vec<_> = terms.iter().map(String::as_str).collect();
+                Answer::Possible { values: self.solver.evaluate_all(&terms), needs_more_work }
+            }
+        };
         self.solver.execute("(pop)")?;
+        self.charge_work()?;
 
-        let earlier = std::mem::replace(&mut self.spent, self.solver.spent_work()?);
-        self.budget.work = self.budget.work.saturating_sub(self.spent.saturating_sub(earlier));
-
-        if !is_possible {
+        if verdict == SolverAnswer::Unsat {
             self.refuted.push(assertion);
         }
-        Ok(QuestionResult { is_possible, needs_more_work, values })
+        Ok(answer)
+    }
+
+    /// Takes the work since the last question from the budget.
+    fn charge_work(&mut self) -> Result<(), String> {
+        let spent = self.solver.spent_work()?;
+        self.budget.work = self.budget.work.saturating_sub(spent.saturating_sub(self.spent));
+        self.spent = spent;
+        Ok(())
     }
 
     /// Returns the commands that repeat the refuted questions.

@@ -10,6 +10,7 @@
 //!
 //! A function that "states" something returns a formula as SMT-LIB text.
 
+use super::formulas::RowFormulas;
 use super::questions::{Abort, RowQuestions};
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
@@ -20,12 +21,41 @@ use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{Comparison, Expr, Literal, Path, Root, Slot, StateId, Step, ValueExpr};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The index of a state, followed by the value of each flag. A condition has the value 0 or 1.
-pub(super) type Node = Vec<i128>;
+/// The rows with one state and the same values of the flags.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Node {
+    /// The index of the state.
+    state: i128,
+    /// The value of each flag, which is 0 or 1 for a condition.
+    flags: Vec<i128>,
+}
+
+impl Node {
+    /// Takes the solver's values for the [terms of a node](Regions::node_terms).
+    pub(super) fn from_values(values: &[i128]) -> Self {
+        Self { state: values[0], flags: values[1..].to_vec() }
+    }
+
+    /// Reverses [`Self::from_values`].
+    fn values(&self) -> impl Iterator<Item = i128> {
+        [self.state].into_iter().chain(self.flags.iter().copied())
+    }
+}
+
+/// The result of an attempt to enlarge a set of rows.
+#[derive(PartialEq)]
+pub(super) enum Growth {
+    /// A step has led out of the set, which has gained the row after it.
+    Grown,
+    /// The solver has proved that no step leads out of the set.
+    Closed,
+}
 
 pub(super) struct Regions<'a> {
     rule: RowLiveness<'a>,
-    /// The numbers and conditions whose values divide the rows of a state.
+    /// The path to the state of the row.
+    state: Expr,
+    /// The expressions whose values divide the rows of a state. A path is a small field, and any other is a condition.
     flags: Vec<Expr>,
     guesses: Vec<Expr>,
     /// For each node that is reached, the indices of the guesses that hold in it.
@@ -40,7 +70,7 @@ pub(super) fn column(slot: Slot) -> Path {
 impl<'a> Regions<'a> {
     /// Returns the empty set.
     pub(super) fn new(rule: RowLiveness<'a>, flags: Vec<Expr>, guesses: Vec<Expr>) -> Self {
-        Self { rule, flags, guesses, facts: BTreeMap::new() }
+        Self { rule, state: Expr::Path(column(Slot::State)), flags, guesses, facts: BTreeMap::new() }
     }
 
     pub(super) fn nodes(&self) -> Vec<Node> {
@@ -48,7 +78,7 @@ impl<'a> Regions<'a> {
     }
 
     pub(super) fn states(&self) -> BTreeSet<StateId> {
-        self.facts.keys().filter_map(|node| node[0].try_into().ok()).map(StateId).collect()
+        self.facts.keys().filter_map(|node| node.state.try_into().ok()).map(StateId).collect()
     }
 
     /// Makes the set contain a row.
@@ -61,72 +91,94 @@ impl<'a> Regions<'a> {
         };
         let flags = self.flags.iter().map(|flag| value_of(flag).expect("a flag has a value in every row"));
 
-        let node = [row.state.0 as i128].into_iter().chain(flags).collect();
+        let node = Node { state: row.state.0 as i128, flags: flags.collect() };
+        self.add_to_node(node, |_, guess| scope.holds(guess).unwrap_or(false));
+    }
+
+    /// Adds a row to a node, which loses each fact that is not true of that row. `holds` gets a guess with its index.
+    /// Returns true if the set has changed.
+    fn add_to_node(&mut self, node: Node, holds: impl Fn(usize, &Expr) -> bool) -> bool {
+        let is_new = !self.facts.contains_key(&node);
         let facts = self.facts.entry(node).or_insert_with(|| (0..self.guesses.len()).collect());
-        facts.retain(|guess| scope.holds(&self.guesses[*guess]).unwrap_or(false));
+        let count_before = facts.len();
+        facts.retain(|index| holds(*index, &self.guesses[*index]));
+        is_new || facts.len() < count_before
+    }
+
+    /// Lists the expressions whose values make a node: the state, and then the flags.
+    fn node_parts(&self) -> impl Iterator<Item = &Expr> {
+        [&self.state].into_iter().chain(&self.flags)
     }
 
     /// Returns the terms whose values are the node of the row.
-    pub(super) fn node_terms(&self, questions: &mut RowQuestions<'_>, moment: Moment) -> Vec<String> {
-        let state = Expr::Path(column(Slot::State));
-        [&state].into_iter().chain(&self.flags).map(|flag| questions.number(flag, moment)).collect()
+    pub(super) fn node_terms(&self, formulas: &mut RowFormulas<'_>, moment: Moment) -> Vec<String> {
+        self.node_parts().map(|part| formulas.number(part, moment)).collect()
     }
 
     /// States that the row is in a node. This formula is exact, so it can be negated.
-    pub(super) fn is_in_node(&self, questions: &mut RowQuestions<'_>, node: &Node, moment: Moment) -> String {
-        let terms = self.node_terms(questions, moment);
+    pub(super) fn is_in_node(&self, formulas: &mut RowFormulas<'_>, node: &Node, moment: Moment) -> String {
+        let terms = self.node_terms(formulas, moment);
         let parts: Vec<_> =
-            terms.iter().zip(node).map(|(term, value)| format!("(= {term} {})", integer(*value))).collect();
-        questions.abbreviated(and(&parts))
+            terms.iter().zip(node.values()).map(|(term, value)| format!("(= {term} {})", integer(value))).collect();
+        formulas.abbreviated(and(&parts))
     }
 
     /// Returns the condition that a row is in one of some nodes.
     pub(super) fn condition_of(&self, nodes: &[Node]) -> Expr {
-        let has_value = |(flag, value): (&Expr, &i128)| match flag {
-            Expr::Path(_) => compare(
-                Comparison::Eq,
-                flag.clone(),
-                Expr::Literal(Literal::Int((*value).try_into().expect("a flag is small"))),
-            ),
-            condition if *value == 0 => not(condition.clone()),
-            condition => condition.clone(),
-        };
-        let state = Expr::Path(column(Slot::State));
-        any(nodes.iter().map(|node| all([&state].into_iter().chain(&self.flags).zip(node).map(has_value))))
+        let is_in = |node: &Node| all(self.node_parts().zip(node.values()).map(|(part, value)| has_value(part, value)));
+        any(nodes.iter().map(is_in))
+    }
+
+    /// States that the row before the step is in the set.
+    pub(super) fn contains_row(&self, formulas: &mut RowFormulas<'_>) -> String {
+        self.contains_row_in(formulas, &self.nodes())
     }
 
     /// States that the row before the step is in one of some nodes, and satisfies its facts.
-    pub(super) fn contains(&self, questions: &mut RowQuestions<'_>, nodes: &[Node]) -> String {
+    pub(super) fn contains_row_in(&self, formulas: &mut RowFormulas<'_>, nodes: &[Node]) -> String {
         let mut cases = Vec::new();
         for node in nodes {
-            let mut parts = vec![self.is_in_node(questions, node, Moment::Before)];
-            parts.extend(self.facts[node].iter().map(|it| questions.holds(&self.guesses[*it], Moment::Before)));
-            cases.push(questions.abbreviated(and(&parts)));
+            let mut parts = vec![self.is_in_node(formulas, node, Moment::Before)];
+            parts.extend(self.facts[node].iter().map(|it| formulas.holds(&self.guesses[*it], Moment::Before)));
+            cases.push(formulas.abbreviated(and(&parts)));
         }
-        let formula = and(&[questions.exists(Moment::Before), or(&cases)]);
-        questions.abbreviated(formula)
+        let formula = and(&[formulas.exists(Moment::Before), or(&cases)]);
+        formulas.abbreviated(formula)
     }
 
-    /// Asks the solver for a step that satisfies the formulas `entering` and leads to a row outside the set, and adds
-    /// that row. Returns false if there is no such step.
-    pub(super) fn grow(&mut self, questions: &mut RowQuestions<'_>, entering: &[String]) -> Result<bool, Abort> {
-        let failures: Vec<_> = self.guesses.iter().map(|guess| questions.fails(guess, Moment::After)).collect();
-        let mut parts = entering.to_vec();
-        parts.push(questions.exists(Moment::After));
+    /// Asks the solver for a step that satisfies some formulas and leads to a row outside the set, and adds that row.
+    pub(super) fn grow(&mut self, questions: &mut RowQuestions<'_>, step: &[String]) -> Result<Growth, Abort> {
+        let formulas = &mut questions.formulas;
+        let guess_fails: Vec<_> = self.guesses.iter().map(|guess| formulas.fails(guess, Moment::After)).collect();
+
+        // The row after the step is outside the set if it breaks a fact of each node in which it lies.
+        let mut parts = step.to_vec();
+        parts.push(formulas.exists(Moment::After));
         for (node, facts) in &self.facts {
-            let fails: Vec<_> = facts.iter().map(|guess| failures[*guess].clone()).collect();
-            let is_outside = format!("(=> {} {})", self.is_in_node(questions, node, Moment::After), or(&fails));
-            parts.push(questions.abbreviated(is_outside));
+            let fact_fails: Vec<_> = facts.iter().map(|guess| guess_fails[*guess].clone()).collect();
+            let is_outside = format!("(=> {} {})", self.is_in_node(formulas, node, Moment::After), or(&fact_fails));
+            parts.push(formulas.abbreviated(is_outside));
         }
 
-        let terms = [self.node_terms(questions, Moment::After), failures].concat();
-        let Some(mut node) = questions.example(&parts, &terms)? else { return Ok(false) };
-        let has_failed = node.split_off(1 + self.flags.len());
+        let node_terms = self.node_terms(formulas, Moment::After);
+        let terms = [node_terms.as_slice(), &guess_fails].concat();
+        let Some(values) = questions.example(&parts, &terms)? else { return Ok(Growth::Closed) };
+        let (of_node, has_failed) = values.split_at(node_terms.len());
 
-        let known = self.facts.get(&node).map(BTreeSet::len);
-        let facts = self.facts.entry(node).or_insert_with(|| (0..self.guesses.len()).collect());
-        facts.retain(|guess| has_failed[*guess] == 0);
+        let has_changed = self.add_to_node(Node::from_values(of_node), |index, _| has_failed[index] == 0);
         // After `unknown`, the example may be a row that the set already has. Asking again would never end.
-        if known == Some(facts.len()) { Err(Abort::GaveUp) } else { Ok(true) }
+        if has_changed { Ok(Growth::Grown) } else { Err(Abort::GaveUp) }
+    }
+}
+
+/// Returns the condition that the state or a flag has a value.
+fn has_value(part: &Expr, value: i128) -> Expr {
+    match part {
+        Expr::Path(_) => {
+            let value = Literal::Int(value.try_into().expect("a flag is small"));
+            compare(Comparison::Eq, part.clone(), Expr::Literal(value))
+        }
+        condition if value == 0 => not(condition.clone()),
+        condition => condition.clone(),
     }
 }

@@ -8,7 +8,7 @@
 //! whenever they are enabled. If none of their steps leaves a set of waiting rows, that run waits forever.
 
 use super::questions::{Abort, QuestionBudget, RowQuestions};
-use super::regions::{Regions, column};
+use super::regions::{Growth, Regions, column};
 use crate::rules::row_liveness::{RowLiveness, covers};
 use crate::runs::HangSolver;
 use selvedge_smt::encoding::formula::Moment;
@@ -51,18 +51,23 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         let mut trap = Regions::new(*rule, flags(rule.system, rule.entity, &read, Vec::new()), guesses);
         rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| trap.add_row(row));
 
-        let is_fair = questions.step.is_answered_by(|command, outcome| {
+        let is_fair = questions.formulas.step.is_answered_by(|command, outcome| {
             rule.system.command(command).due.is_some() || rule.fair.iter().any(|fair| covers(fair, command, outcome))
         });
-        let ends_wait = or(&[questions.is_absent(Moment::After), questions.holds(rule.goal, Moment::After)]);
+        let ends_wait =
+            or(&[questions.formulas.is_absent(Moment::After), questions.formulas.holds(rule.goal, Moment::After)]);
         loop {
-            let waits = questions.fails(rule.goal, Moment::Before);
-            let step =
-                [trap.contains(questions, &trap.nodes()), waits, is_fair.clone(), questions.step.has_effect.clone()];
+            let waits = questions.formulas.fails(rule.goal, Moment::Before);
+            let step = [
+                trap.contains_row(&mut questions.formulas),
+                waits,
+                is_fair.clone(),
+                questions.formulas.step.has_effect.clone(),
+            ];
             if questions.is_possible(&[step.as_slice(), std::slice::from_ref(&ends_wait)].concat())? {
                 return Ok(None);
             }
-            if !trap.grow(questions, &step)? {
+            if trap.grow(questions, &step)? == Growth::Closed {
                 return Ok(Some(trap.states()));
             }
         }
@@ -80,10 +85,10 @@ impl HangSolver for TrapSolver<'_, '_> {
         let optional = fields.iter().filter(|field| rule.system.entity(rule.entity).field(**field).optional);
         alike.extend(optional.map(|field| Expr::Is(column(Slot::Field(*field)), row.fields[field.0].is_some())));
 
-        let is_alike = questions.holds(&Expr::All(alike), Moment::Before);
-        let executes = questions.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-        questions.budget = QuestionBudget::brief(1);
-        matches!(questions.is_possible(&[is_alike, executes, questions.step.has_effect.clone()]), Ok(false))
+        let is_alike = questions.formulas.holds(&Expr::All(alike), Moment::Before);
+        let executes = questions.formulas.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+        questions.start_budget(QuestionBudget::brief(1));
+        matches!(questions.is_possible(&[is_alike, executes, questions.formulas.step.has_effect.clone()]), Ok(false))
     }
 
     /// Returns the states of a trap that is grown from these rows, if the limits on questions suffice to find one.
@@ -92,9 +97,9 @@ impl HangSolver for TrapSolver<'_, '_> {
             return None;
         }
 
-        self.questions.budget = QuestionBudget::brief(MAX_QUESTIONS_PER_TRAP);
+        self.questions.start_budget(QuestionBudget::brief(MAX_QUESTIONS_PER_TRAP));
         let states = self.close(rows).ok().flatten();
-        self.asked += MAX_QUESTIONS_PER_TRAP - self.questions.budget.questions;
+        self.asked += MAX_QUESTIONS_PER_TRAP - self.questions.questions_left();
         states
     }
 }

@@ -6,6 +6,9 @@ mod clock;
 pub(crate) mod hosted;
 #[cfg(not(target_family = "wasm"))]
 mod process;
+mod tactic;
+
+pub(super) use tactic::Tactic;
 
 use crate::options::Options;
 use crate::support::Instant;
@@ -13,7 +16,7 @@ use crate::support::Instant;
 use hosted::HostedSolver as Connection;
 #[cfg(not(target_family = "wasm"))]
 use process::SolverProcess as Connection;
-use selvedge_smt::encoding::{LOGIC, expectation};
+use selvedge_smt::encoding::LOGIC;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -22,6 +25,9 @@ const MAX_WORK: u32 = 1_000_000;
 
 /// The work for a question that uses only triggers.
 const TRIGGER_WORK: u32 = 400_000;
+
+/// The limit of work that Z3 takes for no limit.
+pub(super) const UNLIMITED_WORK: u32 = 0;
 
 /// The time after which a question is given up, because Z3 does not count all its work. The connection measures it.
 const MAX_TIME: Duration = Duration::from_secs(30);
@@ -47,46 +53,29 @@ pub(super) enum SolverAnswer {
     Unknown,
 }
 
-/// A way in which Z3 instantiates quantifiers.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Tactic {
-    /// Only with terms that occur, and a few times in a row. Z3 then gives up at once on most questions without a proof.
-    Triggers,
-    /// Also with the values of its models. That is its default.
-    Models,
-    /// Like `Models`, after Z3 has moved the cases of a step out of products, and multiplied the products out.
-    Products,
+/// The settings and assertions that Z3 has from earlier questions.
+#[derive(Clone, Copy)]
+enum Setup {
+    /// It may have any, or have forgotten them. The next question about a whole script needs a reset.
+    Unknown,
+    /// It has the settings of [`Tactic::Triggers`], and no assertions.
+    ReadyForTriggers,
 }
 
-impl Tactic {
-    /// Returns the commands that choose the tactic. A reset does not undo them.
-    pub(super) fn settings(self) -> String {
-        // The older solver for arithmetic takes half the time on most questions, and knows less about products.
-        let (models, eager, lazy, arithmetic) =
-            if self == Self::Triggers { (false, 5, 5, 2) } else { (true, 10, 20, 6) };
-        format!(
-            "(set-option :smt.mbqi {models})\n(set-option :smt.qi.eager_threshold {eager})\n\
-             (set-option :smt.qi.lazy_threshold {lazy})\n(set-option :smt.arith.solver {arithmetic})\n"
-        )
-    }
+/// The questions that a solver has refuted. An induction repeats many of them after it has dropped a claim. A script has
+/// all its declarations and assumptions, so the same text has the same meaning.
+#[derive(Default)]
+struct RefutedScripts {
+    questions: BTreeSet<(Tactic, String)>,
+    bytes: usize,
+}
 
-    fn question(self) -> &'static str {
-        match self {
-            Self::Triggers | Self::Models => "(check-sat)",
-            Self::Products => "(check-sat-using (then simplify blast-term-ite (! simplify :som true) smt))",
+impl RefutedScripts {
+    fn remember(&mut self, tactic: Tactic, script: String) {
+        if self.bytes < MAX_REMEMBERED_BYTES {
+            self.bytes += script.len();
+            self.questions.insert((tactic, script));
         }
-    }
-
-    /// Returns the commands that repeat a proof.
-    pub(super) fn certificate(self, script: &str, title: &str) -> String {
-        let scope = if self == Self::Triggers { "(push)\n" } else { "" };
-        let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
-        format!(
-            "(reset)\n{}{LOGIC}{scope}{assertions}{}{}\n",
-            self.settings(),
-            expectation("unsat", title),
-            self.question()
-        )
     }
 }
 
@@ -95,14 +84,10 @@ pub(super) struct SmtSolver<'a> {
     connection: Connection,
     options: &'a Options,
     started: Instant,
-    /// True if the solver is set up for triggers, and has no assertions.
-    is_prepared: bool,
+    setup: Setup,
     /// Set once any question has reached the time limit, and never cleared.
     has_timed_out: bool,
-    /// The questions for which [`Self::refutes`] has returned true. An induction repeats many of them after it has
-    /// dropped a claim.
-    refuted: BTreeSet<(Tactic, String)>,
-    remembered_bytes: usize,
+    refuted: RefutedScripts,
     /// The number of questions that [`Self::refutes`] has sent.
     pub(super) questions: usize,
 }
@@ -115,10 +100,9 @@ impl<'a> SmtSolver<'a> {
             connection,
             options,
             started,
-            is_prepared: false,
+            setup: Setup::Unknown,
             has_timed_out: false,
-            refuted: BTreeSet::new(),
-            remembered_bytes: 0,
+            refuted: RefutedScripts::default(),
             questions: 0,
         })
     }
@@ -129,7 +113,7 @@ impl<'a> SmtSolver<'a> {
         answer.split('"').nth(1).map_or_else(|| "Z3".to_owned(), |version| format!("Z3 {version}"))
     }
 
-    /// Returns the commands that clear the solver, and limit its work for each question. For Z3, 0 means no limit.
+    /// Returns the commands that clear the solver, and limit its work for each question.
     pub(super) fn reset(&self, work: u32) -> String {
         let mebibytes = (self.options.limits.max_bytes() >> 20).clamp(MIN_MEBIBYTES, u32::MAX.into());
         format!("(reset)\n(set-option :rlimit {work})\n(set-option :memory_max_size {mebibytes})\n")
@@ -137,33 +121,34 @@ impl<'a> SmtSolver<'a> {
 
     /// Returns true if the solver shows that a script cannot be satisfied.
     pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
-        // A script has all its declarations and assumptions, so the same text has the same meaning.
         let question = (tactic, script.to_owned());
-        if self.refuted.contains(&question) {
+        if self.refuted.questions.contains(&question) {
             return Ok(true);
         }
 
         self.questions += 1;
-        let is_refuted = self.ask_alone(script, tactic)? == SolverAnswer::Unsat;
-        if is_refuted && self.remembered_bytes < MAX_REMEMBERED_BYTES {
-            self.remembered_bytes += script.len();
-            self.refuted.insert(question);
+        let answer = match tactic {
+            Tactic::Triggers => self.ask_with_triggers(script)?,
+            Tactic::Models | Tactic::Products => self.ask_anew(script, tactic)?,
+        };
+        if answer != SolverAnswer::Unsat {
+            return Ok(false);
         }
-        Ok(is_refuted)
+
+        let (tactic, script) = question;
+        self.refuted.remember(tactic, script);
+        Ok(true)
     }
 
-    /// Asks about a script, without any earlier assertions.
-    ///
-    /// A reset takes Z3 several times as long as a usual question, so a question with triggers only uses `push` and
-    /// `pop`. The exception is a check that writes a certificate: the certificate resets before each question, and must
-    /// repeat exactly what the solver has answered.
-    fn ask_alone(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, String> {
-        if tactic != Tactic::Triggers {
-            return self.ask_anew(script, tactic);
-        }
+    /// Asks about a script between `push` and `pop`, because a reset takes Z3 several times as long as a usual question.
+    fn ask_with_triggers(&mut self, script: &str) -> Result<SolverAnswer, String> {
+        let preparation = match self.setup {
+            Setup::ReadyForTriggers => String::new(),
+            Setup::Unknown => self.reset(UNLIMITED_WORK) + &Tactic::Triggers.settings() + LOGIC,
+        };
+        // A certificate resets before each question, and must repeat exactly what the solver has answered.
+        self.setup = if self.options.unbounded.certificate { Setup::Unknown } else { Setup::ReadyForTriggers };
 
-        let preparation = if self.is_prepared { String::new() } else { self.reset(0) + &tactic.settings() + LOGIC };
-        self.is_prepared = !self.options.unbounded.certificate;
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
         let question = format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit 0)");
         self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))
@@ -175,7 +160,7 @@ impl<'a> SmtSolver<'a> {
     }
 
     fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, String> {
-        self.is_prepared = false;
+        self.setup = Setup::Unknown;
         self.ask(&format!("{}{}{script}{}", self.reset(MAX_WORK), tactic.settings(), tactic.question()))
     }
 
@@ -242,7 +227,7 @@ impl<'a> SmtSolver<'a> {
         let answer = self.connection.send(commands, &|| check_limits(self.options, self.started))?;
         if answer == [TIMEOUT] {
             self.has_timed_out = true;
-            self.is_prepared = false;
+            self.setup = Setup::Unknown;
         }
         Ok(answer)
     }

@@ -20,7 +20,9 @@ pub(super) struct Inequality {
 
 impl Affine {
     pub(super) fn new(mut parts: Vector) -> Self {
-        parts.truncate(parts.iter().rposition(|part| *part != 0).unwrap_or(0) + 1);
+        while parts.len() > 1 && parts.last() == Some(&0) {
+            parts.pop();
+        }
         Self(parts)
     }
 
@@ -56,13 +58,22 @@ impl Affine {
         &self.0
     }
 
+    fn constant_term(&self) -> i64 {
+        self.0[0]
+    }
+
+    /// Returns the factor of each variable, by its index.
+    fn factors(&self) -> &[i64] {
+        &self.0[1..]
+    }
+
     pub(super) fn as_constant(&self) -> Option<i64> {
-        (self.0.len() == 1).then_some(self.0[0])
+        if self.factors().is_empty() { Some(self.constant_term()) } else { None }
     }
 
     /// Lists the variables with their factors.
     pub(super) fn terms(&self) -> impl Iterator<Item = (usize, i64)> {
-        self.0[1..].iter().copied().enumerate().filter(|(_, factor)| *factor != 0)
+        self.factors().iter().copied().enumerate().filter(|(_, factor)| *factor != 0)
     }
 
     pub(super) fn plus(&self, other: &Self) -> Option<Self> {
@@ -89,22 +100,27 @@ impl Affine {
 
     /// Returns the quotient of the terms that are multiples of a divisor, and the other terms.
     pub(super) fn divided(&self, divisor: i64) -> (Self, Self) {
-        let parts = self.0.iter().map(|part| if part % divisor == 0 { (part / divisor, 0) } else { (0, *part) });
-        let (quotient, rest) = parts.unzip();
-        (Self::new(quotient), Self::new(rest))
+        let quotient = self.0.iter().map(|part| if part % divisor == 0 { part / divisor } else { 0 });
+        let rest = self.0.iter().map(|part| if part % divisor == 0 { 0 } else { *part });
+        (Self::new(quotient.collect()), Self::new(rest.collect()))
     }
 
     /// Replaces each variable by a sum.
     pub(super) fn substituted(&self, values: &[Self]) -> Option<Self> {
-        self.terms()
-            .try_fold(Self::constant(self.0[0]), |sum, (variable, factor)| sum.plus_times(factor, &values[variable]))
+        let mut sum = Self::constant(self.constant_term());
+        for (variable, factor) in self.terms() {
+            sum = sum.plus_times(factor, &values[variable])?;
+        }
+        Some(sum)
     }
 
     /// Restates `self <= limit` for a direction. The variables are integers, so `2 * x + 1 <= 6` becomes `x <= 2`.
     pub(super) fn at_most(&self, limit: i64) -> Option<Inequality> {
         let divisor = i64::try_from(common_divisor(self.terms().map(|(_, factor)| factor.into()))).ok()?;
-        let limit = limit.checked_sub(self.0[0])?.checked_div_euclid(divisor)?;
-        let direction = Self([0].into_iter().chain(self.0[1..].iter().map(|factor| factor / divisor)).collect());
+        let limit = limit.checked_sub(self.constant_term())?.checked_div_euclid(divisor)?;
+        let no_constant = [0];
+        let factors = self.factors().iter().map(|factor| factor / divisor);
+        let direction = Self(no_constant.into_iter().chain(factors).collect());
         Some(Inequality { direction, limit })
     }
 

@@ -27,21 +27,30 @@ impl Valuation {
 
     /// Lists cases that together contain each point of `whole` at which a formula has the truth value `value`.
     pub(super) fn assume<'w>(&self, whole: &Polyhedron<'w>, formula: &Formula, value: bool) -> Vec<Polyhedron<'w>> {
+        if whole.work.is_used_up() {
+            return vec![whole.clone()];
+        }
+
         match (formula, value) {
-            _ if whole.work.is_used_up() => vec![whole.clone()],
             (Formula::Not(inner), _) => self.assume(whole, inner, !value),
             (Formula::All(parts), true) | (Formula::Any(parts), false) => self.assume_all(whole, parts, value),
             (Formula::All(parts), false) | (Formula::Any(parts), true) => self.assume_any(whole, parts, value),
-            (Formula::Compare(_, sides), _) if !sides.iter().all(|side| self.follows(side)) => vec![whole.clone()],
-            (Formula::Compare(order, sides), _) => {
-                let allowed = differences(if value { *order } else { order.negated() });
-                let mut cases = Vec::new();
-                for (case, difference) in self.compute(whole, Arithmetic::Sub, sides) {
-                    cases.extend(allowed.iter().filter_map(|interval| case.within(&difference, *interval)));
-                }
-                cases
-            }
+            (Formula::Compare(order, sides), true) => self.assume_order(whole, *order, sides),
+            (Formula::Compare(order, sides), false) => self.assume_order(whole, order.negated(), sides),
         }
+    }
+
+    /// Lists the cases in which two numbers are in an order.
+    fn assume_order<'w>(&self, whole: &Polyhedron<'w>, order: Comparison, sides: &[Number; 2]) -> Vec<Polyhedron<'w>> {
+        if !sides.iter().all(|side| self.follows(side)) {
+            return vec![whole.clone()];
+        }
+
+        let mut cases = Vec::new();
+        for (case, difference) in self.compute(whole, Arithmetic::Sub, sides) {
+            cases.extend(differences(order).iter().filter_map(|interval| case.within(&difference, *interval)));
+        }
+        cases
     }
 
     /// Lists the cases in which at least one of some formulas has a truth value.
@@ -92,21 +101,25 @@ impl Valuation {
 
     /// Lists the cases of a number, each with a value that is linear there.
     pub(super) fn evaluate<'w>(&self, whole: &Polyhedron<'w>, number: &Number) -> Vec<Case<'w>> {
-        let value = match number {
-            Number::Constant(_) => Affine::of(number),
-            Number::Variable(index) => self.0.get(*index).cloned().flatten(),
-            Number::Computed(operation, operands) => return self.compute(whole, *operation, operands),
+        let single_case = |value: Option<Affine>| match value {
+            Some(value) => vec![(whole.clone(), value)],
+            None => vec![any_value(whole)],
+        };
+        match number {
+            Number::Constant(_) => single_case(Affine::of(number)),
+            Number::Variable(index) => single_case(self.0.get(*index).cloned().flatten()),
+            Number::Computed(operation, operands) => self.compute(whole, *operation, operands),
             Number::Choice(formula, numbers) => {
+                let [then, otherwise] = &**numbers;
                 let mut cases = Vec::new();
-                for (value, chosen) in [true, false].into_iter().zip(numbers.iter()) {
+                for (value, chosen) in [(true, then), (false, otherwise)] {
                     for case in self.assume(whole, formula, value) {
                         cases.extend(self.evaluate(&case, chosen));
                     }
                 }
-                return cases;
+                cases
             }
-        };
-        vec![value.map_or_else(|| any_value(whole), |value| (whole.clone(), value))]
+        }
     }
 
     /// Lists the cases of an operation, for each combination of the cases of its operands.

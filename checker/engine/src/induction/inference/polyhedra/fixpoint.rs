@@ -29,7 +29,7 @@ type Position = usize;
 struct Reached<'a> {
     cell: RowCell,
     region: Region,
-    /// The rows of the region; `None` if the known facts leave none.
+    /// The rows of the region, as `reopen` has last computed them; `None` before that, or if the known facts leave none.
     rows: Option<Polyhedron<'a>>,
 }
 
@@ -54,7 +54,7 @@ struct BackEdge {
 impl BackEdge {
     /// Returns `None` if the step leads to a later cell.
     fn new(source: Position, clause: usize, target: Position) -> Option<Self> {
-        (target <= source).then_some(Self { source, clause, target })
+        if target <= source { Some(Self { source, clause, target }) } else { None }
     }
 }
 
@@ -108,13 +108,17 @@ impl Fixpoint<'_, '_> {
                 return Err(Failure::OutOfWork);
             }
 
-            let target = *self.positions.entry(cell.clone()).or_insert(self.reached.len());
-            let back_edge = source.and_then(|source| BackEdge::new(source, clause, target));
-            match self.reached.get(target) {
-                None => self.reached.push(Reached { cell, region: self.joiner.region_of(&rows), rows: None }),
-                Some(known) if contains(self.steps, &known.region, &rows) => continue,
-                Some(known) => self.reached[target].region = self.enlarged(&known.region, &rows, back_edge)?,
+            let Some(&target) = self.positions.get(&cell) else {
+                grown_cells.insert(self.discover(cell, &rows));
+                continue;
+            };
+            let region = &self.reached[target].region;
+            if contains(self.steps, region, &rows) {
+                continue;
             }
+
+            let back_edge = source.and_then(|source| BackEdge::new(source, clause, target));
+            self.reached[target].region = self.enlarged(region, &rows, back_edge)?;
             grown_cells.insert(target);
             growing_edges.extend(back_edge);
         }
@@ -123,6 +127,14 @@ impl Fixpoint<'_, '_> {
             *self.growths.entry(edge).or_default() += 1;
         }
         grown_cells.into_iter().try_for_each(|position| self.reopen(position))
+    }
+
+    /// Adds a cell with its first rows, and returns its position.
+    fn discover(&mut self, cell: RowCell, rows: &Generators) -> Position {
+        let position = self.reached.len();
+        self.positions.insert(cell.clone(), position);
+        self.reached.push(Reached { cell, region: self.joiner.region_of(rows), rows: None });
+        position
     }
 
     /// Adds rows to a region. It widens if they come by a back edge that is due for that, and else it joins.

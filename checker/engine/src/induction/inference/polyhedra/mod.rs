@@ -21,7 +21,7 @@
 //! | `region`, `directions`, `thresholds` | the sums that a region limits, and their likely limits |
 //! | `join`, `widening` | the two ways to enlarge a region |
 //! | `fixpoint` | the regions that the clauses reach |
-//! | `invariant` | turns them into a condition |
+//! | `weakening`, `invariant` | drop their needless inequalities, and turn them into a condition |
 //! | `work`, `failure` | the limit of the effort, and the reasons to give up |
 //!
 //! The result need not be right, since the induction proves it like any guess.
@@ -49,9 +49,11 @@ mod tests;
 mod thresholds;
 mod variable_sets;
 mod vector;
+mod weakening;
 mod widening;
 mod work;
 
+use affine::Direction;
 use directions::weight;
 use fixpoint::reachable;
 use precision::{AnalysisPrecision, precisions, precisions_without_goal};
@@ -94,18 +96,29 @@ pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
     let clauses = tuple.clauses(&RowFacts::default(), &RowGoal::Condition(Expr::All(Vec::new())));
     let work = Work::default();
     let mut found = BTreeSet::new();
-    for precision in
-        precisions_without_goal(tuple, &clauses).into_iter().take_while(|_| work.spent() < WORK_WITHOUT_GOAL)
-    {
+    for precision in precisions_without_goal(tuple, &clauses) {
+        if work.spent() >= WORK_WITHOUT_GOAL {
+            break;
+        }
+
         work.start_budget(SHORT_WORK);
-        let regions = reachable(&Steps::new(tuple, &clauses, precision, &work)).unwrap_or_default();
-        found.extend(
-            regions.into_values().flatten().map(|(sum, limit)| (sum.terms().count(), weight(&sum), sum, limit)),
-        );
+        let Ok(regions) = reachable(&Steps::new(tuple, &clauses, precision, &work)) else { continue };
+        for (sum, limit) in regions.into_values().flatten() {
+            found.insert(FoundLimit { term_count: sum.terms().count(), weight: weight(&sum), sum, limit });
+        }
     }
-    // The set puts the sums with few terms and small factors first.
+
     let plainest = found.into_iter().take(MAX_INEQUALITIES);
-    plainest.flat_map(|(.., sum, limit)| invariant::comparisons(tuple, &sum, (i64::MIN, limit))).collect()
+    plainest.flat_map(|found| invariant::comparisons(tuple, &found.sum, (i64::MIN, found.limit))).collect()
+}
+
+/// The inequality `sum <= limit`. Those with few terms and small factors sort first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct FoundLimit {
+    term_count: usize,
+    weight: u64,
+    sum: Direction,
+    limit: i64,
 }
 
 /// An analysis that is still to be tried.
@@ -189,7 +202,7 @@ fn run_pass<'a>(
         if let Ok(mut regions) = reachable(&steps) {
             coarsen(&mut steps, &mut regions, budget);
             work.start_budget(WEAKENING_WORK);
-            invariant::weaken(&steps, &mut regions);
+            weakening::weaken(&steps, &mut regions);
             return PassEnd::Found(invariant::condition_of(&steps, &regions));
         }
         if work.is_used_up() {

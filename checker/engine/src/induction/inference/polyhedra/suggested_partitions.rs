@@ -39,8 +39,10 @@ pub(super) fn suggested_partitions(clauses: &[&HornClause]) -> Vec<Partition> {
 /// Returns the sum of a difference, and the value of that sum at which the difference is 0. Both `fill - 56` and
 /// `56 - fill` give `(fill, 56)`.
 fn sum_and_point(difference: &Affine) -> Option<(Direction, i64)> {
-    // The two signs give `fill <= 56` and `-fill <= -56`. The greater is the one whose first factor is positive.
-    let Inequality { direction, limit } = difference.at_most(0).max(difference.negated().at_most(0))?;
+    let as_written = difference.at_most(0);
+    let mirrored = difference.negated().at_most(0);
+    // These are `fill <= 56` and `-fill <= -56`. The greater is the one whose first factor is positive.
+    let Inequality { direction, limit } = as_written.max(mirrored)?;
     Some((direction, limit))
 }
 
@@ -97,31 +99,41 @@ fn with_quotients(points: &BTreeSet<i64>, factor: i64) -> BTreeSet<i64> {
 /// `delay = min(delay * 2, 60)`.
 fn own_factor(variable: usize, value: &Number) -> Option<i64> {
     let Number::Computed(operation, operands) = value else { return None };
-    let constant = operands.iter().find_map(Number::as_constant).and_then(|it| it.try_into().ok()).filter(|it| *it > 1);
-    match operation {
-        Arithmetic::Mul if value.variables().contains(&variable) => constant,
-        Arithmetic::Div if operands[0] == Number::Variable(variable) => constant,
-        Arithmetic::Div => None,
-        _ => operands.iter().find_map(|operand| own_factor(variable, operand)),
+    let is_applied = match operation {
+        Arithmetic::Mul => value.variables().contains(&variable),
+        Arithmetic::Div => operands[0] == Number::Variable(variable),
+        Arithmetic::Add | Arithmetic::Sub | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => false,
+    };
+    if is_applied {
+        let constant = i64::try_from(operands.iter().find_map(Number::as_constant)?).ok()?;
+        return if constant > 1 { Some(constant) } else { None };
     }
+
+    // Any other quotient is not examined further.
+    if *operation == Arithmetic::Div {
+        return None;
+    }
+    operands.iter().find_map(|operand| own_factor(variable, operand))
 }
 
 /// Returns `left - right`, if that is linear.
 fn difference(left: &Number, right: &Number) -> Option<Affine> {
-    let [left, right] = [left, right].map(without_fractions);
-    left?.minus(&right?)
+    without_fractions(left)?.minus(&without_fractions(right)?)
 }
 
 /// Returns a number as a sum. Of a quotient it keeps the terms that can be divided, so `(2 * q + r) / 2` is `q`.
 fn without_fractions(number: &Number) -> Option<Affine> {
     let Number::Computed(operation, operands) = number else { return Affine::of(number) };
-    let [left, right] = operands.each_ref().map(without_fractions);
-    if *operation == Arithmetic::Div {
-        let (quotient, _) = left?.divided(right?.as_constant().filter(|divisor| *divisor > 0)?);
-        quotient.as_constant().is_none().then_some(quotient)
-    } else {
-        left?.computed(*operation, &right?)
+    let left = without_fractions(&operands[0])?;
+    let right = without_fractions(&operands[1])?;
+    if *operation != Arithmetic::Div {
+        return left.computed(*operation, &right);
     }
+
+    let divisor = right.as_constant().filter(|divisor| *divisor > 0)?;
+    let (quotient, _) = left.divided(divisor);
+    let has_variables = quotient.as_constant().is_none();
+    if has_variables { Some(quotient) } else { None }
 }
 
 /// Lists the numbers between which `min`, `max` or a choice selects: `min(x, 5)` gives `x` and 5.

@@ -1,0 +1,65 @@
+//! Drops the inequalities that a proof does not need, so that its invariant is short.
+//!
+//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
+//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
+//! *limit*. The *goal* is the rule to prove.
+
+use super::affine::Direction;
+use super::applied_clause::RowCell;
+use super::directions::weight;
+use super::region::{CellRegions, Region, contains, rows_of};
+use super::steps::Steps;
+use std::collections::BTreeSet;
+
+/// The number of passes over the directions. A limit that was only needed for one that is dropped later goes in the
+/// second.
+const PASSES: usize = 2;
+
+/// Drops the limits that neither the goal nor another limit needs, until the budget `steps.work` is used up.
+pub(super) fn weaken(steps: &Steps<'_>, regions: &mut CellRegions) {
+    let directions = regions.values().flat_map(Region::keys);
+    let by_weight: BTreeSet<_> = directions.map(|direction| (weight(direction), direction.clone())).collect();
+    for _ in 0..PASSES {
+        // The directions that are hardest to read, those of the greatest weight, are tried first.
+        for (_, direction) in by_weight.iter().rev() {
+            drop_where_needless(steps, regions, direction);
+        }
+    }
+}
+
+/// Drops the limit in a direction from all regions at once, since these limits may only be needed to keep each other.
+/// Then restores it in each region that is not closed without it.
+fn drop_where_needless(steps: &Steps<'_>, regions: &mut CellRegions, direction: &Direction) {
+    let mut dropped = Vec::new();
+    for (cell, region) in regions.iter_mut() {
+        if let Some(limit) = region.remove(direction) {
+            dropped.push((cell.clone(), limit));
+        }
+    }
+
+    // A restored limit shrinks its region, so the steps from another region may lead out of it again.
+    let mut has_restored = true;
+    while has_restored {
+        has_restored = false;
+        for (cell, limit) in std::mem::take(&mut dropped).into_iter().rev() {
+            if is_closed(steps, regions, &cell) {
+                dropped.push((cell, limit));
+            } else {
+                regions.entry(cell).or_default().insert(direction.clone(), limit);
+                has_restored = true;
+            }
+        }
+    }
+}
+
+/// Returns true if the rows of a region satisfy the goal, and no step leads from them out of the regions.
+fn is_closed(steps: &Steps<'_>, regions: &CellRegions, cell: &RowCell) -> bool {
+    if steps.work.is_used_up() {
+        return false;
+    }
+    let Some(rows) = rows_of(steps, cell, &regions[cell]) else { return true };
+    let clauses: Vec<_> = steps.changing.values().flatten().copied().collect();
+    let Ok(successors) = steps.successors(&clauses, cell, &rows) else { return false };
+    steps.are_safe(cell, &rows)
+        && successors.iter().all(|it| regions.get(&it.cell).is_some_and(|region| contains(steps, region, &it.rows)))
+}
