@@ -141,7 +141,7 @@ impl ValueClasses<'_> {
             Some(match class.usage {
                 ValueUse::Copied => self.places.example(place, place.seed()),
                 ValueUse::Equated if class.is_symbolic(&old) => {
-                    renaming.replacement_from_pool(class_index, old, &class.pool)
+                    renaming.replacement_from_pool(class_index, old, class.supply.pool())
                 }
                 ValueUse::Ordered if class.is_symbolic(&old) => {
                     renaming.replacement(class_index, &old).expect("each ordered value of these rows has a replacement")

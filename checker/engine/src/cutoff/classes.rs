@@ -59,12 +59,12 @@ impl<'a> ValueClasses<'a> {
 
     /// Returns true if the search tries only samples of a place's class.
     pub(super) fn is_sampled(&self, place: PlaceId) -> bool {
-        !self.of(place).samples.is_empty()
+        self.of(place).supply.samples().is_some()
     }
 
     /// Counts the inputs of which the search tries only samples.
     pub(super) fn sampled_input_count(&self) -> usize {
-        self.all.iter().map(|class| class.sampled_inputs.len()).sum()
+        self.all.iter().map(|class| class.supply.sampled_inputs().len()).sum()
     }
 
     /// Returns true for the places of the entities that have rows in a search, and of the commands on them.

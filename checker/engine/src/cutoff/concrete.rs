@@ -123,7 +123,7 @@ impl<'a> ConcretePath<'a> {
         let is_taken = |value: &Value| {
             self.variables_in_use(class).any(|(_, real)| matches!(real, RealValue::Equated(taken) if taken == value))
         };
-        self.classes.all[class].pool.iter().find(|value| !is_taken(value))
+        self.classes.all[class].supply.pool().iter().find(|value| !is_taken(value))
     }
 
     /// Orders a new value among the variables in use of its gap, as their representatives are ordered.

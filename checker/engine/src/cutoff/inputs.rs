@@ -12,9 +12,10 @@
 use super::arrangement::FlatRow;
 use super::classes::ValueClasses;
 use super::gaps::MAX_ORDERED;
+use super::supply::ValueSupply;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
-use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, is_within};
+use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::CommandId;
 
@@ -45,21 +46,21 @@ impl ValueClasses<'_> {
             }
         }
 
-        // If an optional value is only copied and never tested (`is_unread`), `choices` does not try its absence.
-        // Generated code must copy that absence too, so each input gets a twin that lacks all such values.
-        for index in 0..inputs.len() {
-            let mut sparse = inputs[index].clone();
-            for place in places.iter() {
-                if self.places.all[place].optional && self.of(place).is_unread {
-                    sparse[place.offset_from(places.start)] = None;
-                }
-            }
-            if sparse != inputs[index] {
-                inputs.push(sparse);
+        let twins: Vec<_> = inputs.iter().filter_map(|input| self.without_unread(places, input)).collect();
+        inputs.extend(twins);
+        Some(inputs)
+    }
+
+    /// Returns a twin of an input without the optional values that nothing reads; `None` if the input has none.
+    /// [`Self::choices`] does not try their absence, but generated code must copy that too.
+    fn without_unread(&self, places: PlaceRange, input: &FlatValues) -> Option<FlatValues> {
+        let mut twin = input.clone();
+        for (place, value) in places.iter().zip(&mut twin) {
+            if self.places.all[place].optional && self.of(place).is_unread {
+                *value = None;
             }
         }
-
-        Some(inputs)
+        if twin == *input { None } else { Some(twin) }
     }
 
     /// Lists the values to try at a place, given the `earlier` values of the same command, which begin at `first`.
@@ -74,27 +75,25 @@ impl ValueClasses<'_> {
             return vec![None];
         }
 
-        // First collect the values that this one can equal. The use of the class then adds to them, or replaces them.
-        let mut values = class.constants.clone();
-        stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
-        for (offset, value) in earlier.iter().enumerate() {
-            if let Some(value) = value
-                && self.index[first.plus(offset)] == self.index[at]
-            {
-                insert_sorted(&mut values, value.clone());
+        let values = match class.usage {
+            ValueUse::Copied => vec![self.places.example(at, at.seed())],
+            ValueUse::Equated => {
+                let mut values = self.values_to_equal(at, first, earlier, stored);
+                // One value that is not in use stands for any other.
+                let unused = class.supply.pool().iter().find(|value| !values.contains(value));
+                values.extend(unused.cloned());
+                values
             }
-        }
-
-        match class.usage {
-            ValueUse::Copied => values = vec![self.places.example(at, at.seed())],
-            // The `pool` has spare values that are no constants. One that is not in use stands for any other value.
-            ValueUse::Equated => values.extend(class.pool.iter().find(|value| !values.contains(value)).cloned()),
-            ValueUse::Ordered => class.add_midpoints(&mut values),
-            ValueUse::Exact if class.sampled_inputs.contains(&at) => values.clone_from(&class.samples),
-            ValueUse::Exact => {
-                values = (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect();
+            ValueUse::Ordered => {
+                let mut values = self.values_to_equal(at, first, earlier, stored);
+                class.add_midpoints(&mut values);
+                values
             }
-        }
+            ValueUse::Exact => match &class.supply {
+                ValueSupply::Samples { inputs, values } if inputs.contains(&at) => values.clone(),
+                _ => (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect(),
+            },
+        };
 
         let mut choices = Vec::new();
         for value in values {
@@ -106,5 +105,19 @@ impl ValueClasses<'_> {
             choices.push(None);
         }
         choices
+    }
+
+    /// Lists the constants, the stored values and the earlier inputs of the class of a place, sorted.
+    fn values_to_equal(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> Vec<Value> {
+        let mut values = self.of(at).constants.clone();
+        stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
+        for (offset, value) in earlier.iter().enumerate() {
+            if let Some(value) = value
+                && self.index[first.plus(offset)] == self.index[at]
+            {
+                insert_sorted(&mut values, value.clone());
+            }
+        }
+        values
     }
 }

@@ -9,13 +9,13 @@
 //! |---|---|
 //! | `lists` | find the rules that no search can decide, because they depend on a list |
 //! | `usage`, `builtin_usage`, `classes` | find the distinctions that the declaration makes between the values at its places |
-//! | `value_class`, `gaps`, `inputs` | choose the values that stand for all others |
+//! | `value_class`, `supply`, `gaps`, `inputs` | choose the values that stand for all others |
 //! | `row_support`, `condition_support`, `references` | find the rows on which a condition or a row depends |
 //! | `rows`, `plan` | find the number of rows that each rule needs |
 //! | `arrangement`, `search`, `basis`, `step_limits` | explore one representative of each arrangement |
 //! | `concrete`, `chains`, `findings` | turn a path between representatives into a real one, and record it |
 //! | `proof`, `too_few_values`, `descriptions`, `records` | record what a search proves |
-//! | `certificate` | write such a proof for a solver to confirm (feature `solver`) |
+//! | `certificate`, `invariant` | write such a proof for a solver to confirm (feature `solver`) |
 
 mod arrangement;
 mod basis;
@@ -30,6 +30,8 @@ mod descriptions;
 mod findings;
 mod gaps;
 mod inputs;
+#[cfg(feature = "solver")]
+mod invariant;
 mod lists;
 mod plan;
 mod proof;
@@ -39,6 +41,7 @@ mod row_support;
 mod rows;
 mod search;
 mod step_limits;
+mod supply;
 mod too_few_values;
 mod usage;
 mod value_class;

@@ -221,7 +221,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let classes = self.classes;
         let mut leaves_samples = false;
         classes.visit(rows, &mut |place, value| {
-            leaves_samples |= classes.is_sampled(place) && !classes.of(place).samples.contains(value);
+            leaves_samples |= classes.of(place).supply.samples().is_some_and(|samples| !samples.contains(value));
         });
         leaves_samples
     }

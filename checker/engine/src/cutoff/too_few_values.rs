@@ -16,7 +16,7 @@ use crate::rules::{Builtin, RuleId};
 impl Cutoffs<'_, '_> {
     /// Marks each rule of a search as unproved if it depends on a comparison within a class that has run out.
     pub(super) fn obstruct_for_too_few_values(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>) {
-        if !classes.all.iter().any(|class| class.has_run_out) {
+        if !classes.all.iter().any(|class| class.supply.has_run_out()) {
             return;
         }
 
@@ -26,7 +26,7 @@ impl Cutoffs<'_, '_> {
             let usage = self.usage_for(rule);
             let names = classes.names(&|place| {
                 let class = classes.of(place);
-                class.has_run_out && is_compared(class, &usage) && classes.takes_part(plan, place)
+                class.supply.has_run_out() && is_compared(class, &usage) && classes.takes_part(plan, place)
             });
             if !names.is_empty() {
                 let reason = format!("the search has too few different values for {names}; add examples after `like`");

@@ -6,25 +6,16 @@
 //! | use | the declaration | the search needs |
 //! |---|---|---|
 //! | `Copied` | only copies the values | one example value for each place |
-//! | `Equated` | tests them for equality | the constants, and a *pool* of other values |
+//! | `Equated` | tests them for equality | the constants, and a *pool* of other values (`supply.rs`) |
 //! | `Ordered` | tests their order | the constants, and room between them (`gaps.rs`) |
-//! | `Exact` | computes with them | every value, or *samples* if an input has too many |
-//!
-//! A search with samples, or with a pool that is too small, misses some worlds. The class records that in
-//! `sampled_inputs` and `has_run_out`, so that the search does not count as a proof.
+//! | `Exact` | computes with them | every value, or *samples* if an input has too many (`supply.rs`) |
 
-use super::plan::{ComputedInputs, SearchPlan};
+use super::plan::SearchPlan;
+use super::supply::{PROOF_RANGE, ValueSupply};
 use super::usage::{PlaceUsage, ValueUse};
-use selvedge_spec::internal::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within, number};
-use selvedge_spec::internal::values::different;
+use selvedge_spec::internal::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
-
-/// The maximum number of values of a computed input that a proof tries in full.
-const PROOF_RANGE: i128 = 128;
-
-/// The same maximum for a search that only looks for violations.
-const TRIAL_RANGE: i128 = 8;
 
 /// Places between which the declaration compares or copies.
 pub(super) struct ValueClass {
@@ -35,14 +26,7 @@ pub(super) struct ValueClass {
     pub(super) range: (i128, i128),
     /// The constants, sorted.
     pub(super) constants: Vec<Value>,
-    /// Enough values other than the constants; empty unless the class is equated.
-    pub(super) pool: Vec<Value>,
-    /// True if the pool is too small, although the type may have more values.
-    pub(super) has_run_out: bool,
-    /// The inputs that have too many values to try them all; empty unless the class is exact.
-    pub(super) sampled_inputs: Vec<PlaceId>,
-    /// The values to try for these inputs; empty if there are no such inputs.
-    pub(super) samples: Vec<Value>,
+    pub(super) supply: ValueSupply,
     /// True if the values are only copied, and nothing even tests whether they are present.
     pub(super) is_unread: bool,
     /// The maximum number of places that one command has in this class.
@@ -64,10 +48,7 @@ impl ValueClass {
             sort: first.sort,
             range: first.range,
             constants: Vec::new(),
-            pool: Vec::new(),
-            has_run_out: false,
-            sampled_inputs: Vec::new(),
-            samples: Vec::new(),
+            supply: ValueSupply::Implicit,
             is_unread: false,
             inputs_per_command: 0,
         };
@@ -148,18 +129,10 @@ impl ValueClass {
     fn choose_values(&mut self, places: &ValuePlaces<'_>, plan: &SearchPlan) {
         let stored = self.max_stored_values(places, plan);
         match self.usage {
-            ValueUse::Equated => {
-                let needed = stored + self.inputs_per_command;
-                let supply = different(places.system, &places.all[self.members[0]].ty, self.constants.len() + needed);
-                self.pool = supply.values.into_iter().filter(|value| self.is_symbolic(value)).collect();
-                self.has_run_out = supply.has_run_out && self.pool.len() < needed;
-            }
+            ValueUse::Equated => self.supply = ValueSupply::pool_for(self, places, stored + self.inputs_per_command),
             ValueUse::Ordered => self.fill_narrow_gaps(stored),
             ValueUse::Exact if self.sort == ValueSort::Int => {
-                self.sampled_inputs = self.inputs_with_too_many_values(places, plan);
-                if !self.sampled_inputs.is_empty() {
-                    self.samples = self.choose_samples();
-                }
+                self.supply = ValueSupply::for_integers(self, places, plan);
             }
             ValueUse::Exact | ValueUse::Copied => {}
         }
@@ -174,39 +147,6 @@ impl ValueClass {
             stored += self.count_in(*fields) * (plan.rows[entity] + copies);
         }
         stored
-    }
-
-    fn inputs_with_too_many_values(&self, places: &ValuePlaces<'_>, plan: &SearchPlan) -> Vec<PlaceId> {
-        let max_values = if plan.has_cutoff && plan.inputs == ComputedInputs::All { PROOF_RANGE } else { TRIAL_RANGE };
-        let mut inputs = Vec::new();
-        for &member in &self.members {
-            let (low, high) = places.all[member].range;
-            let is_input = places.commands.iter().any(|inputs| inputs.contains(member));
-            if is_input && high - low + 1 > max_values {
-                inputs.push(member);
-            }
-        }
-        inputs
-    }
-
-    /// Lists small numbers, the constants with their neighbours, and the ends of the range. The small numbers come first,
-    /// so that counterexamples use them.
-    fn choose_samples(&self) -> Vec<Value> {
-        let (least, greatest) = self.range;
-        let mut numbers = vec![0, 1, -1, 2];
-        for constant in self.constants.iter().filter_map(number) {
-            numbers.extend_from_slice(&[constant, constant - 1, constant + 1]);
-        }
-        numbers.extend_from_slice(&[least, greatest]);
-
-        let mut samples = Vec::new();
-        for number in numbers {
-            let value = self.sort.value(number.clamp(least, greatest));
-            if !samples.contains(&value) {
-                samples.push(value);
-            }
-        }
-        samples
     }
 }
 

@@ -46,18 +46,21 @@ pub(super) fn has_every_run(system: &System, bound: &Bound) -> bool {
 
 /// Returns true for a safety rule that can be broken only by one row, whatever its key is.
 pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
-    // Only a rule about the steps of one command can also read the key as an input.
-    let key_input = match &rule.body {
-        RuleBody::World(body)
-            if is_decided_by_single_rows(rule.kind, body, &premise(body, rule.kind == RuleKind::Always)) =>
-        {
-            None
+    match &rule.body {
+        RuleBody::World(condition) => {
+            let premise = premise(condition, rule.kind == RuleKind::Always);
+            is_decided_by_single_rows(rule.kind, condition, &premise) && is_blind_to_key(rule, None)
         }
-        RuleBody::Step(body) if !body.condition.relates_rows() && !body.reads_basis() => {
-            body.command.map(|id| system.command(id).key_input)
+        RuleBody::Step(body) => {
+            // Only a rule about the steps of one command can also read the key as an input.
+            let key_input = body.command.map(|id| system.command(id).key_input);
+            !body.condition.relates_rows() && !body.reads_basis() && is_blind_to_key(rule, key_input)
         }
-        _ => return false,
-    };
+        RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
+    }
+}
+
+fn is_blind_to_key(rule: &Rule, key_input: Option<usize>) -> bool {
     searched_condition(rule).is_some_and(|condition| !mentions_key(condition, key_input))
 }
 

@@ -18,15 +18,15 @@ use selvedge_spec::ir::{Expr, OutcomeId, System};
 impl InductiveClaim<'_> {
     /// Lists the steps that may break the claim: those that change an entity which it reads.
     pub(in crate::induction) fn steps(&self, system: &System) -> Vec<StepId> {
-        let read = self.entities();
-        let may_break = |(command, outcome): &StepId| {
+        // A claim about steps reads no fixed entities, and any step may break it.
+        let Some(read) = self.entities() else { return steps_of(system).collect() };
+
+        let changes_what_is_read = |(command, outcome): &StepId| {
             let command = system.command(*command);
             let outcome = command.outcome(*outcome);
-            read.as_ref().is_none_or(|read| {
-                outcome.changes_rows() && outcome.changes(command.entity).any(|it| read.contains(&it.entity))
-            })
+            outcome.changes_rows() && outcome.changes(command.entity).any(|change| read.contains(&change.entity))
         };
-        steps_of(system).filter(may_break).collect()
+        steps_of(system).filter(changes_what_is_read).collect()
     }
 
     /// Extends a script to ask for a step that breaks the claim, from any world; `None` if the step cannot break it.

@@ -129,17 +129,21 @@ impl Prover<'_, '_> {
         let system = self.setting.places.system;
         let entity = system.entity(id);
         let mut row = wire::encode_row(system, id, row);
-        if system.is_hidden(id)
-            && let Some(columns) = row.as_object_mut()
-        {
+        if let Some(columns) = row.as_object_mut() {
             // Of a row in a log of messages, only the fields are shown.
-            columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
-        }
-        for value in row.as_object_mut().into_iter().flat_map(|columns| columns.values_mut()) {
-            if let Some(length) = value.as_array().map(Vec::len).filter(|length| *length > MAX_SHOWN) {
-                *value = format!("a list of {length}").into();
+            if system.is_hidden(id) {
+                columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
             }
+            columns.values_mut().for_each(shorten_long_list);
         }
         first_rows_text(&[FirstRowReport { entity: entity.name.text.clone(), row }])
+    }
+}
+
+fn shorten_long_list(value: &mut serde_json::Value) {
+    if let Some(elements) = value.as_array()
+        && elements.len() > MAX_SHOWN
+    {
+        *value = format!("a list of {}", elements.len()).into();
     }
 }

@@ -123,7 +123,8 @@ impl Selection<'_, '_> {
     }
 }
 
-/// Returns the claims that a proof uses; `None` if there is no proof. It uses a guess only if the earlier ones are not enough.
+/// Returns the claims that a proof uses; `None` if there is no proof. It uses a guess only if the earlier ones
+/// are not enough.
 ///
 /// Say the guesses are 1, 2, 3 and 4, and the first core has 1 and 3. The next question has only 1 and 2. If it gives no
 /// proof, 3 is required, and the last question has 3 without 1.

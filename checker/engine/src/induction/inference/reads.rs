@@ -8,7 +8,7 @@ use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::internal::{PathRoots, searched_condition};
-use selvedge_spec::ir::{Expr, ValueExpr};
+use selvedge_spec::ir::{Assignment, EntityId, Expr, ValueExpr};
 use std::collections::BTreeSet;
 
 /// Collects the places on which it depends whether a step keeps a claim.
@@ -20,19 +20,21 @@ pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, ste
     let of_claim = read_by(flow, claim);
 
     let mut read = of_claim.clone();
-    // The first change is that of the addressed row, and binds no other. One for each `also` follows.
-    let bound_by_also = outcome.also.iter().map(|also| bound_by(&also.target));
-    for (change, bound) in outcome.changes(command.entity).zip([None].into_iter().chain(bound_by_also)) {
-        for set in change.sets.iter().filter(|set| of_claim.contains(&flow.places.field(change.entity, set.field))) {
+    let mut add_sources = |entity: EntityId, sets: &[Assignment], roots: &PathRoots| {
+        for set in sets.iter().filter(|set| of_claim.contains(&flow.places.field(entity, set.field))) {
             match &set.value {
-                ValueExpr::Path(path) => {
-                    flow.collect_reads(&Expr::Path(path.clone()), &roots.bind(bound), &mut read);
-                }
-                ValueExpr::Number(number) => flow.collect_reads(number, &roots.bind(bound), &mut read),
-                _ => {}
+                ValueExpr::Path(path) => flow.collect_reads(&Expr::Path(path.clone()), roots, &mut read),
+                ValueExpr::Number(number) => flow.collect_reads(number, roots, &mut read),
+                // The first two read nothing. Leaving out the parts of the others only makes some guesses rank worse.
+                ValueExpr::Literal(_) | ValueExpr::Absent | ValueExpr::Record(..) | ValueExpr::List(..) => {}
             }
         }
+    };
+    add_sources(command.entity, &outcome.sets, &roots);
+    for also in &outcome.also {
+        add_sources(also.entity(), &also.sets, &roots.bind(bound_by(&also.target)));
     }
+
     // An outcome answers only if the guards before its own are false, so these count too.
     for guard in command.outcomes[..=outcome_id.0].iter().flat_map(|outcome| &outcome.guard) {
         flow.collect_reads(guard, &roots, &mut read);

@@ -147,7 +147,8 @@ impl<'p, 'a> Elimination<'p, 'a> {
                 continue;
             }
 
-            // The commands are never executed. Weak fairness allows that if they are disabled again and again.
+            // The commands are never executed, so strong fairness has them disabled for good. Weak fairness has them
+            // disabled only again and again, which comes to the same if no step takes them from enabled to disabled.
             let is_interrupted = assumption.is_interrupted(&mut self.questions.formulas);
             if assumption.is_strong || !self.some_step(remainder, is_interrupted)? {
                 return Ok(Some(index));
@@ -245,5 +246,5 @@ fn optional_value<'e>(rule: RowLiveness<'_>, part: &'e Expr) -> Option<&'e Path>
         _ => return None,
     };
     let Some(Step::Slot(Slot::Field(field))) = path.steps.first() else { return None };
-    rule.system.entity(rule.entity).field(*field).optional.then_some(path)
+    if rule.system.entity(rule.entity).field(*field).optional { Some(path) } else { None }
 }

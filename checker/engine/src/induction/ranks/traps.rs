@@ -42,53 +42,71 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
     }
 
     /// Grows a set from some rows by the fair steps. Returns its states, unless a step ends the wait.
-    fn close(&mut self, rows: &[Row]) -> Result<Option<BTreeSet<StateId>>, Abort> {
-        let Self { rule, questions, .. } = self;
-        let read = rule.read_fields();
-        let guesses = [facts_of_rows(rule.system, rule.entity, &read, rows), self.guesses.to_vec()].concat();
-        // The set has a part (*node*) for each state and each value of the *flags*, which are small fields and
-        // comparisons of guards. A part is described by the guesses that none of its rows has broken so far.
-        let mut trap = Regions::new(*rule, flags(rule.system, rule.entity, &read, Vec::new()), guesses);
-        rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| trap.add_row(row));
+    fn grow_trap(&mut self, rows: &[Row]) -> Result<Option<BTreeSet<StateId>>, Abort> {
+        let rule = self.rule;
+        let mut trap = self.set_around(rows);
 
-        let is_fair = questions.formulas.step.is_answered_by(|command, outcome| {
-            rule.system.command(command).due.is_some() || rule.fair.iter().any(|fair| covers(fair, command, outcome))
+        let formulas = &mut self.questions.formulas;
+        let has_effect = formulas.step.has_effect.clone();
+        let is_fair = formulas.step.is_answered_by(|command, outcome| {
+            let is_timer = rule.system.command(command).due.is_some();
+            is_timer || rule.fair.iter().any(|fair| covers(fair, command, outcome))
         });
-        let ends_wait =
-            or(&[questions.formulas.is_absent(Moment::After), questions.formulas.holds(rule.goal, Moment::After)]);
+        let ends_wait = or(&[formulas.is_absent(Moment::After), formulas.holds(rule.goal, Moment::After)]);
+        let waits = formulas.fails(rule.goal, Moment::Before);
+
         loop {
-            let waits = questions.formulas.fails(rule.goal, Moment::Before);
-            let step = [
-                trap.contains_row(&mut questions.formulas),
-                waits,
-                is_fair.clone(),
-                questions.formulas.step.has_effect.clone(),
-            ];
-            if questions.is_possible(&[step.as_slice(), std::slice::from_ref(&ends_wait)].concat())? {
+            let is_in_trap = trap.contains_row(&mut self.questions.formulas);
+            let fair_step = [is_in_trap, waits.clone(), is_fair.clone(), has_effect.clone()];
+            let way_out = [fair_step.as_slice(), std::slice::from_ref(&ends_wait)].concat();
+            if self.questions.is_possible(&way_out)? {
                 return Ok(None);
             }
-            if trap.grow(questions, &step)? == Growth::Closed {
+            if trap.grow(self.questions, &fair_step)? == Growth::Closed {
                 return Ok(Some(trap.states()));
             }
         }
     }
+
+    /// Returns a set with a sample of some rows. It has a part for each state and each value of the small fields, which
+    /// is described by the guesses that all its rows satisfy.
+    fn set_around(&self, rows: &[Row]) -> Regions<'a> {
+        let rule = self.rule;
+        let read = rule.read_fields();
+        let guesses = [facts_of_rows(rule.system, rule.entity, &read, rows), self.guesses.to_vec()].concat();
+        let small_fields = flags(rule.system, rule.entity, &read, Vec::new());
+
+        let mut set = Regions::new(rule, small_fields, guesses);
+        rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| set.add_row(row));
+        set
+    }
+}
+
+/// Returns the condition that a row is like this one: it has the same state, the same of `fields` are present, and it
+/// satisfies the facts that this row suggests about them.
+fn like_row(rule: RowLiveness<'_>, row: &Row, fields: &BTreeSet<FieldId>) -> Expr {
+    let mut parts = facts_of_rows(rule.system, rule.entity, fields, std::slice::from_ref(row));
+    parts.push(Expr::In(Root::Row, [row.state].into()));
+    for &field in fields {
+        if rule.system.entity(rule.entity).field(field).optional {
+            let is_present = row.fields[field.0].is_some();
+            parts.push(Expr::Is(column(Slot::Field(field)), is_present));
+        }
+    }
+    Expr::All(parts)
 }
 
 /// A solver that has failed answers no here. The next task of the plan reports that.
 impl HangSolver for TrapSolver<'_, '_> {
-    /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is like this one: it has the
-    /// same state, the same of `fields` are present, and it satisfies the facts that this row suggests about them.
+    /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is [like this one](like_row).
     fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool {
-        let Self { rule, questions, .. } = self;
-        let mut alike = facts_of_rows(rule.system, rule.entity, fields, std::slice::from_ref(row));
-        alike.push(Expr::In(Root::Row, [row.state].into()));
-        let optional = fields.iter().filter(|field| rule.system.entity(rule.entity).field(**field).optional);
-        alike.extend(optional.map(|field| Expr::Is(column(Slot::Field(*field)), row.fields[field.0].is_some())));
+        let formulas = &mut self.questions.formulas;
+        let is_alike = formulas.holds(&like_row(self.rule, row, fields), Moment::Before);
+        let executes = formulas.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
+        let has_effect = formulas.step.has_effect.clone();
 
-        let is_alike = questions.formulas.holds(&Expr::All(alike), Moment::Before);
-        let executes = questions.formulas.step.is_answered_by(|command, outcome| covers(fair, command, outcome));
-        questions.start_budget(QuestionBudget::brief(1));
-        matches!(questions.is_possible(&[is_alike, executes, questions.formulas.step.has_effect.clone()]), Ok(false))
+        self.questions.start_budget(QuestionBudget::brief(1));
+        matches!(self.questions.is_possible(&[is_alike, executes, has_effect]), Ok(false))
     }
 
     /// Returns the states of a trap that is grown from these rows, if the limits on questions suffice to find one.
@@ -98,7 +116,7 @@ impl HangSolver for TrapSolver<'_, '_> {
         }
 
         self.questions.start_budget(QuestionBudget::brief(MAX_QUESTIONS_PER_TRAP));
-        let states = self.close(rows).ok().flatten();
+        let states = self.grow_trap(rows).ok().flatten();
         self.asked += MAX_QUESTIONS_PER_TRAP - self.questions.questions_left();
         states
     }

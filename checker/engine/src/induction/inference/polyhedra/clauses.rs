@@ -19,31 +19,37 @@ pub(super) fn changing_by_resets(clauses: &[HornClause], precision: &AnalysisPre
     let followed = precision.variables();
     let mut changing: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (index, clause) in clauses.iter().enumerate() {
-        if clause.has_row && clause.assignments().any(|(variable, _)| followed.contains(&variable)) {
-            let numbers = clause.assignments().filter(|(variable, _)| precision.numbers.contains(variable));
-            let resets = numbers.filter(|(variable, value)| !value.variables().contains(variable)).count();
-            changing.entry(resets).or_default().push(index);
+        let changes_followed = clause.assignments().any(|(variable, _)| followed.contains(&variable));
+        if clause.has_row && changes_followed {
+            changing.entry(count_resets(clause, precision)).or_default().push(index);
         }
     }
     changing
+}
+
+fn count_resets(clause: &HornClause, precision: &AnalysisPrecision) -> usize {
+    let of_numbers = clause.assignments().filter(|(variable, _)| precision.numbers.contains(variable));
+    of_numbers.filter(|(variable, value)| !value.variables().contains(variable)).count()
 }
 
 /// Returns the inputs that a clause stores in a followed variable or tests together with one, also by way of other
 /// inputs. If `total` is followed, `total += amount` relates `amount`, and the guard `amount <= cap` then relates the
 /// input `cap`. The inputs that the goal reads count too.
 pub(super) fn related_inputs(clause: &HornClause, followed: &BTreeSet<usize>, first_input: usize) -> BTreeSet<usize> {
+    let inputs_among = |variables: BTreeSet<usize>| variables.into_iter().filter(|variable| *variable >= first_input);
+
     let mut related = followed.clone();
     if let Some(head) = &clause.head {
         related.extend(followed.iter().flat_map(|variable| head[*variable].variables()));
     }
-    related.extend(clause.goal_variables().range(first_input..));
+    related.extend(inputs_among(clause.goal_variables()));
 
     // Each group has the variables that one conjunct of the body tests together.
     let mut groups: Vec<_> = clause.body.conjuncts().into_iter().map(Formula::variables).collect();
     while let Some(index) = groups.iter().position(|group| !group.is_disjoint(&related)) {
-        related.extend(groups.swap_remove(index).range(first_input..));
+        related.extend(inputs_among(groups.swap_remove(index)));
     }
-    related.split_off(&first_input)
+    inputs_among(related).collect()
 }
 
 /// Returns 1, and the constants that some clauses add, subtract or multiply by.

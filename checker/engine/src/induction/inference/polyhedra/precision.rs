@@ -42,11 +42,17 @@ impl AnalysisPrecision {
         variables.extend(presences);
 
         let (numbers, flags): (Vec<_>, _) = variables.into_iter().partition(|variable| tuple.is_number(*variable));
-        let tiny = numbers.iter().filter_map(|number| match tuple.variables[*number].range {
-            (0.., last @ ..=MAX_TINY_VALUE) => Some(Partition::by_value(*number, last.try_into().ok()?)),
-            _ => None,
-        });
-        Self { flags, partitions: tiny.collect(), numbers, has_any_factors: true }
+        let mut partitions = Vec::new();
+        for &number in &numbers {
+            let (least, greatest) = tuple.variables[number].range;
+            if least >= 0
+                && greatest <= MAX_TINY_VALUE
+                && let Ok(last) = greatest.try_into()
+            {
+                partitions.push(Partition::by_value(number, last));
+            }
+        }
+        Self { flags, numbers, partitions, has_any_factors: true }
     }
 
     /// Estimates the binary logarithm of the work, by which precisions are ordered. Each number counts as doubling the

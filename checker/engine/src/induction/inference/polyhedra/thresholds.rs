@@ -24,13 +24,14 @@ pub(super) struct Thresholds(BTreeMap<Direction, BTreeSet<i64>>);
 impl Thresholds {
     pub(super) fn new(steps: &Steps<'_>, postconditions: &[Postcondition]) -> Self {
         let compared = followed_partitions(steps, steps.clauses.iter());
-        let directions =
-            variable_directions(steps).into_iter().chain(ratio_directions(steps, &compared, postconditions));
-        let mut thresholds: BTreeMap<_, _> = directions.map(|direction| (direction, BTreeSet::new())).collect();
+        let mut directions = variable_directions(steps);
+        directions.extend(ratio_directions(steps, &compared, postconditions));
+        let mut likely_limits = compared_limits(&compared);
+        likely_limits.extend(limits_after_steps(steps, postconditions));
 
-        for (direction, limit) in
-            compared_limits(&compared).into_iter().chain(limits_after_steps(steps, postconditions))
-        {
+        let mut thresholds: BTreeMap<_, _> =
+            directions.into_iter().map(|direction| (direction, BTreeSet::new())).collect();
+        for (direction, limit) in likely_limits {
             let limits = thresholds.entry(direction).or_default();
             // `i64::MAX` stands for no limit.
             if limit < i64::MAX {
