@@ -103,7 +103,7 @@ impl<'s> ArrangementSearch<'s, '_> {
             }
         };
 
-        if length < self.evidence.path_length(rule.in_check) {
+        if !self.evidence.has_path_within(rule.in_check, length) {
             self.replay(index, decider, rule.in_check)?;
         }
         Ok(())

@@ -149,7 +149,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let steps_before = self.evidence.found.steps;
         while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(self.expanded) {
             // Deeper arrangements cannot give a shorter path. A rule without a path has an infinite length here.
-            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) <= depth as usize) {
+            if rules.iter().all(|rule| self.evidence.has_path_within(rule.in_check, depth as usize)) {
                 break;
             }
             if let Some(stop) = self.reached_limit(depth) {
@@ -181,7 +181,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let starts = self.reached.partition_point(|arrangement| arrangement.depth == 0);
         for index in self.expanded..starts {
             // No path has two steps yet, and only one with a step can get shorter.
-            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) != 1) {
+            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) != Some(1)) {
                 break;
             }
             let rows = self.reached[index].rows.clone();

@@ -3,7 +3,7 @@
 use super::exhaustive::is_about_any_row;
 use super::{DerivedBound, MAX_SMALL_ROWS, small_bound};
 use crate::declaration::Declaration;
-use crate::evidence::{Evidence, interpreter, with_evidence};
+use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
 use crate::options::Options;
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{RuleKind, System};
@@ -19,7 +19,9 @@ pub fn with_derived_bound(declaration: &Declaration) -> Option<(Declaration, Str
         return None;
     }
 
-    let derived = with_evidence(declaration, &Options::default(), &interpreter, |evidence| choose(evidence)).ok()??;
+    let derived =
+        with_evidence(declaration, &Options::default(), &interpreter, Purpose::Inspection, |evidence| choose(evidence))
+            .ok()??;
     Some((derived.declaration, derived.text.replace("{  }", "{}")))
 }
 

@@ -4,9 +4,9 @@
 //! until a liveness rule is met) and paths. Nothing in it is trusted. The induction proves its invariants and ranks
 //! again, and its paths are further runs. So an entry that cannot be read is left out with a note.
 
+use super::Evidence;
 use super::goals::PathGoal;
 use super::proof_file::{Numbered, ProofFile};
-use super::Evidence;
 use crate::report::internal::lemma_parser;
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};

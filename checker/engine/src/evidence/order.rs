@@ -5,8 +5,16 @@
 //!
 //! A method can prove rules or seek paths. *Induction* asks the solver whether any step can break a rule. If the rule
 //! alone is too weak an assumption for that, an *inference* seeks further invariants. The worlds that runs have reached
-//! refute wrong guesses cheaply. The *whole* plan is that of a check which is restricted neither to one bound nor to
-//! the proofs.
+//! refute wrong guesses cheaply.
+
+/// The part of the plan that a caller has asked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PlanKind {
+    /// All methods. One may put off its long work, in the hope that a later one makes it needless.
+    Whole,
+    /// Either the search of one bound or the proofs, as with `--bound`.
+    Restricted,
+}
 
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +61,7 @@ pub(crate) enum ProofMethod {
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    const ALL: [Self; 21] = [
+    pub(crate) const ALL: [Self; 21] = [
         Self::Cutoffs,
         // It precedes the runs, which need not seek violations of what it proves.
         Self::Induction,
@@ -83,24 +91,20 @@ impl ProofMethod {
         Self::SkippedSteps,
     ];
 
-    /// Lists the methods in their order, some of them only for the whole plan. `needs_one_row` is true if each command
-    /// and each rule concerns one row, and all rows begin alike.
-    pub(crate) fn in_order(is_whole: bool, needs_one_row: bool) -> impl Iterator<Item = Self> {
-        let mut all = Self::ALL;
-        // The swarm leaves few false rules open, and one row has few guesses. So the wide inference goes first then.
-        if needs_one_row {
-            for method in &mut all {
-                *method = match *method {
-                    Self::PathsForRules => Self::WideInference,
-                    Self::WideInference => Self::PathsForRules,
-                    other => other,
-                };
-            }
-        }
-        all.into_iter().filter(move |method| match method {
-            Self::LongCutoffs | Self::SmallBounds | Self::OneRow => is_whole,
-            _ => true,
-        })
+    /// Lists the methods of a plan in their order. `needs_one_row` is true if each command and each rule concerns one
+    /// row, and all rows begin alike.
+    pub(crate) fn in_order(plan: PlanKind, needs_one_row: bool) -> impl Iterator<Item = Self> {
+        // With one row, the swarm leaves few false rules open, and there are few guesses. So these two swap places.
+        let reordered = Self::ALL.map(|method| match method {
+            Self::PathsForRules if needs_one_row => Self::WideInference,
+            Self::WideInference if needs_one_row => Self::PathsForRules,
+            other => other,
+        });
+        reordered.into_iter().filter(move |method| plan == PlanKind::Whole || !method.needs_whole_plan())
+    }
+
+    fn needs_whole_plan(self) -> bool {
+        matches!(self, Self::LongCutoffs | Self::SmallBounds | Self::OneRow)
     }
 
     /// Returns the name that the progress shows.

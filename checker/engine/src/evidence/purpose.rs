@@ -41,6 +41,13 @@ pub(crate) enum Purpose<'r> {
     Inspection,
 }
 
+impl<'r> Purpose<'r> {
+    /// Seeks the violation of some rules, and skips no other.
+    pub(crate) fn violation_of(sought: RuleSet<'r>) -> Self {
+        Self::Violation { selected: &|_| true, sought }
+    }
+}
+
 impl<'a> Evidence<'a> {
     /// Returns the evidence before the first method.
     pub(super) fn new(setting: &'a Setting<'a>, purpose: Purpose<'_>) -> Result<Self, CommandError> {
@@ -106,7 +113,8 @@ impl<'a> Evidence<'a> {
         }
         if self.setting.system.has_more_events() {
             for rule in [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows] {
-                self.rules[rule.index()].add_obstacle("the arrangements do not distinguish the values in `more_events`");
+                self.rules[rule.index()]
+                    .add_obstacle("the arrangements do not distinguish the values in `more_events`");
             }
         }
         Ok(())

@@ -76,7 +76,7 @@ impl PlanRun<'_> {
         };
 
         with_evidence(self.declaration, &options, self.make, purpose, |evidence| {
-            let mut methods = Methods::new(evidence);
+            let mut methods = Methods::new(evidence, self.mode.plan_kind());
             self.apply_in_order(&mut methods, task, index)?;
 
             self.reports.can_advise_empty_bound = methods.is_one_row_visited;
@@ -97,7 +97,7 @@ impl PlanRun<'_> {
     ) -> Result<(), CommandError> {
         let needs_one_row = methods.evidence.setting.needs_one_row();
         let mut has_earlier_method = false;
-        for method in ProofMethod::in_order(self.mode.uses_all_methods(), needs_one_row) {
+        for method in ProofMethod::in_order(self.mode.plan_kind(), needs_one_row) {
             if self.plan.omits(method) || !methods.needs(method) {
                 continue;
             }
@@ -132,7 +132,7 @@ impl PlanRun<'_> {
                     self.check_liveness_in_derived_bounds(&mut methods.runs());
                 }
             }
-            _ => methods.apply(method, self.mode.uses_all_methods()),
+            _ => methods.apply(method),
         }
         Ok(())
     }

@@ -11,7 +11,7 @@
 
 use super::ProofMethod;
 use crate::cutoff::{Cutoffs, SearchRecords};
-use crate::evidence::Evidence;
+use crate::evidence::{Evidence, PlanKind};
 #[cfg(feature = "solver")]
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
@@ -21,6 +21,7 @@ use crate::runs::{RandomRuns, RunCorpus, SwarmEffort, one_sided_rules};
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
     pub(super) evidence: &'e mut Evidence<'a>,
+    plan: PlanKind,
     /// True if the derived bound with one row has been searched to its end.
     pub(super) is_one_row_visited: bool,
     /// The number of cells that runs had reached at the last search for hangs.
@@ -33,9 +34,10 @@ pub(super) struct Methods<'e, 'a> {
 }
 
 impl<'e, 'a> Methods<'e, 'a> {
-    pub(super) fn new(evidence: &'e mut Evidence<'a>) -> Self {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>, plan: PlanKind) -> Self {
         Self {
             evidence,
+            plan,
             is_one_row_visited: false,
             cells_for_hangs: None,
             corpus: RunCorpus::default(),
@@ -85,12 +87,11 @@ impl<'e, 'a> Methods<'e, 'a> {
         }
     }
 
-    /// Applies a method that searches no bound; `attempt.rs` applies the others. `is_whole` is false if the
-    /// caller has chosen between a bound and the proofs. Only if it is true may a method put off its long work.
-    pub(super) fn apply(&mut self, method: ProofMethod, is_whole: bool) {
+    /// Applies a method that searches no bound; `attempt.rs` applies the others.
+    pub(super) fn apply(&mut self, method: ProofMethod) {
         self.evidence.setting.options.watch.begin(Stage::Worlds, None);
         match method {
-            ProofMethod::Cutoffs => self.search_arrangements(is_whole),
+            ProofMethod::Cutoffs => self.search_arrangements(),
             ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::Swarm => self.runs().search_by_swarm(SwarmEffort::Usual),
@@ -100,13 +101,22 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
             ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
-            ProofMethod::Progress => self.decide_liveness(is_whole),
-            _ => self.use_solver(method, is_whole),
+            ProofMethod::Progress => self.decide_liveness(),
+            ProofMethod::Induction
+            | ProofMethod::FailingSteps
+            | ProofMethod::PlainInference
+            | ProofMethod::PolyhedralInference
+            | ProofMethod::WideInference
+            | ProofMethod::PathsToOutcomes
+            | ProofMethod::PathsForRules => self.use_solver(method),
+            ProofMethod::SmallBounds | ProofMethod::OneRow | ProofMethod::RemainingInBound => {
+                unreachable!("this method searches a bound")
+            }
         }
     }
 
-    fn decide_liveness(&mut self, is_whole: bool) {
-        self.use_solver(ProofMethod::Progress, is_whole);
+    fn decide_liveness(&mut self) {
+        self.use_solver(ProofMethod::Progress);
 
         // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached.
         for rule in self.evidence.open_row_liveness() {
@@ -123,7 +133,8 @@ impl<'e, 'a> Methods<'e, 'a> {
         self.cells_for_hangs = Some(self.corpus.cell_count());
     }
 
-    fn search_arrangements(&mut self, may_be_postponed: bool) {
+    fn search_arrangements(&mut self) {
+        let may_be_postponed = self.plan == PlanKind::Whole;
         self.cutoffs().search_arrangements(may_be_postponed);
 
         // No search of arrangements decides a rule that depends on a list or a set, so random runs test those.
@@ -133,9 +144,9 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     #[cfg(feature = "solver")]
-    fn use_solver(&mut self, method: ProofMethod, is_whole: bool) {
+    fn use_solver(&mut self, method: ProofMethod) {
         // With a time limit, the induction is not put off: the runs before it could use up all the time.
-        let may_be_postponed = is_whole && self.evidence.setting.options.limits.time.is_none();
+        let may_be_postponed = self.plan == PlanKind::Whole && self.evidence.setting.options.limits.time.is_none();
         let task = match method {
             ProofMethod::Induction => SolverTask::Induction { may_be_postponed },
             ProofMethod::FailingSteps => SolverTask::FailingSteps,
@@ -151,7 +162,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     #[cfg(not(feature = "solver"))]
-    fn use_solver(&mut self, method: ProofMethod, _is_whole: bool) {
+    fn use_solver(&mut self, method: ProofMethod) {
         if method == ProofMethod::FailingSteps {
             let text = "Induction was not tried: enable the feature `solver` of `selvedge-engine`.";
             self.evidence.note_missing_solver(text.to_owned());

@@ -169,7 +169,7 @@ impl fmt::Debug for CheckPlan<'_> {
 /// # Errors
 /// If no method has one of the names.
 pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
-    let known: BTreeSet<_> = ProofMethod::in_order(true, false).map(ProofMethod::name).collect();
+    let known: BTreeSet<_> = ProofMethod::ALL.into_iter().map(ProofMethod::name).collect();
     if let Some(name) = names.iter().find(|name| !known.iter().any(|known| known.ends_with(*name))) {
         let known = Vec::from_iter(known).join("`, `");
         return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));

@@ -4,6 +4,7 @@
 //! that the checker derives itself.
 
 use super::CheckPlan;
+use crate::evidence::PlanKind;
 use crate::options::Options;
 use selvedge_spec::ir::System;
 
@@ -34,6 +35,10 @@ impl Mode {
             (true, false) => Self::ProofsThenBounds,
             (true, true) => Self::OnlyProofs,
         }
+    }
+
+    pub(super) fn plan_kind(self) -> PlanKind {
+        if self.uses_all_methods() { PlanKind::Whole } else { PlanKind::Restricted }
     }
 
     /// Returns true for the *whole* plan, which the caller has restricted neither to one bound nor to the proofs.

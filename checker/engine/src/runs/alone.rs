@@ -6,7 +6,7 @@
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns, with_runs};
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, interpreter};
+use crate::evidence::{MakeSubject, Purpose, interpreter};
 use crate::options::Options;
 use crate::report::Report;
 use crate::report::internal::without_text;
@@ -57,8 +57,7 @@ pub fn seek_violation(
     is_sought: &dyn Fn(&str) -> bool,
     effort: RunEffort,
 ) -> Result<Report, CommandError> {
-    with_runs(declaration, options, make, |mut runs| {
-        runs.evidence.seek_only(is_sought);
+    with_runs(declaration, options, make, Purpose::violation_of(is_sought), |mut runs| {
         runs.explore();
         if effort == RunEffort::Longest {
             runs.run_longest();
@@ -80,15 +79,13 @@ pub fn seek_violations_together(
     is_caught: &mut dyn FnMut(usize, &Report) -> bool,
 ) -> Result<(), CommandError> {
     let execute = |mutant: usize, run: &Run| {
-        with_runs(declaration, options, mutants[mutant].make, |runs| {
-            runs.evidence.seek_only(is_sought);
+        with_runs(declaration, options, mutants[mutant].make, Purpose::violation_of(is_sought), |runs| {
             runs.evidence.follow(run.clone(), FOUND_BY_RUN);
             runs.evidence.report()
         })
     };
 
-    with_runs(declaration, options, &interpreter, |mut runs| {
-        runs.evidence.seek_only(is_sought);
+    with_runs(declaration, options, &interpreter, Purpose::violation_of(is_sought), |mut runs| {
         runs.explore();
         let short = runs.short_runs();
         let mut inputs = runs.random_inputs();
@@ -125,7 +122,6 @@ pub fn seek_violations_together(
 pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
     let declaration = without_text(system.as_declared().clone());
     let collect = |mut runs: RandomRuns<'_, '_>| {
-        runs.evidence.seek_only(&|_| false);
         runs.explore();
 
         let mut examples = BTreeSet::new();
@@ -144,7 +140,8 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
         add_examples_for_all_rows(runs.setting.system, &ends, &mut examples);
         examples.into_iter().collect()
     };
-    with_runs(&declaration, &Options::default(), &interpreter, collect).unwrap_or_default()
+    with_runs(&declaration, &Options::default(), &interpreter, Purpose::violation_of(&|_| false), collect)
+        .unwrap_or_default()
 }
 
 /// Sends each command of the examples to each row of some worlds. No run sends a message to a row that cannot have

@@ -5,7 +5,7 @@
 
 use super::with_runs;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, proof_file_problems};
+use crate::evidence::{MakeSubject, Purpose, proof_file_problems};
 use crate::options::Options;
 use crate::report::internal::violation_text;
 use crate::report::{Report, Style};
@@ -36,11 +36,11 @@ pub(crate) struct Comparison {
 /// # Errors
 /// If the declaration is too large.
 pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Result<Comparison, CommandError> {
-    let report = with_runs(declaration, &Options::default(), make, |mut runs| {
-        // The coverage is recorded for `unexecuted`, but only a fault of the code ends the runs early.
-        runs.evidence.select(&|name| concerns_code(name) || name == Builtin::EveryOutcomeReached.name());
-        runs.evidence.seek_only(&concerns_code);
-        runs.evidence.prepare()?;
+    // The coverage is recorded for `unexecuted`, but only a fault of the code ends the runs early.
+    let selected = &|name: &str| concerns_code(name) || name == Builtin::EveryOutcomeReached.name();
+    let purpose = Purpose::Comparison { selected, sought: &concerns_code };
+
+    let report = with_runs(declaration, &Options::default(), make, purpose, |mut runs| {
         runs.corpus.idle_share = Some(IDLE_SHARE);
 
         // In turn: the paths of the proof file, random runs, paths to each value of each part of a guard, and
@@ -49,8 +49,8 @@ pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Resul
         runs.run_up_to(RUNS);
         runs.cover_guards();
         runs.run_at_edges();
-        Ok::<_, CommandError>(runs.evidence.report())
-    })??;
+        runs.evidence.report()
+    })?;
 
     // One difference often causes others, whose paths are longer.
     let violated = report.rules.iter().filter(|rule| concerns_code(&rule.name) && rule.verdict == Verdict::Violated);

@@ -3,7 +3,7 @@
 
 use super::{FOUND_BY_RUN, with_runs};
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{Setting, interpreter, is_about_coverage};
+use crate::evidence::{Purpose, Setting, interpreter};
 use crate::options::Options;
 use crate::report::Report;
 use crate::runs::alone::RunEffort;
@@ -35,13 +35,7 @@ pub struct TimedCommand {
 /// are none if the declaration is too large.
 #[must_use]
 pub fn runs_to_outcomes(declaration: &Declaration, options: &Options) -> Vec<TimedRun> {
-    let found = with_runs(declaration, options, &interpreter, |mut runs| {
-        runs.evidence.read_proof_file();
-        runs.evidence.select(&is_about_coverage);
-        // In a check, runs may leave goals to the exhaustive searches of a few rows (`cutoff`). This says that no such
-        // search follows.
-        runs.evidence.searches_arrangements = false;
-
+    let found = with_runs(declaration, options, &interpreter, Purpose::Coverage, |mut runs| {
         runs.follow_kept_paths();
         runs.run_randomly();
         runs.search_guided();
@@ -62,8 +56,8 @@ pub fn seek_violation_from(
     seeds: &[TimedRun],
     effort: RunEffort,
 ) -> Result<Report, CommandError> {
-    with_runs(declaration, options, &interpreter, |mut runs| {
-        runs.evidence.seek_only(&|name| declaration.system.rules.iter().any(|rule| rule.name.text == name));
+    let is_declared = |name: &str| declaration.system.rules.iter().any(|rule| rule.name.text == name);
+    with_runs(declaration, options, &interpreter, Purpose::violation_of(&is_declared), |mut runs| {
         runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), FOUND_BY_RUN);
         if effort == RunEffort::Longest {
             runs.run_randomly();

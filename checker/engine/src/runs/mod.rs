@@ -46,7 +46,7 @@ pub(crate) use skipped_steps::one_sided_rules;
 pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{Evidence, MakeSubject, Setting, with_evidence};
+use crate::evidence::{Evidence, MakeSubject, Purpose, Setting, with_evidence};
 use crate::options::Options;
 #[cfg(feature = "solver")]
 use crate::simulation::MAX_SHORTENED;
@@ -325,7 +325,10 @@ pub(crate) fn with_runs<T>(
     declaration: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
+    purpose: Purpose<'_>,
     work: impl FnOnce(RandomRuns<'_, '_>) -> T,
 ) -> Result<T, CommandError> {
-    with_evidence(declaration, options, make, |evidence| work(RandomRuns::new(evidence, &mut RunCorpus::default())))
+    with_evidence(declaration, options, make, purpose, |evidence| {
+        work(RandomRuns::new(evidence, &mut RunCorpus::default()))
+    })
 }

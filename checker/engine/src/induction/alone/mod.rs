@@ -15,7 +15,7 @@ use super::explanations::FailingNumbers;
 use super::{Prover, ProverState};
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::EntityReads;
-use crate::evidence::{interpreter, with_evidence};
+use crate::evidence::{Purpose, interpreter, with_evidence};
 use crate::options::Options;
 use crate::report::internal::with_system;
 use crate::rules::RuleId;
@@ -167,8 +167,7 @@ fn with_prover<T>(
     options: &Options,
     work: impl FnOnce(Prover<'_, '_>) -> T,
 ) -> Result<T, CommandError> {
-    with_evidence(declaration, options, &interpreter, |evidence| {
-        evidence.has_report = false;
+    with_evidence(declaration, options, &interpreter, Purpose::Induction, |evidence| {
         work(Prover::new(evidence, &mut RunCorpus::default(), &mut ProverState::default()))
     })
 }
