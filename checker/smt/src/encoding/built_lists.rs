@@ -6,18 +6,14 @@
 //!
 //! Each law must be true of all real lists. A missing law leaves the solver more choices, and can only lose a proof.
 //! Built lists and functions turn up in any order, so each new one gets the laws for all known ones of the other kind.
-//!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. The *contents* of a list are its
-//! length and the number of occurrences of each value. A script may leave them out and have only the identifiers;
-//! [`SmtScript::is_list`] is then false even for the place of a list.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::element_exprs::{part_of, with_element};
 use super::formula::TermScope;
+use super::list_edits::{BuiltList, Edit, EditKind};
 use super::list_functions::{ListFunction, ListFunctionId};
-use super::lists::{FIRST, ListTerm};
-use super::position::PathPosition;
+use super::lists::FIRST;
 use super::script::{SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValueSort};
@@ -29,35 +25,6 @@ pub(super) struct BuiltLists {
     lists: Vec<BuiltList>,
     /// True once a condition has read the first element of some list. Until then, the laws of first elements are left out.
     reads_first_elements: bool,
-}
-
-/// A list that an outcome makes by editing another, its *base*.
-#[derive(Clone)]
-struct BuiltList {
-    place: PlaceId,
-    id: String,
-    base_id: String,
-    /// The length of the base, if the script encodes the contents of lists.
-    base_length: Option<String>,
-    /// The element of each edit, with the term for the change of the length by that edit: 1, 0 or -1.
-    edits: Vec<(ValueExpr, String)>,
-    kind: EditKind,
-    scope: TermScope,
-    /// The condition under which the outcome is taken.
-    taken: String,
-    /// The position in a path of the step that builds the list.
-    position: PathPosition,
-}
-
-/// The kind of the edits of a built list, which decides the laws that it has.
-#[derive(Clone)]
-enum EditKind {
-    /// Each edit is an `append`, or there is none.
-    Appends,
-    /// Each edit is a `remove`. The term is the list after them.
-    Removals(ListTerm),
-    /// There is an `insert`, or there are edits of both other kinds. The term is the list after them.
-    Mixed(ListTerm),
 }
 
 /// The contribution of one edit to a list function.
@@ -117,90 +84,11 @@ impl SmtScript<'_> {
         if self.built_lists.reads_first_elements { Some(format!("({FIRST} {id})")) } else { None }
     }
 
-    /// Collects what the laws need to know of some edits, and declares the identifier of their result; `None` if no law
-    /// can describe them.
-    fn declare_built_list(
-        &mut self,
-        place: PlaceId,
-        base: &ValueExpr,
-        edits: &[(ListEdit, ValueExpr)],
-        scope: &TermScope,
-    ) -> Option<BuiltList> {
-        // An `also each` builds a list for each row, and one constant cannot identify them all.
-        if self.has_bound_variable() {
-            return None;
-        }
-
-        let are_all = |kind: ListEdit| edits.iter().all(|(edit, _)| *edit == kind);
-        let (kind, changes, base_length) = if are_all(ListEdit::Append) {
-            // Each `append` adds one element whatever the list holds, so this case can do without the contents.
-            let has_contents = self.is_list(place);
-            let base_length = if has_contents { Some(self.assigned_list(place, base, scope).length) } else { None };
-            (EditKind::Appends, vec![integer(1); edits.len()], base_length)
-        } else {
-            let changes = self.changes_of_length(place, base, edits, scope)?;
-            let base_length = self.assigned_list(place, base, scope).length;
-            let result = self.after_edits(place, base, edits, scope);
-            let kind = if are_all(ListEdit::Remove) { EditKind::Removals(result) } else { EditKind::Mixed(result) };
-            (kind, changes, Some(base_length))
-        };
-        let base_id = match base {
-            ValueExpr::Literal(literal) => self.literal(&literal.into()),
-            ValueExpr::Path(path) => self.value_at(path, scope),
-            ValueExpr::List(..) | ValueExpr::Record(..) | ValueExpr::Number(_) | ValueExpr::Absent => return None,
-        };
-
-        Some(BuiltList {
-            place,
-            id: self.constant(),
-            base_id,
-            base_length,
-            edits: edits.iter().map(|(_, element)| element.clone()).zip(changes).collect(),
-            kind,
-            scope: scope.clone(),
-            taken: self.taken().to_owned(),
-            position: self.position.clone(),
-        })
-    }
-
-    /// Returns the term for the change of the length by each edit. For `insert` and `remove`, that depends on whether the
-    /// element is in the list. So the result is `None` if the script lacks the contents, or cannot compare the elements.
-    fn changes_of_length(
-        &mut self,
-        place: PlaceId,
-        base: &ValueExpr,
-        edits: &[(ListEdit, ValueExpr)],
-        scope: &TermScope,
-    ) -> Option<Vec<String>> {
-        let has_contents = self.is_list(place);
-        if !has_contents {
-            return None;
-        }
-        let are_comparable = self.element_sort(place).0 == ValueSort::Int
-            || edits.iter().all(|(_, element)| self.record_id(place, element, scope).is_some());
-        if !are_comparable {
-            return None;
-        }
-
-        let lengths: Vec<_> =
-            (0..=edits.len()).map(|count| self.after_edits(place, base, &edits[..count], scope).length).collect();
-        Some(lengths.windows(2).map(|pair| format!("(- {} {})", pair[1], pair[0])).collect())
-    }
-
-    fn after_edits(
-        &mut self,
-        place: PlaceId,
-        base: &ValueExpr,
-        edits: &[(ListEdit, ValueExpr)],
-        scope: &TermScope,
-    ) -> ListTerm {
-        self.assigned_list(place, &ValueExpr::List(base.clone().into(), edits.to_vec()), scope)
-    }
-
     /// Asserts a law of a list, if there is one and it has an encoding. In a path, the law reads the inputs and the rows
     /// of the step that built the list.
     fn assert_law(&mut self, list: &BuiltList, law: impl FnOnce(&mut Self) -> Option<String>) {
-        if let Some(law) = self.at_position(list.position.clone(), |script| script.attempt(law).flatten()) {
+        let encoded = self.at_position(list.position.clone(), |script| script.attempt(law));
+        if let Some(Some(law)) = encoded {
             self.assert(&format!("(=> {} {law})", list.taken));
         }
     }
@@ -209,10 +97,11 @@ impl SmtScript<'_> {
     fn law_of_first_element(&mut self, list: &BuiltList) -> Option<String> {
         let was_empty = format!("(= {} 0)", list.base_length.as_ref()?);
         let mut values = Vec::new();
-        for (element, _) in &list.edits {
-            values.push(match self.element_sort(list.place) {
-                (ValueSort::Record, _) => self.record_id(list.place, element, &list.scope)?,
-                _ => self.operand(&part_of(element, &[])?, &list.scope),
+        for Edit { element, .. } in &list.edits {
+            values.push(if self.element_sort(list.place) == ValueSort::Record {
+                self.record_id(list.place, element, &list.scope)?
+            } else {
+                self.operand(&part_of(element, &[])?, &list.scope)
             });
         }
 
@@ -248,7 +137,7 @@ impl SmtScript<'_> {
     /// some element.
     fn contributions(&mut self, function: &ListFunction, list: &BuiltList) -> Option<Vec<EditContribution>> {
         let mut contributions = Vec::new();
-        for (element, change) in &list.edits {
+        for Edit { element, length_change } in &list.edits {
             // The condition has no quantifier, so its formula is false exactly if it is.
             let test = self.condition(&with_element(&function.condition, element)?, true, &list.scope);
             let summand = if let ListQuery::Sum(path) = &function.query {
@@ -260,7 +149,7 @@ impl SmtScript<'_> {
             let signed = match list.kind {
                 EditKind::Appends => summand,
                 EditKind::Removals(_) | EditKind::Mixed(_) => {
-                    format!("(ite (= {change} 0) 0 (ite (> {change} 0) {summand} (- {summand})))")
+                    format!("(ite (= {length_change} 0) 0 (ite (> {length_change} 0) {summand} (- {summand})))")
                 }
             };
             contributions.push(EditContribution { amount: format!("(ite {test} {signed} 0)"), test });

@@ -13,6 +13,7 @@
 
 use super::formula::{Moment, PlaceTerms, TermScope};
 use super::lists::ListTerm;
+use super::operands::FieldOffset;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{FALSE, TRUE, and};
 use selvedge_spec::internal::places::PlaceId;
@@ -21,47 +22,86 @@ use selvedge_spec::ir::{
     ValueExpr,
 };
 
+/// The new value of each function for some rows. A later entry overrides an earlier one.
+type Writes = Vec<(RowFunction, String)>;
+
 /// A change of the rows whose key satisfies a formula.
 #[derive(Clone)]
 pub(crate) struct EncodedChange {
-    /// The outcome that makes the change.
-    pub answer: (CommandId, OutcomeId),
+    pub origin: ChangeOrigin,
     pub entity: EntityId,
     /// The formula over [`KEY`] that is true for the changed rows.
     pub selects: String,
     /// The named key of the only row that it can change; `None` if it can change several.
     pub only_key: Option<String>,
-    /// The new value of each function for these rows. A later entry overrides an earlier one.
-    pub writes: Vec<(RowFunction, String)>,
+    pub writes: Writes,
+}
+
+/// The part of the declaration that makes a change.
+#[derive(Clone, Copy)]
+pub(crate) struct ChangeOrigin {
+    pub command: CommandId,
+    pub outcome: OutcomeId,
+    pub part: OutcomePart,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum OutcomePart {
+    /// The effect on the row that the command addresses. Each outcome has exactly one, which may write nothing.
+    Addressed,
+    Also,
 }
 
 impl SmtScript<'_> {
     /// Records the changes of an outcome: first that of the addressed row, and then one for each `also`.
     pub(crate) fn add_changes(&mut self, id: OutcomeId, scope: &TermScope) {
         let command = self.places.system.command(scope.roots.command);
-        let answer = (scope.roots.command, id);
         let outcome = command.outcome(id);
+        let origin = |part| ChangeOrigin { command: scope.roots.command, outcome: id, part };
+
         let own =
             Change { entity: command.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
-        self.change_one(answer, own, &scope.key, scope);
+        self.change_one(origin(OutcomePart::Addressed), own, &scope.key, scope);
+
         for also in &outcome.also {
+            let origin = origin(OutcomePart::Also);
             match &also.target {
                 Target::One(lookup) => {
                     let key = self.key_at(lookup.entity, &lookup.key, scope);
-                    self.change_one(answer, also.change(), &key, scope);
+                    self.change_one(origin, also.change(), &key, scope);
                 }
-                Target::Each { entity, condition } => {
-                    let inner = scope.bind(*entity, KEY);
-                    let only_key = self.selected_key(*entity, condition, scope);
-                    // The condition and the new values read the selected row, whose key is the variable `KEY`.
-                    self.under_variable(|script| {
-                        let exists = script.read(*entity, RowFunction::Exists, KEY, Moment::Before);
-                        let selects = and(&[exists, script.condition(condition, true, &inner)]);
-                        script.change(answer, also.change(), selects, only_key, &inner);
-                    });
-                }
+                Target::Each { condition, .. } => self.change_each(origin, also.change(), condition, scope),
             }
         }
+    }
+
+    /// Records a change of the row with a key. In a finite script, that key has to be a named one.
+    fn change_one(&mut self, origin: ChangeOrigin, change: Change<'_>, key: &str, scope: &TermScope) {
+        let entity = change.entity;
+        self.name_key(entity, key);
+        if self.is_finite {
+            self.assert_if_taken(&is_among(key, &self.named[entity.0]));
+        }
+
+        let selects = and(&[self.taken().to_owned(), format!("(= {KEY} {key})")]);
+        let writes = self.writes_of_change(change, scope);
+        self.changes.push(EncodedChange { origin, entity, selects, only_key: Some(key.to_owned()), writes });
+    }
+
+    /// Records a change of each row that satisfies the condition of an `also each`.
+    fn change_each(&mut self, origin: ChangeOrigin, change: Change<'_>, condition: &Expr, scope: &TermScope) {
+        let entity = change.entity;
+        let only_key = self.selected_key(entity, condition, scope);
+
+        // The condition and the new values read the selected row, whose key is the variable `KEY`.
+        let inner = scope.bind(entity, KEY);
+        self.under_variable(|script| {
+            let exists = script.read(entity, RowFunction::Exists, KEY, Moment::Before);
+            let is_selected = and(&[exists, script.condition(condition, true, &inner)]);
+            let selects = and(&[script.taken().to_owned(), is_selected]);
+            let writes = script.writes_of_change(change, &inner);
+            script.changes.push(EncodedChange { origin, entity, selects, only_key, writes });
+        });
     }
 
     /// Names and returns the only key that a condition `... && x.key == path` can select. `also ... when` is translated
@@ -81,24 +121,8 @@ impl SmtScript<'_> {
         Some(key)
     }
 
-    /// Records a change of the row with a key. In a finite script, that key has to be a named one.
-    fn change_one(&mut self, answer: (CommandId, OutcomeId), change: Change<'_>, key: &str, scope: &TermScope) {
-        self.name_key(change.entity, key);
-        if self.is_finite {
-            self.assert_if_taken(&is_among(key, &self.named[change.entity.0]));
-        }
-        self.change(answer, change, format!("(= {KEY} {key})"), Some(key.to_owned()), scope);
-    }
-
-    /// Records a change of the rows that satisfy `selects`. [`EncodedChange`] explains that and `only_key`.
-    fn change(
-        &mut self,
-        answer: (CommandId, OutcomeId),
-        change: Change<'_>,
-        selects: String,
-        only_key: Option<String>,
-        scope: &TermScope,
-    ) {
+    /// Lists what a change writes to each row that it selects.
+    fn writes_of_change(&mut self, change: Change<'_>, scope: &TermScope) -> Writes {
         let places = self.places;
         let entity = change.entity;
         let declared = places.system.entity(entity);
@@ -118,15 +142,14 @@ impl SmtScript<'_> {
             Effect::Delete => writes.push((RowFunction::Exists, FALSE.to_owned())),
             Effect::Update | Effect::Keep | Effect::Reject { .. } => {}
         }
+
         for field in change.clears {
-            self.write(places.field(entity, *field), &ValueExpr::Absent, scope, &mut writes);
+            writes.push((RowFunction::Has(places.field(entity, *field)), FALSE.to_owned()));
         }
         for set in self.encoded_assignments(entity, change.sets) {
-            self.write(places.field(entity, set.field), &set.value, scope, &mut writes);
+            writes.extend(self.writes_of_assignment(places.field(entity, set.field), &set.value, scope));
         }
-
-        let selects = and(&[self.taken().to_owned(), selects]);
-        self.changes.push(EncodedChange { answer, entity, selects, only_key, writes });
+        writes
     }
 
     /// Lists the assignments to an entity that the script does not ignore.
@@ -134,80 +157,64 @@ impl SmtScript<'_> {
         sets.iter().filter(|set| !self.ignored.contains(&(entity, set.field))).collect()
     }
 
-    /// Adds to `writes` the new value of each function that an assignment to a place changes.
+    /// Lists the new value of each function that an assignment to a place changes.
     ///
     /// For an optional record `job` with the list `job.tags`, a written-out record sets `Has(job)`, and then `Has`, `At`,
     /// `Length` and `Occurrences` of `job.tags`. Clearing `job` sets only `Has(job)`. Its fields keep their old values,
     /// which mean nothing while it is absent, and the next assignment of a record writes each of them.
-    fn write(
-        &mut self,
-        place: PlaceId,
-        source: &ValueExpr,
-        scope: &TermScope,
-        writes: &mut Vec<(RowFunction, String)>,
-    ) {
-        let PlaceTerms { is_present, value } = match source {
-            ValueExpr::Absent => return writes.push((RowFunction::Has(place), FALSE.to_owned())),
-            ValueExpr::Record(_, fields) => return self.write_record(place, fields, scope, writes),
-            ValueExpr::Path(path) if !self.is_list(place) => return self.write_copy(place, path, scope, writes),
+    fn writes_of_assignment(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> Writes {
+        match source {
+            ValueExpr::Absent => vec![(RowFunction::Has(place), FALSE.to_owned())],
+            ValueExpr::Record(_, fields) => self.writes_of_record(place, fields, scope),
+            ValueExpr::Path(path) if !self.is_list(place) => self.writes_of_copy(place, path, scope),
             ValueExpr::Path(list) => {
-                self.write_contents(place, source, scope, writes);
-                self.terms_at(list, scope)
+                let contents = self.writes_of_contents(place, source, scope);
+                [contents, writes_of_value(place, self.terms_at(list, scope))].concat()
             }
             ValueExpr::List(base, edits) => {
-                self.write_contents(place, source, scope, writes);
-                PlaceTerms::present(self.built_list(place, base, edits, scope))
+                let contents = self.writes_of_contents(place, source, scope);
+                let identifier = self.built_list(place, base, edits, scope);
+                [contents, writes_of_value(place, PlaceTerms::present(identifier))].concat()
             }
             ValueExpr::Literal(literal) => {
-                self.write_contents(place, source, scope, writes);
-                PlaceTerms::present(self.literal(&literal.into()))
+                let contents = self.writes_of_contents(place, source, scope);
+                let value = self.literal(&literal.into());
+                [contents, writes_of_value(place, PlaceTerms::present(value))].concat()
             }
             ValueExpr::Number(condition) if condition.is_condition() => {
                 // It has no quantifier, so its formula is false exactly if it is.
-                PlaceTerms::present(format!("(ite {} 1 0)", self.condition(condition, true, scope)))
+                let bit = format!("(ite {} 1 0)", self.condition(condition, true, scope));
+                writes_of_value(place, PlaceTerms::present(bit))
             }
-            ValueExpr::Number(number) => PlaceTerms::present(self.operand(number, scope)),
-        };
-        writes.extend([(RowFunction::Has(place), is_present), (RowFunction::At(place), value)]);
-    }
-
-    /// Adds the writes for a record that is written out field by field.
-    fn write_record(
-        &mut self,
-        place: PlaceId,
-        fields: &[ValueExpr],
-        scope: &TermScope,
-        writes: &mut Vec<(RowFunction, String)>,
-    ) {
-        writes.push((RowFunction::Has(place), TRUE.to_owned()));
-        for (index, field) in fields.iter().enumerate() {
-            self.write(self.places.record_field(place, index), field, scope, writes);
+            ValueExpr::Number(number) => writes_of_value(place, PlaceTerms::present(self.operand(number, scope))),
         }
     }
 
-    /// Adds the writes that copy the value at the end of a path to a place. A record is copied with all places inside it.
-    fn write_copy(&mut self, place: PlaceId, path: &Path, scope: &TermScope, writes: &mut Vec<(RowFunction, String)>) {
+    /// Lists the writes for a record that is written out field by field.
+    fn writes_of_record(&mut self, place: PlaceId, fields: &[ValueExpr], scope: &TermScope) -> Writes {
+        let mut writes = vec![(RowFunction::Has(place), TRUE.to_owned())];
+        for (index, field) in fields.iter().enumerate() {
+            writes.extend(self.writes_of_assignment(self.places.record_field(place, index), field, scope));
+        }
+        writes
+    }
+
+    /// Lists the writes that copy the value at the end of a path to a place. A record is copied with all places inside it.
+    fn writes_of_copy(&mut self, place: PlaceId, path: &Path, scope: &TermScope) -> Writes {
+        let mut writes = Vec::new();
         for inner in self.places.with_fields(place).iter() {
-            let offset = inner.offset_from(place);
-            let PlaceTerms { is_present, value } = self.terms_within(path, offset, scope);
-            writes.extend([(RowFunction::Has(inner), is_present), (RowFunction::At(inner), value)]);
+            let offset = FieldOffset::of(inner, place);
+            writes.extend(writes_of_value(inner, self.terms_within(path, offset, scope)));
             if self.is_list(inner) {
                 writes.extend(writes_of_list(inner, self.list_within(path, offset, scope)));
             }
         }
+        writes
     }
 
-    /// Adds the writes of the length and of the occurrences of each value, if the script encodes these for the place.
-    fn write_contents(
-        &mut self,
-        place: PlaceId,
-        source: &ValueExpr,
-        scope: &TermScope,
-        writes: &mut Vec<(RowFunction, String)>,
-    ) {
-        if self.is_list(place) {
-            writes.extend(writes_of_list(place, self.assigned_list(place, source, scope)));
-        }
+    /// Lists the writes of the length and of the occurrences of each value, if the script encodes these for the place.
+    fn writes_of_contents(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> Writes {
+        if self.is_list(place) { writes_of_list(place, self.assigned_list(place, source, scope)) } else { Vec::new() }
     }
 
     /// Lists the changes that the step makes to the rows of an entity.
@@ -231,8 +238,12 @@ impl SmtScript<'_> {
     }
 }
 
-fn writes_of_list(place: PlaceId, list: ListTerm) -> [(RowFunction, String); 2] {
-    [(RowFunction::Length(place), list.length), (RowFunction::Occurrences(place), list.occurrences)]
+fn writes_of_value(place: PlaceId, terms: PlaceTerms) -> Writes {
+    vec![(RowFunction::Has(place), terms.is_present), (RowFunction::At(place), terms.value)]
+}
+
+fn writes_of_list(place: PlaceId, list: ListTerm) -> Writes {
+    vec![(RowFunction::Length(place), list.length), (RowFunction::Occurrences(place), list.occurrences)]
 }
 
 /// Returns true if a path certainly does not read the row that an `also each` binds.

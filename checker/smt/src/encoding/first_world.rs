@@ -13,11 +13,11 @@
 use super::formula::Moment;
 use super::instants::Months;
 use super::lists::FIRST;
-use super::records::components_of;
+use super::records::{Component, components};
 use super::script::{RowFunction, SmtScript};
 use super::{and, has_value, integer, or};
 use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
-use selvedge_spec::interpret::{Value, World};
+use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
 
 /// The integer that encodes the first fixed string key. String literals are numbered from 0, below it.
@@ -82,14 +82,11 @@ impl<'a> SmtScript<'a> {
     /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
     fn only_tenant(&mut self, first: &[World]) -> String {
         let places = self.places;
-        // The places of a row are consecutive, from its key onwards.
-        let mut values = first
-            .iter()
-            .flat_map(World::all_rows)
-            .flat_map(|(entity, row)| places.key(entity).onwards().zip(places.flatten(entity, row)));
+        let mut values =
+            first.iter().flat_map(World::all_rows).flat_map(|(entity, row)| values_of(places, entity, row));
         match values.find(|(place, _)| places.system.is_tenant(&places.all[*place].ty)) {
             Some((_, Some(tenant))) => self.literal(&tenant),
-            _ => FIRST_KEY.to_string(),
+            Some((_, None)) | None => FIRST_KEY.to_string(),
         }
     }
 
@@ -101,10 +98,11 @@ impl<'a> SmtScript<'a> {
         let places = self.places;
         let key = places.key(entity);
         let mut parts = Vec::new();
-        for component in components_of(places, key) {
-            // Any other component is the presence of an optional field of the key.
-            let RowFunction::At(place) = component else { return None };
-            parts.push(place);
+        for component in components(places, key) {
+            match component {
+                Component::Value(place) => parts.push(place),
+                Component::Presence(_) => return None,
+            }
         }
 
         // If the whole key is a tenant, it has to differ from row to row like any other key.
@@ -174,31 +172,41 @@ impl<'a> SmtScript<'a> {
             }
 
             for (row, key) in world.rows(entity).zip(&keys) {
-                let state = self.read(entity, RowFunction::State, key, Moment::Before);
-                parts.push(format!("(= {state} {})", row.state.0));
-                for (place, value) in places.key(entity).onwards().zip(places.flatten(entity, row)) {
-                    if places.all[place].optional {
-                        let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
-                        parts.push(has_value(has, value.is_some()));
-                    }
-                    // The fields of a record have places of their own.
-                    if let Some(value) = value
-                        && !places.is_record(place)
-                    {
-                        parts.extend(self.stores(entity, key, place, &value));
-                    }
-                }
+                parts.extend(self.row_equals(entity, key, row));
             }
         }
-
         and(&parts)
+    }
+
+    /// Lists the equations which say that a key has exactly this row.
+    fn row_equals(&mut self, entity: EntityId, key: &str, row: &Row) -> Vec<String> {
+        let places = self.places;
+        let state = self.read(entity, RowFunction::State, key, Moment::Before);
+        let mut equations = vec![format!("(= {state} {})", row.state.0)];
+
+        for (place, value) in values_of(places, entity, row) {
+            if places.all[place].optional {
+                let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
+                equations.push(has_value(has, value.is_some()));
+            }
+            // The fields of a record have places of their own.
+            if let Some(value) = value
+                && !places.is_record(place)
+            {
+                equations.extend(self.stores(entity, key, place, &value));
+            }
+        }
+        equations
     }
 
     /// Lists the equations which say that a row has a value at a place.
     fn stores(&mut self, entity: EntityId, key: &str, place: PlaceId, value: &Value) -> Vec<String> {
         let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
         let mut equations = vec![format!("(= {stored} {})", self.literal(value))];
-        let (true, Value::List(items)) = (self.is_list(place), value) else { return equations };
+        let Value::List(items) = value else { return equations };
+        if !self.is_list(place) {
+            return equations;
+        }
 
         if let Some(first) = items.first() {
             equations.push(format!("(= ({FIRST} {stored}) {})", self.literal(first)));
@@ -211,4 +219,10 @@ impl<'a> SmtScript<'a> {
         }
         equations
     }
+}
+
+/// Lists the places of a row, each with its value unless that is absent.
+fn values_of(places: &ValuePlaces<'_>, entity: EntityId, row: &Row) -> Vec<(PlaceId, Option<Value>)> {
+    // The places of a row are consecutive, from its key onwards.
+    places.key(entity).onwards().zip(places.flatten(entity, row)).collect()
 }

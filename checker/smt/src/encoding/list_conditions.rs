@@ -15,6 +15,7 @@
 use super::element_exprs::{reads_inside_elements, reads_only_elements, sought_value};
 use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
+use super::quantifiers::Quantifier;
 use super::script::SmtScript;
 use super::{and, has_value, or};
 use selvedge_spec::internal::Lengths;
@@ -87,22 +88,28 @@ impl SmtScript<'_> {
         }
 
         // A true `all` and a false `some` speak of every element. The other cases need only a witness.
-        let is_universal = (elements.query == ListQuery::All) == value;
-        let instance = |script: &mut Self, element: &str| {
-            if is_universal {
+        let speaks_of_every_element = (elements.query == ListQuery::All) == value;
+        if speaks_of_every_element {
+            self.quantify_values(Quantifier::All, &|script, element| {
                 format!("(=> {} {})", list.contains(element), script.for_element(elements, element, value, scope))
-            } else {
+            })
+        } else {
+            self.quantify_values(Quantifier::Some, &|script, element| {
                 script.is_witness(elements, &list, element, value, scope)
-            }
-        };
+            })
+        }
+    }
+
+    /// States that all values that a list could contain, or some value, satisfy a formula.
+    fn quantify_values(&mut self, quantifier: Quantifier, instance: &dyn Fn(&mut Self, &str) -> String) -> String {
         if self.is_finite {
-            let parts: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
-            if is_universal { and(&parts) } else { or(&parts) }
-        } else if !is_universal && !self.has_bound_variable() {
+            let instances: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
+            quantifier.over_instances(&instances)
+        } else if self.can_name_witness(quantifier) {
             let witness = self.constant();
             instance(self, &witness)
         } else {
-            self.with_variable(is_universal, "Int", &instance)
+            self.with_variable(quantifier, "Int", instance)
         }
     }
 

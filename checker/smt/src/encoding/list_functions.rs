@@ -13,8 +13,8 @@
 use super::and;
 use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
-use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript};
+use super::tuples::key_sort;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListQuery, Type};

@@ -7,8 +7,9 @@
 
 use super::formula::Moment;
 use super::lists::ListTerm;
-use super::records::key_sort;
 use super::script::{KEY, SmtScript};
+use super::sums::EncodedSum;
+use super::tuples::key_sort;
 use super::{and, apply, between};
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{EntityId, Type};
@@ -16,14 +17,24 @@ use selvedge_spec::ir::{EntityId, Type};
 /// The maximum number of variants of an enum whose counts in a list are added up.
 const MAX_VARIANTS: i128 = 16;
 
+/// The values that the laws of a list allow as its elements.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum ElementRange {
+    Any,
+    OfType,
+}
+
 impl SmtScript<'_> {
     /// Asserts the laws of all stored lists. A row that does not exist has empty ones, which obey them too.
     pub(crate) fn assert_list_laws(&mut self) {
         for entity in (0..self.places.entities.len()).map(EntityId) {
             for place in self.places.entities[entity.0].iter() {
-                if self.is_list(place) && self.is_finite {
+                if !self.is_list(place) {
+                    continue;
+                }
+                if self.is_finite {
                     self.assert_laws_of_named_rows(entity, place);
-                } else if self.is_list(place) {
+                } else {
                     self.assert_laws_of_all_rows(entity, place);
                 }
             }
@@ -34,14 +45,14 @@ impl SmtScript<'_> {
     fn assert_laws_of_named_rows(&mut self, entity: EntityId, place: PlaceId) {
         for key in self.named[entity.0].clone() {
             let list = self.stored_list(entity, place, &key, Moment::Before);
-            self.assert(&self.list_laws(place, &list, true));
+            self.assert(&self.list_laws(place, &list, ElementRange::OfType));
         }
     }
 
     /// These laws serve the induction, which must prove the types of stored elements, and may not assume them.
     fn assert_laws_of_all_rows(&mut self, entity: EntityId, place: PlaceId) {
         let list = self.stored_list(entity, place, KEY, Moment::Before);
-        let laws = self.list_laws(place, &list, false);
+        let laws = self.list_laws(place, &list, ElementRange::Any);
         self.assert(&format!("(forall (({KEY} {})) {laws})", key_sort(self.places, entity)));
         self.compare_lengths(entity, place);
     }
@@ -60,59 +71,80 @@ impl SmtScript<'_> {
         }
     }
 
-    /// States what is true of every real list: no count is negative or exceeds the length, in a set none exceeds 1, and one is
-    /// positive if the length is. The counts of all variants add up to it, since a Rust enum has no other values.
-    /// If `is_typed`, each element is also within the range of its type.
-    pub(super) fn list_laws(&self, place: PlaceId, list: &ListTerm, is_typed: bool) -> String {
-        let system = self.places.system;
-        let is_set = matches!(system.underlying_type(&self.places.all[place].ty), Type::Set(_));
-        let (sort, range) = self.element_sort(place);
-        let law = |element: &str| {
-            let count = list.count(element);
-            let mut parts = vec![format!("(<= 0 {count} {})", list.length)];
-            if is_set {
-                parts.push(format!("(<= {count} 1)"));
-            }
-            if is_typed && !matches!(sort, ValueSort::Unordered | ValueSort::Record) {
-                parts.push(format!("(=> (> {count} 0) {})", between(element, range)));
-            }
-            and(&parts)
-        };
+    /// States what is true of every real list at a place.
+    pub(super) fn list_laws(&self, place: PlaceId, list: &ListTerm, allowed: ElementRange) -> String {
         if self.is_finite {
-            let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
-            let mut parts: Vec<_> = self.elements.iter().map(|element| law(element)).collect();
-            // A finite script may have a *crowd*: any number of further rows and elements without names. Such elements
-            // show only in the length of a list.
-            let order = if self.crowd.is_some() { ">=" } else { "=" };
-            parts.push(format!("({order} {} {})", list.length, apply("+", "0", &counts)));
-            return and(&parts);
+            self.laws_over_named_elements(place, list, allowed)
+        } else {
+            self.laws_over_all_values(place, list, allowed)
         }
-        let has_element = format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
-        let mut parts = vec![
-            between(&list.length, (0, i64::MAX.into())),
-            format!("(forall ((any Int)) {})", law("any")),
-            has_element,
-        ];
-        if sort == ValueSort::Enum && range.1 < MAX_VARIANTS {
-            let counts: Vec<_> = (0..=range.1).map(|variant| list.count(&variant.to_string())).collect();
-            parts.push(format!("(= {} {})", apply("+", "0", &counts), list.length));
+    }
+
+    fn laws_over_named_elements(&self, place: PlaceId, list: &ListTerm, allowed: ElementRange) -> String {
+        let mut laws: Vec<_> =
+            self.elements.iter().map(|value| self.laws_of_value(place, list, value, allowed)).collect();
+
+        // A *crowd* is any number of further rows and elements without names. Such elements show only in the length.
+        let order = if self.crowd.is_some() { ">=" } else { "=" };
+        let counts: Vec<_> = self.elements.iter().map(|element| list.count(element)).collect();
+        laws.push(format!("({order} {} {})", list.length, apply("+", "0", &counts)));
+        and(&laws)
+    }
+
+    fn laws_over_all_values(&self, place: PlaceId, list: &ListTerm, allowed: ElementRange) -> String {
+        let has_legal_length = between(&list.length, (0, i64::MAX.into()));
+        let of_each_value = format!("(forall ((any Int)) {})", self.laws_of_value(place, list, "any", allowed));
+        let is_empty_or_has_element =
+            format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
+        let mut laws = vec![has_legal_length, of_each_value, is_empty_or_has_element];
+
+        // The counts of all variants add up to the length, since a Rust enum has no other values.
+        if let (ValueSort::Enum, (_, last_variant)) = self.element_sort_and_range(place)
+            && last_variant < MAX_VARIANTS
+        {
+            let counts: Vec<_> = (0..=last_variant).map(|variant| list.count(&variant.to_string())).collect();
+            laws.push(format!("(= {} {})", apply("+", "0", &counts), list.length));
         }
-        and(&parts)
+        and(&laws)
+    }
+
+    /// States how often one value can occur: at most as often as the list is long, once in a set, and never if it is not
+    /// allowed.
+    fn laws_of_value(&self, place: PlaceId, list: &ListTerm, value: &str, allowed: ElementRange) -> String {
+        let count = list.count(value);
+        let mut laws = vec![format!("(<= 0 {count} {})", list.length)];
+
+        if let Type::Set(_) = self.places.system.underlying_type(&self.places.all[place].ty) {
+            laws.push(format!("(<= {count} 1)"));
+        }
+
+        let (sort, range) = self.element_sort_and_range(place);
+        let has_range = !matches!(sort, ValueSort::Unordered | ValueSort::Record);
+        if allowed == ElementRange::OfType && has_range {
+            laws.push(format!("(=> (> {count} 0) {})", between(value, range)));
+        }
+        and(&laws)
     }
 
     /// Asserts the pigeonhole principle for a sum over an entity, and each list of its keys in a named row:
     /// `length > sum implies some key: occurrences(key) > term(key)`. That is true because a length is the sum of all
     /// occurrences. For example, if a queue of tickets is longer than `count(t in Ticket: t in Waiting)`, it has some
     /// ticket twice, or one that is not waiting.
-    ///
-    /// `sum` is the index of the sum. For the index 0, `sums.rs` declares its value `sum0`, and the function `term0`
-    /// for what the row with a key adds to it.
-    pub(crate) fn limit_lengths(&mut self, sum: usize, summed: EntityId) {
-        let places = self.places;
-        if !self.has_lists || places.is_record(places.key(summed)) {
-            return;
+    pub(super) fn limit_lengths(&mut self, sum: &EncodedSum) {
+        for list in self.lists_of_keys(sum.entity) {
+            let witness = self.constant();
+            let occurs_more = format!("(> {} {})", list.count(&witness), sum.term_of(&witness));
+            self.assert(&format!("(or (<= {} {}) {occurs_more})", list.length, sum.total()));
         }
-        let is_key = |ty: &Type| places.system.are_interchangeable(ty, places.system.identity(summed));
+    }
+
+    /// Lists the lists in named rows whose elements are keys of an entity, before and after the step.
+    fn lists_of_keys(&mut self, target: EntityId) -> Vec<ListTerm> {
+        let places = self.places;
+        if !self.has_lists || places.is_record(places.key(target)) {
+            return Vec::new();
+        }
+        let is_key = |ty: &Type| places.system.are_interchangeable(ty, places.system.identity(target));
 
         let mut lists = Vec::new();
         for (entity, keys) in self.named.clone().iter().enumerate() {
@@ -125,12 +157,7 @@ impl SmtScript<'_> {
         }
         // A list that the step leaves alone has the same text at both moments.
         lists.dedup_by(|one, other| one.length == other.length);
-
-        for list in lists {
-            let witness = self.constant();
-            let occurs_more = format!("(> {} (term{sum} {witness}))", list.count(&witness));
-            self.assert(&format!("(or (<= {} sum{sum}) {occurs_more})", list.length));
-        }
+        lists
     }
 
     /// States that a stored list has an element below 0, or above a small limit of its type. The laws of sums need that
@@ -149,7 +176,10 @@ impl SmtScript<'_> {
         if self.is_finite || !self.is_list(place) || field.optional || field.parent.is_some() {
             return None;
         }
-        let (ValueSort::Int, (0.., _)) = self.element_sort(place) else { return None };
+        let (sort, (least, _)) = self.element_sort_and_range(place);
+        if sort != ValueSort::Int || least < 0 {
+            return None;
+        }
 
         let list = self.stored_list(entity, place, key, moment);
         let limit = self.small_limit(self.places.element_type(place)?);

@@ -119,8 +119,9 @@ impl SmtScript<'_> {
     /// because the Rust type of an element has no other values.
     pub(super) fn sign_of_sum(&self, function: ListFunctionId, place: PlaceId, sum: &str) -> Option<String> {
         let ListQuery::Sum(summand) = &self.list_functions.get(function).query else { return None };
-        let [_, Step::Field(index)] = summand.steps[..] else { return None };
-        let (_, (least, _)) = sort_of(self.places.system, &self.flat_record(place)?.fields[index].ty);
+        let [_element, Step::Field(index)] = summand.steps[..] else { return None };
+        let summed_field = &self.flat_record(place)?.fields[index];
+        let (_, (least, _)) = sort_of(self.places.system, &summed_field.ty);
         if least >= 0 { Some(format!("(>= {sum} 0)")) } else { None }
     }
 }

@@ -12,8 +12,10 @@
 
 use super::apply;
 use super::formula::{Moment, TermScope};
-use super::records::key_sort;
+use super::list_laws::ElementRange;
+use super::operands::{FieldOffset, RootRow};
 use super::script::{KEY, RowFunction, SmtScript, is_among};
+use super::tuples::key_sort;
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, ListEdit, Path, Root, ValueExpr};
@@ -101,25 +103,30 @@ impl SmtScript<'_> {
         self.text += &format!("(declare-const |{name} length| Int)\n(declare-fun |{name} occurrences| (Int) Int)\n");
         let list = self.input_list(place);
         // The decoder and the interpreter refuse an input with an element outside its type.
-        let laws = self.list_laws(place, &list, true);
+        let laws = self.list_laws(place, &list, ElementRange::OfType);
         self.assert(&laws);
         if self.is_finite {
             self.assert(&format!("(<= {} {MAX_INPUT_LENGTH})", list.length));
         }
     }
 
-    pub(super) fn element_sort(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
+    pub(super) fn element_sort(&self, place: PlaceId) -> ValueSort {
+        let (sort, _) = self.element_sort_and_range(place);
+        sort
+    }
+
+    pub(super) fn element_sort_and_range(&self, place: PlaceId) -> (ValueSort, (i128, i128)) {
         sort_of(self.places.system, self.places.element_type(place).expect("the place of a list"))
     }
 
     /// Returns the list at the end of a path.
     pub(crate) fn list_at(&mut self, path: &Path, scope: &TermScope) -> ListTerm {
-        self.list_within(path, 0, scope)
+        self.list_within(path, FieldOffset::WHOLE, scope)
     }
 
-    /// Returns the list at the place that is `offset` places after the end of a path, which is a field of the record there.
-    pub(super) fn list_within(&mut self, path: &Path, offset: usize, scope: &TermScope) -> ListTerm {
-        let place = self.places.of_path(path, &scope.roots).expect("a list is no state").plus(offset);
+    /// Returns the list in a field of the record at the end of a path.
+    pub(super) fn list_within(&mut self, path: &Path, field: FieldOffset, scope: &TermScope) -> ListTerm {
+        let place = field.within(self.places.of_path(path, &scope.roots).expect("a list is no state"));
         if !self.has_lists {
             // A command or a rule that looks into a list sets `has_lists`. So only a lemma, an invariant that the user
             // states to help proofs, can get here.
@@ -128,7 +135,7 @@ impl SmtScript<'_> {
         if path.root == Root::Input {
             return self.input_list(place);
         }
-        let (entity, key, moment) = self.row(&path.root, scope);
+        let RootRow { entity, key, moment } = self.name_row(&path.root, scope);
         self.stored_list(entity, place, &key, moment)
     }
 
@@ -168,7 +175,7 @@ impl SmtScript<'_> {
 
     /// Returns the integer that encodes an element which an edit adds to the list at a place, or removes from it.
     fn element_term(&mut self, place: PlaceId, element: &ValueExpr, scope: &TermScope) -> String {
-        if self.element_sort(place).0 == ValueSort::Record {
+        if self.element_sort(place) == ValueSort::Record {
             // Each record is identified by some integer. If its fields do not give that integer, the solver chooses it.
             return self.record_id(place, element, scope).unwrap_or_else(|| self.any_for_each_row(place));
         }
@@ -183,8 +190,7 @@ impl SmtScript<'_> {
     /// Asserts that the element of an edit is a named one, so that the lists of a finite script hold no others. A record
     /// or a nested list is exempt, because its term is the solver's choice.
     fn assert_element_is_named(&mut self, place: PlaceId, element: &ValueExpr, term: &str) {
-        let is_solvers_choice =
-            self.element_sort(place).0 == ValueSort::Record || matches!(element, ValueExpr::List(..));
+        let is_solvers_choice = self.element_sort(place) == ValueSort::Record || matches!(element, ValueExpr::List(..));
         if !is_solvers_choice {
             self.assert_if_taken(&is_among(term, &self.elements));
         }
@@ -196,7 +202,7 @@ impl SmtScript<'_> {
     /// solver could then imagine a list with the length 1 in which no value occurs. Lists of other types do without
     /// this assertion, which can only lose a proof.
     fn assert_witness_after_removal(&mut self, place: PlaceId, list: &ListTerm) {
-        if self.element_sort(place).0 == ValueSort::Int {
+        if self.element_sort(place) == ValueSort::Int {
             let witness = self.constant();
             self.assert_if_taken(&format!("(or (= {} 0) {})", list.length, list.contains(&witness)));
         }

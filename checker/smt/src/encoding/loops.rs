@@ -12,67 +12,15 @@
 //! 3. the last round, with the same optional steps again,
 //! 4. and [`SmtScript::assert_rounds_alike`] for the first and the last.
 
-use super::changes::EncodedChange;
+use super::changes::{ChangeOrigin, EncodedChange, OutcomePart};
 use super::operands::computed;
 use super::paths::{PossibleAnswer, SymbolicStep};
+use super::recurrences::{Recurrence, without_conversions};
 use super::script::{KEY, RowFunction, SmtScript};
 use super::{and, apply, integer, or};
 use selvedge_spec::internal::places::number;
-use selvedge_spec::ir::{
-    Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, Path, Root, Slot, Step, ValueExpr,
-};
+use selvedge_spec::ir::{Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, ValueExpr};
 use std::collections::BTreeSet;
-
-/// The way in which an assignment changes its field from round to round.
-#[derive(PartialEq)]
-enum Recurrence {
-    /// It adds the same amount, perhaps up to a limit or around a ring.
-    Stride,
-    /// The last round decides the value.
-    Overwrite,
-    /// It depends on the earlier rounds in another way, such as `self.size * 2`. Such rounds cannot be skipped.
-    Other,
-}
-
-impl Recurrence {
-    fn of(set: &Assignment) -> Self {
-        let field = &assigned_field(set);
-        match &set.value {
-            ValueExpr::Number(value) if has_stride(value, field) => Self::Stride,
-            ValueExpr::Number(value) if value.contains(|part| computes_from(part, field)) => Self::Other,
-            ValueExpr::List(base, _) if matches!(**base, ValueExpr::Path(_)) => Self::Other,
-            _ => Self::Overwrite,
-        }
-    }
-}
-
-fn assigned_field(set: &Assignment) -> Expr {
-    Expr::Path(Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(set.field))] })
-}
-
-/// Returns true for `field + amount` and `field - amount`, also as the first operand of `min`, `max` or `%`.
-fn has_stride(value: &Expr, field: &Expr) -> bool {
-    match value {
-        Expr::Convert(_, inner) => has_stride(inner, field),
-        Expr::Arithmetic(operation, left, right) if !right.contains(|part| part == field) => match operation {
-            Arithmetic::Add | Arithmetic::Sub => without_conversions(left) == field,
-            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem => has_stride(left, field),
-            Arithmetic::Mul | Arithmetic::Div => false,
-        },
-        _ => false,
-    }
-}
-
-fn without_conversions(value: &Expr) -> &Expr {
-    if let Expr::Convert(_, inner) = value { without_conversions(inner) } else { value }
-}
-
-/// Returns true if an operation makes a new value from a field. `min` and `max` only select one of their operands, so
-/// repeating them changes nothing.
-fn computes_from(part: &Expr, field: &Expr) -> bool {
-    let selects = matches!(part, Expr::Arithmetic(Arithmetic::Min | Arithmetic::Max, ..));
-    matches!(part, Expr::Arithmetic(..) | Expr::Not(_)) && !selects && part.contains(|inner| inner == field)
-}
 
 /// Returns the extreme value that a comparison with a constant allows: 99 for `value < 100`.
 fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
@@ -81,7 +29,13 @@ fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
     if without_conversions(limited) != without_conversions(value) {
         return None;
     }
-    Some(number(&limit.into())? - i128::from(*order == Comparison::Lt) + i128::from(*order == Comparison::Gt))
+
+    let limit = number(&limit.into())?;
+    Some(match order {
+        Comparison::Lt => limit - 1,
+        Comparison::Gt => limit + 1,
+        Comparison::Le | Comparison::Ge | Comparison::Eq | Comparison::Ne => limit,
+    })
 }
 
 impl<'a> SmtScript<'a> {
@@ -93,13 +47,15 @@ impl<'a> SmtScript<'a> {
     fn strides(&self, command: CommandId, outcome: OutcomeId) -> Option<Vec<&'a Assignment>> {
         let command = self.places.system.command(command);
         let outcome = command.outcome(outcome);
-        let mut sets = self.encoded_assignments(command.entity, &outcome.sets);
+        let sets = self.encoded_assignments(command.entity, &outcome.sets);
         let can_be_skipped = matches!(outcome.effect, Effect::Update | Effect::Move(_))
             && outcome.also.is_empty()
             && command.due.is_none()
             && sets.iter().all(|set| Recurrence::of(set) != Recurrence::Other);
-        sets.retain(|set| Recurrence::of(set) == Recurrence::Stride);
-        can_be_skipped.then_some(sets)
+        if !can_be_skipped {
+            return None;
+        }
+        Some(sets.into_iter().filter(|set| Recurrence::of(set) == Recurrence::Stride).collect())
     }
 
     /// Returns true if rounds of an outcome can be skipped, and it has an assignment with a stride.
@@ -138,7 +94,7 @@ impl<'a> SmtScript<'a> {
         }
 
         self.push_step(EncodedChange {
-            answer: (answer.command, answer.outcome),
+            origin: ChangeOrigin { command: answer.command, outcome: answer.outcome, part: OutcomePart::Addressed },
             entity,
             selects: and(&[answer.is_taken.clone(), format!("(> {rounds} 0)"), format!("(= {KEY} {key})")]),
             only_key: Some(key.clone()),
@@ -154,7 +110,10 @@ impl<'a> SmtScript<'a> {
         let inner = self.after_rounds(inner, rounds, answer);
         let operand = match operation {
             Arithmetic::Add | Arithmetic::Sub => self.total_stride(operand, rounds, answer),
-            _ => self.operand(operand, &answer.scope),
+            // A limit or a modulus applies once, to the total.
+            Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem | Arithmetic::Mul | Arithmetic::Div => {
+                self.operand(operand, &answer.scope)
+            }
         };
         computed(*operation, &inner, &operand)
     }
@@ -190,8 +149,10 @@ impl<'a> SmtScript<'a> {
             equations.push(format!("(= {} {})", answer.is_taken, repeat.is_taken));
             skipped.push(format!("(ite {} {rounds} 0)", answer.is_taken));
             for place in self.places.commands[answer.command.0].iter() {
-                let [(had, old), (has, new)] = [earlier, later].map(|step| self.input_at(place, step.index));
-                equations.extend([format!("(= {had} {has})"), format!("(= {old} {new})")]);
+                let (was_present, earlier_value) = self.input_at(place, earlier.index);
+                let (is_present, later_value) = self.input_at(place, later.index);
+                equations.push(format!("(= {was_present} {is_present})"));
+                equations.push(format!("(= {earlier_value} {later_value})"));
             }
         }
         self.assert(&format!("(or (= {rounds} 0) {})", and(&equations)));

@@ -10,14 +10,14 @@
 //!
 //! | subject | modules |
 //! |---|---|
-//! | a script and its world | `script`, `constructors`, `world`, `rows`, `records`, `basis` |
+//! | a script and its world | `script`, `constructors`, `world`, `rows`, `records`, `tuples`, `basis` |
 //! | conditions | `formula`, `quantifiers`, `operands`, `products`, `wrapping` |
 //! | counts and sums over rows | `sums`, `sum_laws` |
 //! | lists | `lists`, `list_laws`, `list_conditions`, `element_exprs`, `record_elements` |
-//! | counts, sums and tests as functions of a list | `list_functions`, `list_sums`, `built_lists` |
+//! | counts, sums and tests as functions of a list | `list_functions`, `list_sums`, `list_edits`, `built_lists` |
 //! | time | `clock`, `instants` |
 //! | one step | `step`, `changes`, `step_rules`, `row_step` |
-//! | paths of several steps | `paths`, `first_world`, `next_world`, `position`, `loops` |
+//! | paths of several steps | `paths`, `first_world`, `next_world`, `position`, `loops`, `recurrences` |
 
 pub mod basis;
 mod built_lists;
@@ -29,6 +29,7 @@ mod first_world;
 pub mod formula;
 mod instants;
 mod list_conditions;
+mod list_edits;
 mod list_functions;
 mod list_laws;
 mod list_sums;
@@ -42,6 +43,7 @@ mod products;
 mod quantifiers;
 mod record_elements;
 pub mod records;
+mod recurrences;
 pub mod row_step;
 pub mod rows;
 pub mod script;
@@ -49,6 +51,7 @@ pub mod step;
 mod step_rules;
 mod sum_laws;
 pub mod sums;
+mod tuples;
 mod world;
 mod wrapping;
 

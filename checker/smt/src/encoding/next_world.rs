@@ -18,10 +18,18 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::lists::ELEMENT;
-use super::script::{KEY, RowFunction, SmtScript};
+use super::script::{KEY, RowFunction, SmtScript, for_key};
 use super::{FALSE, integer};
 use selvedge_spec::internal::places::ValueSort;
 use selvedge_spec::ir::EntityId;
+
+/// One case of a table.
+struct TableEntry {
+    /// The formula that the arguments of the function are those of this entry.
+    test: String,
+    /// The constant for its result.
+    value: String,
+}
 
 impl SmtScript<'_> {
     /// Makes the world after the step the one before the next. From then on, the name of each changed function is a new
@@ -54,7 +62,7 @@ impl SmtScript<'_> {
     }
 
     fn is_length_of_records(&self, function: RowFunction) -> bool {
-        matches!(function, RowFunction::Length(place) if self.element_sort(place).0 == ValueSort::Record)
+        matches!(function, RowFunction::Length(place) if self.element_sort(place) == ValueSort::Record)
     }
 
     /// Declares the values of a function after the step, and returns the term that selects among them.
@@ -66,27 +74,29 @@ impl SmtScript<'_> {
             RowFunction::Occurrences(_) => integer(0),
             // The values of a key without a row do not matter, so the last entry needs no test.
             RowFunction::State | RowFunction::Has(_) | RowFunction::At(_) | RowFunction::Length(_) => {
-                let (_, value) = entries.pop().expect("a path has a key for each entity");
-                value
+                entries.pop().expect("a path has a key for each entity").value
             }
         };
-        entries.into_iter().rfold(otherwise, |others, (test, value)| format!("(ite {test} {value} {others})"))
+        entries
+            .into_iter()
+            .rfold(otherwise, |others, TableEntry { test, value }| format!("(ite {test} {value} {others})"))
     }
 
-    /// Lists the entries of a table, each as a test of the arguments and a new constant. The occurrences of values in a
-    /// list have an entry for each pair of a key and an element, and any other function has one for each key.
-    fn declare_entries(&mut self, entity: EntityId, function: RowFunction) -> Vec<(String, String)> {
+    /// Lists the entries of a table. The occurrences of values in a list have an entry for each pair of a key and an
+    /// element, and any other function has one for each key.
+    fn declare_entries(&mut self, entity: EntityId, function: RowFunction) -> Vec<TableEntry> {
         let after = self.term_after(entity, function);
         let mut entries = Vec::new();
         for key in self.named[entity.0].clone() {
-            let value = format!("(let (({KEY} {key})) {after})");
+            let of_key = for_key(&key, &after);
             if matches!(function, RowFunction::Occurrences(_)) {
                 for element in self.elements.clone() {
-                    let count = self.named_value(function, &format!("(let (({ELEMENT} {element})) {value})"));
-                    entries.push((format!("(and (= {KEY} {key}) (= {ELEMENT} {element}))"), count));
+                    let value = self.named_value(function, &format!("(let (({ELEMENT} {element})) {of_key})"));
+                    entries.push(TableEntry { test: format!("(and (= {KEY} {key}) (= {ELEMENT} {element}))"), value });
                 }
             } else {
-                entries.push((format!("(= {KEY} {key})"), self.named_value(function, &value)));
+                entries
+                    .push(TableEntry { test: format!("(= {KEY} {key})"), value: self.named_value(function, &of_key) });
             }
         }
         entries

@@ -8,7 +8,34 @@
 use super::formula::{Moment, PlaceTerms, TermScope};
 use super::record_elements::field_of;
 use super::script::{RowFunction, SmtScript};
+use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::ir::{Arithmetic, EntityId, Expr, Path, Root, Step};
+
+/// The position of a field within a record, at any depth. It is the same in all records of one type, so it leads from a
+/// field of `self.address` to the same field of `input.address`.
+#[derive(Clone, Copy)]
+pub(super) struct FieldOffset(usize);
+
+impl FieldOffset {
+    /// The value itself, which need not be a record.
+    pub(super) const WHOLE: Self = Self(0);
+
+    pub(super) fn of(field: PlaceId, record: PlaceId) -> Self {
+        Self(field.offset_from(record))
+    }
+
+    pub(super) fn within(self, record: PlaceId) -> PlaceId {
+        record.plus(self.0)
+    }
+}
+
+/// The row that the root of a path names.
+pub(super) struct RootRow {
+    pub(super) entity: EntityId,
+    pub(super) key: String,
+    /// The world in which it is read.
+    pub(super) moment: Moment,
+}
 
 impl SmtScript<'_> {
     pub(crate) fn operand(&mut self, operand: &Expr, scope: &TermScope) -> String {
@@ -23,9 +50,7 @@ impl SmtScript<'_> {
             {
                 self.wrapped(dividend, modulus, scope)
             }
-            Expr::Arithmetic(Arithmetic::Mul, left, right)
-                if !matches!((&**left, &**right), (Expr::Literal(_), _) | (_, Expr::Literal(_))) =>
-            {
+            Expr::Arithmetic(Arithmetic::Mul, left, right) if !is_literal(left) && !is_literal(right) => {
                 self.product(left, right, scope)
             }
             Expr::Arithmetic(operator, left, right) => {
@@ -67,58 +92,50 @@ impl SmtScript<'_> {
 
     /// Returns the presence and the value at the end of a path.
     pub(super) fn terms_at(&mut self, path: &Path, scope: &TermScope) -> PlaceTerms {
-        self.terms_within(path, 0, scope)
+        self.terms_within(path, FieldOffset::WHOLE, scope)
     }
 
-    /// Returns the presence and the value at the place that is `offset` places after the end of a path. If `self.address`
-    /// is a record, the offset 1 selects its first field.
-    pub(super) fn terms_within(&mut self, path: &Path, offset: usize, scope: &TermScope) -> PlaceTerms {
-        // `e` or `e.size` in `all e in self.jobs: ...`. An element is one integer, and has no place.
+    /// Returns the presence and the value of a field of the record at the end of a path.
+    pub(super) fn terms_within(&mut self, path: &Path, field: FieldOffset, scope: &TermScope) -> PlaceTerms {
         if let Root::Element(depth) = path.root {
-            let element = &scope.elements[depth];
-            let value =
-                if let [_, Step::Field(index)] = path.steps[..] { field_of(element, index) } else { element.clone() };
-            return PlaceTerms::present(value);
+            return PlaceTerms::present(part_of_element(&scope.elements[depth], &path.steps));
         }
 
-        let place = self.places.of_path(path, &scope.roots).map(|place| place.plus(offset));
-        // A key that is written out to look up a row: a record like `{ room: 7, day: input.day }`, or a single value.
-        if let Root::Key(entity, key) = &path.root {
-            return match place {
-                Some(place) if path.built_key().is_some() => {
-                    self.in_built_key(self.places.key(*entity), key, place, scope)
+        let place = self.places.of_path(path, &scope.roots).map(|record| field.within(record));
+        match (&path.root, place) {
+            // The key in `Booking[{ room: 7, day: input.day }]`.
+            (Root::Key(entity, key), Some(place)) if path.built_key().is_some() => {
+                self.in_built_key(self.places.key(*entity), key, place, scope)
+            }
+            // The key in `Room[7]`.
+            (Root::Key(_, key), _) => PlaceTerms::present(self.operand(key, scope)),
+            // The state of a row has no place.
+            (root, None) => PlaceTerms::present(self.at_root(root, RowFunction::State, scope)),
+            (Root::Input, Some(place)) => {
+                let (is_present, value) = self.input(place);
+                PlaceTerms { is_present, value }
+            }
+            (root, Some(place)) => {
+                let RootRow { entity, key, moment } = self.name_row(root, scope);
+                PlaceTerms {
+                    is_present: self.read(entity, RowFunction::Has(place), &key, moment),
+                    value: self.read(entity, RowFunction::At(place), &key, moment),
                 }
-                Some(_) | None => PlaceTerms::present(self.operand(key, scope)),
-            };
-        }
-
-        // The state of a row has no place.
-        let Some(place) = place else {
-            return PlaceTerms::present(self.at_root(&path.root, RowFunction::State, scope));
-        };
-        if path.root == Root::Input {
-            let (is_present, value) = self.input(place);
-            return PlaceTerms { is_present, value };
-        }
-
-        let (entity, key, moment) = self.row(&path.root, scope);
-        PlaceTerms {
-            is_present: self.read(entity, RowFunction::Has(place), &key, moment),
-            value: self.read(entity, RowFunction::At(place), &key, moment),
+            }
         }
     }
 
     /// Applies a function to the row at which a path starts.
     pub(super) fn at_root(&mut self, root: &Root, function: RowFunction, scope: &TermScope) -> String {
-        let (entity, key, moment) = self.row(root, scope);
+        let RootRow { entity, key, moment } = self.name_row(root, scope);
         self.read(entity, function, &key, moment)
     }
 
-    /// Returns the entity and the key of a row, and the world in which it is read.
-    pub fn row(&mut self, root: &Root, scope: &TermScope) -> (EntityId, String, Moment) {
+    /// Returns the row at a root, and adds its key to those that quantifiers and sums treat on their own.
+    pub(super) fn name_row(&mut self, root: &Root, scope: &TermScope) -> RootRow {
         let entity = scope.roots.entity_of(root);
         let key = match root {
-            Root::Basis if self.has_basis => return (entity, scope.key.clone(), Moment::Issued),
+            Root::Basis if self.has_basis => return RootRow { entity, key: scope.key.clone(), moment: Moment::Issued },
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
@@ -126,9 +143,19 @@ impl SmtScript<'_> {
             Root::Element(_) => unreachable!("an element is no row"),
         };
         self.name_key(entity, &key);
+
         let moment = if *root == Root::Before { Moment::Before } else { scope.moment_of(entity, &key) };
-        (entity, key, moment)
+        RootRow { entity, key, moment }
     }
+}
+
+fn is_literal(operand: &Expr) -> bool {
+    matches!(operand, Expr::Literal(_))
+}
+
+/// Returns the term for `e` or `e.size` in `all e in self.jobs: ...`. An element is one integer, and has no place.
+fn part_of_element(element: &str, steps: &[Step]) -> String {
+    if let [_element, Step::Field(index)] = steps { field_of(element, *index) } else { element.to_owned() }
 }
 
 /// Applies an operator to two terms.

@@ -13,22 +13,31 @@ const DEFINITION: &str = "(define-fun times ((a Int) (b Int)) Int (* a b))\n";
 
 /// Both functions stand for multiplication. The declaration's products are `times`, and those that the laws introduce are
 /// `product`. Only `times` gets differences, so the instances have an end.
-const LAWS: &str = "(declare-fun times (Int Int) Int)\n(declare-fun product (Int Int) Int)\n\
-    (assert (forall ((a Int) (b Int)) (! (= (times a b) (product a b) (* a b)) :pattern ((times a b)))))\n\
-    (assert (forall ((a Int) (b Int) (c Int)) \
-    (! (= (times a b) (+ (times c b) (product (- a c) b))) :pattern ((times a b) (times c b)))))\n\
-    (assert (forall ((a Int) (b Int) (c Int)) \
-    (! (= (times b a) (+ (times b c) (product b (- a c)))) :pattern ((times b a) (times b c)))))\n\
-    (assert (forall ((a Int) (b Int)) \
-    (! (and (= (product a b) (product b a)) (=> (= a 0) (= (product a b) 0)) (=> (= a 1) (= (product a b) b)) \
-    (=> (and (>= a 1) (>= b 0)) (>= (product a b) b))) :pattern ((product a b)))))\n\
-    (assert (forall ((a Int) (b Int) (c Int) (d Int)) \
-    (! (and (=> (and (<= 0 a c) (<= 0 b d)) (<= (times a b) (product c d))) \
-    (=> (and (<= 0 c a) (<= 0 d b)) (>= (times a b) (product c d)))) :pattern ((times a b) (product c d)))))\n";
+const LAWS: &str = concat!(
+    "(declare-fun times (Int Int) Int)\n",
+    "(declare-fun product (Int Int) Int)\n",
+    // Both are `a * b`.
+    "(assert (forall ((a Int) (b Int)) (! (= (times a b) (product a b) (* a b)) :pattern ((times a b)))))\n",
+    // Two products with the same right factor: `a * b == c * b + (a - c) * b`.
+    "(assert (forall ((a Int) (b Int) (c Int)) ",
+    "(! (= (times a b) (+ (times c b) (product (- a c) b))) :pattern ((times a b) (times c b)))))\n",
+    // Two products with the same left factor: `b * a == b * c + b * (a - c)`.
+    "(assert (forall ((a Int) (b Int) (c Int)) ",
+    "(! (= (times b a) (+ (times b c) (product b (- a c)))) :pattern ((times b a) (times b c)))))\n",
+    // `a * b == b * a`, `0 * b == 0`, `1 * b == b`, and `a * b >= b` if `a >= 1` and `b >= 0`.
+    "(assert (forall ((a Int) (b Int)) ",
+    "(! (and (= (product a b) (product b a)) (=> (= a 0) (= (product a b) 0)) (=> (= a 1) (= (product a b) b)) ",
+    "(=> (and (>= a 1) (>= b 0)) (>= (product a b) b))) :pattern ((product a b)))))\n",
+    // `a * b <= c * d` if `0 <= a <= c` and `0 <= b <= d`, and the same with the two products swapped.
+    "(assert (forall ((a Int) (b Int) (c Int) (d Int)) ",
+    "(! (and (=> (and (<= 0 a c) (<= 0 b d)) (<= (times a b) (product c d))) ",
+    "(=> (and (<= 0 c a) (<= 0 d b)) (>= (times a b) (product c d)))) :pattern ((times a b) (product c d)))))\n",
+);
 
 impl SmtScript<'_> {
     pub(super) fn product(&mut self, left: &Expr, right: &Expr, scope: &TermScope) -> String {
-        if !std::mem::replace(&mut self.has_products, true) {
+        if !self.has_products {
+            self.has_products = true;
             self.text += if self.is_finite { DEFINITION } else { LAWS };
         }
         format!("(times {} {})", self.operand(left, scope), self.operand(right, scope))

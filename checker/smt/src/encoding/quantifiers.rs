@@ -14,8 +14,8 @@
 
 use super::basis::ISSUED;
 use super::formula::Moment;
-use super::records::key_sort;
 use super::script::{RowFunction, SmtScript};
+use super::tuples::key_sort;
 use super::{and, or};
 use selvedge_spec::ir::EntityId;
 
@@ -33,6 +33,18 @@ impl Quantifier {
     pub(crate) fn of_universal(value: bool) -> Self {
         if value { Self::All } else { Self::Some }
     }
+
+    pub(super) fn is_universal(self) -> bool {
+        match self {
+            Self::All | Self::AllNamed => true,
+            Self::Some => false,
+        }
+    }
+
+    /// Writes the quantifier out, given its formula for each of finitely many values.
+    pub(super) fn over_instances(self, instances: &[String]) -> String {
+        if self.is_universal() { and(instances) } else { or(instances) }
+    }
 }
 
 impl SmtScript<'_> {
@@ -44,10 +56,10 @@ impl SmtScript<'_> {
         moment: Moment,
         body: &dyn Fn(&mut Self, &str) -> String,
     ) -> String {
-        let all = quantifier != Quantifier::Some;
+        let connective = if quantifier.is_universal() { "=>" } else { "and" };
         let instance = |script: &mut Self, key: &str| {
             let exists = script.read(entity, RowFunction::Exists, key, moment);
-            format!("({} {exists} {})", if all { "=>" } else { "and" }, body(script, key))
+            format!("({connective} {exists} {})", body(script, key))
         };
         if self.ranges_over_named_keys(quantifier) {
             // A caller skips a claim that reads no change of the step. `read` notes such a reading, but without a named key
@@ -64,21 +76,26 @@ impl SmtScript<'_> {
         quantifier: Quantifier,
         instance: &dyn Fn(&mut Self, &str) -> String,
     ) -> String {
-        let all = quantifier != Quantifier::Some;
         if self.ranges_over_named_keys(quantifier) {
-            let parts: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
-            return if all { and(&parts) } else { or(&parts) };
+            let instances: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
+            return quantifier.over_instances(&instances);
         }
-        // Outside all variables, the witness depends on nothing, so a new constant can name it (Skolemisation).
-        if !all && !self.has_bound_variable() {
+        if self.can_name_witness(quantifier) {
             let key = self.new_key(entity);
             self.name_key(entity, &key);
             return instance(self, &key);
         }
-        self.with_variable(all, &key_sort(self.places, entity), &|script, key| {
+
+        self.with_variable(quantifier, &key_sort(self.places, entity), &|script, key| {
             let formula = instance(script, key);
-            if all { script.with_trigger(&formula, entity, key) } else { formula }
+            if quantifier.is_universal() { script.with_trigger(&formula, entity, key) } else { formula }
         })
+    }
+
+    /// Returns true for `some` outside all variables. Its witness depends on nothing, so a new constant can name it
+    /// (Skolemisation).
+    pub(super) fn can_name_witness(&self, quantifier: Quantifier) -> bool {
+        quantifier == Quantifier::Some && !self.has_bound_variable()
     }
 
     fn ranges_over_named_keys(&self, quantifier: Quantifier) -> bool {
@@ -94,9 +111,15 @@ impl SmtScript<'_> {
     }
 
     /// States that all values of a sort, or some value, satisfy a formula.
-    pub(crate) fn with_variable(&mut self, all: bool, sort: &str, body: &dyn Fn(&mut Self, &str) -> String) -> String {
+    pub(crate) fn with_variable(
+        &mut self,
+        quantifier: Quantifier,
+        sort: &str,
+        body: &dyn Fn(&mut Self, &str) -> String,
+    ) -> String {
         let variable = self.next_variable();
         let formula = self.under_variable(|script| body(script, &variable));
-        format!("({} (({variable} {sort})) {formula})", if all { "forall" } else { "exists" })
+        let binder = if quantifier.is_universal() { "forall" } else { "exists" };
+        format!("({binder} (({variable} {sort})) {formula})")
     }
 }

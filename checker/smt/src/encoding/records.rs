@@ -12,68 +12,56 @@
 //! 20 is `(tuple3 7 1 20)`. Room 7 without a day is `(tuple3 7 0 0)`, if the days begin at 0.
 
 use super::formula::{PlaceTerms, TermScope};
+use super::operands::FieldOffset;
 use super::script::{RowFunction, SmtScript};
 use super::{FALSE, TRUE, and, has_value, integer};
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::internal::places::{PlaceId, ValuePlaces};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root};
-use std::collections::BTreeSet;
+
+/// One integer of a record.
+#[derive(Clone, Copy)]
+pub(super) enum Component {
+    /// 1 if an optional field is present, and else 0.
+    Presence(PlaceId),
+    Value(PlaceId),
+}
 
 /// Lists the components of the value at a place. A value that is no record is its only component.
-pub fn components_of(places: &ValuePlaces<'_>, whole: PlaceId) -> Vec<RowFunction> {
+pub(super) fn components(places: &ValuePlaces<'_>, whole: PlaceId) -> Vec<Component> {
     let mut components = Vec::new();
     for place in places.with_fields(whole).iter() {
         if place != whole && places.all[place].optional {
-            components.push(RowFunction::Has(place));
+            components.push(Component::Presence(place));
         }
         if !places.is_record(place) {
-            components.push(RowFunction::At(place));
+            components.push(Component::Value(place));
         }
     }
     components
 }
 
-/// Returns what a component is if its value is absent.
-fn if_absent(places: &ValuePlaces<'_>, component: RowFunction) -> String {
-    if let RowFunction::At(place) = component { integer(places.all[place].range.0) } else { integer(0) }
+/// Lists the same components as the functions by which a row is asked for them.
+pub fn components_of(places: &ValuePlaces<'_>, whole: PlaceId) -> Vec<RowFunction> {
+    let function = |component| match component {
+        Component::Presence(place) => RowFunction::Has(place),
+        Component::Value(place) => RowFunction::At(place),
+    };
+    components(places, whole).into_iter().map(function).collect()
 }
 
-/// Returns the sort of the keys of an entity.
-pub(crate) fn key_sort(places: &ValuePlaces<'_>, entity: EntityId) -> String {
-    let key = places.key(entity);
-    if places.is_record(key) { format!("Tuple{}", components_of(places, key).len()) } else { "Int".to_owned() }
+/// Returns what a component is if its value is absent.
+fn if_absent(places: &ValuePlaces<'_>, component: Component) -> String {
+    match component {
+        Component::Presence(_) => integer(0),
+        Component::Value(place) => {
+            let (least, _) = places.all[place].range;
+            integer(least)
+        }
+    }
 }
 
 impl SmtScript<'_> {
-    /// Declares the sorts of the keys that are records.
-    pub(crate) fn declare_tuples(&mut self) {
-        let places = self.places;
-        let keys = places.entities.iter().map(|entity| entity.start).filter(|key| places.is_record(*key));
-        let widths: BTreeSet<usize> = keys.map(|key| components_of(places, key).len()).collect();
-
-        for width in widths {
-            let selectors: String = (0..width).map(|index| format!(" (part{index}of{width} Int)")).collect();
-            self.text += &format!("(declare-datatype Tuple{width} ((tuple{width}{selectors})))\n");
-        }
-    }
-
-    /// Declares a new key.
-    pub(crate) fn new_key(&mut self, entity: EntityId) -> String {
-        let components = components_of(self.places, self.places.key(entity));
-        let components: Vec<_> = components.iter().map(|_| self.constant()).collect();
-        self.key_from(entity, &components)
-    }
-
-    /// Builds a key from its components. [`written_component`] takes this text apart again.
-    pub(crate) fn key_from(&self, entity: EntityId, components: &[String]) -> String {
-        match components {
-            [only] if !self.places.is_record(self.places.key(entity)) => only.clone(),
-            [] => "tuple0".to_owned(),
-            _ => format!("(tuple{} {})", components.len(), components.join(" ")),
-        }
-    }
-
     /// Returns the key of an entity at the end of a path.
     pub(crate) fn key_at(&mut self, entity: EntityId, path: &Path, scope: &TermScope) -> String {
         // The element of a list is one number, whatever its type.
@@ -101,18 +89,17 @@ impl SmtScript<'_> {
         let places = self.places;
         match part {
             Expr::Record(_, fields) => {
-                for (index, field) in fields.iter().enumerate() {
-                    let field_place = places.record_field(part_place, index);
-                    if places.with_fields(field_place).contains(wanted) {
-                        let Some(field) = field else {
-                            let value = if_absent(places, RowFunction::At(wanted));
-                            return PlaceTerms { is_present: FALSE.to_owned(), value };
-                        };
-                        return self.in_built_key(field_place, field, wanted, scope);
+                let field_places = (0..fields.len()).map(|index| places.record_field(part_place, index));
+                let enclosing = field_places.zip(fields).find(|(place, _)| places.with_fields(*place).contains(wanted));
+                match enclosing {
+                    Some((field_place, Some(field))) => self.in_built_key(field_place, field, wanted, scope),
+                    // The key leaves that optional field out.
+                    Some((_, None)) => {
+                        PlaceTerms { is_present: FALSE.to_owned(), value: if_absent(places, Component::Value(wanted)) }
                     }
+                    // The record itself is wanted. Its value is never compared, only those of its fields.
+                    None => PlaceTerms::present(integer(0)),
                 }
-                // The record itself is wanted. Its value is never compared, only those of its fields.
-                PlaceTerms::present(integer(0))
             }
             Expr::Path(path) => {
                 if places.is_record(part_place) && self.record_at(path, scope).is_none() {
@@ -122,7 +109,7 @@ impl SmtScript<'_> {
                     // The static analysis has proved that the path leads to a value.
                     PlaceTerms::present(self.value_at(path, scope))
                 } else {
-                    self.terms_within(path, wanted.offset_from(part_place), scope)
+                    self.terms_within(path, FieldOffset::of(wanted, part_place), scope)
                 }
             }
             value => PlaceTerms::present(self.operand(value, scope)),
@@ -134,33 +121,19 @@ impl SmtScript<'_> {
         let places = self.places;
         let whole = places.key(entity);
         let values = places.flatten_value(whole, key);
+        let value_at = |place: PlaceId| values[place.offset_from(whole)].as_ref();
 
-        let component = |function| match function {
-            RowFunction::Has(place) => u8::from(values[place.offset_from(whole)].is_some()).to_string(),
-            RowFunction::At(place) if let Some(value) = &values[place.offset_from(whole)] => self.literal(value),
-            _ => if_absent(places, function),
-        };
-        let components: Vec<_> = components_of(places, whole).into_iter().map(component).collect();
-        self.key_from(entity, &components)
-    }
-
-    /// Reads a function from the key itself; `None` if it is no component of the key.
-    pub(crate) fn part_of_key(&self, entity: EntityId, function: RowFunction, key: &str) -> Option<String> {
-        let (RowFunction::Has(place) | RowFunction::At(place)) = function else { return None };
-        let whole = self.places.key(entity);
-        if !self.places.with_fields(whole).contains(place) {
-            return None;
+        let mut terms = Vec::new();
+        for component in components(places, whole) {
+            terms.push(match component {
+                Component::Presence(place) => u8::from(value_at(place).is_some()).to_string(),
+                Component::Value(place) => match value_at(place) {
+                    Some(value) => self.literal(value),
+                    None => if_absent(places, component),
+                },
+            });
         }
-
-        let components = components_of(self.places, whole);
-        let index = components.iter().position(|component| *component == function)?;
-        if !self.places.is_record(whole) {
-            return Some(key.to_owned());
-        }
-
-        let part = written_component(key, index)
-            .map_or_else(|| format!("(part{index}of{} {key})", components.len()), str::to_owned);
-        Some(if matches!(function, RowFunction::Has(_)) { format!("(= {part} 1)") } else { part })
+        self.key_from(entity, &terms)
     }
 
     /// States that the values at the ends of two paths are equal, or that they differ. They can be records.
@@ -180,53 +153,35 @@ impl SmtScript<'_> {
 
     /// Lists the terms for the components of the value at the end of a path.
     fn components_at(&mut self, path: &Path, scope: &TermScope) -> Vec<String> {
-        let places = self.places;
         let Some(whole) = self.record_at(path, scope) else {
             return vec![self.value_at(path, scope)];
         };
 
-        let mut components = Vec::new();
-        for function in components_of(places, whole) {
-            let (RowFunction::Has(place) | RowFunction::At(place)) = function else { continue };
-
-            // A value is present only if the records around it are.
-            let enclosing = std::iter::successors(Some(place), |inner| places.all[*inner].parent);
-            let enclosing = enclosing.take_while(|inner| *inner != whole);
-            let tests: Vec<_> =
-                enclosing.map(|inner| self.terms_within(path, inner.offset_from(whole), scope).is_present).collect();
-            let is_present = and(&tests);
-
-            let value = match function {
-                RowFunction::Has(_) => "1".to_owned(),
-                _ => self.terms_within(path, place.offset_from(whole), scope).value,
+        let mut terms = Vec::new();
+        for component in components(self.places, whole) {
+            let (Component::Presence(place) | Component::Value(place)) = component;
+            let is_present = self.is_present_in_record(path, whole, place, scope);
+            let if_present = match component {
+                Component::Presence(_) => integer(1),
+                Component::Value(_) => self.terms_within(path, FieldOffset::of(place, whole), scope).value,
             };
             if is_present == TRUE {
-                components.push(value);
+                terms.push(if_present);
             } else {
-                components.push(format!("(ite {is_present} {value} {})", if_absent(places, function)));
+                terms.push(format!("(ite {is_present} {if_present} {})", if_absent(self.places, component)));
             }
         }
-        components
+        terms
     }
-}
 
-/// Cuts a component out of the text that [`SmtScript::key_from`] has written: component 1 of `(tuple2 c1 (+ c2 1))` is
-/// `(+ c2 1)`. Returns `None` for any other term, such as a variable.
-///
-/// A selector would mean the same. But named keys are compared by their texts, so a key that is taken apart and built
-/// again would be named twice.
-fn written_component(key: &str, index: usize) -> Option<&str> {
-    let mut depth = 0;
-    let mut is_quoted = false;
-    let separates = |letter| {
-        match letter {
-            '|' => is_quoted = !is_quoted,
-            '(' if !is_quoted => depth += 1,
-            ')' if !is_quoted => depth -= 1,
-            _ => {}
+    /// States that a field of the record at the end of a path is present, and so is each record between the two.
+    fn is_present_in_record(&mut self, path: &Path, record: PlaceId, field: PlaceId, scope: &TermScope) -> String {
+        let places = self.places;
+        let outwards = std::iter::successors(Some(field), |inner| places.all[*inner].parent);
+        let mut tests = Vec::new();
+        for place in outwards.take_while(|place| *place != record) {
+            tests.push(self.terms_within(path, FieldOffset::of(place, record), scope).is_present);
         }
-        letter == ' ' && depth == 0 && !is_quoted
-    };
-    let (_width, components) = key.strip_prefix("(tuple")?.strip_suffix(')')?.split_once(' ')?;
-    components.split(separates).nth(index)
+        and(&tests)
+    }
 }

@@ -6,7 +6,7 @@
 //! A function that "states" something returns a formula as SMT-LIB text.
 
 use super::formula::{Moment, TermScope};
-use super::script::{KEY, RowFunction, SmtScript};
+use super::script::{RowFunction, SmtScript, for_key};
 use super::{and, or};
 use selvedge_spec::internal::{PathRoots, sends_message};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, System};
@@ -18,9 +18,7 @@ const END_OF_TIME: &str = "10000000000000000000000000000000000000000000000000000
 pub struct RowStep {
     pub entity: EntityId,
     pub key: String,
-    /// The solver's choice: an index into `answers`, or -1 for no step.
-    choice: String,
-    answers: Vec<(CommandId, OutcomeId)>,
+    choice: OutcomeChoice,
     /// A formula that is true if the step changes the row, or may count as an execution of a fair command or a timer for it.
     ///
     /// A proof ignores the steps for which it is false, so it must be true for every such step. If it is true for other
@@ -28,17 +26,49 @@ pub struct RowStep {
     pub has_effect: String,
 }
 
+/// The solver's choice of one outcome, or of no step.
+struct OutcomeChoice {
+    /// The unknown: an index into `outcomes`, or -1 for no step.
+    index: String,
+    outcomes: Vec<(CommandId, OutcomeId)>,
+}
+
+impl OutcomeChoice {
+    /// Adds an outcome, and states that it is the chosen one.
+    fn offer(&mut self, command: CommandId, outcome: OutcomeId) -> String {
+        self.outcomes.push((command, outcome));
+        self.is(self.outcomes.len() - 1)
+    }
+
+    fn is(&self, index: usize) -> String {
+        format!("(= {} {index})", self.index)
+    }
+
+    fn is_one_of(&self, is_meant: impl Fn(CommandId, OutcomeId) -> bool) -> String {
+        let meant = self.outcomes.iter().enumerate().filter(|(_, (command, outcome))| is_meant(*command, *outcome));
+        or(&meant.map(|(index, _)| self.is(index)).collect::<Vec<_>>())
+    }
+
+    fn is_no_step(&self) -> String {
+        format!("(< {} 0)", self.index)
+    }
+
+    /// States `-1 <= index < outcomes.len()`.
+    fn is_in_range(&self) -> String {
+        format!("(< (- 2) {} {})", self.index, self.outcomes.len())
+    }
+}
+
 impl RowStep {
     /// States that one of some outcomes answers.
     pub fn is_answered_by(&self, is_meant: impl Fn(CommandId, OutcomeId) -> bool) -> String {
-        let meant = self.answers.iter().enumerate().filter(|(_, (command, outcome))| is_meant(*command, *outcome));
-        or(&meant.map(|(index, _)| format!("(= {} {index})", self.choice)).collect::<Vec<_>>())
+        self.choice.is_one_of(is_meant)
     }
 
     /// Lists formulas of which one is always true: that there is no step, and that each outcome answers.
     pub fn cases(&self) -> Vec<String> {
-        let outcomes = (0..self.answers.len()).map(|index| format!("(= {} {index})", self.choice));
-        outcomes.chain([format!("(< {} 0)", self.choice)]).collect()
+        let outcomes = (0..self.choice.outcomes.len()).map(|index| self.choice.is(index));
+        outcomes.chain([self.choice.is_no_step()]).collect()
     }
 
     /// Returns the scope in which a condition reads the row as `self`, or as its first variable. Its `now` is the end of time.
@@ -55,18 +85,15 @@ impl SmtScript<'_> {
     pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
         let key = self.new_key(entity);
         self.name_key(entity, &key);
-        let choice = self.constant();
+        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new() };
         self.assert_lengths_are_not_negative(entity, &key);
 
-        let answers = self.encode_outcomes(entity, &key, &choice);
-        // The bounds are exclusive, so the least choice is -1.
-        self.assert(&format!("(< (- 2) {choice} {})", answers.len()));
+        self.offer_outcomes(entity, &key, &mut choice);
+        self.assert(&choice.is_in_range());
         self.define_world_after();
 
-        let mut step = RowStep { entity, key, choice, answers, has_effect: String::new() };
-        let has_effect = self.has_effect(&step);
-        step.has_effect = self.named_formula(&has_effect);
-        step
+        let has_effect = self.has_effect(entity, &key, &choice);
+        RowStep { entity, key, choice, has_effect: self.named_formula(&has_effect) }
     }
 
     /// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
@@ -78,10 +105,9 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Encodes and lists the outcomes that concern an entity. Each is taken if `choice` is its index in the list.
-    fn encode_outcomes(&mut self, entity: EntityId, key: &str, choice: &str) -> Vec<(CommandId, OutcomeId)> {
+    /// Encodes the outcomes that concern an entity, and adds them to the choice.
+    fn offer_outcomes(&mut self, entity: EntityId, key: &str, choice: &mut OutcomeChoice) {
         let system = self.places.system;
-        let mut answers = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
             if outcomes.is_empty() {
@@ -92,7 +118,8 @@ impl SmtScript<'_> {
             let scope = self.declare_inputs(CommandId(index));
             let scope = TermScope { clock: self.constant(), ..scope };
             for outcome in outcomes {
-                self.under_condition(&format!("(= {choice} {})", answers.len()), |script| {
+                let is_chosen = choice.offer(CommandId(index), outcome);
+                self.under_condition(&is_chosen, |script| {
                     // Without an `also`, a step on another row is no step for this one.
                     if command.entity == entity && command.outcome(outcome).also.is_empty() {
                         script.assert_if_taken(&format!("(= {} {key})", scope.key));
@@ -100,10 +127,8 @@ impl SmtScript<'_> {
                     script.add_changes(outcome, &scope);
                     script.assert_answers(outcome, &scope);
                 });
-                answers.push((CommandId(index), outcome));
             }
         }
-        answers
     }
 
     /// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true
@@ -111,16 +136,16 @@ impl SmtScript<'_> {
     ///
     /// That misses no change of the row. The world after the step differs only at the keys that a change selects, and
     /// `functions` lists all that a row has besides its key.
-    fn has_effect(&mut self, step: &RowStep) -> String {
+    fn has_effect(&mut self, entity: EntityId, key: &str, choice: &OutcomeChoice) -> String {
         let system = self.places.system;
-        let mut cases =
-            vec![step.is_answered_by(|id, outcome| counts_without_change(system, system.command(id), outcome))];
-        for function in self.functions(step.entity) {
-            cases.extend(self.differs_after_step(step, function));
+        let mut effects =
+            vec![choice.is_one_of(|id, outcome| counts_without_change(system, system.command(id), outcome))];
+        for function in self.functions(entity) {
+            effects.extend(self.differs_after_step(entity, key, function));
         }
 
-        let selects: Vec<_> = self.changes_of(step.entity).map(|change| change.selects.clone()).collect();
-        and(&[format!("(let (({KEY} {})) {})", step.key, or(&selects)), or(&cases)])
+        let selections: Vec<_> = self.changes_of(entity).map(|change| change.selects.clone()).collect();
+        and(&[for_key(key, &or(&selections)), or(&effects)])
     }
 
     /// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.
@@ -133,16 +158,19 @@ impl SmtScript<'_> {
     /// | `[1]` | any other list | the identifier |
     /// | `[]` | `[1]` | the length |
     /// | `[]` | `[]` | nothing, since the identifier of an empty list is ignored |
-    fn differs_after_step(&mut self, step: &RowStep, function: RowFunction) -> Option<String> {
-        let [before, after] =
-            [Moment::Before, Moment::After].map(|moment| self.read(step.entity, function, &step.key, moment));
+    fn differs_after_step(&mut self, entity: EntityId, key: &str, function: RowFunction) -> Option<String> {
+        let [before, after] = [Moment::Before, Moment::After].map(|moment| self.read(entity, function, key, moment));
         match function {
             RowFunction::Occurrences(_) => None,
             RowFunction::At(place) if self.is_list(place) => {
-                let length_before = self.read(step.entity, RowFunction::Length(place), &step.key, Moment::Before);
+                let length_before = self.read(entity, RowFunction::Length(place), key, Moment::Before);
                 Some(format!("(and (distinct {before} {after}) (> {length_before} 0))"))
             }
-            _ => Some(format!("(distinct {before} {after})")),
+            RowFunction::Exists
+            | RowFunction::State
+            | RowFunction::Has(_)
+            | RowFunction::At(_)
+            | RowFunction::Length(_) => Some(format!("(distinct {before} {after})")),
         }
     }
 

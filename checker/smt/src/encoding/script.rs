@@ -48,6 +48,11 @@ impl RowFunction {
 /// The variable for the key in definitions of functions.
 pub(crate) const KEY: &str = "key";
 
+/// Evaluates a term over [`KEY`] for one key.
+pub(super) fn for_key(key: &str, term: &str) -> String {
+    format!("(let (({KEY} {key})) {term})")
+}
+
 /// An SMT-LIB script under construction.
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the encoding")]
@@ -193,10 +198,10 @@ impl<'a> SmtScript<'a> {
         if let Some(number) = number(value) {
             return integer(number);
         }
-        let index = self.strings.iter().position(|known| known == value).unwrap_or(self.strings.len());
-        if index == self.strings.len() {
+        let index = self.strings.iter().position(|known| known == value).unwrap_or_else(|| {
             self.strings.push(value.clone());
-        }
+            self.strings.len() - 1
+        });
         index.to_string()
     }
 
@@ -268,7 +273,11 @@ impl<'a> SmtScript<'a> {
 
     /// Remembers a key, so that quantifiers and sums treat its row on its own.
     pub(crate) fn name_key(&mut self, entity: EntityId, key: &str) {
-        if !self.is_finite && !self.has_bound_variable() && !self.named[entity.0].iter().any(|known| known == key) {
+        // The keys of a finite script are fixed, and a key under a variable may depend on it.
+        if self.is_finite || self.has_bound_variable() {
+            return;
+        }
+        if !self.named[entity.0].iter().any(|known| known == key) {
             self.named[entity.0].push(key.to_owned());
         }
     }

@@ -7,8 +7,8 @@
 
 use super::formula::{Moment, TermScope};
 use super::lists::ELEMENT;
-use super::records::key_sort;
 use super::script::{KEY, RowFunction, SmtScript};
+use super::tuples::key_sort;
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Path, Root, Step};
 

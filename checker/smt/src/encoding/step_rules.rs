@@ -7,87 +7,128 @@
 //! 2. `x` has a row before and after the step, and
 //! 3. `total_after(x) >= total(x)` is false.
 //!
-//! A rule with `every step of` also covers the creation and the deletion of a row, so it omits the second part. A function
-//! that "states" something returns a formula as SMT-LIB text.
+//! A rule with `every step of` also covers the creation and the deletion of a row, so it omits the second part.
+//!
+//! A function that "states" something returns a formula as SMT-LIB text. A proof shows that the formula has no model. So
+//! the formula must be true of each real violation, and may be true of more.
 
+use super::changes::{EncodedChange, OutcomePart};
 use super::formula::{Moment, TermScope};
 use super::quantifiers::Quantifier;
-use super::script::{KEY, RowFunction, SmtScript};
+use super::script::{RowFunction, SmtScript, for_key};
 use super::{and, or};
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody};
 
+/// The violation of a rule that is sought among the rows of one step.
+struct Violation<'r> {
+    body: &'r StepBody,
+    /// The value of the rule's condition that is sought.
+    breaking_value: bool,
+    /// The formula that the step changes a row, in a way that the rule judges. [`for_key`] applies it to a key.
+    is_changed: String,
+}
+
 impl SmtScript<'_> {
-    /// States that the step breaks a rule over steps; `None` if the rule does not apply to the step.
+    /// States that an outcome of the command of `scope` breaks a rule over steps; `None` if the rule does not apply to it.
     ///
-    /// A rule can read `basis`: the addressed row as it was when the command was sent, which may be many steps ago. If
-    /// the script encodes that earlier world (`has_basis`), this also asserts what is known of the row there.
+    /// If the script has declared `basis`, the addressed row as it was when the command was sent, this also asserts what
+    /// is known of that row.
     pub fn breaks(&mut self, rule: &Rule, outcome: OutcomeId, scope: &TermScope) -> Option<String> {
         let RuleBody::Step(body) = &rule.body else { return None };
-        let is_changed = self.changed_rows_seen_by(body, scope.roots.command, outcome)?;
+        let judged = self.changes_judged_by(body, scope.roots.command, outcome);
+        if judged.is_empty() {
+            return None;
+        }
+        let selections: Vec<_> = judged.iter().map(|change| change.selects.clone()).collect();
+        let violation = Violation { body, breaking_value: breaking_value(rule.kind), is_changed: or(&selections) };
+
+        // These facts hold in each step to which the rule applies, and only such a step can break it.
         if self.has_basis {
             let known = self.known_basis(scope);
             self.assert(&known);
         }
 
-        // A false condition breaks `always`. Every other kind of rule is about the steps at which it is true.
-        let breaking_value = rule.kind != RuleKind::Always;
-        let breaks_at = |script: &mut Self, key: &str| {
-            let mut parts = vec![format!("(let (({KEY} {key})) {is_changed})")];
-            if !body.covers_absent_rows() {
-                parts.push(script.read(body.entity, RowFunction::Exists, key, Moment::Before));
-            }
-            parts.push(script.step_condition(body, breaking_value, key));
-            and(&parts)
-        };
         Some(if body.covers_absent_rows() {
-            self.quantify_keys(body.entity, Quantifier::Some, &breaks_at)
+            self.at_any_key(&violation)
         } else {
-            // This adds that the row exists after the step.
-            self.quantify(body.entity, Quantifier::Some, Moment::After, &breaks_at)
+            self.at_row_before_and_after(&violation)
         })
     }
 
-    /// States that an outcome changes the row [`KEY`], and that a rule judges this change; `None` if it judges none.
-    fn changed_rows_seen_by(&self, body: &StepBody, command: CommandId, outcome: OutcomeId) -> Option<String> {
-        if body.command.is_some_and(|only| only != command) || body.outcome.is_some_and(|only| only != outcome) {
-            return None;
+    /// Lists the changes of an outcome that a rule judges.
+    fn changes_judged_by(&self, body: &StepBody, command: CommandId, outcome: OutcomeId) -> Vec<&EncodedChange> {
+        let covers_command = body.command.is_none_or(|named| named == command);
+        let covers_outcome = body.outcome.is_none_or(|named| named == outcome);
+        if !covers_command || !covers_outcome {
+            return Vec::new();
         }
 
-        // `add_changes` records the change of the addressed row, and then those of each `also`.
-        let mut changes = self.changes.iter().filter(|change| change.answer == (command, outcome));
-        let mut seen = vec![changes.next()?];
+        // A rule that names a command, or reads its `basis`, is about the row that the command addresses.
         let is_about_addressed_row = body.command.is_some() || body.reads_basis();
-        if !is_about_addressed_row {
-            seen.extend(changes);
-        }
-        seen.retain(|change| change.entity == body.entity);
-
-        let selects: Vec<String> = seen.iter().map(|change| change.selects.clone()).collect();
-        if selects.is_empty() { None } else { Some(or(&selects)) }
+        let covers_part = |part| match part {
+            OutcomePart::Addressed => true,
+            OutcomePart::Also => !is_about_addressed_row,
+        };
+        self.changes_of(body.entity)
+            .filter(|change| change.origin.command == command && change.origin.outcome == outcome)
+            .filter(|change| covers_part(change.origin.part))
+            .collect()
     }
 
-    /// States that the condition of a rule has a value for the row with a key. It reads the world after the step, except
-    /// through `before` and `basis`. Its `now` is the true time, whatever the clock of the command shows.
-    fn step_condition(&mut self, body: &StepBody, value: bool, key: &str) -> String {
-        let roots = PathRoots::new(Some(body.entity), body.command);
-        let clock = Self::time_of_step(self.position.step());
-        let scope = TermScope { roots, key: key.to_owned(), clock, ..TermScope::world(Moment::After) };
-        self.condition(&body.condition, value, &scope)
+    /// States a violation at some key, whether it has a row or not.
+    fn at_any_key(&mut self, violation: &Violation<'_>) -> String {
+        self.quantify_keys(violation.body.entity, Quantifier::Some, &|script, key| {
+            and(&[for_key(key, &violation.is_changed), script.has_breaking_value(violation, key)])
+        })
     }
 
-    /// States that a condition has a value for some row that the step changes. Returns `None` if the step can change
-    /// any number of rows of the entity.
+    /// States a violation at some row of the world after the step that also existed before it.
+    fn at_row_before_and_after(&mut self, violation: &Violation<'_>) -> String {
+        let entity = violation.body.entity;
+        self.quantify(entity, Quantifier::Some, Moment::After, &|script, key| {
+            let existed = script.read(entity, RowFunction::Exists, key, Moment::Before);
+            and(&[for_key(key, &violation.is_changed), existed, script.has_breaking_value(violation, key)])
+        })
+    }
+
+    /// States that the condition of the rule has the breaking value for the row with a key.
+    fn has_breaking_value(&mut self, violation: &Violation<'_>, key: &str) -> String {
+        let body = violation.body;
+        // In a rule, `now` is the true time, whatever the clock of the command shows.
+        let true_time = Self::time_of_step(self.position.step());
+        // A rule reads the world after the step, except through `before` and `basis`.
+        let scope = TermScope {
+            roots: PathRoots::new(Some(body.entity), body.command),
+            key: key.to_owned(),
+            clock: true_time,
+            ..TermScope::world(Moment::After)
+        };
+        self.condition(&body.condition, violation.breaking_value, &scope)
+    }
+
+    /// States that the condition of a rule about each row has a value after the step, for some row that the step changes.
+    /// Returns `None` if the step can change any number of rows of the entity.
     pub fn in_changed_row(&mut self, entity: EntityId, condition: &Expr, value: bool) -> Option<String> {
-        let changes = self.changes_of(entity).filter(|change| !change.writes.is_empty());
-        let keys: Vec<String> = changes.map(|change| change.only_key.clone()).collect::<Option<_>>()?;
+        let mut written_keys = Vec::new();
+        for change in self.changes_of(entity).filter(|change| !change.writes.is_empty()) {
+            written_keys.push(change.only_key.clone()?);
+        }
 
         let mut cases = Vec::new();
-        for key in keys {
+        for key in written_keys {
             let exists = self.read(entity, RowFunction::Exists, &key, Moment::After);
             let scope = TermScope::world(Moment::After).bind(entity, &key);
             cases.push(and(&[exists, self.condition(condition, value, &scope)]));
         }
         Some(or(&cases))
+    }
+}
+
+/// Returns the value of its condition at the steps that a rule forbids or asks for.
+fn breaking_value(kind: RuleKind) -> bool {
+    match kind {
+        RuleKind::Always => false,
+        RuleKind::Never | RuleKind::Reach | RuleKind::Eventually | RuleKind::Hazard => true,
     }
 }

@@ -1,10 +1,8 @@
 //! Asserts the *laws* of counts and sums over rows: axioms that are true of any world with finitely many rows.
 //!
 //! A key is *named* if the script has a term for it, such as the key in the input of the command. A sum is the terms of
-//! the named keys, plus an unknown *rest* for all other keys. `sums.rs` has declared these names:
-//!
-//! - `sum0` is the sum with the index 0, and the function `term0` gives the summand of any key.
-//! - `rest0` is the rest with the `RestId` 0, and the function `other0` gives the summand of a key that is not named.
+//! the named keys, plus an unknown *rest* for all other keys. In the examples, `term0(k)` is what the key `k`
+//! adds to `sum0`, and `other0(k)` is what it adds to `rest0` if it is not named.
 //!
 //! Several sums can share a rest. If a step confirms the booking `k`, the counts of confirmed bookings before and after it
 //! are `sum0 = rest0 + term0(k)` and `sum1 = rest0 + term1(k)`, and there is no `rest1`.
@@ -16,9 +14,9 @@
 //! [`SmtScript::relate_sums_further`]. The laws exclude no real world. They do not determine a sum, so a model may be no
 //! real world.
 
-use super::records::key_sort;
 use super::script::{RowFunction, SmtScript, is_among};
-use super::sums::{RestId, SUMMED};
+use super::sums::{EncodedSum, RestId, SUMMED};
+use super::tuples::key_sort;
 use super::{and, apply};
 use selvedge_spec::ir::EntityId;
 
@@ -35,8 +33,8 @@ impl SmtScript<'_> {
     pub fn relate_sums(&mut self) {
         self.name_shared_keys();
         for sum in self.sums.all().to_vec() {
-            self.define_sum(sum.index, sum.entity, sum.rest);
-            self.limit_lengths(sum.index, sum.entity);
+            self.define_sum(&sum);
+            self.limit_lengths(&sum);
             // A shared rest gets its laws only once, with the first sum that has it.
             if sum.has_new_rest() {
                 self.assert_laws_of_rest(sum.entity, sum.rest);
@@ -60,14 +58,15 @@ impl SmtScript<'_> {
     }
 
     /// Asserts `sum = rest + term(k1) + term(k2) + ...` for the named keys.
-    fn define_sum(&mut self, sum: usize, entity: EntityId, rest: RestId) {
-        let named = self.named[entity.0].clone();
-        let mut terms = vec![format!("rest{rest}")];
-        // Two terms can name the same key, whose row counts once.
+    fn define_sum(&mut self, sum: &EncodedSum) {
+        let named = &self.named[sum.entity.0];
+        let mut terms = vec![sum.rest.total()];
         for (position, key) in named.iter().enumerate() {
-            terms.push(format!("(ite {} 0 (term{sum} {key}))", is_among(key, &named[..position])));
+            // Two terms can name the same key, whose row counts once.
+            let is_repeat = is_among(key, &named[..position]);
+            terms.push(format!("(ite {is_repeat} 0 {})", sum.term_of(key)));
         }
-        self.assert(&format!("(= sum{sum} {})", apply("+", "0", &terms)));
+        self.assert(&format!("(= {} {})", sum.total(), apply("+", "0", &terms)));
     }
 
     fn assert_laws_of_rest(&mut self, entity: EntityId, rest: RestId) {
@@ -81,12 +80,15 @@ impl SmtScript<'_> {
 
     /// Asserts `0 <= rest`, and `term(k) <= rest` for each key that is not named, unless one of these terms is negative.
     fn limit_terms_by_rest(&mut self, entity: EntityId, rest: RestId) {
-        let within = format!("(or {} (<= (other{rest} {SUMMED}) rest{rest}))", is_among(SUMMED, &self.named[entity.0]));
+        let total = rest.total();
+        let is_named = is_among(SUMMED, &self.named[entity.0]);
+        let is_within = format!("(or {is_named} (<= {} {total}))", rest.term_of(SUMMED));
         let sort = key_sort(self.places, entity);
-        let each = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&within, entity, SUMMED));
-        // The total of an empty list of terms is 0, which exceeds a term exactly if that is negative.
-        let no_terms = [];
-        self.assert_unless_terms_exceed(&format!("(and (>= rest{rest} 0) {each})"), entity, &no_terms, &[rest]);
+        let each_is_within = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&is_within, entity, SUMMED));
+
+        let witness = self.new_key(entity);
+        let has_negative_term = format!("(and {} (> 0 {}))", self.is_unnamed(entity, &witness), rest.term_of(&witness));
+        self.assert(&format!("(or (and (>= {total} 0) {each_is_within}) {has_negative_term})"));
     }
 
     /// Asserts the laws that few proofs need.
@@ -116,12 +118,13 @@ impl SmtScript<'_> {
     /// A key without a row adds nothing, so both sums range over all values of that type.
     fn compare_sums_across_entities(&mut self) {
         let system = self.places.system;
-        let entities: Vec<_> = self.sums.all().iter().map(|sum| sum.entity).collect();
-        for (one, &entity) in entities.iter().enumerate() {
-            for (other, &other_entity) in entities.iter().enumerate() {
-                if entity != other_entity && system.identity(entity) == system.identity(other_entity) {
-                    let key = self.new_key(entity);
-                    self.assert(&format!("(or (<= sum{one} sum{other}) (> (term{one} {key}) (term{other} {key})))"));
+        let sums = self.sums.all().to_vec();
+        for one in &sums {
+            for other in &sums {
+                if one.entity != other.entity && system.identity(one.entity) == system.identity(other.entity) {
+                    let witness = self.new_key(one.entity);
+                    let has_greater_term = format!("(> {} {})", one.term_of(&witness), other.term_of(&witness));
+                    self.assert(&format!("(or (<= {} {}) {has_greater_term})", one.total(), other.total()));
                 }
             }
         }
@@ -165,35 +168,42 @@ impl SmtScript<'_> {
         greatest: &str,
     ) {
         let uncounted = self.new_key(entity);
-        let [greatest_is_unnamed, uncounted_is_unnamed] =
-            [greatest, &uncounted].map(|key| format!("(not {})", is_among(key, &self.named[entity.0])));
+        let sum = sum_rest.total();
+        let count = count_rest.total();
 
+        let greatest_is_unnamed = self.is_unnamed(entity, greatest);
         let law_for = |limit: &i128| {
-            let has_share = format!("(>= (* {limit} (other{sum_rest} {greatest})) rest{sum_rest})");
-            format!("(or (<= rest{sum_rest} 0) (> rest{count_rest} {limit}) (and {greatest_is_unnamed} {has_share}))")
+            let has_share = format!("(>= (* {limit} {}) {sum})", sum_rest.term_of(greatest));
+            format!("(or (<= {sum} 0) (> {count} {limit}) (and {greatest_is_unnamed} {has_share}))")
         };
         let laws = and(&limits.iter().map(law_for).collect::<Vec<_>>());
 
-        let adds_to_sum = format!("(> (other{sum_rest} {uncounted}) 0)");
-        let is_not_counted = format!("(= (other{count_rest} {uncounted}) 0)");
+        let uncounted_is_unnamed = self.is_unnamed(entity, &uncounted);
+        let adds_to_sum = format!("(> {} 0)", sum_rest.term_of(&uncounted));
+        let is_not_counted = format!("(= {} 0)", count_rest.term_of(&uncounted));
         self.assert(&format!("(or {laws} (and {uncounted_is_unnamed} {adds_to_sum} {is_not_counted}))"));
     }
 
     /// Asserts that the rests `low` together are at most the rests `high`, unless the terms of some key are not. An empty
     /// list adds up to 0.
     fn compare_rests(&mut self, entity: EntityId, low: &[RestId], high: &[RestId]) {
-        let [left, right] = [low, high].map(|rests| total(rests, &|rest| format!("rest{rest}")));
-        self.assert_unless_terms_exceed(&format!("(<= {left} {right})"), entity, low, high);
+        let totals_are_ordered = format!("(<= {} {})", added_totals(low), added_totals(high));
+
+        let witness = self.new_key(entity);
+        let terms_are_not = format!("(> {} {})", added_terms(low, &witness), added_terms(high, &witness));
+        self.assert(&format!("(or {totals_are_ordered} (and {} {terms_are_not}))", self.is_unnamed(entity, &witness)));
     }
 
-    /// Asserts a law, unless the terms `low` together exceed the terms `high` at a key that is not named.
-    fn assert_unless_terms_exceed(&mut self, law: &str, entity: EntityId, low: &[RestId], high: &[RestId]) {
-        let key = self.new_key(entity);
-        let [left, right] = [low, high].map(|rests| total(rests, &|rest| format!("(other{rest} {key})")));
-        self.assert(&format!("(or {law} (and (not {}) (> {left} {right})))", is_among(&key, &self.named[entity.0])));
+    /// States that a key belongs to the rests.
+    fn is_unnamed(&self, entity: EntityId, key: &str) -> String {
+        format!("(not {})", is_among(key, &self.named[entity.0]))
     }
 }
 
-fn total(rests: &[RestId], term: &dyn Fn(RestId) -> String) -> String {
-    apply("+", "0", &rests.iter().copied().map(term).collect::<Vec<_>>())
+fn added_totals(rests: &[RestId]) -> String {
+    apply("+", "0", &rests.iter().map(|rest| rest.total()).collect::<Vec<_>>())
+}
+
+fn added_terms(rests: &[RestId], key: &str) -> String {
+    apply("+", "0", &rests.iter().map(|rest| rest.term_of(key)).collect::<Vec<_>>())
 }

@@ -6,17 +6,13 @@
 //!
 //! If a step confirms the booking `k`, the count of confirmed bookings is `rest + 0` before it and `rest + 1` after it. The solver
 //! knows of `rest` only that it is not negative, and that is enough to see the count grow by one.
-//!
-//! For the sum with the index 0, the script has `sum0`, `rest0`, and the functions `term0` and `other0`, which give the
-//! summand of any key and of a key that is not named.
 
 use super::formula::TermScope;
-use super::records::key_sort;
 use super::script::{RowFunction, SmtScript};
+use super::tuples::key_sort;
 use super::{INT, and, apply, between, clamped, integer};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Literal, Path, Rows};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 /// The variable for the key in the term of a sum.
 pub(crate) const SUMMED: &str = "k0";
@@ -27,20 +23,39 @@ const MIN_ROW_LIMIT: u128 = 1_000_000;
 /// For some entities, the most rows with which no sum leaves 64 bits.
 pub type RowLimits = BTreeMap<EntityId, u128>;
 
-/// The number in the names `rest0` and `other0`. Sums can share a rest, which is named after the first of them.
+/// The part of a sum that comes from the keys that are not named. Sums can share a rest, which has the index of the first
+/// of them.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct RestId(usize);
 
-impl fmt::Display for RestId {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(formatter)
+impl RestId {
+    /// Returns the unknown for the value of the rest.
+    pub(super) fn total(self) -> String {
+        format!("rest{}", self.0)
+    }
+
+    /// Returns the amount that a key adds to the rest, provided that it is not named.
+    pub(super) fn term_of(self, key: &str) -> String {
+        format!("({} {key})", self.term_function())
+    }
+
+    fn term_function(self) -> String {
+        format!("other{}", self.0)
     }
 }
 
+/// A count or a sum in a condition.
+#[derive(Clone, Copy)]
+struct Summation<'e> {
+    rows: &'e Rows,
+    /// The value that each row adds; `None` for a count.
+    summand: Option<&'e Path>,
+}
+
+/// A count or a sum over any number of rows, which the script has declared as an unknown.
 #[derive(Clone)]
 pub(super) struct EncodedSum {
-    /// The number in the names `sum0` and `term0`.
-    pub(super) index: usize,
+    index: usize,
     pub(super) entity: EntityId,
     pub(super) rest: RestId,
     /// The amount that the key [`SUMMED`] adds to the sum.
@@ -53,6 +68,20 @@ pub(super) struct EncodedSum {
 }
 
 impl EncodedSum {
+    /// Returns the unknown for the value of the sum.
+    pub(super) fn total(&self) -> String {
+        format!("sum{}", self.index)
+    }
+
+    /// Returns the amount that a key adds to the sum.
+    pub(super) fn term_of(&self, key: &str) -> String {
+        format!("({} {key})", self.term_function())
+    }
+
+    fn term_function(&self) -> String {
+        format!("term{}", self.index)
+    }
+
     /// Returns true if no earlier sum has the same rest.
     pub(super) fn has_new_rest(&self) -> bool {
         self.rest == RestId(self.index)
@@ -100,74 +129,96 @@ impl EncodedSums {
 impl SmtScript<'_> {
     /// Encodes a sum, or a count if there is no path.
     pub(crate) fn sum(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope) -> String {
-        let place = path.and_then(|path| self.places.of_path(path, &scope.roots.bind(rows.entity)));
-        let largest = place.map(|place| self.places.all[place].range).map(|(low, high)| high.max(-low).max(1));
-        let row_limit = largest.map(|largest| (INT.1 / largest).unsigned_abs()).filter(|rows| *rows >= MIN_ROW_LIMIT);
+        let summation = Summation { rows, summand: path };
+        let row_limit = self.row_limit(summation, scope);
 
         let exact = if self.is_finite {
-            let keys = self.named[rows.entity.0].clone();
-            let mut terms: Vec<_> = keys.iter().map(|key| self.term(path, rows, scope, key)).collect();
-            // A script that only suggests guesses may have an unknown that stands for further rows.
-            terms.extend(self.crowd.clone());
-            apply("+", "0", &terms)
+            self.sum_over_named_keys(summation, scope)
         } else if self.has_bound_variable() {
             self.refuse("a count or a sum inside another, inside `unique`, `also each` or `also ... when`")
         } else {
-            format!("sum{}", self.declare_sum(path, rows, scope, row_limit))
+            self.declare_sum(summation, scope, row_limit)
         };
 
         // A sum stops at the ends of `Int`. A count never gets there, and neither do a few rows with small terms.
-        let fits = path.is_none() || self.is_finite && row_limit.is_some();
-        if fits { exact } else { clamped(&exact, INT) }
+        let is_count = path.is_none();
+        let has_few_small_terms = self.is_finite && row_limit.is_some();
+        if is_count || has_few_small_terms { exact } else { clamped(&exact, INT) }
+    }
+
+    /// Computes [`EncodedSum::row_limit`] from the type of the summand.
+    fn row_limit(&self, summation: Summation<'_>, scope: &TermScope) -> Option<u128> {
+        let place = self.places.of_path(summation.summand?, &scope.roots.bind(summation.rows.entity))?;
+        let (low, high) = self.places.all[place].range;
+        let largest_term = high.max(-low).max(1);
+        let rows = (i128::from(i64::MAX) / largest_term).unsigned_abs();
+        if rows >= MIN_ROW_LIMIT { Some(rows) } else { None }
+    }
+
+    fn sum_over_named_keys(&mut self, summation: Summation<'_>, scope: &TermScope) -> String {
+        let keys = self.named[summation.rows.entity.0].clone();
+        let mut terms: Vec<_> = keys.iter().map(|key| self.term(summation, scope, key)).collect();
+        // A script that only suggests guesses may have an unknown that stands for further rows.
+        terms.extend(self.crowd.clone());
+        apply("+", "0", &terms)
     }
 
     /// Returns the amount that a key adds to a sum.
-    fn term(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope, key: &str) -> String {
+    fn term(&mut self, summation: Summation<'_>, scope: &TermScope, key: &str) -> String {
+        let Summation { rows, summand } = summation;
         let inner = scope.bind(rows.entity, key);
         self.under_variable(|script| {
             let exists = script.read(rows.entity, RowFunction::Exists, key, scope.moment_of(rows.entity, key));
             let counts = and(&[exists, script.condition(&rows.condition, true, &inner)]);
-            let value = path.map_or_else(|| integer(1), |path| script.scalar(path, &inner));
+            let value = summand.map_or_else(|| integer(1), |path| script.scalar(path, &inner));
             format!("(ite {counts} {value} 0)")
         })
     }
 
     /// Returns the amount that a key adds to the rest of a sum. A change of one row names its key. If the step has only
     /// such changes, the rows of the rest are read as they were before it, and so the sums before and after share their rest.
-    fn term_of_unnamed_key(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope) -> String {
-        let changes_only_named_rows = self.changes_of(rows.entity).all(|change| change.only_key.is_some());
-        let unchanged_row = changes_only_named_rows.then_some((rows.entity, SUMMED));
-        self.term(path, rows, &TermScope { unchanged_row, ..scope.clone() }, SUMMED)
+    fn term_of_unnamed_key(&mut self, summation: Summation<'_>, scope: &TermScope) -> String {
+        let entity = summation.rows.entity;
+        let changes_only_named_rows = self.changes_of(entity).all(|change| change.only_key.is_some());
+        let unchanged_row = if changes_only_named_rows { Some((entity, SUMMED)) } else { None };
+        self.term(summation, &TermScope { unchanged_row, ..scope.clone() }, SUMMED)
     }
 
-    /// Returns the index of a sum, and declares it if it is new.
-    fn declare_sum(&mut self, path: Option<&Path>, rows: &Rows, scope: &TermScope, row_limit: Option<u128>) -> usize {
-        let entity = rows.entity;
-        let term = self.term(path, rows, scope, SUMMED);
+    /// Returns the unknown for a sum, and declares it if it is new.
+    fn declare_sum(&mut self, summation: Summation<'_>, scope: &TermScope, row_limit: Option<u128>) -> String {
+        let entity = summation.rows.entity;
+        let term = self.term(summation, scope, SUMMED);
         if let Some(known) = self.sums.over(entity).find(|sum| sum.term == term) {
-            return known.index;
+            return known.total();
         }
 
-        let other_term = self.term_of_unnamed_key(path, rows, scope);
-
+        let other_term = self.term_of_unnamed_key(summation, scope);
         let index = self.sums.declared.len();
-        let is_count = path.is_none();
-        let sort = key_sort(self.places, entity);
-        self.text +=
-            &format!("(define-fun term{index} (({SUMMED} {sort})) Int {term})\n(declare-const sum{index} Int)\n");
-        if is_count {
-            // No real world has more rows.
-            self.assert(&format!("(<= sum{index} {})", i64::MAX));
-        }
+        let rest = match self.sums.over(entity).find(|sum| sum.other_term == other_term) {
+            Some(earlier) => earlier.rest,
+            None => RestId(index),
+        };
+        let sum =
+            EncodedSum { index, entity, rest, term, other_term, is_count: summation.summand.is_none(), row_limit };
 
-        let known_rest = self.sums.over(entity).find(|sum| sum.other_term == other_term).map(|sum| sum.rest);
-        if known_rest.is_none() {
-            self.text += &format!("(define-fun other{index} (({SUMMED} {sort})) Int {other_term})\n");
-            self.text += &format!("(declare-const rest{index} Int)\n");
+        let total = sum.total();
+        self.declare_total(entity, &total, &sum.term_function(), &sum.term);
+        if sum.is_count {
+            // No real world has more rows.
+            self.assert(&format!("(<= {total} {})", i64::MAX));
         }
-        let rest = known_rest.unwrap_or(RestId(index));
-        self.sums.declared.push(EncodedSum { index, entity, rest, term, other_term, is_count, row_limit });
-        index
+        if sum.has_new_rest() {
+            self.declare_total(entity, &rest.total(), &rest.term_function(), &sum.other_term);
+        }
+        self.sums.declared.push(sum);
+        total
+    }
+
+    /// Declares the unknown `total`, and defines the `function` that gives the `term` of each key.
+    fn declare_total(&mut self, entity: EntityId, total: &str, function: &str, term: &str) {
+        let sort = key_sort(self.places, entity);
+        self.text += &format!("(define-fun {function} (({SUMMED} {sort})) Int {term})\n");
+        self.text += &format!("(declare-const {total} Int)\n");
     }
 
     /// Returns true if the script has a count or a sum over an entity.
@@ -197,7 +248,7 @@ impl SmtScript<'_> {
         let mut limits = RowLimits::new();
         for sum in self.sums.declared.clone() {
             if let Some(rows) = sum.row_limit {
-                self.assert(&between(&format!("sum{}", sum.index), INT));
+                self.assert(&between(&sum.total(), INT));
                 limit_rows(&mut limits, sum.entity, rows);
             }
         }

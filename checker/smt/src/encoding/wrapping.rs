@@ -45,7 +45,8 @@ impl SmtScript<'_> {
 
     /// Returns the term for such a remainder.
     pub(crate) fn wrapped(&mut self, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> String {
-        if !std::mem::replace(&mut self.has_wrapping, true) {
+        if !self.has_wrapping {
+            self.has_wrapping = true;
             self.text += "(declare-fun remainder (Int Int) Int)\n\
                           (define-fun wrapped ((a Int) (m Int)) Int (ite (< a 0) \
                           (ite (<= (- m) a) (+ a m) (remainder a m)) \

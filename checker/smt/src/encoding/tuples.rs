@@ -1,0 +1,93 @@
+//! Writes keys as SMT-LIB terms, and takes such terms apart.
+//!
+//! A key that is a record is a tuple of integers, its *components*. Any other key is one integer.
+//!
+//! | for two components | text |
+//! |---|---|
+//! | the sort | `Tuple2` |
+//! | a key | `(tuple2 7 20)` |
+//! | the first component of the key `k` | `(part0of2 k)` |
+
+use super::records::components_of;
+use super::script::{RowFunction, SmtScript};
+use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::ir::EntityId;
+use std::collections::BTreeSet;
+
+/// Returns the sort of the keys of an entity.
+pub(crate) fn key_sort(places: &ValuePlaces<'_>, entity: EntityId) -> String {
+    let key = places.key(entity);
+    if places.is_record(key) { format!("Tuple{}", components_of(places, key).len()) } else { "Int".to_owned() }
+}
+
+impl SmtScript<'_> {
+    /// Declares the sorts of the keys that are records.
+    pub(crate) fn declare_tuples(&mut self) {
+        let places = self.places;
+        let keys = places.entities.iter().map(|entity| entity.start).filter(|key| places.is_record(*key));
+        let widths: BTreeSet<usize> = keys.map(|key| components_of(places, key).len()).collect();
+
+        for width in widths {
+            let selectors: String = (0..width).map(|index| format!(" (part{index}of{width} Int)")).collect();
+            self.text += &format!("(declare-datatype Tuple{width} ((tuple{width}{selectors})))\n");
+        }
+    }
+
+    /// Declares a new key.
+    pub(crate) fn new_key(&mut self, entity: EntityId) -> String {
+        let components = components_of(self.places, self.places.key(entity));
+        let components: Vec<_> = components.iter().map(|_| self.constant()).collect();
+        self.key_from(entity, &components)
+    }
+
+    /// Builds a key from its components. [`written_component`] takes this text apart again.
+    pub(crate) fn key_from(&self, entity: EntityId, components: &[String]) -> String {
+        match components {
+            [only] if !self.places.is_record(self.places.key(entity)) => only.clone(),
+            [] => "tuple0".to_owned(),
+            _ => format!("(tuple{} {})", components.len(), components.join(" ")),
+        }
+    }
+
+    /// Reads a function from the key itself; `None` if it is no component of the key.
+    pub(crate) fn part_of_key(&self, entity: EntityId, function: RowFunction, key: &str) -> Option<String> {
+        let (RowFunction::Has(place) | RowFunction::At(place)) = function else { return None };
+        let whole = self.places.key(entity);
+        if !self.places.with_fields(whole).contains(place) {
+            return None;
+        }
+
+        let components = components_of(self.places, whole);
+        let index = components.iter().position(|component| *component == function)?;
+        if !self.places.is_record(whole) {
+            return Some(key.to_owned());
+        }
+
+        let part = match written_component(key, index) {
+            Some(written) => written.to_owned(),
+            None => format!("(part{index}of{} {key})", components.len()),
+        };
+        Some(if matches!(function, RowFunction::Has(_)) { format!("(= {part} 1)") } else { part })
+    }
+}
+
+/// Cuts a component out of the text that [`SmtScript::key_from`] has written: component 1 of `(tuple2 c1 (+ c2 1))` is
+/// `(+ c2 1)`. Returns `None` for any other term, such as a variable.
+///
+/// A selector would mean the same. But named keys are compared by their texts, so a key that is taken apart and built
+/// again would be named twice.
+fn written_component(key: &str, index: usize) -> Option<&str> {
+    let mut depth = 0;
+    let mut is_quoted = false;
+    let separates = |letter| {
+        match letter {
+            '|' => is_quoted = !is_quoted,
+            '(' if !is_quoted => depth += 1,
+            ')' if !is_quoted => depth -= 1,
+            _ => {}
+        }
+        letter == ' ' && depth == 0 && !is_quoted
+    };
+    let (_width, components) = key.strip_prefix("(tuple")?.strip_suffix(')')?.split_once(' ')?;
+    components.split(separates).nth(index)
+}
