@@ -87,8 +87,8 @@ impl SmtScript<'_> {
     /// Asserts a law of a list, if there is one and it has an encoding. In a path, the law reads the inputs and the rows
     /// of the step that built the list.
     fn assert_law(&mut self, list: &BuiltList, law: impl FnOnce(&mut Self) -> Option<String>) {
-        let encoded = self.at_position(list.position.clone(), |script| script.attempt(law));
-        if let Some(Some(law)) = encoded {
+        let encoded = self.at_position(list.position.clone(), |script| script.attempt(law).flatten());
+        if let Some(law) = encoded {
             self.assert(&format!("(=> {} {law})", list.taken));
         }
     }

@@ -43,8 +43,13 @@ impl Aggregate {
 }
 
 impl Vocabulary<'_> {
-    /// Lists a count, and a sum of each number, over all rows that satisfy a condition.
-    pub(crate) fn aggregates(&self, depth: usize, condition: Option<&Expr>) -> Vec<Aggregate> {
+    /// Lists a count, and a sum of each number, over all rows of the entity, for a guess about the world.
+    pub(crate) fn aggregates_over_all_rows(&self) -> Vec<Aggregate> {
+        self.aggregates(0, None)
+    }
+
+    /// Lists a count, and a sum of each number, over the rows that satisfy a condition, inside `depth` quantifiers.
+    fn aggregates(&self, depth: usize, condition: Option<&Expr>) -> Vec<Aggregate> {
         let BoundRow { system, entity, .. } = self.row;
         let summands = scalars_of(system, entity, &Root::Bound(depth)).into_iter().filter(RowValue::is_number);
         let states: BTreeSet<_> = system.entity(entity).state_ids().collect();

@@ -4,8 +4,7 @@
 //! missing guess can only lose a proof.
 //!
 //! For example, a guard has `input.amount <= 100`, and the field `used` has the type of `amount`. Then `used` is
-//! compared with 100 in each of the `ORDERS`: `<=`, `>=`, `<` and `>`. The `Vocabulary` of an entity has such values of
-//! its row as `terms`, and such constants as `limits`. The `ty` of a term is `None` if it is a count.
+//! compared with 100 in each of the `ORDERS`: `<=`, `>=`, `<` and `>`.
 
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, RowValue, compare, int};
@@ -28,9 +27,9 @@ impl Vocabulary<'_> {
     pub(super) fn limits_of(&self, term: &RowValue) -> Vec<Expr> {
         let (low, high) = term.range;
         let mut orders = Vec::new();
-        for (_, limit) in self.limits.iter().filter(|(ty, _)| Some(ty) == term.ty.as_ref()) {
-            if low < i128::from(*limit) && i128::from(*limit) < high {
-                orders.extend(ORDERS.map(|order| compare(order, &term.expr, &int(*limit))));
+        for limit in self.declared_limits(term) {
+            if low < i128::from(limit) && i128::from(limit) < high {
+                orders.extend(ORDERS.map(|order| compare(order, &term.expr, &int(limit))));
             }
         }
         orders
@@ -39,26 +38,30 @@ impl Vocabulary<'_> {
     /// Guesses `one + other <= limit`, for each further number `limit` of the type of `other`. `one` must have that
     /// type too, unless either of the two is a count.
     pub(super) fn guess_total(&self, one: &RowValue, other: &RowValue, guesses: &mut Guesses) {
-        let have_different_types = one.ty.is_some() && other.ty.is_some() && one.ty != other.ty;
-        if guesses.is_full() || have_different_types {
+        let have_one_type = one.ty == other.ty;
+        let can_be_added = have_one_type || one.is_count() || other.is_count();
+        if guesses.is_full() || !can_be_added {
             return;
         }
-        let operand = |term: &RowValue| if one.ty == other.ty { term.expr.clone() } else { self.as_int(&term.expr) };
-        let is_limit = |it: &&RowValue| ![one, other].contains(it) && it.ty == other.ty;
+
+        let operand = |term: &RowValue| if have_one_type { term.expr.clone() } else { self.as_int(&term.expr) };
         let total = compute(Arithmetic::Add, operand(one), operand(other));
-        guesses.add(self.numbers().filter(is_limit).map(|limit| compare(Comparison::Le, &total, &operand(limit))));
+        let limits = self.numbers().filter(|limit| limit.ty == other.ty && *limit != one && *limit != other);
+        guesses.add(limits.map(|limit| compare(Comparison::Le, &total, &operand(limit))));
     }
 
     /// Guesses that two numbers of one type together stay within it, or within one of its limits. One often grows as the
     /// other falls.
     pub(crate) fn guess_limited_totals(&self, guesses: &mut Guesses) {
         for (index, one) in self.numbers().enumerate() {
+            let (_, greatest_of_type) = one.range;
+            let mut limits = self.declared_limits(one);
+            limits.extend(i64::try_from(greatest_of_type).ok());
+            limits.retain(|limit| *limit > 1);
+
             for other in self.numbers().skip(index + 1).filter(|other| other.ty == one.ty) {
                 let total = compute(Arithmetic::Add, one.expr.clone(), other.expr.clone());
-                let declared = self.limits.iter().filter(|(ty, _)| Some(ty) == one.ty.as_ref());
-                let limits = declared.map(|(_, limit)| *limit).chain(i64::try_from(one.range.1).ok());
-                guesses
-                    .add(limits.filter(|limit| *limit > 1).map(|limit| compare(Comparison::Le, &total, &int(limit))));
+                guesses.add(limits.iter().map(|limit| compare(Comparison::Le, &total, &int(*limit))));
             }
         }
     }

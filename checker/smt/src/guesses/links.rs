@@ -9,7 +9,7 @@
 use super::flow::{ValueFlow, roots_within};
 use super::restated::Restated;
 use super::terms::{ROW, add_new, column, compare, fields_of};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Lookup, Path, Root, Slot, Step, Type, TypeKind};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Field, Lookup, Path, Root, Slot, Step, System, Type, TypeKind};
 
 /// The maximum number of built keys of one entity in the guesses about another.
 const MAX_BUILT: usize = 2;
@@ -52,25 +52,31 @@ fn is_link_of(entity: EntityId, lookup: &Lookup) -> bool {
 /// Lists a link for each reference, and for each other field that looks like the key of an entity.
 fn links_by_fields(flow: &ValueFlow<'_>, entity: EntityId) -> Vec<Lookup> {
     let system = flow.places.system;
-    let mut links = Vec::new();
+    let mut links: Vec<Lookup> = Vec::new();
     for (key, field) in fields_of(system, entity, &ROW) {
         for target in declared_entities(flow) {
-            let wanted = &system.entity(target).key;
-            // A plain `Int` or `String` says little, so such a field needs the name of the key. That is not asked of a
-            // message, whose fields often have other names than the keys of its sender and its receiver.
-            let looks_like_key =
-                field.name.text == wanted.name.text || matches!(field.ty, Type::Named(_)) || system.is_hidden(entity);
-            let is_own_key = target == entity && key == column(ROW, Slot::Key);
+            let is_reference = field.ty == Type::Ref(target);
             // The keys in a row repeat its tenant, so a tenant gives no second link to the same target.
-            let is_repeated = system.is_tenant(&field.ty) && links.iter().any(|link: &Lookup| link.entity == target);
-            let may_name = field.ty == wanted.ty && looks_like_key && !is_own_key && !is_repeated;
-            if field.ty == Type::Ref(target) || may_name && meets_key(flow, entity, &key, target) {
+            let is_repeated = system.is_tenant(&field.ty) && links.iter().any(|link| link.entity == target);
+            let is_own_key = target == entity && key == column(ROW, Slot::Key);
+            let may_name = !is_repeated && !is_own_key && looks_like_key(system, entity, field, target);
+
+            if is_reference || (may_name && meets_key(flow, entity, &key, target)) {
                 links.push(Lookup { entity: target, key: key.clone() });
             }
         }
     }
-
     links
+}
+
+/// Returns true if a field of an entity has the type of the keys of a target, and that is unlikely to be an accident.
+fn looks_like_key(system: &System, entity: EntityId, field: &Field, target: EntityId) -> bool {
+    let key = &system.entity(target).key;
+    let has_telling_type = matches!(field.ty, Type::Named(_));
+    let has_name_of_key = field.name.text == key.name.text;
+    // The fields of a message often have other names than the keys of its sender and its receiver.
+    let is_of_message = system.is_hidden(entity);
+    field.ty == key.ty && (has_telling_type || has_name_of_key || is_of_message)
 }
 
 /// Returns true if the declaration connects a value of a row with the keys of a target, by copying, adding or
@@ -86,22 +92,40 @@ fn built_links(flow: &ValueFlow<'_>, entity: EntityId, target: EntityId) -> Vec<
     let system = flow.places.system;
     let Type::Named(id) = system.identity(target) else { return Vec::new() };
     let TypeKind::Record(parts) = &system.type_def(*id).kind else { return Vec::new() };
-    let fields = fields_of(system, entity, &ROW);
-    let roots = roots_within(&[entity, target]);
 
     let mut keys = vec![Vec::new()];
     for (index, part) in parts.iter().enumerate() {
-        let stored = Expr::Path(Path { root: TARGET, steps: vec![Step::Slot(Slot::Key), Step::Field(index)] });
-        let typed = fields.iter().filter(|(_, field)| system.are_interchangeable(&field.ty, &part.ty));
-        let values = typed.map(|(path, _)| Expr::Path(path.clone()));
-        let values = values.filter(|value| flow.suggests(&compare(Comparison::Eq, value, &stored), &roots));
-        let values: Vec<_> = values.take(if system.is_tenant(&part.ty) { 1 } else { MAX_BUILT }).collect();
-
+        let mut values = values_for_part_of_key(flow, entity, target, index, part);
+        values.truncate(if system.is_tenant(&part.ty) { 1 } else { MAX_BUILT });
         keys = with_next_field(&keys, &values);
     }
 
     let records = keys.into_iter().map(|fields| Expr::Record(*id, fields));
     records.map(|record| Lookup { entity: target, key: column(Root::Key(target, record.into()), Slot::Key) }).collect()
+}
+
+/// Lists the values of a row that the declaration connects with `part`, the field at `index` in the keys of a target.
+fn values_for_part_of_key(
+    flow: &ValueFlow<'_>,
+    entity: EntityId,
+    target: EntityId,
+    index: usize,
+    part: &Field,
+) -> Vec<Expr> {
+    let system = flow.places.system;
+    let roots = roots_within(&[entity, target]);
+    let in_key = Expr::Path(Path { root: TARGET, steps: vec![Step::Slot(Slot::Key), Step::Field(index)] });
+
+    let mut values = Vec::new();
+    for (path, field) in fields_of(system, entity, &ROW) {
+        let value = Expr::Path(path);
+        if system.are_interchangeable(&field.ty, &part.ty)
+            && flow.suggests(&compare(Comparison::Eq, &value, &in_key), &roots)
+        {
+            values.push(value);
+        }
+    }
+    values
 }
 
 /// Continues each unfinished key with each value, and keeps the first few results.

@@ -5,7 +5,7 @@
 //!
 //! Guesses are built from the `Vocabulary` of one row, which is `a` in the example and `ROW` in the code. Its `terms`
 //! are the values that conditions can compare, such as `a.depth`. `over(ListQuery::All, list, condition)` builds
-//! `all e in list: condition`, in which `element(OUTER)` is `e`. `item` is always the type of a list's elements.
+//! `all e in list: condition`, in which `element(OUTER)` is `e`.
 
 use super::bound_row::BoundRow;
 use super::templates::{Guesses, Vocabulary};
@@ -23,59 +23,84 @@ const INNER: usize = 1;
 /// The condition of a count or a sum over all elements.
 const UNFILTERED: Expr = Expr::All(Vec::new());
 
+/// A list of a row whose elements can be compared as a whole.
+struct RowList<'s> {
+    path: Path,
+    element_type: &'s Type,
+}
+
 impl Vocabulary<'_> {
     /// Guesses that each list of the row at `root` contains a value of this row, or lacks it.
     pub(super) fn guess_members(&self, entity: EntityId, root: &Root, guesses: &mut Guesses) {
         let system = self.row.system;
-        for (list, item) in lists_of(system, entity, root) {
-            for term in
-                self.terms.iter().filter(|it| it.ty.as_ref().is_some_and(|ty| system.are_interchangeable(ty, item)))
-            {
-                guesses.add([contains(&list, OUTER, &term.expr), not(contains(&list, OUTER, &term.expr))]);
+        for list in lists_of(system, entity, root) {
+            let fits =
+                |term: &&RowValue| term.ty.as_ref().is_some_and(|ty| system.are_interchangeable(ty, list.element_type));
+            for term in self.terms.iter().filter(fits) {
+                guesses.add(contains_or_lacks(&list.path, OUTER, &term.expr));
             }
         }
     }
 
-    /// Guesses conditions on each element of a list: it occurs once, another list has it, it has a limit, or the row that it
-    /// names is in some states and names this row.
+    /// Guesses conditions on the lists of the row.
     pub(super) fn guess_lists(&self, guesses: &mut Guesses) {
         let BoundRow { system, entity, .. } = self.row;
         self.guess_members(entity, &ROW, guesses);
+
         let lists = lists_of(system, entity, &ROW);
-        let each = Expr::Path(element(OUTER));
-        for (list, item) in &lists {
-            // `count(x in list: x == e) <= 1`
-            let is_same = compare(Comparison::Eq, &Expr::Path(element(INNER)), &each);
-            let occurs_once = compare(Comparison::Le, &over(ListQuery::Count, list, is_same), &int(1));
-            let mut conditions = vec![occurs_once];
-            for (other, _) in lists.iter().filter(|(other, other_item)| other != list && other_item == item) {
-                conditions.extend([contains(other, INNER, &each), not(contains(other, INNER, &each))]);
-                // One element may be on its way from list to list, and wait in a field meanwhile.
-                for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(item)) {
-                    let is_waiting = compare(Comparison::Eq, &each, &field.expr);
-                    conditions.push(Expr::Any(vec![is_waiting, contains(other, INNER, &each)]));
+        for list in &lists {
+            if let Some(number) = as_number(system, Expr::Path(element(OUTER)), list.element_type) {
+                self.guess_first_element(&list.path, &number, guesses);
+                // Most numbers begin at 0, so a list of their earlier values does too.
+                if let (0, _) = number.range {
+                    guesses.add([contains(&list.path, OUTER, &int(0))]);
                 }
             }
-            if let Some(number) = as_number(system, each.clone(), item) {
-                conditions.extend(self.orders_of_element(&number));
-                conditions.extend(self.alignments_of(&self.as_int(&each)));
-                self.guess_first_element(list, &number, guesses);
-                // Most numbers begin at 0, so a list of their earlier values does too.
-                guesses.add((number.range.0 == 0).then_some(contains(list, OUTER, &int(0))));
-            }
-            conditions.extend(self.conditions_on_named_row(item));
-            guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, list, condition)));
+
+            let conditions = self.conditions_on_element(list, &lists);
+            guesses.add(conditions.into_iter().map(|condition| over(ListQuery::All, &list.path, condition)));
         }
+    }
+
+    /// Lists conditions that each element of a list may satisfy. `all` has all lists of the row.
+    fn conditions_on_element(&self, list: &RowList<'_>, all: &[RowList<'_>]) -> Vec<Expr> {
+        let each = Expr::Path(element(OUTER));
+        // `count(x in list: x == e) <= 1`
+        let is_same = compare(Comparison::Eq, &Expr::Path(element(INNER)), &each);
+        let occurs_once = compare(Comparison::Le, &over(ListQuery::Count, &list.path, is_same), &int(1));
+        let mut conditions = vec![occurs_once];
+
+        for other in all.iter().filter(|other| other.path != list.path && other.element_type == list.element_type) {
+            conditions.extend(self.conditions_on_other_list(other));
+        }
+        if let Some(number) = as_number(self.row.system, each.clone(), list.element_type) {
+            conditions.extend(self.orders_of_element(&number));
+            conditions.extend(self.alignments_of(&self.as_int(&each)));
+        }
+        conditions.extend(self.conditions_on_named_row(list.element_type));
+        conditions
+    }
+
+    /// Lists the conditions that another list has an element too, or lacks it.
+    fn conditions_on_other_list(&self, other: &RowList<'_>) -> Vec<Expr> {
+        let each = Expr::Path(element(OUTER));
+        let mut conditions = Vec::from(contains_or_lacks(&other.path, INNER, &each));
+        // One element may be on its way from list to list, and wait in a field meanwhile.
+        for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(other.element_type)) {
+            let is_waiting = compare(Comparison::Eq, &each, &field.expr);
+            conditions.push(Expr::Any(vec![is_waiting, contains(&other.path, INNER, &each)]));
+        }
+        conditions
     }
 
     /// Lists conditions on the row that an element of this type names: it exists, it is not in some state, or it names
     /// this row in turn.
-    fn conditions_on_named_row(&self, item: &Type) -> Vec<Expr> {
+    fn conditions_on_named_row(&self, element_type: &Type) -> Vec<Expr> {
         let BoundRow { system, entity, .. } = self.row;
-        let Type::Ref(target) = item else {
+        let Type::Ref(target) = element_type else {
             // The service cannot have a `ref` to a row of an outside system, so a plain key may name one.
             let declared = (0..system.as_declared().entities.len()).map(EntityId);
-            let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == item);
+            let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == element_type);
             return targets.map(|target| Expr::Exists(lookup(target, &element(OUTER)), true)).collect();
         };
 
@@ -98,9 +123,11 @@ impl Vocabulary<'_> {
     /// Guesses that the head of a queue is a number of the row, or adds up with one to another. In
     /// `first e in a.batches: e + a.acknowledged == a.stored`, it is the batch in flight.
     fn guess_first_element(&self, list: &Path, head: &RowValue, guesses: &mut Guesses) {
-        let outcomes = self.row.system.commands_on(self.row.entity).flat_map(|(_, command)| &command.outcomes);
-        let reads_head = |part: &Expr| matches!(part, Expr::Elements(read) if read.query == ListQuery::First && read.list.steps == list.steps);
-        let is_queue = outcomes.filter_map(|outcome| outcome.guard.as_ref()).any(|guard| guard.contains(reads_head));
+        let reads_head = |part: &Expr| match part {
+            Expr::Elements(read) => read.query == ListQuery::First && read.list.steps == list.steps,
+            _ => false,
+        };
+        let is_queue = self.guards().iter().any(|guard| guard.contains(reads_head));
         if !is_queue {
             return;
         }
@@ -120,9 +147,9 @@ impl Vocabulary<'_> {
     pub(super) fn premises_about_lists(&self) -> Vec<Expr> {
         let BoundRow { system, entity, .. } = self.row;
         let mut premises = Vec::new();
-        for (list, item) in lists_of(system, entity, &ROW) {
-            for variant in variants_of(system, item) {
-                premises.extend([contains(&list, OUTER, &variant), not(contains(&list, OUTER, &variant))]);
+        for RowList { path: list, element_type } in lists_of(system, entity, &ROW) {
+            for variant in variants_of(system, element_type) {
+                premises.extend(contains_or_lacks(&list, OUTER, &variant));
             }
             let length = over(ListQuery::Count, &list, UNFILTERED);
             let counters = self.terms.iter().filter(|term| term.is_plain_integer(system));
@@ -145,13 +172,13 @@ impl Vocabulary<'_> {
 /// Lists the sum of each list of numbers in a row, and the count of each variant in a list of enums.
 pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> {
     let mut sums = Vec::new();
-    for (list, item) in lists_of(system, entity, &ROW) {
-        for variant in variants_of(system, item) {
+    for RowList { path: list, element_type } in lists_of(system, entity, &ROW) {
+        for variant in variants_of(system, element_type) {
             let is_variant = compare(Comparison::Eq, &Expr::Path(element(OUTER)), &variant);
             sums.push(RowValue::count(over(ListQuery::Count, &list, is_variant)));
         }
-        if !system.is_duration(item) {
-            sums.extend(as_number(system, over(ListQuery::Sum(element(OUTER)), &list, UNFILTERED), item));
+        if !system.is_duration(element_type) {
+            sums.extend(as_number(system, over(ListQuery::Sum(element(OUTER)), &list, UNFILTERED), element_type));
         }
     }
     sums
@@ -179,7 +206,7 @@ pub(super) fn lists_of_numbers(own: &Vocabulary<'_>) -> Vec<Path> {
 fn as_number(system: &System, expr: Expr, ty: &Type) -> Option<RowValue> {
     let (sort, range) = sort_of(system, ty);
     let value = RowValue { expr, ty: Some(ty.clone()), sort, range, is_identity: matches!(ty, Type::Ref(_)) };
-    value.is_number().then_some(value)
+    if value.is_number() { Some(value) } else { None }
 }
 
 /// States `value in list` inside `depth` conditions on elements.
@@ -187,15 +214,28 @@ fn contains(list: &Path, depth: usize, value: &Expr) -> Expr {
     over(ListQuery::Some, list, compare(Comparison::Eq, &Expr::Path(element(depth)), value))
 }
 
-/// Lists the lists of a row whose elements can be compared as a whole, each with their type.
-fn lists_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Type)> {
-    let lists = fields_of(system, entity, root).into_iter().filter_map(|(path, field)| {
-        let (Type::List(item) | Type::Set(item)) = system.underlying_type(&field.ty) else { return None };
-        let is_scalar = match sort_of(system, item).0 {
-            ValueSort::Record | ValueSort::Unordered => *system.underlying_type(item) == Type::String,
-            _ => true,
-        };
-        is_scalar.then_some((path, &**item))
-    });
-    lists.collect()
+/// Returns that condition and its negation.
+fn contains_or_lacks(list: &Path, depth: usize, value: &Expr) -> [Expr; 2] {
+    let contains = contains(list, depth, value);
+    [contains.clone(), not(contains)]
+}
+
+fn lists_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<RowList<'s>> {
+    let mut lists = Vec::new();
+    for (path, field) in fields_of(system, entity, root) {
+        if let Type::List(element_type) | Type::Set(element_type) = system.underlying_type(&field.ty)
+            && is_scalar(system, element_type)
+        {
+            lists.push(RowList { path, element_type });
+        }
+    }
+    lists
+}
+
+fn is_scalar(system: &System, ty: &Type) -> bool {
+    let (sort, _) = sort_of(system, ty);
+    match sort {
+        ValueSort::Bool | ValueSort::Enum | ValueSort::Int | ValueSort::Instant => true,
+        ValueSort::Record | ValueSort::Unordered => *system.underlying_type(ty) == Type::String,
+    }
 }

@@ -8,19 +8,22 @@ use super::terms::not;
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, StateId, System};
 use std::cmp::Ordering;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns invariants whose conjunction is that of some candidates, in the same order.
 pub fn merge<'c>(system: &System, candidates: impl Iterator<Item = &'c Candidate>) -> Vec<Expr> {
-    let merged = join_states(join_linked_states(system, &candidates.collect::<Vec<_>>()));
-    let is_needless = |index: usize| {
-        // Of two that imply each other, the earlier stays.
-        let is_better = |other: usize| {
-            implies(&merged[other], &merged[index]) && (other < index || !implies(&merged[index], &merged[other]))
-        };
-        (0..merged.len()).any(|other| other != index && is_better(other))
-    };
-    (0..merged.len()).filter(|index| !is_needless(*index)).map(|index| merged[index].invariant(system)).collect()
+    let candidates: Vec<_> = candidates.collect();
+    let merged = join_states(join_linked_states(system, &candidates));
+    let needed = (0..merged.len()).filter(|index| !is_redundant(&merged, *index));
+    needed.map(|index| merged[index].invariant(system)).collect()
+}
+
+/// Returns true if another candidate implies the one at an index. Of two that imply each other, the earlier stays.
+fn is_redundant(candidates: &[Candidate], index: usize) -> bool {
+    let own = &candidates[index];
+    let follows_from_earlier = candidates[..index].iter().any(|earlier| implies(earlier, own));
+    follows_from_earlier || candidates[index + 1..].iter().any(|later| implies(later, own) && !implies(own, later))
 }
 
 /// Recognises `T[k] is some` and `!(T[k] in A)`. Returns the linked row, its entity, and the excluded cases. A case is
@@ -46,6 +49,7 @@ fn join_linked_states(system: &System, candidates: &[&Candidate]) -> Vec<Candida
             excluded.entry((&candidate.rows, root)).or_default().extend(cases);
         }
     }
+
     let mut joined = Vec::new();
     for candidate in candidates {
         let Some((root, entity, _)) = excluded_cases(&candidate.condition) else {
@@ -62,23 +66,18 @@ fn join_linked_states(system: &System, candidates: &[&Candidate]) -> Vec<Candida
 
 /// Returns the condition that a linked row is in none of some cases.
 pub fn excluding(system: &System, root: &Root, entity: EntityId, cases: &BTreeSet<Option<StateId>>) -> Expr {
-    let states: BTreeSet<_> = cases.iter().flatten().copied().collect();
-    let allowed: BTreeSet<_> = system.entity(entity).state_ids().filter(|it| !states.contains(it)).collect();
-    let must_exist = cases.contains(&None);
-    if !must_exist {
-        return if allowed.is_empty() {
-            Expr::Exists(root.clone(), false)
-        } else {
-            not(Expr::In(root.clone(), states))
-        };
-    }
+    let may_be_absent = !cases.contains(&None);
+    let excluded: BTreeSet<_> = cases.iter().flatten().copied().collect();
+    let allowed: BTreeSet<_> = system.entity(entity).state_ids().filter(|state| !excluded.contains(state)).collect();
 
-    if states.is_empty() {
-        Expr::Exists(root.clone(), true)
-    } else if allowed.is_empty() {
-        Expr::Any(Vec::new())
-    } else {
-        Expr::In(root.clone(), allowed)
+    let root = root.clone();
+    match (may_be_absent, allowed.is_empty()) {
+        (true, true) => Expr::Exists(root, false),
+        (true, false) => not(Expr::In(root, excluded)),
+        (false, _) if excluded.is_empty() => Expr::Exists(root, true),
+        // Nothing is left, so the condition is false.
+        (false, true) => Expr::Any(Vec::new()),
+        (false, false) => Expr::In(root, allowed),
     }
 }
 
@@ -87,13 +86,17 @@ fn join_states(candidates: Vec<Candidate>) -> Vec<Candidate> {
     let mut positions = BTreeMap::new();
     let mut joined: Vec<Candidate> = Vec::new();
     for candidate in candidates {
-        let key =
-            (candidate.rows.as_ref().map(|rows| (rows.entity, rows.premise.clone())), candidate.condition.clone());
-        let position = *positions.entry(key).or_insert(joined.len());
-        match (joined.get_mut(position), &candidate.rows) {
-            (Some(Candidate { rows: Some(known), .. }), Some(rows)) => known.states.extend(&rows.states),
-            (Some(_), _) => {}
-            (None, _) => joined.push(candidate),
+        let rows_without_states = candidate.rows.as_ref().map(|rows| (rows.entity, rows.premise.clone()));
+        match positions.entry((rows_without_states, candidate.condition.clone())) {
+            Entry::Vacant(position) => {
+                position.insert(joined.len());
+                joined.push(candidate);
+            }
+            Entry::Occupied(position) => {
+                if let (Some(known), Some(rows)) = (&mut joined[*position.get()].rows, candidate.rows) {
+                    known.states.extend(rows.states);
+                }
+            }
         }
     }
     joined
@@ -102,27 +105,38 @@ fn join_states(candidates: Vec<Candidate>) -> Vec<Candidate> {
 /// Returns true if one candidate plainly implies another: it is about the same rows or more, and compares the same values
 /// at least as strictly.
 fn implies(one: &Candidate, other: &Candidate) -> bool {
-    let (Expr::Compare(order, left, right), Expr::Compare(other_order, other_left, other_right)) =
-        (&one.condition, &other.condition)
-    else {
-        return false;
-    };
-    if !one.rows.as_ref().zip(other.rows.as_ref()).is_some_and(|(one, other)| covers(one, other)) {
-        return false;
+    let (Some(rows), Some(other_rows)) = (&one.rows, &other.rows) else { return false };
+    covers(rows, other_rows) && comparison_implies(&one.condition, &other.condition)
+}
+
+fn comparison_implies(one: &Expr, other: &Expr) -> bool {
+    let Expr::Compare(order, left, right) = one else { return false };
+    let Expr::Compare(other_order, other_left, other_right) = other else { return false };
+
+    if left == other_left
+        && let (Some(limit), Some(other_limit)) = (constant(right), constant(other_right))
+    {
+        // `a < 3` implies `a <= 5`. A comparison changes its value only at its limit, so the numbers next to both decide.
+        let mut values = [limit, other_limit].into_iter().flat_map(|limit| limit - 1..=limit + 1);
+        values.all(|value| !order.holds(value.cmp(&limit)) || other_order.holds(value.cmp(&other_limit)))
+    } else if left == other_left && right == other_right {
+        // `a < b` implies `a != b`.
+        operator_implies(*order, *other_order)
+    } else if left == other_right && right == other_left {
+        // `a < b` implies `b >= a`.
+        operator_implies(*order, other_order.mirrored())
+    } else {
+        false
     }
-    let is_within = |weaker: Comparison| {
-        [Ordering::Less, Ordering::Equal, Ordering::Greater].into_iter().all(|it| !order.holds(it) || weaker.holds(it))
-    };
-    let constant = |side: &Expr| if let Expr::Literal(literal) = side { number(&literal.into()) } else { None };
-    match (constant(right), constant(other_right)) {
-        (Some(limit), Some(other_limit)) if left == other_left => {
-            // A comparison changes its value only at its limit, so the numbers next to both limits decide.
-            let mut values = [limit, other_limit].into_iter().flat_map(|limit| limit - 1..=limit + 1);
-            values.all(|it| !order.holds(it.cmp(&limit)) || other_order.holds(it.cmp(&other_limit)))
-        }
-        _ if (left, right) == (other_left, other_right) => is_within(*other_order),
-        _ => (left, right) == (other_right, other_left) && is_within(other_order.mirrored()),
-    }
+}
+
+fn operator_implies(one: Comparison, other: Comparison) -> bool {
+    let orderings = [Ordering::Less, Ordering::Equal, Ordering::Greater];
+    orderings.into_iter().all(|ordering| !one.holds(ordering) || other.holds(ordering))
+}
+
+fn constant(side: &Expr) -> Option<i128> {
+    if let Expr::Literal(literal) = side { number(&literal.into()) } else { None }
 }
 
 /// Returns true if the rows `one` plainly include the rows `other`.

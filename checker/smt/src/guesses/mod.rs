@@ -3,10 +3,10 @@
 //! | module | job |
 //! |---|---|
 //! | `terms`, `links`, `bound_row` | the values of a row, the rows that it names, and the conditions under which they can be read |
-//! | `flow` | the values that have to do with each other |
+//! | `flow`, `flow_analysis` | the values that have to do with each other |
 //! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
 //! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
-//! | `extremes` | guesses limits from the rows that runs have reached |
+//! | `extremes`, `hull` | guess limits from the rows that runs have reached |
 //! | `nonlinear` | guesses products and alignments |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |
@@ -24,7 +24,9 @@ pub mod enabling;
 pub mod equations;
 mod extremes;
 pub mod flow;
+mod flow_analysis;
 pub mod horn;
+mod hull;
 pub mod instants;
 mod limits;
 pub mod linear;

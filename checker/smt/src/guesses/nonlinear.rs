@@ -16,28 +16,62 @@ use super::updates::constant_of;
 use selvedge_spec::internal::places::sort_of;
 use selvedge_spec::internal::{add_fields, compute, searched_condition};
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Outcome, Root, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Assignment, Comparison, Expr, FieldId, Outcome, Root, ValueExpr};
 use std::collections::BTreeSet;
 
 /// The maximum number of products whose amount and counter come from different outcomes.
 const MAX_PRODUCTS: usize = 24;
 
+/// The fields of a guessed product, such as `dose * count`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Factors {
+    amount: FieldId,
+    counter: FieldId,
+}
+
+/// An assignment of a number or a copy, by the fields that it reads.
+struct NumberAssignment {
+    target: FieldId,
+    /// True if the new value reads the old one, as in `total = self.total + self.dose`.
+    is_step: bool,
+    /// The other fields of the row that it reads.
+    sources: BTreeSet<FieldId>,
+    reads_input: bool,
+}
+
+impl NumberAssignment {
+    fn of(set: &Assignment) -> Option<Self> {
+        let value = match &set.value {
+            ValueExpr::Number(value) => (**value).clone(),
+            ValueExpr::Path(path) => Expr::Path(path.clone()),
+            ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => return None,
+        };
+        let mut sources = BTreeSet::new();
+        add_fields(&value, &Root::Row, &mut sources);
+        let is_step = sources.remove(&set.field);
+        Some(Self { target: set.field, is_step, sources, reads_input: value.reads_input() })
+    }
+
+    fn steps_by_constant(&self) -> bool {
+        self.is_step && self.sources.is_empty() && !self.reads_input
+    }
+}
+
 impl Vocabulary<'_> {
     /// Lists the products of an amount and a counter. Unless `is_wide`, one outcome has to use both.
     pub fn products(&self, is_wide: bool) -> Vec<Expr> {
-        let commands = self.row.system.commands_on(self.row.entity);
-        let outcomes: Vec<_> = commands.flat_map(|(_, command)| &command.outcomes).collect();
-        let mut pairs: BTreeSet<_> = outcomes.chunks(1).flat_map(counted_amounts).collect();
+        let outcomes = self.outcomes();
+        let mut pairs: BTreeSet<_> = outcomes.iter().flat_map(|outcome| counted_amounts(&[outcome])).collect();
         if is_wide {
             pairs.extend(counted_amounts(&outcomes).into_iter().take(MAX_PRODUCTS));
         }
 
         let mut products = Vec::new();
-        for (amount, count) in pairs {
+        for Factors { amount, counter } in pairs {
             // The proof file could not state an equation that may need more than 128 bits.
-            let fits = self.is_narrow(amount) || self.is_narrow(count);
-            if fits && let (Some(amount), Some(count)) = (self.counter(amount), self.counter(count)) {
-                products.push(compute(Arithmetic::Mul, amount, count));
+            let fits = self.has_32_bits(amount) || self.has_32_bits(counter);
+            if fits && let (Some(amount), Some(counter)) = (self.counter(amount), self.counter(counter)) {
+                products.push(compute(Arithmetic::Mul, amount, counter));
             }
         }
         products
@@ -45,7 +79,7 @@ impl Vocabulary<'_> {
 
     /// Guesses equations with a product. `states` has the observed rows of each state.
     pub fn equations_with(&self, product: &Expr, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
-        let mut numbers: Vec<_> = self.numbers().map(|term| self.as_int(&term.expr)).collect();
+        let mut numbers = self.numbers_as_ints();
         let mut equations = self.equations_between(&numbers, product, states);
 
         // Runs count furthest with the least amount. If that is 100, the rows seem to say `total == 100 * count` and
@@ -68,7 +102,7 @@ impl Vocabulary<'_> {
         equations
     }
 
-    fn is_narrow(&self, field: FieldId) -> bool {
+    fn has_32_bits(&self, field: FieldId) -> bool {
         let system = self.row.system;
         let (_, (low, high)) = sort_of(system, &system.entity(self.row.entity).field(field).ty);
         low.abs().max(high) <= u32::MAX.into()
@@ -76,7 +110,7 @@ impl Vocabulary<'_> {
 
     /// Guesses that the sum or the difference of two numbers is aligned.
     pub(super) fn guess_aligned_pairs(&self, guesses: &mut Guesses) {
-        let numbers: Vec<_> = self.numbers().map(|term| self.as_int(&term.expr)).collect();
+        let numbers = self.numbers_as_ints();
         for (index, one) in numbers.iter().enumerate() {
             for other in &numbers[index + 1..] {
                 for operation in [Arithmetic::Add, Arithmetic::Sub] {
@@ -101,31 +135,17 @@ impl Vocabulary<'_> {
     }
 }
 
-/// Pairs each *amount* of some outcomes with each of their *counters*. A counter changes by constants. A field is
-/// *stepped* if its new value reads its old one, as in `total = self.total + self.dose`. An amount, here `dose`, is
-/// read by an assignment to a stepped field, and is not stepped itself.
-fn counted_amounts(outcomes: &[&Outcome]) -> Vec<(FieldId, FieldId)> {
-    let mut stepped = BTreeSet::new();
-    let mut counters = BTreeSet::new();
-    let mut flows = Vec::new();
-    for set in outcomes.iter().flat_map(|outcome| &outcome.sets) {
-        let value = match &set.value {
-            ValueExpr::Number(value) => (**value).clone(),
-            ValueExpr::Path(path) => Expr::Path(path.clone()),
-            _ => continue,
-        };
-        let mut read = BTreeSet::new();
-        add_fields(&value, &Root::Row, &mut read);
-        if read.remove(&set.field) {
-            stepped.insert(set.field);
-            if read.is_empty() && !value.reads_input() {
-                counters.insert(set.field);
-            }
-        }
-        flows.extend(read.into_iter().map(|source| (source, set.field)));
+/// Pairs each amount of some outcomes with each of their counters.
+fn counted_amounts(outcomes: &[&Outcome]) -> Vec<Factors> {
+    let sets: Vec<_> = outcomes.iter().flat_map(|outcome| &outcome.sets).filter_map(NumberAssignment::of).collect();
+    let stepped: BTreeSet<_> = sets.iter().filter(|set| set.is_step).map(|set| set.target).collect();
+    let counters: BTreeSet<_> = sets.iter().filter(|set| set.steps_by_constant()).map(|set| set.target).collect();
+
+    // An amount goes into a stepped field, and is not stepped itself.
+    let mut amounts = BTreeSet::new();
+    for set in sets.iter().filter(|set| stepped.contains(&set.target)) {
+        amounts.extend(set.sources.difference(&stepped).copied());
     }
 
-    flows.retain(|(source, target)| stepped.contains(target) && !stepped.contains(source));
-    let amounts: BTreeSet<_> = flows.into_iter().map(|(source, _)| source).collect();
-    amounts.into_iter().flat_map(|amount| counters.iter().map(move |counter| (amount, *counter))).collect()
+    amounts.into_iter().flat_map(|amount| counters.iter().map(move |&counter| Factors { amount, counter })).collect()
 }

@@ -10,14 +10,19 @@ use super::equations::equations_of;
 use super::linear::Linear;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{add_new, compare, int};
-use super::updates::constant_of;
+use super::updates::{CounterCopy, constant_of};
 use selvedge_spec::internal::{add_fields, compute};
 use selvedge_spec::interpret::Scope;
-use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Root, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of counters with one modulus. The guesses grow with the cube of their number.
 const MAX_INDICES: usize = 4;
+
+struct Ring {
+    modulus: i64,
+    indices: Vec<Expr>,
+}
 
 /// The guesses about the rings of one entity, in the making.
 struct RingGuesses<'g> {
@@ -31,83 +36,95 @@ struct RingGuesses<'g> {
 
 /// Guesses limits and equations for the distances. `states` has the observed rows of each state.
 pub fn guess(own: &Vocabulary<'_>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
-    let numbers = own.numbers().map(|term| own.as_int(&term.expr)).collect();
-    let mut rings = RingGuesses { own, states, numbers, guesses: Guesses::default() };
-    rings.guess_for_rings();
-    rings.guesses.list
+    let numbers = own.numbers_as_ints();
+    let rings = rings_of(own, &numbers);
+
+    let mut found = RingGuesses { own, states, numbers, guesses: Guesses::default() };
+    for ring in &rings {
+        found.guess_distances(ring);
+        found.guess_remainders(ring);
+    }
+    found.guesses.list
+}
+
+/// Lists the rings among some numbers of a row. A counter into which an outcome copies an index is an index too.
+fn rings_of(own: &Vocabulary<'_>, numbers: &[Expr]) -> Vec<Ring> {
+    let mut rings = Vec::new();
+    for (modulus, fields) in wrapping_fields(own) {
+        let mut indices: Vec<_> = fields.into_iter().filter_map(|field| own.counter(field)).collect();
+        for CounterCopy { original, copy } in own.copies() {
+            if indices.contains(&original) {
+                add_new(&mut indices, copy);
+            }
+        }
+
+        indices.retain(|index| numbers.contains(index));
+        indices.truncate(MAX_INDICES);
+        rings.push(Ring { modulus, indices });
+    }
+    rings
+}
+
+/// Finds the fields that wrap at each modulus. `set { tail = (self.tail + 1) % 8 }` makes `tail` such a field for 8.
+/// Further ones are then those that a guard reads within a `(...) % 8`.
+fn wrapping_fields(own: &Vocabulary<'_>) -> BTreeMap<i64, BTreeSet<FieldId>> {
+    let mut fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for set in own.updates() {
+        if let ValueExpr::Number(value) = &set.value
+            && let Some(modulus) = modulus_of(value)
+        {
+            fields.entry(modulus).or_default().insert(set.field);
+        }
+    }
+
+    for guard in own.guards() {
+        guard.visit(&mut |part| {
+            if let Some(known) = modulus_of(part).and_then(|modulus| fields.get_mut(&modulus)) {
+                add_fields(part, &Root::Row, known);
+            }
+        });
+    }
+    fields
 }
 
 impl RingGuesses<'_> {
-    fn guess_for_rings(&mut self) {
-        for (modulus, mut indices) in self.rings() {
-            indices.retain(|index| self.numbers.contains(index));
-            indices.truncate(MAX_INDICES);
-            let others: Vec<_> = self.numbers.iter().filter(|it| !indices.contains(it)).cloned().collect();
-            self.guess_distances(modulus, &indices, &others);
-
-            // If a buffer has as many slots as the modulus, its distance is 0 both when it is empty and when it is
-            // full. So only a remainder relates it to the length: `(tail - head - length) % modulus == 0`.
-            for (position, index) in indices.iter().enumerate() {
-                self.guesses.add([compare(Comparison::Lt, index, &int(modulus))]);
-                let differences = indices[position + 1..].iter().map(|other| difference(index, other));
-                for base in differences.chain([Linear::of(index.clone())]) {
-                    self.guess_remainder(&base, modulus);
-                    self.with_third_number(&base).iter().for_each(|sum| self.guess_remainder(sum, modulus));
-                }
-            }
-        }
-    }
-
-    /// Lists the indices of each modulus. `set { tail = (self.tail + 1) % 8 }` makes `tail` an index of 8. Further ones
-    /// are the counters that a guard reads within a `(...) % 8`, and those into which an outcome copies an index.
-    fn rings(&self) -> BTreeMap<i64, Vec<Expr>> {
-        let mut fields: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-        for set in self.own.updates() {
-            if let ValueExpr::Number(value) = &set.value
-                && let Some(modulus) = modulus_of(value)
-            {
-                fields.entry(modulus).or_default().insert(set.field);
-            }
-        }
-        let outcomes = self.own.row.system.commands_on(self.own.row.entity).flat_map(|(_, it)| &it.outcomes);
-        for guard in outcomes.filter_map(|outcome| outcome.guard.as_ref()) {
-            guard.visit(&mut |part| {
-                if let Some(known) = modulus_of(part).and_then(|modulus| fields.get_mut(&modulus)) {
-                    add_fields(part, &Root::Row, known);
-                }
-            });
-        }
-
-        let mut rings = BTreeMap::new();
-        for (modulus, fields) in fields {
-            let mut indices: Vec<_> = fields.into_iter().filter_map(|field| self.own.counter(field)).collect();
-            for (original, copy) in self.own.copies() {
-                if indices.contains(&original) {
-                    add_new(&mut indices, copy);
-                }
-            }
-            rings.insert(modulus, indices);
-        }
-        rings
-    }
-
     /// Limits the distance between each two indices, and compares it with the other distances from the same index and
-    /// with the `others`, the numbers outside the ring. Then seeks linear equations among distances and `others`.
-    fn guess_distances(&mut self, modulus: i64, indices: &[Expr], others: &[Expr]) {
-        let mut columns = others.to_vec();
-        for start in indices {
-            let ends = indices.iter().filter(|end| *end != start);
-            let distances: Vec<_> = ends.map(|end| remainder(&difference(end, start), modulus)).collect();
+    /// with the numbers outside the ring. Then seeks linear equations among all of these.
+    fn guess_distances(&mut self, ring: &Ring) {
+        let outside: Vec<_> = self.numbers.iter().filter(|number| !ring.indices.contains(number)).cloned().collect();
+        let mut columns = outside.clone();
+        for start in &ring.indices {
+            let ends = ring.indices.iter().filter(|end| *end != start);
+            let distances: Vec<_> = ends.map(|end| remainder(&difference(end, start), ring.modulus)).collect();
             for distance in &distances {
                 self.guess_limits(distance);
-                let greater = distances.iter().chain(others).filter(|other| *other != distance);
+                let greater = distances.iter().chain(&outside).filter(|other| *other != distance);
                 self.guesses.add(greater.map(|other| compare(Comparison::Le, distance, other)));
-                self.guesses.add(others.iter().map(|other| compare(Comparison::Le, other, distance)));
+                self.guesses.add(outside.iter().map(|other| compare(Comparison::Le, other, distance)));
             }
             columns.extend(distances);
         }
-        if indices.len() > 1 {
+
+        if ring.indices.len() > 1 {
             self.guesses.add(equations_of(self.own, columns, self.states));
+        }
+    }
+
+    /// Guesses that each index is below the modulus, and that some sums with it keep their remainder.
+    ///
+    /// If a buffer has as many slots as the modulus, its distance is 0 both when it is empty and when it is full. So only
+    /// a remainder relates it to the length: `(tail - head - length) % modulus == 0`.
+    fn guess_remainders(&mut self, ring: &Ring) {
+        for (position, index) in ring.indices.iter().enumerate() {
+            self.guesses.add([compare(Comparison::Lt, index, &int(ring.modulus))]);
+
+            let differences = ring.indices[position + 1..].iter().map(|later| difference(index, later));
+            for base in differences.chain([Linear::of(index.clone())]) {
+                self.guess_remainder(&base, ring.modulus);
+                for sum in self.with_third_number(&base) {
+                    self.guess_remainder(&sum, ring.modulus);
+                }
+            }
         }
     }
 
@@ -118,9 +135,11 @@ impl RingGuesses<'_> {
             condition.visit(&mut |part| constants.extend(constant_of(part)));
         }
         for (least, greatest) in self.observed_ranges(distance) {
-            let above = constants.range(greatest..).take(1).chain([&greatest]);
             self.guesses.add([compare(Comparison::Ge, distance, &int(least))]);
-            self.guesses.add(above.map(|limit| compare(Comparison::Le, distance, &int(*limit))));
+            if let Some(next_constant) = constants.range(greatest..).next() {
+                self.guesses.add([compare(Comparison::Le, distance, &int(*next_constant))]);
+            }
+            self.guesses.add([compare(Comparison::Le, distance, &int(greatest))]);
         }
     }
 

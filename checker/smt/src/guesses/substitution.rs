@@ -6,6 +6,7 @@
 //! Substituting `input.to` for `self.address` turns `self.address.city` into `input.to.city`. Substituting
 //! `input.n + 1` for `self.room` works in `self.room > 0`, but fails in `Room[self.room]`, whose key must stay a path.
 
+use super::terms::try_map_children;
 use selvedge_spec::ir::{Expr, ListQuery, Path, Root};
 
 /// Lets a function edit each root, those in the keys of other roots first.
@@ -41,73 +42,83 @@ pub(super) fn roots_in(expr: &Expr) -> Vec<Root> {
     roots
 }
 
-/// Paths, each with the value that takes its place; `None` for a value that no expression has.
+/// The replacement of some paths by values.
 #[derive(Default)]
-pub(super) struct Substitution(pub(super) Vec<(Path, Option<Expr>)>);
+pub(super) struct Substitution {
+    /// An earlier entry takes precedence.
+    entries: Vec<Replacement>,
+}
+
+/// The replacement of a path, which also applies to the paths that continue it.
+struct Replacement {
+    path: Path,
+    /// `None` for a value that no expression has.
+    value: Option<Expr>,
+}
 
 impl Substitution {
-    /// Adds the replacement of a path by a value. An earlier entry for the path takes precedence.
+    /// Adds the replacement of a path by a value, unless it has one.
     pub(super) fn insert(&mut self, path: Path, value: Expr) {
-        self.0.push((path, Some(value)));
+        self.entries.push(Replacement { path, value: Some(value) });
     }
 
     /// Adds a path whose value has no expression, so that [`Self::apply`] fails for all that reads it.
     pub(super) fn insert_unknown(&mut self, path: Path) {
-        self.0.push((path, None));
+        self.entries.push(Replacement { path, value: None });
     }
 
     pub(super) fn replaces(&self, path: &Path) -> bool {
         self.entry_for(path).is_some()
     }
 
-    fn entry_for(&self, path: &Path) -> Option<&(Path, Option<Expr>)> {
-        self.0.iter().find(|(whole, _)| whole.root == path.root && path.steps.starts_with(&whole.steps))
+    fn entry_for(&self, path: &Path) -> Option<&Replacement> {
+        self.entries.iter().find(|entry| entry.path.root == path.root && path.steps.starts_with(&entry.path.steps))
     }
 
     /// Replaces all paths at once. Returns `None` if a value is unknown, or is computed where only a path can stand.
     pub(super) fn apply(&self, expr: &Expr) -> Option<Expr> {
         if let Expr::Path(path) = expr
-            && self.replaces(path)
+            && let Some(entry) = self.entry_for(path)
         {
-            return self.value(path);
+            return entry.value_of(path);
         }
 
-        let mut is_complete = true;
-        let mut result = expr.map_children(|child, _| {
-            let replaced = self.apply(child);
-            is_complete &= replaced.is_some();
-            replaced.unwrap_or_else(|| child.clone())
-        });
+        let mut result = try_map_children(expr, &|child| self.apply(child))?;
         if let Expr::In(root, _) | Expr::Exists(root, _) = &mut result {
-            *root = self.root(root)?;
+            *root = self.apply_to_root(root)?;
         }
         for path in own_paths(&mut result) {
-            *path = self.path(path)?;
+            *path = self.apply_to_path(path)?;
         }
-        is_complete.then_some(result)
+        Some(result)
     }
 
-    fn value(&self, path: &Path) -> Option<Expr> {
-        let Some((whole, value)) = self.entry_for(path) else {
-            return Some(Expr::Path(Path { root: self.root(&path.root)?, steps: path.steps.clone() }));
+    /// Replaces a path that has to stay a path.
+    fn apply_to_path(&self, path: &Path) -> Option<Path> {
+        let Some(entry) = self.entry_for(path) else {
+            return Some(Path { root: self.apply_to_root(&path.root)?, steps: path.steps.clone() });
         };
-        match (value.as_ref()?, &path.steps[whole.steps.len()..]) {
-            (value, []) => Some(value.clone()),
-            (Expr::Path(record), fields) => Some(Expr::Path(record.extended(fields))),
-            _ => None,
-        }
+        if let Expr::Path(replaced) = entry.value_of(path)? { Some(replaced) } else { None }
     }
 
-    fn path(&self, path: &Path) -> Option<Path> {
-        if let Expr::Path(path) = self.value(path)? { Some(path) } else { None }
-    }
-
-    fn root(&self, root: &Root) -> Option<Root> {
+    fn apply_to_root(&self, root: &Root) -> Option<Root> {
         let mut root = root.clone();
         if let Root::Other(lookup) = &mut root {
-            lookup.key = self.path(&lookup.key)?;
+            lookup.key = self.apply_to_path(&lookup.key)?;
         }
         Some(root)
+    }
+}
+
+impl Replacement {
+    /// Returns the value for the replaced path, or for one that continues it into a record.
+    fn value_of(&self, path: &Path) -> Option<Expr> {
+        let further_steps = &path.steps[self.path.steps.len()..];
+        match self.value.as_ref()? {
+            value if further_steps.is_empty() => Some(value.clone()),
+            Expr::Path(record) => Some(Expr::Path(record.extended(further_steps))),
+            _ => None,
+        }
     }
 }
 

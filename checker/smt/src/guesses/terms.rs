@@ -58,15 +58,20 @@ impl RowValue {
 
     /// Lists the comparisons that the language allows between two terms, the strongest first.
     pub(crate) fn comparisons(&self, other: &Self, system: &System) -> &'static [Comparison] {
-        match (&self.ty, &other.ty) {
-            _ if self.expr == other.expr => &[],
-            (Some(one), Some(two)) if !system.are_interchangeable(one, two) => &[],
-            (Some(Type::Ref(_)), Some(_)) | (Some(_), Some(Type::Ref(_))) => &EQUALITIES,
-            (Some(_), Some(_)) if matches!(self.sort, ValueSort::Int | ValueSort::Instant) => &COMPARISONS,
-            (Some(_), Some(_)) => &EQUALITIES,
-            _ if self.is_number() && other.is_number() => &COMPARISONS,
-            _ => &[],
+        if self.expr == other.expr {
+            return &[];
         }
+        let (Some(own_type), Some(other_type)) = (&self.ty, &other.ty) else {
+            // One of them is a count.
+            return if self.is_number() && other.is_number() { &COMPARISONS } else { &[] };
+        };
+        if !system.are_interchangeable(own_type, other_type) {
+            return &[];
+        }
+
+        let is_reference = matches!(own_type, Type::Ref(_)) || matches!(other_type, Type::Ref(_));
+        let has_order = matches!(self.sort, ValueSort::Int | ValueSort::Instant) && !is_reference;
+        if has_order { &COMPARISONS } else { &EQUALITIES }
     }
 }
 
@@ -121,6 +126,8 @@ pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -
     }
     let fields = declared.fields.iter().enumerate();
     all.extend(fields.map(|(index, field)| (column(root.clone(), Slot::Field(FieldId(index))), field)));
+
+    // The list is also the queue of a breadth-first walk, so a record comes before its fields.
     let mut next = 0;
     while let Some((path, field)) = all.get(next).cloned() {
         if let Some(TypeKind::Record(fields)) = system.underlying_kind(&field.ty) {
@@ -141,7 +148,8 @@ pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists
         let is_key = |entity: &Entity| system.are_interchangeable(&entity.key.ty, &field.ty);
         sort_of(system, &field.ty).0 == ValueSort::Record && system.entities.iter().any(is_key)
     };
-    let record_keys: Vec<Path> = fields.iter().filter(|it| is_record_key(it.1)).map(|it| it.0.clone()).collect();
+    let record_keys: Vec<Path> =
+        fields.iter().filter(|(_, field)| is_record_key(field)).map(|(path, _)| path.clone()).collect();
 
     let mut terms = Vec::new();
     for (path, field) in fields {
@@ -208,8 +216,27 @@ pub(crate) fn sought_element(condition: &Expr) -> Option<(&Path, &Expr)> {
     let Expr::Elements(elements) = condition else { return None };
     let Elements { query: ListQuery::Some | ListQuery::First, list, condition } = &**elements else { return None };
     let Expr::Compare(Comparison::Eq, left, right) = condition else { return None };
-    let (_, value) = [(left, right), (right, left)].into_iter().find(|(side, _)| ***side == Expr::Path(element(0)))?;
-    Some((list, value))
+
+    let each = Expr::Path(element(0));
+    if **left == each {
+        Some((list, right))
+    } else if **right == each {
+        Some((list, left))
+    } else {
+        None
+    }
+}
+
+/// Replaces each child of an expression; `None` if there is no replacement for one of them.
+pub(crate) fn try_map_children(expr: &Expr, replace: &dyn Fn(&Expr) -> Option<Expr>) -> Option<Expr> {
+    let mut is_complete = true;
+    let result = expr.map_children(|child, _| {
+        replace(child).unwrap_or_else(|| {
+            is_complete = false;
+            child.clone()
+        })
+    });
+    if is_complete { Some(result) } else { None }
 }
 
 /// Returns the same path from another row.

@@ -9,7 +9,14 @@
 use super::templates::Vocabulary;
 use super::terms::{ROW, add_new, column};
 use selvedge_spec::internal::places::number;
-use selvedge_spec::ir::{Arithmetic, Assignment, Elements, Expr, FieldId, Path, Root, Slot, Step, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Assignment, Elements, Expr, FieldId, Outcome, Path, Root, Slot, Step, ValueExpr};
+
+/// An assignment of one counter to another.
+#[derive(PartialEq)]
+pub(super) struct CounterCopy {
+    pub(super) original: Expr,
+    pub(super) copy: Expr,
+}
 
 impl<'s> Vocabulary<'s> {
     /// Lists the assignments that outcomes make to a row of the entity.
@@ -22,6 +29,16 @@ impl<'s> Vocabulary<'s> {
         updates
     }
 
+    /// Lists the outcomes of the commands that address a row of the entity.
+    pub(super) fn outcomes(&self) -> Vec<&'s Outcome> {
+        self.row.system.commands_on(self.row.entity).flat_map(|(_, command)| &command.outcomes).collect()
+    }
+
+    /// Lists the guards of these outcomes.
+    pub(super) fn guards(&self) -> Vec<&'s Expr> {
+        self.outcomes().into_iter().filter_map(|outcome| outcome.guard.as_ref()).collect()
+    }
+
     /// Returns the number in a field as an `Int`, or the length of its list.
     pub(super) fn counter(&self, field: FieldId) -> Option<Expr> {
         let path = column(ROW, Slot::Field(field));
@@ -30,22 +47,22 @@ impl<'s> Vocabulary<'s> {
     }
 
     /// Returns the field of this entity that a value in a command reads.
-    fn field_in(&self, value: &Expr) -> Option<FieldId> {
-        let Expr::Path(Path { root, steps }) = value else { return None };
+    fn field_in(&self, value: &Path) -> Option<FieldId> {
+        let Path { root, steps } = value;
         let [Step::Slot(Slot::Field(field))] = steps[..] else { return None };
         let is_foreign = matches!(root, Root::Other(row) if row.entity != self.row.entity);
         if is_foreign { None } else { Some(field) }
     }
 
-    /// Lists the pairs of counters of which the first is stored in the second.
-    pub(super) fn copies(&self) -> Vec<(Expr, Expr)> {
+    /// Lists the counters that some outcome stores in another.
+    pub(super) fn copies(&self) -> Vec<CounterCopy> {
         let mut copies = Vec::new();
         for set in self.updates() {
             if let ValueExpr::Path(path) = &set.value
-                && let Some(original) = self.field_in(&Expr::Path(path.clone()))
-                && let Some(pair) = self.counter(original).zip(self.counter(set.field))
+                && let Some(original) = self.field_in(path).and_then(|field| self.counter(field))
+                && let Some(copy) = self.counter(set.field)
             {
-                add_new(&mut copies, pair);
+                add_new(&mut copies, CounterCopy { original, copy });
             }
         }
         copies

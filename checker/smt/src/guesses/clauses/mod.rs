@@ -71,28 +71,42 @@ impl ClauseSpace {
         premises: &[&Expr],
         conclusion: &Expr,
     ) -> Expr {
-        let key = |depth| Expr::Path(column(Root::Bound(depth), Slot::Key));
-        let mut parts = Vec::new();
-        for (depth, entity) in self.entities.iter().enumerate() {
-            let alike = (0..depth).filter(|earlier| self.entities[*earlier] == *entity);
-            parts.extend(alike.map(|earlier| compare(Comparison::Ne, &key(earlier), &key(depth))));
-            parts.extend(BoundRow { system, entity: *entity, depth }.selection(&states[depth], &[], None));
-        }
+        let mut parts = self.distinct_rows_in(system, states);
         for premise in premises {
             self.require(system, premise, &mut parts);
             add_new(&mut parts, (*premise).clone());
         }
         self.require(system, conclusion, &mut parts);
 
-        // `a && b implies false` is written as `a implies !b`.
-        let last = parts.pop_if(|_| *conclusion == NO_ROWS).map(negated);
-        let body = implication(parts, last.as_ref().unwrap_or(conclusion));
-        self.entities.iter().rfold(body, |body, entity| Expr::Quantified {
-            all: true,
-            entity: *entity,
-            body: body.into(),
-        })
+        let mut body = clause_body(parts, conclusion);
+        for entity in self.entities.iter().rev() {
+            body = Expr::Quantified { all: true, entity: *entity, body: body.into() };
+        }
+        body
     }
+
+    /// Lists the conditions that the rows differ from each other, and that each is in its states.
+    fn distinct_rows_in(&self, system: &System, states: &[BTreeSet<StateId>]) -> Vec<Expr> {
+        let key = |depth| Expr::Path(column(Root::Bound(depth), Slot::Key));
+        let mut parts = Vec::new();
+        for (depth, entity) in self.entities.iter().enumerate() {
+            for earlier in (0..depth).filter(|earlier| self.entities[*earlier] == *entity) {
+                parts.push(compare(Comparison::Ne, &key(earlier), &key(depth)));
+            }
+            parts.extend(BoundRow { system, entity: *entity, depth }.selection(&states[depth], &[], None));
+        }
+        parts
+    }
+}
+
+/// Returns `premises implies conclusion`. `a && b implies false` is written as `a implies !b`.
+fn clause_body(mut premises: Vec<Expr>, conclusion: &Expr) -> Expr {
+    if *conclusion == NO_ROWS
+        && let Some(last) = premises.pop()
+    {
+        return implication(premises, &negated(last));
+    }
+    implication(premises, conclusion)
 }
 
 pub(super) fn negated(condition: Expr) -> Expr {

@@ -14,6 +14,11 @@ pub(super) fn input_of(path: &Path) -> Option<usize> {
     }
 }
 
+/// Returns true if a path is the input with an index itself, and no field of it.
+fn is_whole_input(path: &Path, index: usize) -> bool {
+    input_of(path) == Some(index) && path.steps.len() == 1
+}
+
 /// Returns true if an expression reads the input with an index.
 pub(super) fn reads_input(expr: &Expr, index: usize) -> bool {
     let mut is_read = false;
@@ -24,23 +29,20 @@ pub(super) fn reads_input(expr: &Expr, index: usize) -> bool {
 /// Returns the list of `input in list`, or of `first x in list: x == input`.
 pub(super) fn searched_list(condition: &Expr, index: usize) -> Option<&Path> {
     let (list, Expr::Path(value)) = sought_element(condition)? else { return None };
-    (input_of(value) == Some(index) && value.steps.len() == 1).then_some(list)
+    if is_whole_input(value, index) { Some(list) } else { None }
 }
 
 /// Replaces an input by a value. A path that cannot be replaced stays.
 pub(super) fn with_input(expr: &Expr, index: usize, value: &Expr) -> Expr {
     match (expr, value) {
-        (Expr::Path(path), _) if input_of(path) == Some(index) && path.steps.len() == 1 => value.clone(),
-        (Expr::Path(path), Expr::Path(whole)) if input_of(path) == Some(index) => {
-            Expr::Path(whole.extended(&path.steps[1..]))
+        (Expr::Path(path), _) if is_whole_input(path, index) => value.clone(),
+        (Expr::Path(path), Expr::Path(record)) if input_of(path) == Some(index) => {
+            let fields = &path.steps[1..];
+            Expr::Path(record.extended(fields))
         }
-        (Expr::Is(path, is_some), _) if input_of(path) == Some(index) && path.steps.len() == 1 => {
-            if *is_some {
-                all([])
-            } else {
-                any([])
-            }
-        }
+        // The input is sent with that value, so `is some` is true and `is none` is false.
+        (Expr::Is(path, true), _) if is_whole_input(path, index) => all([]),
+        (Expr::Is(path, false), _) if is_whole_input(path, index) => any([]),
         _ => expr.map_children(|child, _| with_input(child, index, value)),
     }
 }

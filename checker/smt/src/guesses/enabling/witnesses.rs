@@ -75,12 +75,7 @@ impl<'s> CommandInput<'s> {
         let mut lists = BTreeSet::new();
         condition.visit(&mut |part| {
             if let Some(list) = searched_list(part, self.index)
-                && let (Root::Row, [Step::Slot(Slot::Field(field))]) = (&list.root, &list.steps[..])
-                && let field = self.system.entity(self.command.entity).field(*field)
-                && let Type::List(item) | Type::Set(item) = self.system.underlying_type(&field.ty)
-                && **item == *self.ty()
-                && !field.optional
-                && self.index != self.command.key_input
+                && self.can_come_from(list)
             {
                 lists.insert(list.clone());
             }
@@ -88,11 +83,27 @@ impl<'s> CommandInput<'s> {
         lists
     }
 
+    /// Returns true if a path is a required list of the row, and each of its elements is a legal value of the input.
+    fn can_come_from(self, list: &Path) -> bool {
+        // The key has to be that of the row.
+        if self.index == self.command.key_input {
+            return false;
+        }
+        let (Root::Row, [Step::Slot(Slot::Field(id))]) = (&list.root, &list.steps[..]) else { return false };
+        let field = self.system.entity(self.command.entity).field(*id);
+        let (Type::List(element) | Type::Set(element)) = self.system.underlying_type(&field.ty) else { return false };
+        **element == *self.ty() && !field.optional
+    }
+
     /// Returns the condition that a value is within the type of the input.
     pub(super) fn admits(self, value: &Expr) -> Expr {
         let (ValueSort::Int, (low, high)) = sort_of(self.system, self.ty()) else { return all([]) };
-        let limits = [(Comparison::Ge, low), (Comparison::Le, high)];
-        all(limits.map(|(order, limit)| constant(limit).map_or(any([]), |limit| compare(order, value, &limit))))
+        let keeps = |order, limit| match constant(limit) {
+            Some(limit) => compare(order, value, &limit),
+            // No literal can state the limit, so the witness is given up.
+            None => any([]),
+        };
+        all([keeps(Comparison::Ge, low), keeps(Comparison::Le, high)])
     }
 }
 

@@ -26,7 +26,7 @@ use selvedge_spec::internal::compute;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
 use std::collections::BTreeSet;
-use tables::{Column, MAX_COLUMNS, by_state, own_columns, tables_for_rows};
+use tables::{Column, MAX_COLUMNS, by_state, own_columns, wider_tables};
 use writing::equation;
 
 /// Guesses equations between the numbers of a row, those of a row that it names, and the aggregates over the rows that
@@ -39,20 +39,24 @@ pub fn guess_for_rows(
     guesses: &mut Guesses,
 ) {
     let system = own.row.system;
-    let mut tables = tables_for_rows(own, all);
-    tables.iter_mut().for_each(|columns| columns.retain(|column| is_wanted(&column.term(system).expr)));
-    for (index, columns) in tables.iter().enumerate() {
-        // The first table has the row's own numbers. Each other table includes these, and is searched only if it has
-        // more.
-        if index == 0 || columns.len() > tables[0].len() {
-            guesses.add(equations(own, columns, states));
+    let only_wanted = |mut columns: Vec<Column>| {
+        columns.retain(|column| is_wanted(&column.term(system).expr));
+        columns
+    };
+
+    let own_table = only_wanted(own_columns(own));
+    guesses.add(equations(own, &own_table, states));
+    for table in wider_tables(own, all).into_iter().map(only_wanted) {
+        if table.len() > own_table.len() {
+            guesses.add(equations(own, &table, states));
         }
     }
 
     for term in own.numbers().filter(|term| is_wanted(&term.expr)) {
-        let groups: Vec<_> = states.iter().map(|scopes| values_of(&term.expr, scopes)).collect();
-        let in_any_state = groups.iter().flatten().copied().collect();
-        guesses.add([&in_any_state].into_iter().chain(&groups).filter_map(|values| congruence(&term.expr, values)));
+        let in_each_state: Vec<_> = states.iter().map(|scopes| values_of(&term.expr, scopes)).collect();
+        let in_any_state = in_each_state.iter().flatten().copied().collect();
+        guesses.add(congruence(&term.expr, &in_any_state));
+        guesses.add(in_each_state.iter().filter_map(|values| congruence(&term.expr, values)));
     }
 }
 
@@ -60,11 +64,13 @@ pub fn guess_for_rows(
 pub fn guess_for_worlds(all: &[Vocabulary<'_>], worlds: &[Vec<Scope<'_>>], guesses: &mut Guesses) {
     // A log is the hidden entity whose rows are the emitted messages. It may lack any of them, so nothing follows from
     // their number.
-    //
-    // The arguments of `aggregates` say that no quantifier encloses them, and that no condition selects their rows.
-    let aggregates: Vec<_> =
-        all.iter().filter(|entity| !entity.is_log()).flat_map(|entity| entity.aggregates(0, None)).collect();
-    guesses.add(all.first().into_iter().flat_map(|any| equations(any, &by_state(&aggregates), worlds)));
+    let declared = all.iter().filter(|entity| !entity.is_log());
+    let aggregates: Vec<_> = declared.flat_map(Vocabulary::aggregates_over_all_rows).collect();
+
+    // These equations read no row, so any vocabulary can write them.
+    if let Some(vocabulary) = all.first() {
+        guesses.add(equations(vocabulary, &by_state(&aggregates), worlds));
+    }
 }
 
 /// Guesses the equations and the congruences of the numbers of a row that hold in all of some observations.

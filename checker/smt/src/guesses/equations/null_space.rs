@@ -37,11 +37,34 @@ pub(super) fn null_space(mut observations: Vec<Observation>) -> Vec<Vec<i128>> {
 ///
 /// An overflow gives `None` too. The equations are then those of the other observations, and are tested like any guess.
 fn restricted(basis: &[Vec<i128>], observation: &[Option<i128>]) -> Option<Vec<Vec<i128>>> {
-    let products: Vec<_> = basis.iter().map(|factors| product(factors, observation)).collect::<Option<_>>()?;
+    let mut residuals = Vec::new();
+    for factors in basis {
+        residuals.push(Residual { factors, value: product(factors, observation)? });
+    }
+
     // The pivot is the first vector that fails. So it is subtracted only from later ones, which keep their last column.
-    let pivot = products.iter().position(|product| *product != 0)?;
-    let others = (0..basis.len()).filter(|index| *index != pivot);
-    others.map(|index| combine(&basis[index], products[pivot], &basis[pivot], products[index])).collect()
+    let pivot = residuals.remove(residuals.iter().position(|residual| residual.value != 0)?);
+    residuals.iter().map(|residual| residual.cancelled_by(&pivot)).collect()
+}
+
+/// A vector of factors, and its product with one observation.
+struct Residual<'b> {
+    factors: &'b [i128],
+    value: i128,
+}
+
+impl Residual<'_> {
+    /// Returns a combination of two vectors whose product with the observation is 0; `None` after an overflow.
+    ///
+    /// The observation `[1, 0, 7]` gives `[0, 0, 1]` the value 7, and the pivot `[1, 0, 0]` the value 1. The result is
+    /// `1 * [0, 0, 1] - 7 * [1, 0, 0]`.
+    fn cancelled_by(&self, pivot: &Self) -> Option<Vec<i128>> {
+        let mut factors = Vec::new();
+        for (own, of_pivot) in self.factors.iter().zip(pivot.factors) {
+            factors.push(own.checked_mul(pivot.value)?.checked_sub(of_pivot.checked_mul(self.value)?)?);
+        }
+        in_lowest_terms(&factors)
+    }
 }
 
 /// Returns the dot product; `None` after an overflow.
@@ -50,15 +73,13 @@ fn product(factors: &[i128], observation: &[Option<i128>]) -> Option<i128> {
     terms.try_fold(0_i128, |sum, (factor, value)| sum.checked_add(factor.checked_mul((*value)?)?))
 }
 
-/// Returns `one * a - other * b`, divided by the greatest common divisor; `None` after an overflow.
-fn combine(one: &[i128], a: i128, other: &[i128], b: i128) -> Option<Vec<i128>> {
-    let entries = one.iter().zip(other).map(|(x, y)| x.checked_mul(a)?.checked_sub(y.checked_mul(b)?));
-    let entries: Vec<i128> = entries.collect::<Option<_>>()?;
+/// Divides a vector by the greatest common divisor of its entries; `None` after an overflow.
+fn in_lowest_terms(factors: &[i128]) -> Option<Vec<i128>> {
     let mut divisor = 0;
-    for entry in &entries {
-        divisor = greatest_common_divisor(divisor, entry.checked_abs()?);
+    for factor in factors {
+        divisor = greatest_common_divisor(divisor, factor.checked_abs()?);
     }
-    Some(entries.iter().map(|entry| entry / divisor.max(1)).collect())
+    Some(factors.iter().map(|factor| factor / divisor.max(1)).collect())
 }
 
 #[cfg(test)]

@@ -14,8 +14,8 @@ use selvedge_spec::ir::{Expr, Lookup, System};
 /// The maximum number of numbers among which one search looks for equations.
 pub(super) const MAX_COLUMNS: usize = 48;
 
-/// The number of tables of one entity at which no further aggregates are split by a flag.
-const MAX_TABLES: usize = 48;
+/// The number of wider tables of one entity at which no further aggregates are split by a flag.
+const MAX_WIDER_TABLES: usize = 47;
 
 /// A number that can occur in an equation.
 #[derive(Clone)]
@@ -43,16 +43,13 @@ impl Column {
     }
 }
 
-/// Lists the tables for a row. The first has its own numbers, and each other has these and more. `all` has the
-/// vocabulary of each entity.
-pub(super) fn tables_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> Vec<Vec<Column>> {
+/// Lists the tables for a row that have its [own columns](own_columns) and more. `all` has the vocabulary of each entity.
+pub(super) fn wider_tables(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> Vec<Vec<Column>> {
     let own_columns = own_columns(own);
     let before_own = |columns: Vec<Column>| [columns, own_columns.clone()].concat();
     let over_referrers = own.aggregates_over_referrers(all);
 
     let mut tables = vec![
-        // `a.total == a.paid + a.open`
-        own_columns.clone(),
         // `a.guests == count(b in Booking: b in Confirmed && b.room == a.id)`
         before_own(by_state(&over_referrers)),
         // `sum(b.nights ...) == a.sold + a.held`, for a sum that a guard or a rule compares
@@ -65,21 +62,21 @@ pub(super) fn tables_for_rows(own: &Vocabulary<'_>, all: &[Vocabulary<'_>]) -> V
             tables.push(before_own(linked));
         }
     }
-    // Each chunk has the count and the sums over the same rows.
-    for chunk in
-        over_referrers.chunk_by(|one, other| (one.entity, &one.conditions) == (other.entity, &other.conditions))
-    {
-        for flag in flags_of(own.row.system, chunk[0].entity, &INNER_ROW) {
-            if tables.len() < MAX_TABLES {
+
+    let have_same_rows =
+        |one: &Aggregate, other: &Aggregate| one.entity == other.entity && one.conditions == other.conditions;
+    for over_same_rows in over_referrers.chunk_by(have_same_rows) {
+        for flag in flags_of(own.row.system, over_same_rows[0].entity, &INNER_ROW) {
+            if tables.len() < MAX_WIDER_TABLES {
                 // `a.smokers == count(b in Booking: b.room == a.id && b.smokes)`
-                tables.push(before_own(by_state(&by_flag(chunk, &flag))));
+                tables.push(before_own(by_state(&by_flag(over_same_rows, &flag))));
             }
         }
     }
     tables
 }
 
-/// Lists the numbers of the row, and the sums and counts over its lists.
+/// Lists the numbers of the row, and the sums and counts over its lists. They give `a.total == a.paid + a.open`.
 pub(super) fn own_columns(own: &Vocabulary<'_>) -> Vec<Column> {
     own.numbers().chain(&own.list_sums).cloned().map(Column::RowValue).collect()
 }

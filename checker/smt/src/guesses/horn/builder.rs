@@ -10,18 +10,19 @@
 //! the goal its negation as the last part. The *known* facts hold for every existing row, such as the ranges of its
 //! fields. They are the same in all clauses with a row, and are kept apart so that the engine can use them on their own.
 
+use super::clauses::DeclaredChange;
 use super::draft::ClauseDraft;
 use super::scope::Scope;
 use super::translator::Translator;
 use super::{ElementLimit, Formula, HornClause, Number, RowFacts, RowPart, RowTuple};
-use selvedge_spec::ir::{Change, Command, Comparison, Expr, Target, ValueExpr};
+use selvedge_spec::ir::{Change, Comparison, Expr, Target, ValueExpr};
 
 /// Returns the clause in which a row breaks a condition.
 pub(super) fn violation_of_condition(tuple: &RowTuple<'_>, facts: &RowFacts, condition: &Expr) -> HornClause {
     let scope = Scope::of_invariant(tuple, &facts.limits);
     let mut draft = draft_with_facts(tuple, facts);
     let holds = Translator { scope: &scope, draft: &mut draft }.condition(condition);
-    violation(draft, &scope, holds)
+    draft.violating(holds)
 }
 
 /// The change of one row by one outcome, with the body that says when it happens. Each method that returns a clause
@@ -34,29 +35,26 @@ pub(super) struct GuardedStep<'t> {
 }
 
 impl<'t> GuardedStep<'t> {
-    /// Translates the guards for a change by the outcome of a command with the index `outcome`. The changed row is the
-    /// `target` of an `also`, or else the one to which the command is addressed.
-    pub(super) fn new(
-        tuple: &'t RowTuple<'t>,
-        facts: &'t RowFacts,
-        command: &'t Command,
-        outcome: usize,
-        change: &'t Change<'t>,
-        target: Option<&Target>,
-    ) -> Self {
+    /// Translates the guards under which a change happens.
+    pub(super) fn new(tuple: &'t RowTuple<'t>, facts: &'t RowFacts, declared: &'t DeclaredChange<'t>) -> Self {
+        let DeclaredChange { outcome, ref change, target, .. } = *declared;
+        let command = tuple.system.command(declared.command);
         let scope = Scope::of_command(tuple, &facts.limits, command, change, target);
-        let draft =
-            if scope.has_row { draft_with_facts(tuple, facts) } else { ClauseDraft::new(tuple.variables.len()) };
+        let draft = if scope.has_row {
+            draft_with_facts(tuple, facts)
+        } else {
+            ClauseDraft::from_no_row(tuple.variables.len())
+        };
         let mut step = Self { change, scope, draft };
 
         if let Some(Target::Each { condition, .. }) = target {
             step.require(condition, true);
         }
         // The first outcome whose guard holds answers the command.
-        for earlier_guard in command.outcomes[..outcome].iter().filter_map(|earlier| earlier.guard.as_ref()) {
+        for earlier_guard in command.outcomes[..outcome.0].iter().filter_map(|earlier| earlier.guard.as_ref()) {
             step.require(earlier_guard, false);
         }
-        if let Some(guard) = &command.outcomes[outcome].guard {
+        if let Some(guard) = &command.outcome(outcome).guard {
             step.require(guard, true);
         }
         step
@@ -65,7 +63,7 @@ impl<'t> GuardedStep<'t> {
     /// Returns the clause that leads to the row after the step.
     pub(super) fn into_transition(mut self) -> HornClause {
         let head = self.row_after();
-        self.draft.finish(self.scope.has_row, Some(head))
+        self.draft.leading_to(head)
     }
 
     /// Returns the clause in which the condition of a rule about this step does not have the `expected` value.
@@ -73,13 +71,13 @@ impl<'t> GuardedStep<'t> {
         let after = self.row_after();
         let scope = self.scope.of_rule_about_step(after);
         let holds = Translator { scope: &scope, draft: &mut self.draft }.condition(condition).has_value(expected);
-        violation(self.draft, &scope, holds)
+        self.draft.violating(holds)
     }
 
     /// Returns the clause in which an element that the step adds to a list breaks a limit.
     pub(super) fn into_violation_of_limit(mut self, limit: ElementLimit, element: &ValueExpr) -> HornClause {
         let holds = limit.of_element(self.translator().value(element));
-        violation(self.draft, &self.scope, holds)
+        self.draft.violating(holds)
     }
 
     /// Adds to the body that a condition has a truth value.
@@ -101,7 +99,7 @@ impl<'t> GuardedStep<'t> {
 /// Starts a clause about an existing row. It assumes the range of each variable, the laws of the sums of lists, and the
 /// given facts.
 fn draft_with_facts(tuple: &RowTuple<'_>, facts: &RowFacts) -> ClauseDraft {
-    let mut draft = ClauseDraft::new(tuple.variables.len());
+    let mut draft = ClauseDraft::from_row(tuple.variables.len());
     for (index, variable) in tuple.variables.iter().enumerate() {
         draft.add_known_fact(Number::Variable(index).between(variable.range));
         if let RowPart::Sum(field) = variable.part
@@ -125,10 +123,4 @@ fn draft_with_facts(tuple: &RowTuple<'_>, facts: &RowFacts) -> ClauseDraft {
         draft.add_known_fact(fact);
     }
     draft
-}
-
-/// Finishes a clause of the goal. The last part of its body says that a formula is false.
-fn violation(mut draft: ClauseDraft, scope: &Scope<'_>, holds: Formula) -> HornClause {
-    draft.add_to_body(holds.has_value(false));
-    draft.finish(scope.has_row, None)
 }

@@ -7,7 +7,7 @@
 
 use super::builder::{GuardedStep, violation_of_condition};
 use super::{ElementLimit, HornClause, RowTuple};
-use selvedge_spec::ir::{Change, CommandId, Effect, Expr, ListEdit, OutcomeId, StepBody, ValueExpr};
+use selvedge_spec::ir::{Change, CommandId, Effect, Expr, FieldId, ListEdit, OutcomeId, StepBody, Target, ValueExpr};
 
 /// A statement about each row of an entity.
 pub enum RowGoal<'g> {
@@ -24,24 +24,30 @@ pub struct RowFacts {
     pub limits: Vec<ElementLimit>,
 }
 
-impl RowTuple<'_> {
+/// A change that an outcome makes to a row.
+pub(super) struct DeclaredChange<'s> {
+    pub(super) command: CommandId,
+    pub(super) outcome: OutcomeId,
+    pub(super) change: Change<'s>,
+    /// The target of its `also`; `None` for the row to which the command is addressed.
+    pub(super) target: Option<&'s Target>,
+}
+
+impl<'s> RowTuple<'s> {
     /// Returns clauses that can be satisfied if a goal is true.
     pub fn clauses(&self, known: &RowFacts, goal: &RowGoal<'_>) -> Vec<HornClause> {
         let mut clauses = Vec::new();
-        for (id, command) in self.system.commands.iter().enumerate() {
-            for (index, outcome) in command.outcomes.iter().enumerate() {
-                let targets = [None].into_iter().chain(outcome.also.iter().map(|also| Some(&also.target)));
-                for (change, target) in outcome.changes(command.entity).zip(targets) {
-                    if change.entity != self.entity || matches!(change.effect, Effect::Delete) {
-                        continue;
-                    }
-
-                    let step = GuardedStep::new(self, known, command, index, &change, target);
-                    clauses.extend(violations(goal, &step, (CommandId(id), OutcomeId(index)), &change));
-                    if !matches!(change.effect, Effect::Keep | Effect::Reject { .. }) {
-                        clauses.push(step.into_transition());
-                    }
+        for declared in self.declared_changes() {
+            let step = GuardedStep::new(self, known, &declared);
+            match declared.change.effect {
+                Effect::Update | Effect::Move(_) => {
+                    clauses.extend(violations(goal, &step, &declared));
+                    clauses.push(step.into_transition());
                 }
+                // A creation starts from no row, so no invariant of the row could help to exclude a violation.
+                Effect::Create | Effect::CreateIn(_) => clauses.push(step.into_transition()),
+                Effect::Keep | Effect::Reject { .. } => clauses.extend(violations(goal, &step, &declared)),
+                Effect::Delete => {}
             }
         }
 
@@ -50,33 +56,52 @@ impl RowTuple<'_> {
         }
         clauses
     }
-}
 
-/// Lists the clauses in which a step breaks a goal. A creation gets none: it starts from no row, so no invariant of the
-/// row could help to satisfy such a clause.
-fn violations(
-    goal: &RowGoal<'_>,
-    step: &GuardedStep<'_>,
-    (command, outcome): (CommandId, OutcomeId),
-    change: &Change<'_>,
-) -> Vec<HornClause> {
-    let mut clauses = Vec::new();
-    match goal {
-        _ if change.effect.creates() => {}
-        RowGoal::Step(rule, value)
-            if rule.command.is_none_or(|it| it == command) && rule.outcome.is_none_or(|it| it == outcome) =>
-        {
-            clauses.push(step.clone().into_violation_of_rule(&rule.condition, *value));
-        }
-        RowGoal::Elements(limit) => {
-            for set in change.sets.iter().filter(|set| set.field == limit.field) {
-                let ValueExpr::List(_, edits) = &set.value else { continue };
-                for (_, element) in edits.iter().filter(|(edit, _)| *edit != ListEdit::Remove) {
-                    clauses.push(step.clone().into_violation_of_limit(*limit, element));
+    /// Lists the changes of all outcomes to rows of the entity.
+    fn declared_changes(&self) -> Vec<DeclaredChange<'s>> {
+        let mut found = Vec::new();
+        for (index, command) in self.system.commands.iter().enumerate() {
+            for id in command.outcome_ids() {
+                let outcome = command.outcome(id);
+                // `changes` has that of the addressed row first.
+                let targets = [None].into_iter().chain(outcome.also.iter().map(|also| Some(&also.target)));
+                for (change, target) in outcome.changes(command.entity).zip(targets) {
+                    if change.entity == self.entity {
+                        found.push(DeclaredChange { command: CommandId(index), outcome: id, change, target });
+                    }
                 }
             }
         }
-        RowGoal::Step(..) | RowGoal::Condition(_) => {}
+        found
     }
-    clauses
+}
+
+/// Lists the clauses in which a step on an existing row breaks a goal.
+fn violations(goal: &RowGoal<'_>, step: &GuardedStep<'_>, declared: &DeclaredChange<'_>) -> Vec<HornClause> {
+    match goal {
+        RowGoal::Step(rule, value) if applies_to(rule, declared) => {
+            vec![step.clone().into_violation_of_rule(&rule.condition, *value)]
+        }
+        RowGoal::Elements(limit) => {
+            let added = added_elements(&declared.change, limit.field);
+            added.into_iter().map(|element| step.clone().into_violation_of_limit(*limit, element)).collect()
+        }
+        RowGoal::Step(..) | RowGoal::Condition(_) => Vec::new(),
+    }
+}
+
+fn applies_to(rule: &StepBody, declared: &DeclaredChange<'_>) -> bool {
+    rule.command.is_none_or(|named| named == declared.command)
+        && rule.outcome.is_none_or(|named| named == declared.outcome)
+}
+
+/// Lists the elements that a change appends to the list in a field, or inserts into it.
+fn added_elements<'s>(change: &Change<'s>, field: FieldId) -> Vec<&'s ValueExpr> {
+    let mut added = Vec::new();
+    for set in change.sets.iter().filter(|set| set.field == field) {
+        if let ValueExpr::List(_, edits) = &set.value {
+            added.extend(edits.iter().filter(|(edit, _)| *edit != ListEdit::Remove).map(|(_, element)| element));
+        }
+    }
+    added
 }

@@ -14,6 +14,8 @@ use std::collections::BTreeMap;
 /// A clause that lacks only its head.
 #[derive(Clone)]
 pub(super) struct ClauseDraft {
+    /// False if the outcome creates the row.
+    has_row: bool,
     /// The number of variables so far: those of the row, and the unknowns.
     variable_count: usize,
     /// The unknown for each expression that has one.
@@ -24,9 +26,14 @@ pub(super) struct ClauseDraft {
 }
 
 impl ClauseDraft {
-    /// Starts a clause about a row with `width` variables.
-    pub(super) fn new(width: usize) -> Self {
-        Self { variable_count: width, unknowns: BTreeMap::new(), known: Vec::new(), body: Vec::new() }
+    /// Starts a clause about an existing row with `width` variables.
+    pub(super) fn from_row(width: usize) -> Self {
+        Self { has_row: true, variable_count: width, unknowns: BTreeMap::new(), known: Vec::new(), body: Vec::new() }
+    }
+
+    /// Starts a clause in which such a row is created.
+    pub(super) fn from_no_row(width: usize) -> Self {
+        Self { has_row: false, ..Self::from_row(width) }
     }
 
     /// Adds a fact that holds of every row.
@@ -60,9 +67,19 @@ impl ClauseDraft {
         variable
     }
 
-    /// `has_row` is false if the outcome creates the row. `head` is `None` if the body describes a broken rule.
-    pub(super) fn finish(self, has_row: bool, head: Option<Vec<Number>>) -> HornClause {
-        let Self { variable_count, known, body, .. } = self;
+    /// Returns the clause that a row is reachable if the body holds.
+    pub(super) fn leading_to(self, row: Vec<Number>) -> HornClause {
+        self.finish(Some(row))
+    }
+
+    /// Returns the clause that the body never holds while the goal is false. The negated goal is its last conjunct.
+    pub(super) fn violating(mut self, goal: Formula) -> HornClause {
+        self.add_to_body(goal.has_value(false));
+        self.finish(None)
+    }
+
+    fn finish(self, head: Option<Vec<Number>>) -> HornClause {
+        let Self { has_row, variable_count, known, body, .. } = self;
         HornClause { has_row, variable_count, known, body: Formula::All(body), head }
     }
 }

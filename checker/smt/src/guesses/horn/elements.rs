@@ -20,6 +20,13 @@ pub struct ElementLimit {
 }
 
 impl ElementLimit {
+    /// Returns `None` unless the limit is in `1..=i32::MAX`, since `of_sum` multiplies it by a length. Limits are guesses,
+    /// so dropping one can only lose a proof.
+    fn new(field: FieldId, order: Comparison, limit: i128) -> Option<Self> {
+        let Ok(limit @ 1..) = i32::try_from(limit) else { return None };
+        Some(Self { field, order, limit: limit.into() })
+    }
+
     pub fn condition(self) -> Expr {
         let is_within = compare(self.order, &Expr::Path(element(0)), &int(self.limit));
         over(ListQuery::All, &column(ROW, Slot::Field(self.field)), is_within)
@@ -41,26 +48,29 @@ impl RowTuple<'_> {
         let mut limits = Vec::new();
         for variable in &self.variables {
             let RowPart::Sum(field) = variable.part else { continue };
-            let mut seen = BTreeSet::new();
-            for row in rows {
-                if let Some(Value::List(items)) = &row.fields[field.0] {
-                    seen.extend(items.iter().filter_map(number));
-                }
-            }
+            let seen = elements_in(rows, field);
             let (Some(&least), Some(&greatest)) = (seen.first(), seen.last()) else { continue };
 
-            let below = constants.range(..=least).next_back().copied();
-            let above = constants.range(greatest..).next().copied();
-            let lower = BTreeSet::from([below, Some(least)]).into_iter().map(|limit| (Comparison::Ge, limit));
-            let upper = BTreeSet::from([above, Some(greatest)]).into_iter().map(|limit| (Comparison::Le, limit));
-            for (order, limit) in lower.chain(upper) {
-                // Keep only limits in `1..=i32::MAX`; `of_sum` multiplies them by a length. These are guesses, so
-                // dropping one can lose a proof but cannot make a false one.
-                if let Some(Ok(limit @ 1..)) = limit.map(i32::try_from) {
-                    limits.push(ElementLimit { field, order, limit: limit.into() });
-                }
-            }
+            // The sets are in ascending order, and have one member if the extreme is a constant itself.
+            let mut lower = BTreeSet::from([least]);
+            lower.extend(constants.range(..=least).next_back());
+            let mut upper = BTreeSet::from([greatest]);
+            upper.extend(constants.range(greatest..).next());
+
+            limits.extend(lower.into_iter().filter_map(|limit| ElementLimit::new(field, Comparison::Ge, limit)));
+            limits.extend(upper.into_iter().filter_map(|limit| ElementLimit::new(field, Comparison::Le, limit)));
         }
         limits
     }
+}
+
+/// Collects the numbers that some rows have in the list in a field.
+fn elements_in(rows: &[&Row], field: FieldId) -> BTreeSet<i128> {
+    let mut elements = BTreeSet::new();
+    for row in rows {
+        if let Some(Value::List(items)) = &row.fields[field.0] {
+            elements.extend(items.iter().filter_map(number));
+        }
+    }
+    elements
 }

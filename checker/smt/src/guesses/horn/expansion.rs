@@ -12,7 +12,7 @@ const MAX_PARTS: usize = 24;
 pub(super) fn expanded(number: &Number) -> Number {
     let number = number.mapped(&expanded);
     let Number::Computed(Arithmetic::Mul, factors) = &number else { return number };
-    if factors.iter().any(|factor| factor.variables().is_empty()) || number.parts().len() > MAX_PARTS {
+    if factors.iter().any(is_constant) || number.parts().len() > MAX_PARTS {
         return number;
     }
     let [left, right] = &**factors;
@@ -20,7 +20,8 @@ pub(super) fn expanded(number: &Number) -> Number {
 }
 
 /// Moves a factor into the operands of another. `(a + b) * c` becomes `a * c + b * c`, and `min(a, b) * c` becomes
-/// `if a <= b { a * c } else { b * c }`. Returns `None` if `compound` has no such form.
+/// `if a <= b { a * c } else { b * c }`. `(2 * a) * c` becomes `2 * (a * c)`.
+/// Returns `None` if `compound` has no such form.
 fn distributed(compound: &Number, factor: &Number) -> Option<Number> {
     let Number::Computed(operation, operands) = compound else { return None };
     let products = || operands.each_ref().map(|operand| expanded(&times(operand, factor))).into();
@@ -29,11 +30,18 @@ fn distributed(compound: &Number, factor: &Number) -> Option<Number> {
         Arithmetic::Min => Some(Number::Choice(Formula::Compare(Comparison::Le, operands.clone()), products())),
         Arithmetic::Max => Some(Number::Choice(Formula::Compare(Comparison::Ge, operands.clone()), products())),
         Arithmetic::Mul => {
-            let constant = operands.iter().position(|operand| operand.variables().is_empty())?;
-            Some(times(&operands[constant], &expanded(&times(&operands[1 - constant], factor))))
+            let (constant, other) = match &**operands {
+                [constant, other] | [other, constant] if is_constant(constant) => (constant, other),
+                _ => return None,
+            };
+            Some(times(constant, &expanded(&times(other, factor))))
         }
         Arithmetic::Div | Arithmetic::Rem => None,
     }
+}
+
+fn is_constant(number: &Number) -> bool {
+    number.variables().is_empty()
 }
 
 pub(super) fn times(one: &Number, other: &Number) -> Number {

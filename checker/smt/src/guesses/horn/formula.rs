@@ -49,10 +49,15 @@ impl HornClause {
         }
     }
 
-    /// Returns the variable of the row in which the step stores an input, and any other variable as it is.
+    /// Returns the variable of the row in which the step stores an input. Returns an input that is not stored, and a
+    /// variable of the row, as it is.
     pub fn stored_as(&self, variable: usize) -> usize {
-        let head = self.head.as_ref().filter(|head| variable >= head.len());
-        head.and_then(|head| head.iter().position(|value| *value == Number::Variable(variable))).unwrap_or(variable)
+        let Some(head) = &self.head else { return variable };
+        let is_of_row = variable < head.len();
+        if is_of_row {
+            return variable;
+        }
+        head.iter().position(|value| *value == Number::Variable(variable)).unwrap_or(variable)
     }
 
     /// Lists the variables that the step may change, with their new values.
@@ -129,6 +134,7 @@ impl Number {
         Formula::Compare(order, [self, Self::Constant(constant)].into())
     }
 
+    /// Reads the number as a truth value: it is true from 1 on.
     pub(super) fn into_flag(self) -> Formula {
         self.compared(Comparison::Ge, 1)
     }

@@ -5,13 +5,28 @@
 //! and `sum + size`. A value without an encoding can be any number.
 
 use super::translator::{Translator, contains};
-use super::{Number, RowPart};
+use super::{Formula, Number, RowPart};
 use crate::guesses::terms::{element, over};
 use selvedge_spec::internal::entered_state;
-use selvedge_spec::ir::{Arithmetic, Change, Expr, ListEdit, ListQuery, Literal, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Change, Expr, FieldId, ListEdit, ListQuery, Literal, ValueExpr};
 
 const ZERO: Number = Number::Constant(0);
 const ONE: Number = Number::Constant(1);
+
+/// One of the two numbers that the tuple has of a list.
+#[derive(Clone, Copy)]
+enum ListTotal {
+    Length,
+    Sum,
+}
+
+/// What a change does to one field.
+enum FieldUpdate<'c> {
+    Kept,
+    /// It is cleared, or not set in a new row.
+    Absent,
+    Assigned(&'c ValueExpr),
+}
 
 impl Translator<'_> {
     /// Returns the value of each variable of the row after a change.
@@ -23,26 +38,47 @@ impl Translator<'_> {
     /// Returns the value of one variable after a change.
     fn part_after(&mut self, change: &Change<'_>, part: RowPart, before: Number) -> Number {
         let tuple = self.scope.tuple;
-        let (RowPart::Value(field) | RowPart::Presence(field) | RowPart::Length(field) | RowPart::Sum(field)) = part
-        else {
-            // The only part that belongs to no field is the state.
-            let entered = entered_state(tuple.system.entity(tuple.entity), change.effect);
-            return entered.map_or(before, |state| Number::Constant(state.0 as i128));
-        };
-        let Some(set) = change.sets.iter().rfind(|set| set.field == field) else {
-            return if self.scope.has_row && !change.clears.contains(&field) { before } else { ZERO };
+        let field = match part {
+            RowPart::Value(field) | RowPart::Presence(field) | RowPart::Length(field) | RowPart::Sum(field) => field,
+            // Derived variables are added to finished clauses, so only the state gets here.
+            RowPart::State | RowPart::Derived => {
+                let entered = entered_state(tuple.system.entity(tuple.entity), change.effect);
+                return entered.map_or(before, |state| Number::Constant(state.0 as i128));
+            }
         };
 
-        match (part, &set.value) {
-            (_, ValueExpr::Absent) => ZERO,
-            (RowPart::Presence(_), ValueExpr::Path(path)) => self.as_bit(&Expr::Is(path.clone(), true)),
-            (RowPart::Presence(_), _) => ONE,
-            // An optional field may be copied from something absent.
-            (RowPart::Value(_), ValueExpr::Path(path)) if tuple.index_of(RowPart::Presence(field)).is_some() => {
-                self.condition(&Expr::Is(path.clone(), true)).choose(self.value(&set.value), ZERO)
-            }
-            (RowPart::Value(_), value) => self.value(value),
-            (_, list) => self.length_or_sum(list, part),
+        match (self.update_of(field, change), part) {
+            (FieldUpdate::Kept, _) => before,
+            (FieldUpdate::Absent, _) => ZERO,
+            (FieldUpdate::Assigned(value), RowPart::Presence(_)) => self.presence(value),
+            (FieldUpdate::Assigned(list), RowPart::Length(_)) => self.total(list, ListTotal::Length),
+            (FieldUpdate::Assigned(list), RowPart::Sum(_)) => self.total(list, ListTotal::Sum),
+            (FieldUpdate::Assigned(value), _) => self.stored_value(field, value),
+        }
+    }
+
+    fn update_of<'c>(&self, field: FieldId, change: &Change<'c>) -> FieldUpdate<'c> {
+        let last_assignment = change.sets.iter().rfind(|set| set.field == field);
+        match last_assignment.map(|set| &set.value) {
+            Some(ValueExpr::Absent) => FieldUpdate::Absent,
+            Some(value) => FieldUpdate::Assigned(value),
+            None if self.scope.has_row && !change.clears.contains(&field) => FieldUpdate::Kept,
+            None => FieldUpdate::Absent,
+        }
+    }
+
+    /// Returns 1 if an assigned value is present, and else 0. Only a copy can be absent.
+    fn presence(&mut self, value: &ValueExpr) -> Number {
+        if let ValueExpr::Path(source) = value { self.as_bit(&Expr::Is(source.clone(), true)) } else { ONE }
+    }
+
+    /// Returns the number in a field after an assignment. It is 0 if an optional field is copied from something absent.
+    fn stored_value(&mut self, field: FieldId, value: &ValueExpr) -> Number {
+        let is_optional = self.scope.tuple.index_of(RowPart::Presence(field)).is_some();
+        if is_optional && let ValueExpr::Path(source) = value {
+            self.condition(&Expr::Is(source.clone(), true)).choose(self.value(value), ZERO)
+        } else {
+            self.value(value)
         }
     }
 
@@ -55,34 +91,49 @@ impl Translator<'_> {
         }
     }
 
-    /// Returns the length or the sum of a list, whichever `part` names.
-    fn length_or_sum(&mut self, list: &ValueExpr, part: RowPart) -> Number {
-        let is_length = matches!(part, RowPart::Length(_));
+    /// Returns the length or the sum of an assigned list.
+    fn total(&mut self, list: &ValueExpr, wanted: ListTotal) -> Number {
         match list {
             ValueExpr::Literal(Literal::List(items)) if items.is_empty() => ZERO,
             ValueExpr::Path(path) => {
-                let query = if is_length { ListQuery::Count } else { ListQuery::Sum(element(0)) };
+                let query = match wanted {
+                    ListTotal::Length => ListQuery::Count,
+                    ListTotal::Sum => ListQuery::Sum(element(0)),
+                };
                 self.number(&over(query, path, Expr::All(Vec::new())))
             }
-            ValueExpr::List(base, edits) => {
-                let mut total = self.length_or_sum(base, part);
-                for (index, (edit, item)) in edits.iter().enumerate() {
-                    let amount = if is_length { ONE } else { self.value(item) };
-                    // Only the first edit sees the stored list. For a later one, the element may be there or not.
-                    let is_there = match (&**base, as_expr(item)) {
-                        (ValueExpr::Path(path), Some(item)) if index == 0 => self.condition(&contains(path, &item)),
-                        _ => self.draft.any_number().into_flag(),
-                    };
-                    let (operation, change) = match edit {
-                        ListEdit::Append => (Arithmetic::Add, amount),
-                        ListEdit::Insert => (Arithmetic::Add, is_there.choose(ZERO, amount)),
-                        ListEdit::Remove => (Arithmetic::Sub, is_there.choose(amount, ZERO)),
-                    };
-                    total = Number::Computed(operation, [total, change].into());
-                }
-                total
+            ValueExpr::List(base, edits) => self.total_after_edits(base, edits, wanted),
+            ValueExpr::Literal(_) | ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent => {
+                self.draft.any_number()
             }
-            _ => self.draft.any_number(),
+        }
+    }
+
+    fn total_after_edits(&mut self, base: &ValueExpr, edits: &[(ListEdit, ValueExpr)], wanted: ListTotal) -> Number {
+        let mut total = self.total(base, wanted);
+        for (index, (edit, item)) in edits.iter().enumerate() {
+            let amount = match wanted {
+                ListTotal::Length => ONE,
+                ListTotal::Sum => self.value(item),
+            };
+            // Only the first edit sees the base. For a later one, the element may be there or not.
+            let is_there = if index == 0 { self.is_in(base, item) } else { self.draft.any_number().into_flag() };
+
+            let (operation, change) = match edit {
+                ListEdit::Append => (Arithmetic::Add, amount),
+                ListEdit::Insert => (Arithmetic::Add, is_there.choose(ZERO, amount)),
+                ListEdit::Remove => (Arithmetic::Sub, is_there.choose(amount, ZERO)),
+            };
+            total = Number::Computed(operation, [total, change].into());
+        }
+        total
+    }
+
+    /// Returns the formula `item in list`, or an unknown one if no condition can say that.
+    fn is_in(&mut self, list: &ValueExpr, item: &ValueExpr) -> Formula {
+        match (list, as_expr(item)) {
+            (ValueExpr::Path(list), Some(item)) => self.condition(&contains(list, &item)),
+            _ => self.draft.any_number().into_flag(),
         }
     }
 

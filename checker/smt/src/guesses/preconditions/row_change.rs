@@ -42,8 +42,15 @@ impl RowChange {
 
     /// States before the step what some conditions say after it, if they read the changed row as `root`.
     pub(super) fn undo_in(&self, atoms: &[Expr], root: &Root) -> Vec<Expr> {
-        let values = self.values.iter().map(|(slot, value)| (column(root.clone(), *slot), value.clone()));
-        let assignments = Substitution(values.collect());
+        let mut assignments = Substitution::default();
+        for (slot, value) in &self.values {
+            let path = column(root.clone(), *slot);
+            match value {
+                Some(value) => assignments.insert(path, value.clone()),
+                None => assignments.insert_unknown(path),
+            }
+        }
+
         // With `set { note = input.text }`, `a.note is some` would become `input.text is some`. That is not a valid
         // condition unless the input is optional too.
         let tests_presence_of_written = |atom: &Expr| matches!(atom, Expr::Is(path, _) if assignments.replaces(path));

@@ -36,6 +36,14 @@ pub(super) enum Polarity {
 }
 
 impl Polarity {
+    /// Returns true if an `all`, or else a `some`, is universal in this position.
+    fn makes_universal(self, is_all: bool) -> bool {
+        match self {
+            Self::Positive => is_all,
+            Self::Negative => !is_all,
+        }
+    }
+
     fn flipped(self) -> Self {
         match self {
             Self::Positive => Self::Negative,
@@ -57,7 +65,7 @@ impl SharedRows {
     /// Returns the entity of a shared row, or of one that such rows name.
     pub(super) fn entity_of(&self, root: &Root) -> Option<EntityId> {
         match root {
-            Root::Other(lookup) => self.entity_of(&lookup.key.root).and(Some(lookup.entity)),
+            Root::Other(lookup) if self.entity_of(&lookup.key.root).is_some() => Some(lookup.entity),
             _ => shared_index(root).map(|index| self.0[index]),
         }
     }
@@ -84,7 +92,7 @@ impl SharedRows {
                 [self.atoms_within(premise, polarity.flipped(), bound), self.atoms_within(conclusion, polarity, bound)]
                     .concat()
             }
-            Expr::Quantified { all, entity, body } if *all == (polarity == Polarity::Positive) => {
+            Expr::Quantified { all, entity, body } if polarity.makes_universal(*all) => {
                 let inner = [bound, &[self.add(*entity)]].concat();
                 self.atoms_within(body, polarity, &inner)
             }
@@ -130,7 +138,10 @@ impl SharedRows {
 pub(super) fn out_of_quantifiers(expr: &Expr, bound: &[Root]) -> Expr {
     with_roots(expr, &mut |root| {
         if let Root::Bound(depth) = *root {
-            *root = bound.get(depth).cloned().unwrap_or_else(|| Root::Bound(depth - bound.len()));
+            *root = match bound.get(depth) {
+                Some(shared_row) => shared_row.clone(),
+                None => Root::Bound(depth - bound.len()),
+            };
         }
     })
 }
@@ -140,7 +151,11 @@ pub(super) fn out_of_quantifiers(expr: &Expr, bound: &[Root]) -> Expr {
 fn into_quantifiers(atom: &Expr, rows: &BTreeSet<usize>) -> Expr {
     with_roots(atom, &mut |root| {
         if let Root::Bound(depth) = *root {
-            *root = Root::Bound(shared_index(root).map_or(depth + rows.len(), |index| rows.range(..index).count()));
+            let new_depth = match shared_index(root) {
+                Some(index) => rows.iter().filter(|earlier| **earlier < index).count(),
+                None => rows.len() + depth,
+            };
+            *root = Root::Bound(new_depth);
         }
     })
 }

@@ -4,7 +4,7 @@
 //! matter to the liveness rule, and `states` has the observed rows of each state.
 
 use super::flags::row_comparisons;
-use super::measures::{measure_of, moduli};
+use super::measures::{FieldMeasure, measure_of, moduli};
 use crate::guesses::bound_row::BoundRow;
 use crate::guesses::candidates::{Breadth, implication};
 use crate::guesses::equations::{congruence, guess_for_rows, of_own_numbers};
@@ -114,7 +114,7 @@ fn is_plain_fact(condition: &Expr, read: &BTreeSet<FieldId>) -> bool {
 pub fn facts_of_rows(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, rows: &[Row]) -> Vec<Expr> {
     let mut facts = Vec::new();
     for field in read.iter().filter(|field| !system.entity(entity).field(**field).optional) {
-        let Some((measure, _)) = measure_of(system, entity, *field) else { continue };
+        let Some(FieldMeasure { measure, .. }) = measure_of(system, entity, *field) else { continue };
         let values: BTreeSet<_> = rows.iter().filter_map(|row| magnitude(row.fields[field.0].as_ref()?)).collect();
         facts.extend(observed_limits(&measure.number, &values));
         facts.extend(congruence(&measure.number, &values));

@@ -23,7 +23,26 @@ pub struct Measure {
     pub number: Expr,
 }
 
+/// The measure of one field.
+pub(super) struct FieldMeasure {
+    pub(super) measure: Measure,
+    kind: MeasureKind,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum MeasureKind {
+    Integer,
+    /// The length of a list.
+    Length,
+    /// The index of a variant, or a Boolean as 0 or 1.
+    Case,
+}
+
 impl Measure {
+    fn with_both_signs(&self) -> [Self; 2] {
+        [self.clone(), self.negated()]
+    }
+
     fn negated(&self) -> Self {
         let number = match &self.number {
             Expr::Is(path, is_some) => Expr::Is(path.clone(), !is_some),
@@ -55,41 +74,50 @@ impl Measure {
 /// No instant is among them, nor a number that is computed from one. A deadline that is put off again and again does
 /// reach the end of its type, but that is no progress.
 pub fn measures(system: &System, entity: EntityId, read: &BTreeSet<FieldId>) -> [Vec<Measure>; 3] {
-    let [mut singles, mut pairs, mut unread] = [const { Vec::new() }; 3];
-    let mut numbers = Vec::new();
     let of_time = numbers_of_time(system);
+    let mut of_read_fields = Vec::new();
+    let mut of_other_fields = Vec::new();
+    let mut read_numbers = Vec::new();
+
     for field in (0..system.entity(entity).fields.len()).map(FieldId) {
-        let tier = if read.contains(&field) { &mut singles } else { &mut unread };
+        let is_read = read.contains(&field);
+        let group = if is_read { &mut of_read_fields } else { &mut of_other_fields };
         let declared = system.entity(entity).field(field);
         if declared.optional {
             let is_some = Expr::Is(column(ROW, Slot::Field(field)), true);
-            let presence = Measure { text: format!("({} is some)", declared.name), number: is_some };
-            tier.extend([presence.clone(), presence.negated()]);
+            group.extend(Measure { text: format!("({} is some)", declared.name), number: is_some }.with_both_signs());
         }
 
-        let Some((measure, sort)) = measure_of(system, entity, field) else { continue };
-        // Only a stored integer can follow the clock by itself. Booleans, enums and the lengths of lists remain measures.
-        let is_stored_integer = matches!(measure.number, Expr::Path(_)) && sort == ValueSort::Int;
-        if is_stored_integer && of_time.contains(&(entity, field)) {
+        let Some(FieldMeasure { measure, kind }) = measure_of(system, entity, field) else { continue };
+        // Only a stored integer can follow the clock by itself.
+        if kind == MeasureKind::Integer && of_time.contains(&(entity, field)) {
             continue;
         }
-        tier.extend([measure.clone(), measure.negated()]);
-        if read.contains(&field) && sort == ValueSort::Int && numbers.len() < MAX_PAIRED {
-            numbers.push(measure);
+        group.extend(measure.with_both_signs());
+        if is_read && matches!(kind, MeasureKind::Integer | MeasureKind::Length) {
+            read_numbers.push(measure);
         }
     }
 
-    let moduli = moduli(system, entity);
-    for (index, one) in numbers.iter().enumerate() {
-        for other in &numbers[index + 1..] {
-            let differences = [one.combined(Arithmetic::Sub, other), other.combined(Arithmetic::Sub, one)];
-            pairs.extend(differences.clone());
-            pairs.extend([differences[0].absolute(), one.combined(Arithmetic::Add, other)]);
-            pairs.push(one.negated().combined(Arithmetic::Sub, other));
-            pairs.extend(moduli.iter().flat_map(|modulus| differences.iter().map(|it| it.modulo(*modulus))));
+    read_numbers.truncate(MAX_PAIRED);
+    [of_read_fields, measures_of_pairs(&read_numbers, &moduli(system, entity)), of_other_fields]
+}
+
+/// Lists for each two numbers `a - b`, `b - a`, `|a - b|`, `a + b`, `-a - b`, and the remainders of both differences.
+fn measures_of_pairs(numbers: &[Measure], moduli: &BTreeSet<i64>) -> Vec<Measure> {
+    let mut measures = Vec::new();
+    for (index, a) in numbers.iter().enumerate() {
+        for b in &numbers[index + 1..] {
+            let a_minus_b = a.combined(Arithmetic::Sub, b);
+            let b_minus_a = b.combined(Arithmetic::Sub, a);
+            measures.extend([a_minus_b.clone(), b_minus_a.clone(), a_minus_b.absolute()]);
+            measures.extend([a.combined(Arithmetic::Add, b), a.negated().combined(Arithmetic::Sub, b)]);
+            for modulus in moduli {
+                measures.extend([a_minus_b.modulo(*modulus), b_minus_a.modulo(*modulus)]);
+            }
         }
     }
-    [singles, pairs, unread]
+    measures
 }
 
 /// Lists the fields that can grow with the clock: `ttl = now - self.start + 30s`, and all into which such a number flows.
@@ -116,6 +144,7 @@ fn numbers_of_time(system: &System) -> BTreeSet<(EntityId, FieldId)> {
 fn depends_on_time(value: &ValueExpr, own: EntityId, fields: &BTreeSet<(EntityId, FieldId)>) -> bool {
     let may_be_listed = |path: &Path| match (&path.root, path.steps.first()) {
         (Root::Row, Some(Step::Slot(Slot::Field(field)))) => fields.contains(&(own, *field)),
+        // The entity of any other row is not looked up. Taking it for each entity only leaves out more measures.
         (_, Some(Step::Slot(Slot::Field(field)))) => fields.iter().any(|(_, listed)| listed == field),
         _ => false,
     };
@@ -131,18 +160,23 @@ fn depends_on_time(value: &ValueExpr, own: EntityId, fields: &BTreeSet<(EntityId
 }
 
 /// Returns the value of a field as a measure, or the length of its list.
-pub(super) fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<(Measure, ValueSort)> {
+pub(super) fn measure_of(system: &System, entity: EntityId, field: FieldId) -> Option<FieldMeasure> {
     let declared = system.entity(entity).field(field);
     let path = column(ROW, Slot::Field(field));
     let name = &declared.name.text;
-    let (text, number, sort) = match (sort_of(system, &declared.ty).0, system.underlying_type(&declared.ty)) {
-        (_, Type::List(_) | Type::Set(_)) if has_list_operations(system) => {
-            (format!("len({name})"), Elements::length(path).into(), ValueSort::Int)
-        }
-        (sort @ (ValueSort::Bool | ValueSort::Enum | ValueSort::Int), _) => (name.clone(), Expr::Path(path), sort),
-        _ => return None,
+
+    if matches!(system.underlying_type(&declared.ty), Type::List(_) | Type::Set(_)) && has_list_operations(system) {
+        let measure = Measure { text: format!("len({name})"), number: Elements::length(path).into() };
+        return Some(FieldMeasure { measure, kind: MeasureKind::Length });
+    }
+
+    let (sort, _) = sort_of(system, &declared.ty);
+    let kind = match sort {
+        ValueSort::Int => MeasureKind::Integer,
+        ValueSort::Bool | ValueSort::Enum => MeasureKind::Case,
+        ValueSort::Instant | ValueSort::Unordered | ValueSort::Record => return None,
     };
-    Some((Measure { text, number }, sort))
+    Some(FieldMeasure { measure: Measure { text: name.clone(), number: Expr::Path(path) }, kind })
 }
 
 /// Lists the constants after `%` in the commands of an entity, at which an index may wrap around.
@@ -158,8 +192,10 @@ pub(super) fn moduli(system: &System, entity: EntityId) -> BTreeSet<i64> {
             expr.visit(&mut |part| {
                 if let Expr::Arithmetic(Arithmetic::Rem, _, divisor) = part
                     && let Expr::Literal(literal) = &**divisor
+                    && let Some(constant) = number(&literal.into())
+                    && let Ok(modulus @ 2..) = i64::try_from(constant)
                 {
-                    moduli.extend(number(&literal.into()).and_then(|it| i64::try_from(it).ok()).filter(|it| *it > 1));
+                    moduli.insert(modulus);
                 }
             });
         }

@@ -55,6 +55,27 @@ pub fn restate(system: &System) -> Vec<Restated> {
     found.entities
 }
 
+/// The rows that a part of a condition can read.
+#[derive(Clone)]
+struct InScope {
+    viewpoints: Vec<Viewpoint>,
+    /// The number of quantifiers around that part.
+    depth: usize,
+}
+
+impl InScope {
+    fn outside_quantifiers(viewpoints: Vec<Viewpoint>) -> Self {
+        Self { viewpoints, depth: 0 }
+    }
+
+    /// Enters a quantifier over an entity, whose variable is a further viewpoint.
+    fn binding(mut self, entity: EntityId) -> Self {
+        self.viewpoints.push(Viewpoint::of_root(entity, Root::Bound(self.depth)));
+        self.depth += 1;
+        self
+    }
+}
+
 /// Collects the conditions that viewpoints have rewritten, for each entity.
 struct Restatement {
     entities: Vec<Restated>,
@@ -82,17 +103,17 @@ impl Restatement {
                     also_changed.push(viewpoint);
                 }
                 Target::Each { entity, condition } => {
-                    // The condition stands inside one quantifier, whose variable is the selected row.
-                    let selected = Viewpoint::of_root(*entity, Root::Bound(0));
-                    self.add_condition(condition, &[addressed.clone(), selected], 1);
+                    let scope = InScope::outside_quantifiers(vec![addressed.clone()]).binding(*entity);
+                    self.add_condition(condition, &scope);
                 }
             }
         }
 
         let reading_copies = Viewpoint::after_copies(command.entity, &outcome.sets);
-        let viewpoints: Vec<_> = [addressed].into_iter().chain(also_changed).chain(reading_copies).collect();
+        let viewpoints = [addressed].into_iter().chain(also_changed).chain(reading_copies).collect();
+        let scope = InScope::outside_quantifiers(viewpoints);
         for guard in up_to_outcome.iter().filter_map(|outcome| outcome.guard.as_ref()) {
-            self.add_condition(guard, &viewpoints, 0);
+            self.add_condition(guard, &scope);
         }
     }
 
@@ -105,9 +126,9 @@ impl Restatement {
             } else {
                 Vec::new()
             };
-            searched_condition(rule)
-                .into_iter()
-                .for_each(|condition| only_rules.add_condition(condition, &viewpoints, 0));
+            if let Some(condition) = searched_condition(rule) {
+                only_rules.add_condition(condition, &InScope::outside_quantifiers(viewpoints));
+            }
         }
 
         for (restated, from_rules) in self.entities.iter_mut().zip(only_rules.entities) {
@@ -137,45 +158,37 @@ impl Restatement {
         self.of(viewpoint.entity()).conditions.extend(guesses_from_assignments(viewpoint, sets));
     }
 
-    /// Restates each part of a condition that stands inside `depth` quantifiers, for each row that it reads.
-    fn add_condition(&mut self, condition: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+    /// Restates each part of a condition, for each row that it reads.
+    fn add_condition(&mut self, condition: &Expr, scope: &InScope) {
         if !matches!(condition, Expr::Not(_) | Expr::All(_) | Expr::Any(_) | Expr::Implies(..)) {
-            self.add_atom(condition, viewpoints, depth);
+            self.add_atom(condition, scope);
         }
-        self.add_nested_conditions(condition, viewpoints, depth);
+        self.add_nested_conditions(condition, scope);
     }
 
-    fn add_nested_conditions(&mut self, parent: &Expr, viewpoints: &[Viewpoint], depth: usize) {
+    fn add_nested_conditions(&mut self, parent: &Expr, scope: &InScope) {
         // The conditions inside read an element of the list, which is not in scope in a guess about the row.
         if matches!(parent, Expr::Elements(_)) {
             return;
         }
         parent.for_each_child(|child, role| {
-            let mut inner = viewpoints.to_vec();
-            inner.extend(role.bound.map(|entity| Viewpoint::of_root(entity, Root::Bound(depth))));
-            let depth = depth + usize::from(role.bound.is_some());
+            let inner = match role.bound {
+                Some(entity) => scope.clone().binding(entity),
+                None => scope.clone(),
+            };
             if role.is_condition {
-                self.add_condition(child, &inner, depth);
+                self.add_condition(child, &inner);
             } else {
-                self.add_nested_conditions(child, &inner, depth);
+                self.add_nested_conditions(child, &inner);
             }
         });
     }
 
     /// Restates a condition without `&&`, `||` or `!` at the top: for each viewpoint, and for each row that it looks up.
-    fn add_atom(&mut self, atom: &Expr, viewpoints: &[Viewpoint], depth: usize) {
-        let mut roots = Vec::new();
-        atom.visit_paths(&mut |path| add_new(&mut roots, path.root.clone()));
-        if let Expr::In(root, _) = atom {
-            add_new(&mut roots, root.clone());
-        }
-        let looked_up = roots.into_iter().filter_map(|root| {
-            let Root::Other(row) = &root else { return None };
-            Some(Viewpoint::of_addressed(row.entity, root.clone(), row.key.clone(), &[]))
-        });
-        for viewpoint in viewpoints.iter().cloned().chain(looked_up) {
+    fn add_atom(&mut self, atom: &Expr, scope: &InScope) {
+        for viewpoint in scope.viewpoints.iter().chain(&looked_up_rows(atom)) {
             let restated = self.of(viewpoint.entity());
-            match viewpoint.rewrite(atom, depth) {
+            match viewpoint.rewrite(atom, scope.depth) {
                 Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
                 Some(Expr::Exists(ROW, _)) | None => {}
                 Some(condition) => _ = restated.conditions.insert(condition),
@@ -186,4 +199,21 @@ impl Restatement {
     fn of(&mut self, entity: EntityId) -> &mut Restated {
         &mut self.entities[entity.0]
     }
+}
+
+/// Lists a viewpoint for each row that a condition looks up, such as `Room[input.room]`.
+fn looked_up_rows(atom: &Expr) -> Vec<Viewpoint> {
+    let mut roots = Vec::new();
+    atom.visit_paths(&mut |path| add_new(&mut roots, path.root.clone()));
+    if let Expr::In(root, _) = atom {
+        add_new(&mut roots, root.clone());
+    }
+
+    let mut viewpoints = Vec::new();
+    for root in roots {
+        if let Root::Other(row) = &root {
+            viewpoints.push(Viewpoint::of_addressed(row.entity, root.clone(), row.key.clone(), &[]));
+        }
+    }
+    viewpoints
 }

@@ -4,7 +4,7 @@
 //! `set { amount = input.amount }`, the guard `input.amount <= self.limit` becomes `a.amount <= a.limit`. The engine
 //! proves each guess, so the result need not mean the same as the original.
 
-use crate::guesses::terms::{ROW, column, fields_of, lookup};
+use crate::guesses::terms::{ROW, column, fields_of, lookup, try_map_children};
 use selvedge_spec::internal::compute;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, EntityId, Expr, Field, ListQuery, Path, Root, Slot, Step, System, ValueExpr,
@@ -19,8 +19,16 @@ pub(super) struct Viewpoint {
     entity: EntityId,
     /// The root by which the original expression reads the row; `None` if only the values in `known` are translated.
     root: Option<Root>,
-    /// Each value that the row has or gets, with the field that holds it: `(input.amount, a.amount)`.
-    known: Vec<(Path, Path)>,
+    known: Vec<KnownValue>,
+}
+
+/// A value that the row has or gets.
+#[derive(Clone)]
+struct KnownValue {
+    /// The path by which the original expression reads it: `input.amount`.
+    value: Path,
+    /// The field that holds it: `a.amount`.
+    field: Path,
 }
 
 /// Restates a guess about a row for a row of another entity, by the fields that have the same names and types in both.
@@ -34,7 +42,9 @@ pub(crate) fn for_same_named_fields(system: &System, guess: &Expr, from: EntityI
                 && other.optional == field.optional
                 && system.are_interchangeable(&other.ty, &field.ty)
         };
-        known.extend(targets.iter().find(|(_, other)| is_alike(other)).map(|(target, _)| (path, target.clone())));
+        if let Some((target, _)) = targets.iter().find(|(_, other)| is_alike(other)) {
+            known.push(KnownValue { value: path, field: target.clone() });
+        }
     }
     // One quantifier replaces another, so the variables of inner quantifiers keep their numbers.
     Viewpoint { entity: to, root: None, known }.rewrite(guess, GUESS_DEPTH)
@@ -48,10 +58,10 @@ impl Viewpoint {
 
     /// Returns the viewpoint of a row that is addressed by a key, and gets some assignments.
     pub(super) fn of_addressed(entity: EntityId, root: Root, key: Path, sets: &[Assignment]) -> Self {
-        let mut known = vec![(key, column(ROW, Slot::Key))];
+        let mut known = vec![KnownValue { value: key, field: column(ROW, Slot::Key) }];
         known.extend(copies_in(sets));
         // A field of the row stays itself even if it is copied. `after_copies` has the other reading.
-        known.retain(|(value, _)| value.root != root);
+        known.retain(|known| known.value.root != root);
         Self { entity, root: Some(root), known }
     }
 
@@ -59,8 +69,8 @@ impl Viewpoint {
     /// none. `self.used + self.asked <= 100` with `set { granted = self.asked }` suggests `a.used + a.granted <= 100`.
     pub(super) fn after_copies(entity: EntityId, sets: &[Assignment]) -> Option<Self> {
         let known = copies_in(sets);
-        let copies_field = known.iter().any(|(value, _)| value.root == Root::Row);
-        copies_field.then_some(Self { entity, root: Some(Root::Row), known })
+        let copies_field = known.iter().any(|known| known.value.root == Root::Row);
+        if copies_field { Some(Self { entity, root: Some(Root::Row), known }) } else { None }
     }
 
     pub(super) fn entity(&self) -> EntityId {
@@ -76,20 +86,11 @@ impl Viewpoint {
             }
             Expr::Gone => None,
             Expr::Elements(elements) if matches!(elements.query, ListQuery::Sum(_)) => None,
-            _ => self.rewrite_own_path(self.rewrite_children(expr, depth)?, depth),
+            _ => {
+                let with_new_operands = try_map_children(expr, &|child| self.rewrite(child, depth))?;
+                self.rewrite_own_path(with_new_operands, depth)
+            }
         }
-    }
-
-    /// Rewrites the operands of an expression; `None` if that fails for one of them.
-    fn rewrite_children(&self, expr: &Expr, depth: usize) -> Option<Expr> {
-        let mut is_complete = true;
-        let result = expr.map_children(|child, _| {
-            self.rewrite(child, depth).unwrap_or_else(|| {
-                is_complete = false;
-                child.clone()
-            })
-        });
-        is_complete.then_some(result)
     }
 
     /// Rewrites the path or the root that an expression has besides its operands.
@@ -106,7 +107,7 @@ impl Viewpoint {
     }
 
     fn rewrite_path(&self, path: &Path, depth: usize) -> Option<Path> {
-        for (value, field) in &self.known {
+        for KnownValue { value, field } in &self.known {
             if let Some(rest) = path.steps.strip_prefix(value.steps.as_slice())
                 && path.root == value.root
             {
@@ -148,7 +149,7 @@ fn partial_sum(operator: Arithmetic, left: Option<Expr>, right: Option<Expr>) ->
 }
 
 /// Lists the values that some assignments copy, each with the field of `ROW` that gets it.
-fn copies_in(sets: &[Assignment]) -> Vec<(Path, Path)> {
+fn copies_in(sets: &[Assignment]) -> Vec<KnownValue> {
     let mut copies = Vec::new();
     for set in sets {
         add_copies(&set.value, column(ROW, Slot::Field(set.field)), &mut copies);
@@ -157,15 +158,15 @@ fn copies_in(sets: &[Assignment]) -> Vec<(Path, Path)> {
 }
 
 /// Collects the values that are copied into a field, or into the fields of a record that is built there.
-fn add_copies(value: &ValueExpr, field: Path, known: &mut Vec<(Path, Path)>) {
+fn add_copies(value: &ValueExpr, field: Path, known: &mut Vec<KnownValue>) {
     match value {
-        ValueExpr::Path(value) => known.push((value.clone(), field)),
+        ValueExpr::Path(value) => known.push(KnownValue { value: value.clone(), field }),
         ValueExpr::Record(_, parts) => {
             for (index, part) in parts.iter().enumerate() {
                 let steps = [field.steps.as_slice(), &[Step::Field(index)]].concat();
                 add_copies(part, Path { root: ROW, steps }, known);
             }
         }
-        _ => {}
+        ValueExpr::Literal(_) | ValueExpr::Number(_) | ValueExpr::List(..) | ValueExpr::Absent => {}
     }
 }

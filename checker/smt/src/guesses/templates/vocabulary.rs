@@ -55,6 +55,16 @@ impl<'s> Vocabulary<'s> {
         self.terms.iter().filter(|term| term.is_number())
     }
 
+    /// Lists the same numbers, each converted to `Int`.
+    pub(crate) fn numbers_as_ints(&self) -> Vec<Expr> {
+        self.numbers().map(|term| self.as_int(&term.expr)).collect()
+    }
+
+    /// Lists the constants that limit some value of the type of a number.
+    pub(crate) fn declared_limits(&self, number: &RowValue) -> Vec<i64> {
+        self.limits.iter().filter(|(ty, _)| Some(ty) == number.ty.as_ref()).map(|(_, limit)| *limit).collect()
+    }
+
     /// Lists the sets of states that are worth a guess about several rows, the largest first.
     pub(crate) fn state_sets(&self) -> Vec<BTreeSet<StateId>> {
         let entity = self.row.system.entity(self.row.entity);
