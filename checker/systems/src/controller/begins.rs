@@ -26,17 +26,16 @@ impl<C: Controller> Explorer<'_, C> {
         }
 
         // This only tries the command, and leaves the world as it is.
-        let (_, is_accepted) = self.issue(&world.rows, self.plans.command(position))?;
-        // Build stores for the claims to read: the rows that a listing would show now, and, for `BeginsAsListed`, the
-        // rows on which the plan was based.
-        let visible_rows = self.rows.store(&self.rows.listed(&world.rows))?;
+        let is_accepted = self.issue(&world.rows, position)?.is_accepted;
+        let listed = self.rows.listed_store(&world.rows)?;
         let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
+
         let mut exercised = RuleSet::default();
         for index in 0..self.rules.len() {
             let RuleDefinition::Claim(claim_index) = self.rules[index].definition else { continue };
             let claim = &self.config.claims[claim_index];
             if matches!(claim.moment, Moment::Begins | Moment::BeginsAsListed) {
-                let observation = self.seen(world.wanted, &visible_rows, position.plan, Some(position));
+                let observation = self.seen(world.wanted, &listed, position.plan, Some(position));
                 let observation = Seen { planned_on: planned_on.as_ref(), ..observation };
                 // `weigh` says whether the bad case occurs, and is `None` if the claim does not apply. A refused
                 // command starts nothing, so it is no bad case.
@@ -49,12 +48,13 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(())
     }
 
-    /// Returns true if the next command is the first of a step that makes a new row, which is a step without a `row`,
-    /// and a row that an earlier step should have ended exists.
+    /// Returns true if a step begins to make a new row while one exists that an earlier step should have ended.
     fn begins_after_failed_end(&self, world: &World, position: Position) -> bool {
-        let begins_new_row = position.command == 0 && self.plans.step(position).row.is_none();
-        let earlier = &self.plans.plan(position.plan).steps[..usize::from(position.step)];
-        let exists = |row: Option<usize>| row.is_some_and(|row| world.rows[row] != ABSENT);
-        begins_new_row && earlier.iter().any(|step| step.ends && exists(step.row))
+        let is_first_command = position.command == 0;
+        let makes_new_row = self.plans.step(position).row.is_none();
+
+        let earlier_steps = &self.plans.plan(position.plan).steps[..usize::from(position.step)];
+        let mut rows_to_end = earlier_steps.iter().filter(|step| step.ends).filter_map(|step| step.row);
+        is_first_command && makes_new_row && rows_to_end.any(|row| world.rows[row] != ABSENT)
     }
 }

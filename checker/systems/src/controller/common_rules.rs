@@ -9,8 +9,9 @@
 //! check must find it, and the permits exempt the worlds with that hazard from the rules that it would break.
 
 use super::Controller;
-use super::convergence::{End, Interruptions};
+use super::convergence::End;
 use super::explore::Explorer;
+use super::interruptions::Interruptions;
 use super::judge::{NextRound, RuleResult};
 use super::plans::Plan;
 use super::rules::Common;
@@ -110,8 +111,8 @@ impl<C: Controller> Explorer<'_, C> {
             return Ok(RuleResult::NotApplicable);
         }
         let after = self.after_round(idle)?;
-        let listed = self.rows.listed(&after.rows);
-        let again = self.plans.decide(self.config, &mut self.rows, listed, after.wanted, after.memory)?;
+        let again = self.decide(after)?;
+
         let first = self.plans.plan(plan);
         let second = self.plans.plan(again.plan);
         if second.steps.iter().any(|step| first.steps.iter().any(|done| done.says == step.says)) {
@@ -148,7 +149,7 @@ impl<C: Controller> Explorer<'_, C> {
         // A fault is a command of another actor that does not finish pending work.
         let faults: Vec<_> = self.others.iter().filter(|it| !it.carries_on).map(|it| it.command).collect();
         for fault in faults {
-            let (rows, _) = self.rows.step(&repaired.rows, fault)?;
+            let rows = self.rows.after(&repaired.rows, fault)?;
             if rows != repaired.rows && (IdleState { rows, ..repaired }) == idle {
                 let mut acts = self.acts_of_round(idle)?;
                 acts.push(LoopStep::Happens(fault));
@@ -168,6 +169,7 @@ fn one_row_twice(plan: &Plan) -> Option<bool> {
 
 /// Returns whether a step that ends a row follows one that does not. `None` for plans without both kinds.
 fn ends_late(plan: &Plan) -> Option<bool> {
-    let has = |ends| plan.steps.iter().any(|step| step.ends == ends);
-    if has(true) && has(false) { Some(!plan.steps.is_sorted_by_key(|step| !step.ends)) } else { None }
+    let first_other = plan.steps.iter().position(|step| !step.ends)?;
+    let last_end = plan.steps.iter().rposition(|step| step.ends)?;
+    Some(last_end > first_other)
 }

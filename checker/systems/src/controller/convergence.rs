@@ -13,8 +13,11 @@
 
 use super::Controller;
 use super::explore::Explorer;
-use super::world::{Codes, EMPTY_MEMORY, IdleState, LoopStep, MAX_ROWS, Position, World};
+use super::world::{Codes, CommandNumber, IdleState, LoopStep, MAX_ROWS};
 use selvedge_engine::support::fast_map::Map;
+
+/// The number of commands beyond which pending work is taken not to terminate.
+const MAX_PENDING_COMMANDS: usize = 1_000;
 
 /// The result of running a world until nothing changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,13 +40,10 @@ pub(super) struct Convergence {
     pub(super) kinds: [u16; MAX_ROWS],
 }
 
-/// The interruptions of a round that [`Explorer::another_end`] considers.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Interruptions {
-    All,
-    /// Only those that leave a world from which the controller promises the same end as without the interruption
-    /// (`Permits::same_end_from`).
-    WithSameEndPromised,
+/// The commands by which the other actors finish what they have begun, and the rows after them.
+struct FinishedWork {
+    commands: Vec<CommandNumber>,
+    rows: Codes,
 }
 
 /// Cached results.
@@ -60,41 +60,41 @@ impl<C: Controller> Explorer<'_, C> {
     /// # Errors
     /// If the generated code deviates from the declaration.
     pub(super) fn settle(&mut self, idle: IdleState) -> Result<Convergence, String> {
-        let mut open: Vec<IdleState> = Vec::new();
-        let mut idle = self.after_pending_work(idle)?;
+        let mut on_the_way: Vec<IdleState> = Vec::new();
+        let mut current = self.after_pending_work(idle)?;
         let mut converged = loop {
-            if let Some(converged) = self.convergences.converged.get(&idle) {
-                break *converged;
+            if let Some(known) = self.convergences.converged.get(&current) {
+                break *known;
+            }
+            if let Some(first_of_cycle) = on_the_way.iter().position(|earlier| *earlier == current) {
+                break self.record_end(End::Never, &current, on_the_way.drain(first_of_cycle..));
             }
 
-            let kinds = self.rows.kinds(&idle.rows);
-            // If the schedule has returned to an earlier world, no world of that cycle ever settles.
-            if let Some(before) = open.iter().position(|earlier| *earlier == idle) {
-                let never = Convergence { end: End::Never, rounds: 0, kinds };
-                for idle in open.drain(before..) {
-                    self.convergences.converged.insert(idle, never);
-                }
-                break never;
+            let next = self.after_round(current)?;
+            if next == current {
+                let end = if self.is_goal(&current)? { End::Goal } else { End::Wedged };
+                break self.record_end(end, &current, [current]);
             }
 
-            let next = self.after_round(idle)?;
-            if next == idle {
-                let end = if self.is_goal(&idle)? { End::Goal } else { End::Wedged };
-                let converged = Convergence { end, rounds: 0, kinds };
-                self.convergences.converged.insert(idle, converged);
-                break converged;
-            }
-
-            open.push(idle);
-            idle = self.after_pending_work(next)?;
+            on_the_way.push(current);
+            current = self.after_pending_work(next)?;
         };
 
         // Each world on the way has the same end, one round later than the next.
-        for idle in open.into_iter().rev() {
+        for earlier in on_the_way.into_iter().rev() {
             converged.rounds = converged.rounds.saturating_add(1);
-            self.convergences.converged.insert(idle, converged);
+            self.convergences.converged.insert(earlier, converged);
         }
         Ok(converged)
+    }
+
+    /// Caches and returns the result of the worlds that the schedule never leaves: `last` alone, or a cycle through it.
+    fn record_end(&mut self, end: End, last: &IdleState, worlds: impl IntoIterator<Item = IdleState>) -> Convergence {
+        let converged = Convergence { end, rounds: 0, kinds: self.rows.kinds(&last.rows) };
+        for world in worlds {
+            self.convergences.converged.insert(world, converged);
+        }
+        converged
     }
 
     /// Returns whether the listed rows satisfy the goal.
@@ -110,35 +110,27 @@ impl<C: Controller> Explorer<'_, C> {
 
     /// The world after the other actors have finished what they had begun.
     pub(super) fn after_pending_work(&mut self, idle: IdleState) -> Result<IdleState, String> {
-        let acts = self.pending_work(&idle.rows)?;
-        let mut rows = idle.rows;
-        for command in acts {
-            rows = self.rows.step(&rows, command)?.0;
-        }
-        Ok(IdleState { rows, ..idle })
+        Ok(IdleState { rows: self.finish_pending_work(idle.rows)?.rows, ..idle })
     }
 
-    /// The commands by which the other actors finish their work, in order. A command counts if it continues begun work
-    /// (`carries_on`), changes a row, and is certain to be issued once faults stop (`is_sure`).
-    pub(super) fn pending_work(&mut self, rows: &Codes) -> Result<Vec<u16>, String> {
-        /// A loop with more commands than this does not terminate.
-        const MAX_COMMANDS: usize = 1_000;
-        let (mut rows, mut done) = (*rows, Vec::new());
-        let progress: Vec<u16> =
-            self.others.iter().filter(|other| other.carries_on).map(|other| other.command).collect();
+    /// Tries the commands that continue begun work in turn, until none changes a row and is certain to come.
+    fn finish_pending_work(&mut self, rows: Codes) -> Result<FinishedWork, String> {
+        let candidates: Vec<_> = self.continuing_commands().collect();
+        let mut work = FinishedWork { commands: Vec::new(), rows };
         loop {
-            let before = done.len();
-            for command in &progress {
-                let (after, _) = self.rows.step(&rows, *command)?;
-                if after != rows && self.is_sure(&rows, *command) {
-                    rows = after;
-                    done.push(*command);
+            let done_before = work.commands.len();
+            for &command in &candidates {
+                let after = self.rows.after(&work.rows, command)?;
+                if after != work.rows && self.is_sure(&work.rows, command) {
+                    work.rows = after;
+                    work.commands.push(command);
                 }
             }
-            if done.len() == before {
-                return Ok(done);
+
+            if work.commands.len() == done_before {
+                return Ok(work);
             }
-            if done.len() > MAX_COMMANDS {
+            if work.commands.len() > MAX_PENDING_COMMANDS {
                 return Err("the other actors never finish their work".to_owned());
             }
         }
@@ -146,39 +138,42 @@ impl<C: Controller> Explorer<'_, C> {
 
     /// The world after an undisturbed round.
     pub(super) fn after_round(&mut self, idle: IdleState) -> Result<IdleState, String> {
-        let listed = self.rows.listed(&idle.rows);
-        let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
-        let mut position = self.plans.first(decided.plan);
-        let mut rows = idle.rows;
-        while let Some(at) = position {
-            let (after, accepted) = self.issue(&rows, self.plans.command(at))?;
-            rows = after;
-            position = self.plans.next(at, accepted);
-        }
-        Ok(IdleState { rows, memory: decided.memory, ..idle })
+        let (after, _) = self.undisturbed_round(idle)?;
+        Ok(after)
     }
 
     /// The acts of an undisturbed round.
     pub(super) fn acts_of_round(&mut self, idle: IdleState) -> Result<Vec<LoopStep>, String> {
-        let listed = self.rows.listed(&idle.rows);
-        let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
-        let mut world = World { rows: idle.rows, wanted: idle.wanted, ..World::default() };
-        world.position = self.plans.first(decided.plan);
+        let (_, issued_commands) = self.undisturbed_round(idle)?;
         let mut acts = vec![LoopStep::List];
-        while world.position.is_some() {
-            acts.push(LoopStep::Issues);
-            world = self.execute(&world, LoopStep::Issues)?.ok_or("a command that is issued leads somewhere")?;
-        }
+        acts.extend(std::iter::repeat_n(LoopStep::Issues, issued_commands));
         Ok(acts)
     }
 
+    /// Executes a round. Returns the world after it, and the number of commands that the controller has issued.
+    fn undisturbed_round(&mut self, idle: IdleState) -> Result<(IdleState, usize), String> {
+        let decided = self.decide(idle)?;
+        let mut rows = idle.rows;
+        let mut issued_commands = 0;
+        let mut next = self.plans.first(decided.plan);
+        while let Some(position) = next {
+            let issued = self.issue(&rows, position)?;
+            rows = issued.rows;
+            next = issued.next;
+            issued_commands += 1;
+        }
+        Ok((IdleState { rows, memory: decided.memory, ..idle }, issued_commands))
+    }
+
     /// The acts of this schedule, until nothing changes or a world repeats.
-    pub(super) fn acts_until_settled(&mut self, idle: IdleState) -> Result<Vec<LoopStep>, String> {
-        let (mut idle, mut acts, mut seen) = (idle, Vec::new(), Vec::new());
+    pub(super) fn acts_until_settled(&mut self, mut idle: IdleState) -> Result<Vec<LoopStep>, String> {
+        let mut acts = Vec::new();
+        let mut seen = Vec::new();
         loop {
-            let progress = self.pending_work(&idle.rows)?;
-            acts.extend(progress.into_iter().map(LoopStep::Happens));
-            idle = self.after_pending_work(idle)?;
+            let work = self.finish_pending_work(idle.rows)?;
+            acts.extend(work.commands.into_iter().map(LoopStep::Happens));
+            idle.rows = work.rows;
+
             let next = self.after_round(idle)?;
             if next == idle || seen.contains(&idle) {
                 return Ok(acts);
@@ -187,52 +182,5 @@ impl<C: Controller> Explorer<'_, C> {
             acts.extend(self.acts_of_round(idle)?);
             idle = next;
         }
-    }
-
-    /// Finds a crash or failed commands after which the repeated round ends differently from `undisturbed`.
-    pub(super) fn another_end(
-        &mut self,
-        idle: IdleState,
-        undisturbed: &Convergence,
-        considered: Interruptions,
-    ) -> Result<Option<Vec<LoopStep>>, String> {
-        let listed = self.rows.listed(&idle.rows);
-        let decided = self.plans.decide(self.config, &mut self.rows, listed, idle.wanted, idle.memory)?;
-        let after = IdleState { memory: decided.memory, ..idle };
-        let mut open: Vec<(Codes, Option<Position>, Vec<LoopStep>)> =
-            vec![(idle.rows, self.plans.first(decided.plan), vec![LoopStep::List])];
-        while let Some((rows, position, acts)) = open.pop() {
-            let Some(at) = position else {
-                if self.ends_differently(IdleState { rows, ..after }, undisturbed, considered)? {
-                    return Ok(Some(acts));
-                }
-                continue;
-            };
-            let with = |act| acts.iter().copied().chain([act]).collect::<Vec<LoopStep>>();
-            if self.ends_differently(IdleState { rows, memory: EMPTY_MEMORY, ..idle }, undisturbed, considered)? {
-                return Ok(Some(with(LoopStep::Crash)));
-            }
-            let (issued, accepted) = self.issue(&rows, self.plans.command(at))?;
-            open.push((issued, self.plans.next(at, accepted), with(LoopStep::Issues)));
-            open.push((rows, self.plans.next(at, false), with(LoopStep::Fails)));
-        }
-        Ok(None)
-    }
-
-    fn ends_differently(
-        &mut self,
-        idle: IdleState,
-        undisturbed: &Convergence,
-        considered: Interruptions,
-    ) -> Result<bool, String> {
-        let converged = self.settle(idle)?;
-        let is_apart = converged.end != undisturbed.end || converged.kinds != undisturbed.kinds;
-        Ok(is_apart && (considered == Interruptions::All || self.is_claimed(&idle)?))
-    }
-
-    /// Returns whether a round that is interrupted in this world has to end like an undisturbed one.
-    fn is_claimed(&mut self, idle: &IdleState) -> Result<bool, String> {
-        let listed = self.rows.store(&self.rows.listed(&idle.rows))?;
-        Ok((self.config.permits.same_end_from)(self.config.desired_state(idle.wanted), &listed))
     }
 }

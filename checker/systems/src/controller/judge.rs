@@ -36,11 +36,13 @@ impl RuleResult {
     }
 }
 
-/// A set of indices into the rules of a loop. `Explorer::new` refuses a loop with more than 64 rules.
+/// A set of indices into the rules of a loop. `Explorer::new` refuses a loop with more than it can hold.
 #[derive(Clone, Copy, Default)]
 pub(super) struct RuleSet(u64);
 
 impl RuleSet {
+    pub(super) const CAPACITY: usize = u64::BITS as usize;
+
     fn insert(&mut self, index: usize) {
         self.0 |= 1 << index;
     }
@@ -97,11 +99,10 @@ impl<C: Controller> Explorer<'_, C> {
 
     /// Lets the controller plan in an idle world, and finds the end that the loop reaches from there without faults.
     fn next_round(&mut self, idle: IdleState) -> Result<NextRound<C::Store>, String> {
-        let listed_rows = self.rows.listed(&idle.rows);
-        let planned = self.plans.decide(self.config, &mut self.rows, listed_rows, idle.wanted, idle.memory)?;
-        let store = self.rows.store(&listed_rows)?;
+        let planned = self.decide(idle)?;
+        let listed = self.rows.listed_store(&idle.rows)?;
         let converged = self.settle(idle)?;
-        Ok(NextRound { idle, plan: planned.plan, listed: store, converged })
+        Ok(NextRound { idle, plan: planned.plan, listed, converged })
     }
 
     /// Keeps the first bad case of the rule at an index, and adds the rule to `exercised` if it applies.
@@ -135,7 +136,7 @@ impl<C: Controller> Explorer<'_, C> {
             }
             Moment::Ends => {
                 let after = self.after_round(round.idle)?;
-                let listed = self.rows.store(&self.rows.listed(&after.rows))?;
+                let listed = self.rows.listed_store(&after.rows)?;
                 let condition = (claim.weigh)(&self.seen(after.wanted, &listed, round.plan, None));
                 let acts = if condition == Some(true) { self.acts_of_round(round.idle)? } else { Vec::new() };
                 Ok(RuleResult::of(condition, || acts))

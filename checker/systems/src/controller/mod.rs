@@ -72,10 +72,13 @@
 //! assert_eq!(verdict("repairs_without_bound"), Some(Verdict::Violated));
 //! ```
 
+mod acts;
 mod begins;
 mod common_rules;
 mod convergence;
 mod explore;
+mod identity;
+mod interruptions;
 mod judge;
 mod parts;
 mod plans;
@@ -88,6 +91,7 @@ mod resources;
 mod rows;
 mod rules;
 mod schedule;
+mod validation;
 mod world;
 
 pub use parts::{AllMet, Met, Parts, Tried};

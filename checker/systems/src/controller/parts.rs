@@ -141,7 +141,8 @@ impl<C: Controller> AllMet<C> for Explored<'_, '_, C> {
 
     fn get(&self, place: usize) -> Met<'_, C> {
         let DecisionInput { listed: rows, wanted, memory } = self.all[place];
-        let (wanted, each) = (usize::from(wanted), self.explorer.wanted_per_part());
+        let wanted = usize::from(wanted);
+        let each = self.explorer.wanted_per_part();
         Met {
             part: u8::try_from(wanted / each).unwrap_or(u8::MAX),
             number: u8::try_from(wanted % each).unwrap_or(u8::MAX),

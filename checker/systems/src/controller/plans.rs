@@ -7,7 +7,7 @@
 //! Plans and memories are interned, so that a world holds only their numbers.
 
 use super::rows::Rows;
-use super::world::{Codes, EMPTY_MEMORY, Position, World};
+use super::world::{Codes, CommandNumber, EMPTY_MEMORY, Position};
 use super::{Controller, Loop};
 use selvedge_engine::support::fast_map::Map;
 
@@ -28,7 +28,7 @@ pub(super) struct Planned {
     pub(super) row: Option<usize>,
     /// True if the step ends that row.
     pub(super) ends: bool,
-    pub(super) commands: Vec<u16>,
+    pub(super) commands: Vec<CommandNumber>,
 }
 
 /// A plan and the memory that the controller keeps with it.
@@ -69,7 +69,7 @@ impl<C: Controller> Plans<C> {
         }
     }
 
-    /// Returns the decision for these listed rows.
+    /// Returns the decision for an input.
     ///
     /// # Errors
     /// If a command does not fit the declaration, or belongs to another actor.
@@ -77,22 +77,23 @@ impl<C: Controller> Plans<C> {
         &mut self,
         config: &Loop<C>,
         rows: &mut Rows<C::Store>,
-        listed: Codes,
-        wanted: u8,
-        memory: u32,
+        input: DecisionInput,
     ) -> Result<PlannedRound, String> {
-        let input = DecisionInput { listed, wanted, memory };
         if let Some(decided) = self.decided.get(&input) {
             return Ok(*decided);
         }
 
-        let store = rows.store(&listed)?;
-        let remembered = self.memory(memory);
-        let decision = config.controller.observe(config.desired_state(wanted), &store, remembered);
+        let store = rows.store(&input.listed)?;
+        let remembered = self.memory(input.memory);
+        let decision = config.controller.observe(config.desired_state(input.wanted), &store, remembered);
 
         let mut steps = Vec::new();
         for step in &decision.steps {
-            let commands = step.commands.iter().map(|command| config.own(rows, command)).collect::<Result<_, _>>()?;
+            let commands = step
+                .commands
+                .iter()
+                .map(|command| config.intern_own_command(rows, command))
+                .collect::<Result<_, _>>()?;
             let row = match &step.row {
                 None => None,
                 Some(text) => Some(rows.row(text).ok_or_else(|| format!("`{}` is about no row `{text}`", step.says))?),
@@ -153,11 +154,11 @@ impl<C: Controller> Plans<C> {
 
     /// The position of a plan's first command.
     pub(super) fn first(&self, plan: u32) -> Option<Position> {
-        (!self.is_empty(plan)).then_some(Position { plan, step: 0, command: 0 })
+        if self.is_empty(plan) { None } else { Some(Position { plan, step: 0, command: 0 }) }
     }
 
     /// The command at this position.
-    pub(super) fn command(&self, position: Position) -> u16 {
+    pub(super) fn command(&self, position: Position) -> CommandNumber {
         self.step(position).commands[usize::from(position.command)]
     }
 
@@ -166,24 +167,19 @@ impl<C: Controller> Plans<C> {
         &self.plan(position.plan).steps[usize::from(position.step)]
     }
 
-    /// The next position. After a failed command, the rest of its step is skipped.
-    pub(super) fn next(&self, position: Position, succeeded: bool) -> Option<Position> {
-        let (steps, command) = (&self.plan(position.plan).steps, usize::from(position.command) + 1);
-        if succeeded && command < self.step(position).commands.len() {
-            return Some(Position { command: position.command + 1, ..position });
+    /// The position after a command that succeeds; `None` at the end of the plan.
+    pub(super) fn next_command(&self, position: Position) -> Option<Position> {
+        let is_last_of_step = usize::from(position.command) + 1 == self.step(position).commands.len();
+        if is_last_of_step {
+            self.next_step(position)
+        } else {
+            Some(Position { command: position.command + 1, ..position })
         }
-        (usize::from(position.step) + 1 < steps.len()).then_some(Position {
-            step: position.step + 1,
-            command: 0,
-            ..position
-        })
     }
-}
 
-impl World {
-    /// The same world with the controller at this position of its plan. `None` ends the plan, and so forgets
-    /// `planned_on`, the stale listing on which the plan was based.
-    pub(super) fn at(self, position: Option<Position>) -> Self {
-        Self { position, planned_on: self.planned_on.filter(|_| position.is_some()), ..self }
+    /// The position after a command that fails, which skips the rest of its step; `None` at the end of the plan.
+    pub(super) fn next_step(&self, position: Position) -> Option<Position> {
+        let is_last_of_plan = usize::from(position.step) + 1 == self.plan(position.plan).steps.len();
+        if is_last_of_plan { None } else { Some(Position { step: position.step + 1, command: 0, ..position }) }
     }
 }

@@ -5,7 +5,7 @@
 //! steps, and a step has commands. A *part* is independent of the rest of the loop, such as one workload.
 
 use super::explore::Explorer;
-use super::world::{MAX_ROWS, World};
+use super::world::{ABSENT, MAX_ROWS, World};
 use super::{Controller, Loop};
 use crate::check::Options;
 use selvedge::Store;
@@ -41,8 +41,7 @@ impl<C: Controller> Explorer<'_, C> {
         remembered: &dyn Fn(&C::Memory) -> String,
     ) -> Result<String, String> {
         let is_selected = |row: usize| rows.contains(&self.rows.text(row));
-        // A world stores each row as a code. All other rows keep 0, which means absent.
-        let mut codes = [0; MAX_ROWS];
+        let mut codes = [ABSENT; MAX_ROWS];
         for row in (0..self.rows.count()).filter(|row| is_selected(*row)) {
             codes[row] = world.rows[row];
         }

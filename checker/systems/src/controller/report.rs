@@ -44,7 +44,8 @@ impl<C: Controller> Loop<C> {
 
 impl<C: Controller> Explorer<'_, C> {
     fn report(&mut self, declaration: &Declaration) -> Result<Report, String> {
-        let (mut rules, mut not_applicable) = (Vec::new(), Vec::new());
+        let mut rules = Vec::new();
+        let mut not_applicable = Vec::new();
         for index in 0..self.rules.len() {
             if self.stop.is_none() && self.is_not_applicable(index) {
                 not_applicable.push(self.rules[index].name.to_owned());
@@ -118,14 +119,19 @@ impl<C: Controller> Explorer<'_, C> {
         };
 
         let rule = &self.rules[index];
-        let verdict = match (rule.kind, &path) {
-            // A permitted hazard claims that a path exists. For every other rule, a path is a counterexample.
-            (Kind::Hazard, Some(_)) => Verdict::Holds,
-            (Kind::Hazard, None) if self.stop.is_none() => Verdict::Violated,
-            (_, Some(_)) => Verdict::Violated,
-            _ if self.stop.is_some() => Verdict::Incomplete,
-            _ if tally.exercised == 0 => Verdict::Vacuous,
-            _ => Verdict::Holds,
+        let has_bad_case = path.is_some();
+        // A permitted hazard claims that a bad case exists. For every other rule, that is a counterexample.
+        let is_hazard = rule.kind == Kind::Hazard;
+        let verdict = if has_bad_case {
+            if is_hazard { Verdict::Holds } else { Verdict::Violated }
+        } else if self.stop.is_some() {
+            Verdict::Incomplete
+        } else if is_hazard {
+            Verdict::Violated
+        } else if tally.exercised == 0 {
+            Verdict::Vacuous
+        } else {
+            Verdict::Holds
         };
 
         let detail = match rule.definition {

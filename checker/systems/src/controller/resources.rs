@@ -1,63 +1,94 @@
 //! Exclusive resources, and commands that may never come. The environment refuses a command that would make a second
 //! row hold an exclusive resource.
 //!
-//! For example, two running containers cannot hold the same port. Here `row` is the index of an identity, `code` the
-//! number of that row's content, and `command` the number of a command with its input.
+//! For example, two running containers cannot hold the same port. Here `row` is the index of an identity, such as the
+//! container `a`.
 
 use super::Controller;
 use super::explore::Explorer;
-use super::world::Codes;
+use super::world::{Code, Codes, CommandNumber};
 use selvedge_engine::support::fast_map::Map;
 
 /// The cached answers of [`Controller::holds`] and [`Controller::is_sure`].
 #[derive(Default)]
 pub(super) struct Resources {
-    /// The resources seen so far. The index of a name is its bit in `held`.
+    /// The resources seen so far.
     names: Vec<String>,
-    /// The resources that a row holds, by row and code.
-    held: Map<(usize, u8), u64>,
-    /// By the code of the addressed row, and command.
-    sure: Map<(u8, u16), bool>,
+    /// The resources that a row holds, by the row and its content.
+    held: Map<(usize, Code), ResourceSet>,
+    /// By the content of the addressed row, and the command.
+    sure: Map<(Code, CommandNumber), bool>,
+}
+
+/// A set of resources, with one bit for each index into [`Resources::names`].
+#[derive(Clone, Copy, Default)]
+struct ResourceSet(u64);
+
+impl ResourceSet {
+    fn without(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+
+    fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    fn overlaps(self, other: Self) -> bool {
+        self.0 & other.0 != 0
+    }
+}
+
+impl Resources {
+    /// Returns the set of some resources, and numbers the new ones.
+    fn intern(&mut self, names: Vec<String>) -> Result<ResourceSet, String> {
+        let mut set = ResourceSet::default();
+        for name in names {
+            let index = self.names.iter().position(|known| *known == name).unwrap_or_else(|| {
+                self.names.push(name);
+                self.names.len() - 1
+            });
+            if index >= u64::BITS as usize {
+                return Err("more than 64 resources".to_owned());
+            }
+            set.0 |= 1 << index;
+        }
+        Ok(set)
+    }
 }
 
 impl<C: Controller> Explorer<'_, C> {
-    /// Executes a command of the controller. Returns the rows after it and whether it was accepted.
+    /// Returns true if a change of one row gives it a resource that another row holds.
     ///
     /// # Errors
-    /// If the generated code deviates from the declaration, or there are more than 64 resources.
-    pub(super) fn issue(&mut self, rows: &Codes, command: u16) -> Result<(Codes, bool), String> {
-        let (after, answer) = self.rows.step(rows, command)?;
-        let row = self.rows.command(command).row;
-        let gained = self.held(row, after[row])? & !self.held(row, rows[row])?;
+    /// If there are more than 64 resources.
+    pub(super) fn takes_held_resource(&mut self, row: usize, before: &Codes, after: &Codes) -> Result<bool, String> {
+        let gained = self.held(row, after[row])?.without(self.held(row, before[row])?);
+        if gained.is_empty() {
+            return Ok(false);
+        }
+
         for other in (0..self.rows.count()).filter(|other| *other != row) {
-            if gained != 0 && gained & self.held(other, rows[other])? != 0 {
-                return Ok((*rows, false));
+            if gained.overlaps(self.held(other, before[other])?) {
+                return Ok(true);
             }
         }
-        Ok((after, answer.accepted))
+        Ok(false)
     }
 
     /// Returns whether the other actor certainly issues this command once faults stop.
-    pub(super) fn is_sure(&mut self, rows: &Codes, command: u16) -> bool {
-        let named = self.rows.command(command);
-        let code = rows[named.row];
-        let is_sure = || self.config.controller.is_sure(self.rows.alone(named.row, code), &named.typed);
+    pub(super) fn is_sure(&mut self, rows: &Codes, command: CommandNumber) -> bool {
+        let decoded = self.rows.command(command);
+        let code = rows[decoded.row];
+        let is_sure = || self.config.controller.is_sure(self.rows.alone(decoded.row, code), &decoded.typed);
         *self.resources.sure.entry((code, command)).or_insert_with(is_sure)
     }
 
-    fn held(&mut self, row: usize, code: u8) -> Result<u64, String> {
+    fn held(&mut self, row: usize, code: Code) -> Result<ResourceSet, String> {
         if let Some(held) = self.resources.held.get(&(row, code)) {
             return Ok(*held);
         }
-        let mut held = 0;
-        for name in self.config.controller.holds(self.rows.alone(row, code)) {
-            let names = &mut self.resources.names;
-            let place = names.iter().position(|known| *known == name).unwrap_or_else(|| {
-                names.push(name);
-                names.len() - 1
-            });
-            held |= 1_u64.checked_shl(u32::try_from(place).unwrap_or(u32::MAX)).ok_or("more than 64 resources")?;
-        }
+
+        let held = self.resources.intern(self.config.controller.holds(self.rows.alone(row, code)))?;
         self.resources.held.insert((row, code), held);
         Ok(held)
     }

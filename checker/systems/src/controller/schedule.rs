@@ -34,6 +34,23 @@ enum ScheduleResult {
 #[derive(Default)]
 pub(super) struct ScheduleResults(Map<World, ScheduleResult>);
 
+impl ScheduleResults {
+    fn get(&self, world: &World) -> Option<ScheduleResult> {
+        self.0.get(world).copied()
+    }
+
+    fn set(&mut self, world: World, result: ScheduleResult) {
+        self.0.insert(world, result);
+    }
+
+    /// Marks each world on the search stack as diverging, by the act that the search has taken from it.
+    fn set_diverging(&mut self, stack: &[OpenWorld]) {
+        for OpenWorld { world, taken, .. } in stack {
+            self.set(*world, taken.map_or(ScheduleResult::Stuck, ScheduleResult::Diverges));
+        }
+    }
+}
+
 /// A world whose acts the search tries one by one.
 struct OpenWorld {
     world: World,
@@ -49,70 +66,73 @@ impl<C: Controller> Explorer<'_, C> {
     /// # Errors
     /// If the generated code deviates from the declaration.
     pub(super) fn diverges(&mut self, idle: IdleState) -> Result<Option<Vec<LoopStep>>, String> {
-        let first = World { rows: idle.rows, wanted: idle.wanted, memory: idle.memory, ..World::default() };
+        let first = idle.world();
         self.try_schedules(first)?;
-        let (mut acts, mut seen, mut world) = (Vec::new(), Vec::new(), first);
-        loop {
-            match self.schedule_results.0.get(&world).copied() {
-                Some(ScheduleResult::Diverges(act)) if !seen.contains(&world) => {
-                    seen.push(world);
-                    acts.push(act);
-                    world = self.execute_undisturbed(&world, act)?.unwrap_or(world);
-                }
-                // The schedule has closed its cycle, or has ended.
-                Some(ScheduleResult::Diverges(_) | ScheduleResult::Stuck) => return Ok(Some(acts)),
+        self.cached_divergence(first)
+    }
+
+    /// Follows the cached acts from a world, until they end or close a cycle. Returns `None` if all its schedules end at
+    /// the goal.
+    fn cached_divergence(&mut self, mut world: World) -> Result<Option<Vec<LoopStep>>, String> {
+        let mut acts = Vec::new();
+        let mut seen = Vec::new();
+        while !seen.contains(&world) {
+            let act = match self.schedule_results.get(&world) {
+                Some(ScheduleResult::Diverges(act)) => act,
+                Some(ScheduleResult::Stuck) => break,
+                // A finished search has a result for each world on its paths, and has left none open.
                 Some(ScheduleResult::Goal | ScheduleResult::Open) | None => return Ok(None),
-            }
+            };
+            seen.push(world);
+            acts.push(act);
+            world = self.execute_undisturbed(&world, act)?.unwrap_or(world);
         }
+        Ok(Some(acts))
     }
 
     /// Caches the result of this world, and of the worlds visited on the way. Stops at the first diverging schedule.
     fn try_schedules(&mut self, first: World) -> Result<(), String> {
-        let mut stack = Vec::new();
-        self.begin(first, &mut stack);
+        if self.schedule_results.get(&first).is_some() {
+            return Ok(());
+        }
+
+        let mut stack = vec![self.open(first)];
         while let Some(top) = stack.last_mut() {
             let world = top.world;
             let Some(act) = top.untried.pop() else {
-                if top.taken.is_none() && !self.is_goal(&world.idle())? {
-                    self.mark_diverging(&stack);
-                    return Ok(());
+                let is_final = top.taken.is_none();
+                if is_final && !self.is_goal(&world.idle())? {
+                    break;
                 }
-                self.schedule_results.0.insert(world, ScheduleResult::Goal);
+                // This world is the goal, or each act has led to a world whose schedules end there.
+                self.schedule_results.set(world, ScheduleResult::Goal);
                 stack.pop();
                 continue;
             };
+
             let Some(after) = self.execute_undisturbed(&world, act)? else { continue };
             top.taken = Some(act);
-            match self.schedule_results.0.get(&after) {
+            match self.schedule_results.get(&after) {
+                None => stack.push(self.open(after)),
                 Some(ScheduleResult::Goal) => {}
-                Some(ScheduleResult::Open | ScheduleResult::Stuck | ScheduleResult::Diverges(_)) => {
-                    self.mark_diverging(&stack);
-                    return Ok(());
-                }
-                None => self.begin(after, &mut stack),
+                // The act closes a cycle, or joins a diverging schedule.
+                Some(ScheduleResult::Open | ScheduleResult::Stuck | ScheduleResult::Diverges(_)) => break,
             }
         }
+
+        // The stack has the schedule at which the search has stopped, and is empty if none diverges.
+        self.schedule_results.set_diverging(&stack);
         Ok(())
     }
 
-    /// Puts this world on the search stack, unless its result is known.
-    fn begin(&mut self, world: World, stack: &mut Vec<OpenWorld>) {
-        if self.schedule_results.0.contains_key(&world) {
-            return;
-        }
-        let carried_on =
-            self.others.iter().filter(|other| other.carries_on).map(|other| LoopStep::Happens(other.command));
+    /// Marks a new world as open, and returns its entry for the search stack.
+    fn open(&mut self, world: World) -> OpenWorld {
+        self.schedule_results.set(world, ScheduleResult::Open);
+
         let is_between_rounds = world.position.is_none();
         let own = if is_between_rounds { LoopStep::List } else { LoopStep::Issues };
-        self.schedule_results.0.insert(world, ScheduleResult::Open);
-        stack.push(OpenWorld { world, untried: carried_on.chain([own]).collect(), taken: None });
-    }
-
-    /// Marks every world on the search stack as diverging.
-    fn mark_diverging(&mut self, stack: &[OpenWorld]) {
-        for OpenWorld { world, taken, .. } in stack {
-            self.schedule_results.0.insert(*world, taken.map_or(ScheduleResult::Stuck, ScheduleResult::Diverges));
-        }
+        let untried = self.continuing_commands().map(LoopStep::Happens).chain([own]).collect();
+        OpenWorld { world, untried, taken: None }
     }
 
     /// Executes an act without faults and stale listings; `None` if nothing changes.
@@ -122,12 +142,10 @@ impl<C: Controller> Explorer<'_, C> {
         {
             return Ok(None);
         }
-        let after = self.execute(world, act)?.map(|after| World {
-            faults: 0,
-            previous_listing: None,
-            planned_on: None,
-            ..after
-        });
-        Ok(after.filter(|after| after != world))
+
+        let Some(after) = self.execute(world, act)? else { return Ok(None) };
+        // Without what only faults and stale listings read, a round that plans nothing leaves the world as it is.
+        let after = World { faults: 0, previous_listing: None, planned_on: None, ..after };
+        Ok(if after == *world { None } else { Some(after) })
     }
 }

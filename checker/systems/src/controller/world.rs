@@ -9,11 +9,17 @@
 /// The maximum number of rows of a loop.
 pub(super) const MAX_ROWS: usize = 8;
 
+/// The number of the content of one row.
+pub(super) type Code = u8;
+
 /// For each row, the number of its content.
-pub(super) type Codes = [u8; MAX_ROWS];
+pub(super) type Codes = [Code; MAX_ROWS];
+
+/// The number of a command with its input.
+pub(super) type CommandNumber = u16;
 
 /// The code of a row that does not exist.
-pub(super) const ABSENT: u8 = 0;
+pub(super) const ABSENT: Code = 0;
 
 /// The number of the controller's memory at the start and after a crash.
 pub(super) const EMPTY_MEMORY: u32 = 0;
@@ -51,7 +57,7 @@ pub(super) struct Position {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LoopStep {
     /// Another actor issues the command with this number.
-    Happens(u16),
+    Happens(CommandNumber),
     /// The desired state changes.
     Wants(u8),
     /// The controller lists the rows and plans.
@@ -74,7 +80,21 @@ pub(super) struct IdleState {
     pub(super) memory: u32,
 }
 
+impl IdleState {
+    /// The world with this state, before any fault and without an earlier listing.
+    pub(super) fn world(self) -> World {
+        World { rows: self.rows, wanted: self.wanted, memory: self.memory, ..World::default() }
+    }
+}
+
 impl World {
+    /// The same world with the controller at this position of its plan. `None` ends the plan, and so forgets the listing
+    /// on which it was based.
+    pub(super) fn at(self, position: Option<Position>) -> Self {
+        let planned_on = if position.is_some() { self.planned_on } else { None };
+        Self { position, planned_on, ..self }
+    }
+
     /// The state from which convergence is computed.
     pub(super) fn idle(&self) -> IdleState {
         IdleState { rows: self.rows, wanted: self.wanted, memory: self.memory }

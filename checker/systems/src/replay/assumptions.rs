@@ -15,7 +15,7 @@ use selvedge_spec::ir::{Command, CommandId, EntityId, EventId, System};
 use std::collections::BTreeMap;
 
 /// A command with its input. Two messages are *equal* if they make the same request.
-type Request = (CommandId, Input);
+pub(super) type Request = (CommandId, Input);
 
 /// A command that an event has sent.
 struct SentCommand {
@@ -38,12 +38,25 @@ struct RunningTimer {
     since: i64,
 }
 
-/// The messages and timers along a path. For each step, call `wait`, then `refusal` and `execute` if it has a command.
+/// One step of a path.
+pub(super) struct PendingStep<'s> {
+    /// The rows before it.
+    pub(super) rows: &'s World,
+    /// The instants at which it begins and ends.
+    pub(super) now: i64,
+    pub(super) until: i64,
+    /// `None` if only time passes.
+    pub(super) request: Option<&'s Request>,
+    /// `None` unless the step has executed its command.
+    pub(super) reply: Option<&'s Reply>,
+}
+
+/// The messages and timers along a path.
 pub(super) struct Pending<'a> {
     system: &'a System,
     /// In the order of their events. A command stays after its delivery, because it can be delivered again.
     sent: Vec<SentCommand>,
-    /// By command and key. `wait` computes them from the rows, and `execute` removes a timer that fires.
+    /// By command and key. A timer that fires is removed, so that its delay starts again even if its deadline stays.
     timers: BTreeMap<(CommandId, Value), RunningTimer>,
 }
 
@@ -52,8 +65,28 @@ impl<'a> Pending<'a> {
         Self { system, sent: Vec::new(), timers: BTreeMap::new() }
     }
 
+    /// Moves past the next step.
+    ///
+    /// # Errors
+    /// The reason why the declaration rules that step out.
+    pub(super) fn advance(&mut self, step: &PendingStep<'_>) -> Result<(), String> {
+        self.timers = self.timers_of(step.rows, step.now);
+        if let Some(late) = self.late_command(step.until) {
+            return Err(format!("waits longer than the `delay` of `{}`", self.system.command(late).name));
+        }
+
+        let Some(request) = step.request else { return Ok(()) };
+        if let Some(refusal) = self.refusal(request) {
+            return Err(refusal);
+        }
+        if let Some(reply) = step.reply {
+            self.execute(request, reply, step.now);
+        }
+        Ok(())
+    }
+
     /// Says why a command cannot come now, if it cannot.
-    pub(super) fn refusal(&self, request: &Request) -> Option<String> {
+    fn refusal(&self, request: &Request) -> Option<String> {
         let (id, _) = request;
         // A command without `from` is no delivery, and can always come.
         let event = &self.system.command(*id).from.as_ref()?.name;
@@ -77,16 +110,19 @@ impl<'a> Pending<'a> {
     }
 
     /// Notes a command and its events.
-    pub(super) fn execute(&mut self, request: &Request, reply: &Reply, now: i64) {
+    fn execute(&mut self, request: &Request, reply: &Reply, now: i64) {
         let (id, Input(inputs)) = request;
         let command = self.system.command(*id);
         let Some(key) = &inputs[command.key_input] else { return };
         self.timers.remove(&(*id, key.clone()));
         self.note_delivery(request, reply.error.is_none(), now);
 
-        let more = reply.more_events.iter().map(|more| (more.row.clone(), &more.event));
-        for (row, event) in reply.event.iter().map(|event| (None, event)).chain(more) {
-            self.emit(row.unwrap_or_else(|| (command.entity, key.clone())), event, now);
+        let addressed_row = || (command.entity, key.clone());
+        if let Some(event) = &reply.event {
+            self.emit(addressed_row(), event, now);
+        }
+        for more in &reply.more_events {
+            self.emit(more.row.clone().unwrap_or_else(addressed_row), &more.event, now);
         }
     }
 
@@ -106,7 +142,7 @@ impl<'a> Pending<'a> {
 
     fn emit(&mut self, row: (EntityId, Value), (event, values): &(EventId, Vec<Option<Value>>), since: i64) {
         let has_order = !self.system.events[event.0].is_unordered && !self.system.is_outside(row.0);
-        let queue = has_order.then_some(row);
+        let queue = if has_order { Some(row) } else { None };
         let message = self.sent.len();
 
         for request in deliveries(self.system, *event, values) {
@@ -114,27 +150,38 @@ impl<'a> Pending<'a> {
         }
     }
 
-    /// Updates the timers from the rows before a step that lasts from `now` to `until`. Returns a refusal if a timer or
-    /// a message would exceed its `delay` by then.
-    pub(super) fn wait(&mut self, rows: &World, now: i64, until: i64) -> Option<String> {
-        let known = std::mem::take(&mut self.timers);
+    /// Computes the timers of some rows. One whose deadline is unchanged keeps the instant from which its delay counts.
+    fn timers_of(&self, rows: &World, now: i64) -> BTreeMap<(CommandId, Value), RunningTimer> {
+        let mut timers = BTreeMap::new();
         for (index, command) in self.system.commands.iter().enumerate() {
             for row in rows.rows(command.entity) {
-                let Ok(Some(due)) = due_at(self.system, CommandId(index), row) else { continue };
-                let timer = (CommandId(index), row.key.clone());
-                let kept = known.get(&timer).filter(|running| running.deadline == due);
-                self.timers.insert(timer, kept.copied().unwrap_or(RunningTimer { deadline: due, since: due.max(now) }));
+                let Ok(Some(deadline)) = due_at(self.system, CommandId(index), row) else { continue };
+                let key = (CommandId(index), row.key.clone());
+                let timer = match self.timers.get(&key) {
+                    Some(running) if running.deadline == deadline => *running,
+                    Some(_) | None => RunningTimer { deadline, since: deadline.max(now) },
+                };
+                timers.insert(key, timer);
             }
         }
+        timers
+    }
 
-        let timers = self.timers.iter().map(|((command, _), timer)| (*command, timer.since));
-        let messages =
-            self.sent.iter().filter(|sent| self.is_certainly_ready(sent)).map(|sent| (sent.request.0, sent.since));
-        let is_late = |(command, since): &(_, i64)| {
-            self.delay(*command).is_some_and(|delay| until.saturating_sub(*since) > delay)
-        };
-        let (late, _) = timers.chain(messages).find(is_late)?;
-        Some(format!("waits longer than the `delay` of `{}`", self.system.command(late).name))
+    /// Finds a timer or a message that would exceed its `delay` if it waited until an instant.
+    fn late_command(&self, until: i64) -> Option<CommandId> {
+        let is_late = |command, since| self.delay(command).is_some_and(|delay| until.saturating_sub(since) > delay);
+        for ((command, _), timer) in &self.timers {
+            if is_late(*command, timer.since) {
+                return Some(*command);
+            }
+        }
+        for sent in self.sent.iter().filter(|sent| self.is_certainly_ready(sent)) {
+            let (command, _) = sent.request;
+            if is_late(command, sent.since) {
+                return Some(command);
+            }
+        }
+        None
     }
 
     /// Returns true if a command is certainly ready for delivery, so that its `delay` counts. A wrong `false` only lets
@@ -182,7 +229,9 @@ impl<'a> Pending<'a> {
         let actor = self.system.command(command).actor;
         let mut greatest = None;
         for bound in &self.system.bounds {
-            greatest = greatest.max(Some(bound.delay[command.0]? + actor.map_or(0, |actor| bound.skew[actor.0])));
+            let delay = bound.delay[command.0]?;
+            let skew = actor.map_or(0, |actor| bound.skew[actor.0]);
+            greatest = greatest.max(Some(delay + skew));
         }
         greatest
     }

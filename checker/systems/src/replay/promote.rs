@@ -2,9 +2,9 @@
 
 use super::{Replayed, SavedPath};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Late, instant_text};
+use selvedge_engine::report::{Late, StepReport, instant_text};
 use selvedge_spec::interpret::wire;
-use std::fmt::Write as _;
+use selvedge_spec::ir::System;
 
 /// The source of a test that executes the path on this store and expects the current result. The store has nothing
 /// of an `outside` block, so those steps and rows are left out.
@@ -12,37 +12,18 @@ use std::fmt::Write as _;
 pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed, store: &str, name: &str) -> String {
     let system = &declaration.system;
     let service = system.service();
-    let is_own = |entity: &str| service.entities.iter().any(|own| own.name.text == entity);
     let type_name = store.rsplit("::").next().unwrap_or(store);
-    let mut steps = String::new();
-    let mut instants = String::new();
-    let mut now = saved.clock_start;
-    // A command in flight changes nothing before its delivery.
-    for step in replayed.steps.iter().filter(|step| step.told.late != Some(Late::Issued)) {
-        if let Some(time) = step.told.passes_ms {
-            now += time;
-            continue;
-        }
-        if !is_own(&step.told.entity) {
-            continue;
-        }
-        let _ = writeln!(instants, "    {:?},", instant_text(now + step.told.skew_ms.unwrap_or(0)));
-        let _ = writeln!(steps, "    ({}, {:?}),", raw(&step.told.wire.to_string()), step.told.outcome);
-    }
-    let mut rows = String::new();
-    for (entity, row) in
-        replayed.rows.iter().flat_map(|rows| rows.all_rows()).filter(|(entity, _)| !system.is_outside(*entity))
-    {
-        let json = wire::encode_row(system, entity, row).to_string();
-        let _ = writeln!(rows, "    ({:?}, {}),", system.entity(entity).name.text, raw(&json));
-    }
-    let mut first = String::new();
-    for row in saved.start.iter().filter(|row| is_own(&row.entity)) {
-        let _ = writeln!(first, "    ({:?}, {}),", row.entity, raw(&row.row.to_string()));
-    }
-    let (start, load) = if first.is_empty() { (String::new(), "") } else { (start(&first), LOAD) };
-    let (instants, each_step) =
-        if service.reads_clock() { (clock(&instants), EACH_TIMED_STEP) } else { (String::new(), EACH_STEP) };
+
+    let commands = commands_of(&service, saved, replayed);
+    let steps: String = commands.iter().map(TimedCommand::line_of_step).collect();
+    let rows = last_rows(system, replayed);
+
+    let first = first_rows(&service, saved);
+    let start = if first.is_empty() { String::new() } else { start(&first) };
+    let load = if first.is_empty() { "" } else { LOAD };
+
+    let instants = if service.reads_clock() { clock(&commands) } else { String::new() };
+    let each_step = if service.reads_clock() { EACH_TIMED_STEP } else { EACH_STEP };
     format!(
         r#"//! `{system_name}`: {leads_to}. Written by `selvedge replay --promote`.
 
@@ -76,6 +57,56 @@ fn {name}() {{
     )
 }
 
+/// A command that the store executes.
+struct TimedCommand<'r> {
+    step: &'r StepReport,
+    /// The instant that it reads.
+    instant: i64,
+}
+
+impl TimedCommand<'_> {
+    fn line_of_step(&self) -> String {
+        format!("    ({}, {:?}),\n", raw(&self.step.wire.to_string()), self.step.outcome)
+    }
+}
+
+/// Lists the commands of a path that the service executes.
+fn commands_of<'r>(service: &System, saved: &SavedPath, replayed: &'r Replayed) -> Vec<TimedCommand<'r>> {
+    let mut commands = Vec::new();
+    let mut now = saved.clock_start;
+    // A command in flight changes nothing before its delivery.
+    for step in replayed.steps.iter().map(|step| &step.told).filter(|step| step.late != Some(Late::Issued)) {
+        if let Some(time) = step.passes_ms {
+            now += time;
+        } else if has_entity(service, &step.entity) {
+            commands.push(TimedCommand { step, instant: now + step.skew_ms.unwrap_or(0) });
+        }
+    }
+    commands
+}
+
+/// The lines of the constant `START`.
+fn first_rows(service: &System, saved: &SavedPath) -> String {
+    let own = saved.start.iter().filter(|row| has_entity(service, &row.entity));
+    own.map(|row| line_of_row(&row.entity, &row.row)).collect()
+}
+
+/// The lines of the constant `ROWS`.
+fn last_rows(system: &System, replayed: &Replayed) -> String {
+    let all = replayed.rows.iter().flat_map(|rows| rows.all_rows());
+    let own = all.filter(|(entity, _)| !system.is_outside(*entity));
+    own.map(|(entity, row)| line_of_row(&system.entity(entity).name.text, &wire::encode_row(system, entity, row)))
+        .collect()
+}
+
+fn line_of_row(entity: &str, row: &serde_json::Value) -> String {
+    format!("    ({entity:?}, {}),\n", raw(&row.to_string()))
+}
+
+fn has_entity(service: &System, name: &str) -> bool {
+    service.entities.iter().any(|entity| entity.name.text == name)
+}
+
 /// The constant with the first rows.
 fn start(rows: &str) -> String {
     format!(
@@ -89,7 +120,9 @@ const START: &[(&str, &str)] = &[
 }
 
 /// The constant with the instants of the commands.
-fn clock(instants: &str) -> String {
+fn clock(commands: &[TimedCommand<'_>]) -> String {
+    let instants: String =
+        commands.iter().map(|command| format!("    {:?},\n", instant_text(command.instant))).collect();
     format!(
         "\n/// The instant that each command reads.\n#[rustfmt::skip]\nconst INSTANTS: &[&str] = &[\n{instants}];\n"
     )

@@ -1,6 +1,7 @@
 //! The result of a replay as text for people.
 
-use super::{Replayed, ReplayedStep, SavedPath, state_change};
+use super::comparison::state_change;
+use super::{Replayed, ReplayedStep, SavedPath};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{Late, skew_text};
 use std::fmt::Write as _;

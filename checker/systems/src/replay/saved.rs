@@ -201,12 +201,16 @@ impl SavedPath {
     }
 }
 
+/// A path, with the name of the rule to which it leads.
+struct NamedPath {
+    rule: String,
+    path: SavedPath,
+}
+
 /// The paths of a report.
 #[derive(Default)]
 struct RulePaths {
-    found: Vec<SavedPath>,
-    /// The name of the rule to which each path leads.
-    names: Vec<String>,
+    found: Vec<NamedPath>,
     /// The names of the rules that have no path.
     pathless_rules: Vec<String>,
 }
@@ -222,37 +226,48 @@ impl RulePaths {
                     paths.pathless_rules.push(name);
                     continue;
                 };
-                // A hazard is listed among the rules and among the findings, and in each bound. Its first path counts.
-                let is_of_system = |path: &SavedPath| path.declaration == system.declaration && path.in_loop == in_loop;
-                if !paths.names.iter().zip(&paths.found).any(|(known, path)| *known == name && is_of_system(path)) {
-                    let what = if loop_from.is_some() { "the run that violates" } else { "the path to" };
-                    let (declaration, leads_to) = (system.declaration.clone(), format!("{what} `{name}`"));
-                    let in_loop = in_loop.clone();
-                    paths.found.push(SavedPath {
-                        declaration,
-                        leads_to,
-                        start,
-                        clock_start: system.clock_start_ms.0,
-                        steps,
-                        loop_from,
-                        in_loop,
-                    });
-                    paths.names.push(name);
-                }
+                let what = if loop_from.is_some() { "the run that violates" } else { "the path to" };
+                let path = SavedPath {
+                    declaration: system.declaration.clone(),
+                    leads_to: format!("{what} `{name}`"),
+                    start,
+                    clock_start: system.clock_start_ms.0,
+                    steps,
+                    loop_from,
+                    in_loop: in_loop.clone(),
+                };
+                paths.add(NamedPath { rule: name, path });
             }
         }
         paths
     }
 
+    /// Keeps the first path to each rule of a system. A hazard is listed among the rules and among the findings, and in
+    /// each bound.
+    fn add(&mut self, new: NamedPath) {
+        let is_same_rule = |known: &NamedPath| {
+            known.rule == new.rule
+                && known.path.declaration == new.path.declaration
+                && known.path.in_loop == new.path.in_loop
+        };
+        if !self.found.iter().any(is_same_rule) {
+            self.found.push(new);
+        }
+    }
+
+    fn names(&self) -> impl Iterator<Item = &str> {
+        self.found.iter().map(|found| found.rule.as_str())
+    }
+
     fn known(&self) -> String {
-        if self.names.is_empty() { "none".to_owned() } else { self.names.join(", ") }
+        if self.found.is_empty() { "none".to_owned() } else { self.names().collect::<Vec<_>>().join(", ") }
     }
 
     fn unknown(&self, rule: &str) -> String {
         if self.pathless_rules.iter().any(|name| name == rule) {
             return format!("its rule `{rule}` has no path (rules with one: {})", self.known());
         }
-        let near = nearest(rule, self.names.iter().map(String::as_str));
+        let near = nearest(rule, self.names());
         let near = near.map_or(String::new(), |near| format!(", did you mean `{near}`?"));
         format!("it has no rule `{rule}`{near} (rules with a path: {})", self.known())
     }
@@ -261,10 +276,10 @@ impl RulePaths {
 /// The path to the rule of this name, or the only path.
 fn select_path(systems: Vec<SystemEntry>, rule: Option<&str>) -> Result<SavedPath, String> {
     let mut paths = RulePaths::collect(systems);
-    let fits = |name: &String| rule.is_none_or(|rule| name == rule);
-    let fitting: Vec<usize> = (0..paths.names.len()).filter(|index| fits(&paths.names[*index])).collect();
+    let fits = |index: &usize| rule.is_none_or(|rule| paths.found[*index].rule == rule);
+    let fitting: Vec<usize> = (0..paths.found.len()).filter(fits).collect();
     match (&fitting[..], rule) {
-        ([one], _) => Ok(paths.found.swap_remove(*one)),
+        ([one], _) => Ok(paths.found.swap_remove(*one).path),
         ([], None) => Err("none of its rules has a path".to_owned()),
         ([], Some(rule)) => Err(paths.unknown(rule)),
         (_, None) => Err(format!("which path? `--rule` is one of: {}", paths.known())),

@@ -28,10 +28,10 @@ pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {
     match bound {
         "outage" => {}
         "replicas" => claims.extend(availability(policy)),
-        "exclusive" => claims.extend((policy == Policy::Steady).then(untouched)),
+        "exclusive" => claims.extend(untouched(policy)),
         _ => {
             claims.extend(defects(policy));
-            claims.extend((policy == Policy::Steady).then(untouched));
+            claims.extend(untouched(policy));
         }
     }
     claims
@@ -103,19 +103,24 @@ fn availability(policy: Policy) -> [Claim<Agent>; 2] {
     ]
 }
 
-fn untouched() -> Claim<Agent> {
-    Claim {
-        name: "touches_the_paused",
-        says: "A plan ends or restarts a container that somebody has paused.",
-        kind: Kind::Never,
-        moment: Moment::Plans,
-        weigh: touches_the_paused,
+/// Paused containers are left alone. Only `Steady` promises that.
+fn untouched(policy: Policy) -> Option<Claim<Agent>> {
+    match policy {
+        Policy::Published => None,
+        Policy::Steady => Some(Claim {
+            name: "touches_the_paused",
+            says: "A plan ends or restarts a container that somebody has paused.",
+            kind: Kind::Never,
+            moment: Moment::Plans,
+            weigh: touches_the_paused,
+        }),
     }
 }
 
 /// The defect that shows after a step of a plan has failed.
 fn duplicate_start(policy: Policy) -> Claim<Agent> {
-    let (name, kind) = ("starts_beside_the_unended", Kind::Never);
+    let name = "starts_beside_the_unended";
+    let kind = Kind::Never;
     match policy {
         Policy::Published => Claim {
             name,
@@ -176,7 +181,7 @@ fn beyond_wanted(policy: Policy) -> Claim<Agent> {
             says: "After an undisturbed round more containers of a workload serve than it has replicas.",
             kind: Kind::Never,
             moment: Moment::Ends,
-            weigh: |seen| (!seen.steps.is_empty()).then(|| has_beyond_wanted(seen, Container::serves)),
+            weigh: |seen| if seen.steps.is_empty() { None } else { Some(has_beyond_wanted(seen, Container::serves)) },
         },
     }
 }

@@ -60,7 +60,7 @@ pub(super) fn runs(container: &Container) -> bool {
 
 /// Returns whether the plan breaks one of the agent's own rules for plans. `seen.breaks` names that rule.
 pub(super) fn breaks(seen: &Seen<'_, Agent>) -> Option<bool> {
-    (!seen.steps.is_empty()).then_some(seen.breaks.is_some())
+    if seen.steps.is_empty() { None } else { Some(seen.breaks.is_some()) }
 }
 
 /// Returns whether a workload has more containers with this property than slots.
@@ -73,9 +73,31 @@ pub(super) fn has_beyond_wanted(seen: &Seen<'_, Agent>, is_counted: fn(&Containe
     all.iter().map(|it| &it.workload).any(|id| count(id) > wanted(id))
 }
 
-/// The listed containers that the plan ends, and the remaining ones.
-fn ended(seen: &Seen<'_, Agent>) -> (Vec<Container>, Vec<Container>) {
-    containers(seen.listed).into_iter().partition(|it| plans_to_end(seen, it))
+/// The listed containers, by what the plan does to them.
+struct PlanEffect {
+    ended: Vec<Container>,
+    left: Vec<Container>,
+}
+
+impl PlanEffect {
+    fn of(seen: &Seen<'_, Agent>) -> Self {
+        let (ended, left) = containers(seen.listed).into_iter().partition(|it| plans_to_end(seen, it));
+        Self { ended, left }
+    }
+
+    /// The ended containers that were created for a desired slot, each with the spec of that slot.
+    fn ended_in_slots<'a>(
+        &'a self,
+        desired: &'a DesiredState,
+    ) -> impl Iterator<Item = (&'a Container, &'a WorkloadSpec)> {
+        self.ended.iter().filter_map(|container| Some((container, slot_of(desired, container)?)))
+    }
+}
+
+/// Returns whether some case is bad; `None` if there is no case, so that the claim does not apply.
+fn any_bad<T>(cases: impl Iterator<Item = T>, is_bad: impl FnMut(T) -> bool) -> Option<bool> {
+    let mut cases = cases.peekable();
+    if cases.peek().is_some() { Some(cases.any(is_bad)) } else { None }
 }
 
 /// The containers that stay in a slot after its healthy one has ended.
@@ -92,18 +114,15 @@ pub(super) fn loses_the_healthy(
     left_in_slot: LeftInSlot,
     applies_to: fn(&WorkloadSpec) -> bool,
 ) -> Option<bool> {
-    let (ended, left) = ended(seen);
-    let serving = ended.iter().filter(|it| it.serves());
-    let in_slots = serving.filter_map(|it| Some((it, slot_of(seen.wanted, it)?)));
-    let mut in_slots = in_slots.filter(|(_, spec)| applies_to(spec)).peekable();
-    in_slots.peek()?;
-    Some(in_slots.any(|(it, spec)| {
-        let remaining: Vec<&Container> = left.iter().filter(|other| occupies(other, spec, it.replica)).collect();
+    let effect = PlanEffect::of(seen);
+    let ended_healthy = effect.ended_in_slots(seen.wanted).filter(|(ended, spec)| ended.serves() && applies_to(spec));
+    any_bad(ended_healthy, |(ended, spec)| {
+        let remaining: Vec<_> = effect.left.iter().filter(|other| occupies(other, spec, ended.replica)).collect();
         match left_in_slot {
             LeftInSlot::Nothing => remaining.is_empty(),
             LeftInSlot::OnlyUnhealthy => !remaining.is_empty() && remaining.iter().all(|other| !other.serves()),
         }
-    }))
+    })
 }
 
 /// The spec whose slots include the container's.
@@ -113,34 +132,30 @@ fn slot_of<'d>(desired: &'d DesiredState, container: &Container) -> Option<&'d W
 
 /// Returns whether the plan ends a healthy container of the desired version that is alone in its slot.
 pub(super) fn rolls_the_unchanged(seen: &Seen<'_, Agent>) -> Option<bool> {
-    let (ended, left) = ended(seen);
-    let mut in_slots = ended.iter().filter_map(|it| Some((it, slot_of(seen.wanted, it)?))).peekable();
-    in_slots.peek()?;
-    let is_unchanged = |it: &Container, spec: &WorkloadSpec| it.version == Some(spec.version());
-    let alone = |it: &Container, spec| {
-        it.serves()
-            && !left.iter().chain(&ended).any(|other| other.id != it.id && is_labelled_for(other, spec, it.replica))
-    };
-    Some(in_slots.any(|(it, spec)| is_unchanged(it, spec) && alone(it, spec)))
+    let effect = PlanEffect::of(seen);
+    any_bad(effect.ended_in_slots(seen.wanted), |(ended, spec)| {
+        let is_unchanged = ended.version == Some(spec.version());
+        let mut others = effect.left.iter().chain(&effect.ended).filter(|other| other.id != ended.id);
+        is_unchanged && ended.serves() && !others.any(|other| is_labelled_for(other, spec, ended.replica))
+    })
 }
 
 /// Returns whether the plan ends a healthy container beyond the desired replicas while no remaining one is healthy.
 pub(super) fn ends_the_last(seen: &Seen<'_, Agent>) -> Option<bool> {
-    let (ended, left) = ended(seen);
+    let PlanEffect { ended, left } = PlanEffect::of(seen);
     let is_surplus = |it: &&Container| {
         let spec = seen.wanted.distinct().find(|spec| spec.id == it.workload);
         it.serves() && spec.is_some_and(|spec| spec.replicas > 0 && it.replica >= spec.replicas)
     };
-    let mut surplus = ended.iter().filter(is_surplus).peekable();
-    surplus.peek()?;
-    Some(surplus.any(|it| !left.iter().any(|other| other.workload == it.workload && other.serves())))
+    let is_still_served = |workload: &WorkloadId| left.iter().any(|it| it.workload == *workload && it.serves());
+    any_bad(ended.iter().filter(is_surplus), |surplus| !is_still_served(&surplus.workload))
 }
 
 /// Returns whether the plan takes at least `least` replicas of a workload down, and two or more are down then. `least`
 /// is positive. A replica whose successor is healthy already does not count. `None` if the plan takes no replica down
 /// in a workload that has several.
 pub(super) fn leaves_two_down(seen: &Seen<'_, Agent>, least: usize) -> Option<bool> {
-    let (ended, left) = ended(seen);
+    let PlanEffect { ended, left } = PlanEffect::of(seen);
     let mut applies = false;
     for spec in seen.wanted.distinct().filter(|spec| spec.replicas > 1) {
         let is_served_by = |among: &[Container], slot| among.iter().any(|it| occupies(it, spec, slot) && it.serves());
@@ -161,9 +176,8 @@ pub(super) fn has_paused(listed: &Containers) -> bool {
 /// Returns whether the plan has a step for a paused container.
 pub(super) fn touches_the_paused(seen: &Seen<'_, Agent>) -> Option<bool> {
     let all = containers(seen.listed);
-    let mut paused = all.iter().filter(|it| it.paused).peekable();
-    paused.peek()?;
-    Some(paused.any(|it| seen.steps.iter().any(|step| step.row == Some(it.id.as_str()))))
+    let has_step = |container: &Container| seen.steps.iter().any(|step| step.row == Some(container.id.as_str()));
+    any_bad(all.iter().filter(|it| it.paused), has_step)
 }
 
 /// Returns whether two specs of one workload make the plan start the same slot twice.
