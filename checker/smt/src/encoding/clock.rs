@@ -16,7 +16,7 @@ use super::instants::within_timestamps;
 use super::script::{RowFunction, SmtScript};
 use super::{and, between};
 use selvedge_spec::internal::CLOCK_END;
-use selvedge_spec::ir::{Command, Due, OutcomeId};
+use selvedge_spec::ir::{Command, Due, OutcomeId, System};
 
 /// The true time of the step.
 pub const NOW: &str = "now";
@@ -32,12 +32,11 @@ impl SmtScript<'_> {
     /// If there can be an error, this declares an unknown, and keeps it in [`SmtScript::clock_reading`]. That is for
     /// showing a counterexample of a single step, whose script has only one command.
     pub(super) fn declare_clock_reading(&mut self, command: &Command) -> String {
-        if !self.has_clock {
+        let skew = greatest_skew(self.places.system, command);
+        if !self.has_clock || skew <= 0 {
             return NOW.to_owned();
         }
 
-        let skews = self.places.system.bounds.iter().filter_map(|bound| bound.skew.get(command.actor?.0));
-        let Some(&skew @ 1..) = skews.max() else { return NOW.to_owned() };
         let reading = self.constant();
         self.assert(&between(&format!("(- {reading} {NOW})"), ((-skew).into(), skew.into())));
         self.clock_reading.clone_from(&reading);
@@ -76,14 +75,16 @@ impl SmtScript<'_> {
         }
 
         let after = &TermScope { moment: Moment::After, ..before.clone() };
-        Some(and(&[
-            self.read(command.entity, RowFunction::Exists, &before.key, Moment::After),
-            self.condition(&due.condition, true, after),
-            format!(
-                "(<= {} {})",
-                within_timestamps(&self.operand(&due.instant, after)),
-                within_timestamps(&self.operand(&due.instant, before))
-            ),
-        ]))
+        let exists = self.read(command.entity, RowFunction::Exists, &before.key, Moment::After);
+        let is_armed = self.condition(&due.condition, true, after);
+        let new_deadline = within_timestamps(&self.operand(&due.instant, after));
+        let old_deadline = within_timestamps(&self.operand(&due.instant, before));
+        Some(and(&[exists, is_armed, format!("(<= {new_deadline} {old_deadline})")]))
     }
+}
+
+/// Returns the greatest error that some bound allows the clock of a command's actor. Without an actor, there is none.
+fn greatest_skew(system: &System, command: &Command) -> i64 {
+    let Some(actor) = command.actor else { return 0 };
+    system.bounds.iter().filter_map(|bound| bound.skew.get(actor.0)).copied().max().unwrap_or(0)
 }

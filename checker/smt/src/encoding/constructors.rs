@@ -28,7 +28,7 @@ impl<'a> SmtScript<'a> {
     pub fn untyped(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> Self {
         let script = match rows {
             Some(rows) => Self::finite(places, rows),
-            None => Self::with_declarations(places, false),
+            None => Self::blank(places).with_declarations(),
         };
         script.with_list_laws()
     }
@@ -57,23 +57,22 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Declares the sorts, the functions and the clock of a world. It names no key and no element.
-    pub(super) fn with_declarations(places: &'a ValuePlaces<'a>, is_finite: bool) -> Self {
-        let mut script = Self::blank(places, is_finite);
-        script.declare_tuples();
-        script.declare_functions("");
-        if script.has_lists {
-            script.text += &format!("(declare-fun {FIRST} (Int) Int)\n");
-            script.text += RECORD_FUNCTIONS;
+    pub(super) fn with_declarations(mut self) -> Self {
+        self.declare_tuples();
+        self.declare_functions("");
+        if self.has_lists {
+            self.text += &format!("(declare-fun {FIRST} (Int) Int)\n");
+            self.text += RECORD_FUNCTIONS;
         }
-        if script.has_clock {
-            script.declare_clock();
+        if self.has_clock {
+            self.declare_clock();
         }
-        script
+        self
     }
 
     /// Declares a world with this many named keys for each entity.
     fn finite(places: &'a ValuePlaces<'a>, rows: &[usize]) -> Self {
-        let mut script = Self::with_declarations(places, true);
+        let mut script = Self::blank_finite(places).with_declarations();
         for entity in (0..places.entities.len()).map(EntityId) {
             (0..rows[entity.0]).for_each(|_| script.name_new_key(entity));
         }

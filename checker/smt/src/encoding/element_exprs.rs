@@ -10,6 +10,13 @@ use super::formula::TermScope;
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Step, ValueExpr};
 
+/// The statement `e <= limit` or `e >= limit` about each element of a list. The limit is not negative.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LimitOfElements {
+    pub order: Comparison,
+    pub limit: i128,
+}
+
 /// Returns true if the list is an element itself, or the condition reads a field of an element.
 pub(super) fn reads_inside_elements(elements: &Elements) -> bool {
     let mut reads = matches!(elements.list.root, Root::Element(_));
@@ -67,17 +74,17 @@ pub(super) fn sought_value<'e>(elements: &'e Elements, scope: &TermScope) -> Opt
     if has_condition_on_list || reads_own_element { None } else { Some(value) }
 }
 
-/// Returns the limit, with `<=` or `>=`, that all elements keep if an outermost `all` or `some` has a truth value.
+/// Returns the limit that all elements keep if an outermost `all` or `some` has a truth value.
 ///
 /// | condition | `is_true` | result |
 /// |---|---|---|
-/// | `all e: e < 5` | true | `(Le, 4)` |
-/// | `some e: e > 5` | false | `(Le, 5)` |
+/// | `all e: e < 5` | true | `e <= 4` |
+/// | `some e: e > 5` | false | `e <= 5` |
 /// | `all e: e < 5` | false | `None`, since that speaks of only one element |
 ///
 /// The limit times the length bounds the sum of the list. That law has the limit as an SMT-LIB numeral, which has no sign,
 /// so only a comparison with a positive constant counts.
-pub(crate) fn limit_of_elements(elements: &Elements, is_true: bool) -> Option<(Comparison, i128)> {
+pub(crate) fn limit_of_elements(elements: &Elements, is_true: bool) -> Option<LimitOfElements> {
     let (order, constant) = comparison_with_constant(&elements.condition)?;
     let order_of_each = match (&elements.query, is_true) {
         (ListQuery::All, true) => order,
@@ -89,9 +96,9 @@ pub(crate) fn limit_of_elements(elements: &Elements, is_true: bool) -> Option<(C
     }
 
     match order_of_each {
-        Comparison::Lt => Some((Comparison::Le, constant - 1)),
-        Comparison::Gt => Some((Comparison::Ge, constant + 1)),
-        Comparison::Le | Comparison::Ge => Some((order_of_each, constant)),
+        Comparison::Lt => Some(LimitOfElements { order: Comparison::Le, limit: constant - 1 }),
+        Comparison::Gt => Some(LimitOfElements { order: Comparison::Ge, limit: constant + 1 }),
+        Comparison::Le | Comparison::Ge => Some(LimitOfElements { order: order_of_each, limit: constant }),
         Comparison::Eq | Comparison::Ne => None,
     }
 }
@@ -116,16 +123,20 @@ pub(super) fn whole_element() -> Path {
 /// presence like `e.owner is some`, whose operand has to be a path and cannot be replaced by any expression.
 pub(super) fn with_element(condition: &Expr, element: &ValueExpr) -> Option<Expr> {
     if let Expr::Path(path) = condition {
-        return part_of(element, &path.steps[1..]);
+        let steps_within_element = &path.steps[1..];
+        return part_of(element, steps_within_element);
+    }
+    if let Expr::Is(..) = condition {
+        return None;
     }
 
-    let mut is_complete = !matches!(condition, Expr::Is(..));
+    let mut is_complete = true;
     let result = condition.map_children(|child, _| {
         let replaced = with_element(child, element);
         is_complete &= replaced.is_some();
         replaced.unwrap_or_else(|| child.clone())
     });
-    is_complete.then_some(result)
+    if is_complete { Some(result) } else { None }
 }
 
 /// Returns a value, or the field within it to which some steps lead; `None` if that is a written-out record or list, a

@@ -35,8 +35,7 @@ impl<'a> SmtScript<'a> {
         first: &[World],
         is_opaque: IsOpaque<'_>,
     ) -> Self {
-        let is_finite = true;
-        let mut script = Self::with_declarations(places, is_finite);
+        let mut script = Self::blank_finite(places).with_declarations();
         // After months of 31 days, a timer is due in the real calendar too.
         script.months = Months::Longest;
         // Lists can contain one value of the solver's choice, even if there are no further keys.

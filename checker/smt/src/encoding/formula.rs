@@ -62,19 +62,20 @@ pub struct TermScope {
 }
 
 impl TermScope {
+    /// Returns the scope of a condition on a whole world, which has no command and no addressed row.
     pub fn world(moment: Moment) -> Self {
-        let (key, keys, elements) = Default::default();
         Self {
             roots: PathRoots::new(None, None),
-            key,
-            keys,
-            elements,
+            key: String::new(),
+            keys: Vec::new(),
+            elements: Vec::new(),
             moment,
             clock: NOW.to_owned(),
             unchanged_row: None,
         }
     }
 
+    /// Returns the scope inside one more quantifier, whose row has this key.
     pub fn bind(&self, entity: EntityId, key: &str) -> Self {
         let mut inner = Self { roots: self.roots.bind(entity), ..self.clone() };
         inner.keys.push(key.to_owned());
@@ -170,7 +171,8 @@ impl SmtScript<'_> {
         match atom {
             Expr::Compare(comparison, left, right)
                 if let (Expr::Path(left), Expr::Path(right)) = (&**left, &**right)
-                    && self.record_at(left, scope).and(self.record_at(right, scope)).is_some() =>
+                    && self.record_at(left, scope).is_some()
+                    && self.record_at(right, scope).is_some() =>
             {
                 self.are_equal([(left, scope), (right, scope)], *comparison == Comparison::Eq)
             }

@@ -11,13 +11,14 @@
 //! named keys have rows, so a law is asserted for each of these instead of being quantified.
 
 use super::and;
+use super::element_exprs::LimitOfElements;
 use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
 use super::script::{KEY, RowFunction, SmtScript};
 use super::tuples::key_sort;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Comparison, Elements, EntityId, Expr, ListQuery, Type};
+use selvedge_spec::ir::{Elements, EntityId, Expr, ListQuery, Type};
 use std::collections::BTreeSet;
 
 /// A count, a sum or a test that reads only the elements of a list.
@@ -46,7 +47,7 @@ pub(super) struct ListFunctions {
     declared: Vec<ListFunction>,
     /// Limits of elements, such as `>= 32`, that conditions have stated before the sum of these elements was declared.
     /// A later sum gets a law for each.
-    pub(super) element_limits: BTreeSet<(Comparison, i128)>,
+    pub(super) element_limits: BTreeSet<LimitOfElements>,
 }
 
 impl ListFunctions {
@@ -68,6 +69,13 @@ impl ListFunctions {
     }
 }
 
+/// A law about the result of a function for one list.
+struct LawOfResult {
+    /// The term for that result.
+    result: String,
+    law: String,
+}
+
 impl SmtScript<'_> {
     /// Returns the term for a count, a sum or a test that reads only the elements of its list.
     pub(super) fn apply_list_function(&mut self, elements: &Elements, scope: &TermScope) -> String {
@@ -76,6 +84,7 @@ impl SmtScript<'_> {
 
         // The lists before the step have their laws already. This one may be an input, or the result of the step.
         let is_list = self.places.of_path(&elements.list, &scope.roots).is_some_and(|place| self.is_list(place));
+        // An assertion of its own cannot mention a variable.
         if is_list && !self.has_bound_variable() && !self.is_finite {
             let list = self.list_at(&elements.list, scope);
             let law = self.law_of_contents(function, &list, &result);
@@ -120,11 +129,11 @@ impl SmtScript<'_> {
 
                 if self.is_finite {
                     for key in self.named[entity.0].clone() {
-                        let (_, law) = self.result_and_law_in_row(function, entity, place, &key);
+                        let LawOfResult { law, .. } = self.law_in_row(function, entity, place, &key);
                         self.assert(&law);
                     }
                 } else {
-                    let (result, law) = self.result_and_law_in_row(function, entity, place, KEY);
+                    let LawOfResult { result, law } = self.law_in_row(function, entity, place, KEY);
                     let sort = key_sort(places, entity);
                     self.assert(&format!("(forall (({KEY} {sort})) (! {law} :pattern ({result})))"));
                 }
@@ -132,19 +141,13 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Returns the term for the result of a function for the list that a row stores at a place, and the law of that term.
-    fn result_and_law_in_row(
-        &mut self,
-        function: ListFunctionId,
-        entity: EntityId,
-        place: PlaceId,
-        key: &str,
-    ) -> (String, String) {
+    /// Returns the law of a function for the list that a row stores at a place.
+    fn law_in_row(&mut self, function: ListFunctionId, entity: EntityId, place: PlaceId, key: &str) -> LawOfResult {
         let list = self.stored_list(entity, place, key, Moment::Before);
         let result = function.applied_to(&self.read(entity, RowFunction::At(place), key, Moment::Before));
         let mut laws = vec![self.law_of_contents(function, &list, &result)];
         laws.extend(self.sign_of_sum(function, place, &result));
-        (result, and(&laws))
+        LawOfResult { result, law: and(&laws) }
     }
 
     /// Returns the law that relates the result of a function to the length and the elements of its list.

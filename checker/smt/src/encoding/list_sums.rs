@@ -7,7 +7,7 @@
 //! - A *finite* script seeks an example, and its lists hold only the few values in [`SmtScript::elements`]. It writes the
 //!   sum out, for which it excludes some real lists. That can only lose an example.
 
-use super::element_exprs::{limit_of_elements, whole_element};
+use super::element_exprs::{LimitOfElements, limit_of_elements, whole_element};
 use super::formula::TermScope;
 use super::list_functions::{ListFunction, ListFunctionId};
 use super::lists::ListTerm;
@@ -26,44 +26,46 @@ impl SmtScript<'_> {
         let ListFunction { element, query, condition } = self.list_functions.get(function);
         let adds_elements = matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]);
         let is_unfiltered = *condition == Expr::All(Vec::new());
-        if adds_elements && !self.is_finite {
-            self.bounds_of_sum(element.as_ref(), is_unfiltered, list, sum)
-        } else if adds_elements && is_unfiltered {
-            self.value_of_finite_sum(list, sum)
-        } else {
-            TRUE.to_owned()
+        if !adds_elements {
+            return TRUE.to_owned();
         }
+
+        if self.is_finite {
+            return if is_unfiltered { self.value_of_finite_sum(list, sum) } else { TRUE.to_owned() };
+        }
+        let mut laws = self.laws_of_any_sum(element.as_ref(), list, sum);
+        if is_unfiltered {
+            laws.extend(self.laws_of_unfiltered_sum(list, sum));
+        }
+        and(&laws)
     }
 
-    /// States the laws of a sum over a list of any length.
-    fn bounds_of_sum(&self, element: Option<&Type>, is_unfiltered: bool, list: &ListTerm, sum: &str) -> String {
-        let has_negative = some_element(list, "(< any 0)");
-        let is_not_negative = format!("(or (>= {sum} 0) {has_negative})");
-        let mut laws = vec![is_not_negative];
+    /// States the laws of a sum over any selection of the elements.
+    fn laws_of_any_sum(&self, element: Option<&Type>, list: &ListTerm, sum: &str) -> Vec<String> {
+        let mut laws = vec![format!("(or (>= {sum} 0) {})", has_negative_element(list))];
 
         // A sum of `u8` is at most 255 times the length, unless an element is outside that type.
         if let Some(limit) = element.and_then(|element| self.small_limit(element)) {
             let has_greater = some_element(list, &format!("(> any {limit})"));
             laws.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
         }
+        laws
+    }
 
-        // These laws need each element to be a term of the sum.
-        // Besides the noted limits: no element exceeds the sum unless one is negative, and a single element is the sum.
-        if is_unfiltered {
-            laws.extend(self.laws_of_noted_limits(list, sum));
-            let none_exceeds_sum = all_elements(list, &format!("(<= any {sum})"));
-            laws.push(format!("(or {none_exceeds_sum} {has_negative})"));
-            let each_equals_sum = all_elements(list, &format!("(= any {sum})"));
-            laws.push(format!("(=> (= {} 1) {each_equals_sum})", list.length));
-        }
-        and(&laws)
+    /// States the laws that need each element to be a term of the sum.
+    fn laws_of_unfiltered_sum(&self, list: &ListTerm, sum: &str) -> Vec<String> {
+        let mut laws = self.laws_of_noted_limits(list, sum);
+
+        let none_exceeds_sum = all_elements(list, &format!("(<= any {sum})"));
+        laws.push(format!("(or {none_exceeds_sum} {})", has_negative_element(list)));
+
+        let each_equals_sum = all_elements(list, &format!("(= any {sum})"));
+        laws.push(format!("(=> (= {} 1) {each_equals_sum})", list.length));
+        laws
     }
 
     /// States what `all e in list: e >= 32` implies for the sum of the list: `sum >= 32 * length`. It also handles upper
     /// limits, and a false `some`.
-    ///
-    /// [`limit_of_elements`] returns only `<=` or `>=`, with a limit that is not negative: `e < 5` arrives as `e <= 4`. So
-    /// the result holds for the empty list too.
     ///
     /// A script can meet the sum and the condition in either order. If the sum comes first, this returns the formula. If
     /// the condition does, this only notes `>= 32`, and [`Self::laws_of_noted_limits`] states the law with the sum.
@@ -73,28 +75,28 @@ impl SmtScript<'_> {
             return None;
         }
 
-        let (order, limit) = limit_of_elements(elements, is_true)?;
+        let of_elements = limit_of_elements(elements, is_true)?;
         let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
         let plain_sum =
             ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::All(Vec::new()) };
         let Some(function) = self.list_functions.find(&plain_sum) else {
-            self.list_functions.element_limits.insert((order, limit));
+            self.list_functions.element_limits.insert(of_elements);
             return None;
         };
-        let total = clamped(&format!("(* {limit} {})", self.list_at(&elements.list, scope).length), INT);
+
+        let list = self.list_at(&elements.list, scope);
         let sum = function.applied_to(&self.value_at(&elements.list, scope));
-        Some(format!("({} {sum} {total})", order.symbol()))
+        Some(sum_keeps_limit(of_elements, &list, &sum))
     }
 
     /// States a law for each limit that [`Self::limit_of_sum`] has noted. For `>= 32`, it is `sum >= 32 * length`, unless
     /// some element is below 32. That is true of any list, not only of the one that the condition was about.
     fn laws_of_noted_limits(&self, list: &ListTerm, sum: &str) -> Vec<String> {
         let mut laws = Vec::new();
-        for (order, limit) in &self.list_functions.element_limits {
-            let order = order.symbol();
-            let total = clamped(&format!("(* {limit} {})", list.length), INT);
-            let has_beyond = some_element(list, &format!("(not ({order} any {limit}))"));
-            laws.push(format!("(or ({order} {sum} {total}) {has_beyond})"));
+        for &of_elements in &self.list_functions.element_limits {
+            let LimitOfElements { order, limit } = of_elements;
+            let has_beyond = some_element(list, &format!("(not ({} any {limit}))", order.symbol()));
+            laws.push(format!("(or {} {has_beyond})", sum_keeps_limit(of_elements, list, sum)));
         }
         laws
     }
@@ -124,6 +126,16 @@ impl SmtScript<'_> {
         let (_, (least, _)) = sort_of(self.places.system, &summed_field.ty);
         if least >= 0 { Some(format!("(>= {sum} 0)")) } else { None }
     }
+}
+
+/// States `sum >= 32 * length` for the limit `e >= 32`. The order is never strict, so that holds for the empty list too.
+fn sum_keeps_limit(of_elements: LimitOfElements, list: &ListTerm, sum: &str) -> String {
+    let total = clamped(&format!("(* {} {})", of_elements.limit, list.length), INT);
+    format!("({} {sum} {total})", of_elements.order.symbol())
+}
+
+fn has_negative_element(list: &ListTerm) -> String {
+    some_element(list, "(< any 0)")
 }
 
 /// States that some element of a list satisfies a formula, which calls the element `any`.

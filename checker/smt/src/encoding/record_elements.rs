@@ -61,7 +61,8 @@ impl<'a> SmtScript<'a> {
                 || *system.underlying_type(ty) == Type::String
         };
         let is_flat = fields.iter().all(|field| !field.optional && is_scalar(&field.ty));
-        (is_flat && self.has_lists && !self.is_finite).then_some(FlatRecord { type_index: id.0, fields })
+        let encodes_fields = self.has_lists && !self.is_finite;
+        if is_flat && encodes_fields { Some(FlatRecord { type_index: id.0, fields }) } else { None }
     }
 
     /// Returns that type for the list of a condition on elements, if the condition can be encoded with `field_of`.
@@ -78,7 +79,7 @@ impl<'a> SmtScript<'a> {
     fn needs_more_than_fields(&self, part: &Expr, scope: &TermScope) -> bool {
         match part {
             // `e.size` has the steps `[Element, Field]`. A third step leads inside a field, which is only one integer.
-            Expr::Path(path) => starts_at_element(path) && matches!(path.steps[..], [_, _, _, ..]),
+            Expr::Path(path) => starts_at_element(path) && path.steps.len() > 2,
             // No function tells whether a field of an element is present.
             Expr::Is(path, _) => starts_at_element(path),
             // A nested count or sum is an unknown constant, which cannot depend on the element. A nested condition on

@@ -93,11 +93,10 @@ impl SmtScript<'_> {
             let known = match &fact.value {
                 Known::Any => TRUE.to_owned(),
                 Known::Bool(known) => format!("(= {value} {})", u8::from(*known)),
-                Known::Int(set) => or(&set
-                    .ranges
-                    .iter()
-                    .map(|&(low, high)| between(&value, (low.into(), high.into())))
-                    .collect::<Vec<_>>()),
+                Known::Int(set) => {
+                    let in_ranges = set.ranges.iter().map(|&(low, high)| between(&value, (low.into(), high.into())));
+                    or(&in_ranges.collect::<Vec<_>>())
+                }
                 Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),
                 Known::Record(fields) => self.facts_of_fields(row, place.plus(1), fields),
             };

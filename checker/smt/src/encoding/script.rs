@@ -114,21 +114,32 @@ pub struct SmtScript<'a> {
     /// Its changes of rows.
     pub(super) changes: Vec<EncodedChange>,
 
-    /// The formula of the enclosing [`Self::under_condition`], or else `true`.
-    taken: String,
-    /// The number of enclosing calls of [`Self::under_variable`].
-    depth: usize,
+    enclosing: Enclosing,
     /// The number of names that [`Self::new_name`] has made.
-    constants: usize,
+    name_count: usize,
+}
+
+/// The constructs around the formula that is being encoded.
+#[derive(Clone)]
+struct Enclosing {
+    /// The formula of [`SmtScript::under_condition`], or else `true`.
+    taken: String,
+    /// The number of calls of [`SmtScript::under_variable`].
+    variables: usize,
 }
 
 impl<'a> SmtScript<'a> {
-    /// Creates a script that has declared nothing.
-    pub(super) fn blank(places: &'a ValuePlaces<'a>, is_finite: bool) -> Self {
+    /// Creates a finite script that has declared nothing.
+    pub(super) fn blank_finite(places: &'a ValuePlaces<'a>) -> Self {
+        Self { is_finite: true, ..Self::blank(places) }
+    }
+
+    /// Creates a script for any number of rows that has declared nothing.
+    pub(super) fn blank(places: &'a ValuePlaces<'a>) -> Self {
         Self {
             text: super::LOGIC.to_owned(),
             places,
-            is_finite,
+            is_finite: false,
             has_lists: has_list_operations(places.system),
             has_clock: places.system.uses_time(),
             has_basis: false,
@@ -150,9 +161,8 @@ impl<'a> SmtScript<'a> {
             has_wrapping: false,
             position: PathPosition::default(),
             changes: Vec::new(),
-            taken: TRUE.to_owned(),
-            depth: 0,
-            constants: 0,
+            enclosing: Enclosing { taken: TRUE.to_owned(), variables: 0 },
+            name_count: 0,
         }
     }
 
@@ -161,8 +171,8 @@ impl<'a> SmtScript<'a> {
     }
 
     pub(crate) fn new_name(&mut self) -> String {
-        self.constants += 1;
-        format!("c{}", self.constants)
+        self.name_count += 1;
+        format!("c{}", self.name_count)
     }
 
     /// Declares a new integer.
@@ -234,41 +244,44 @@ impl<'a> SmtScript<'a> {
     }
 
     /// Encodes one of several outcomes among which the solver chooses. Its guards and effects apply only if the formula
-    /// `is_taken` holds. Calls must not be nested.
+    /// `is_taken` holds, which replaces any enclosing condition.
     pub(super) fn under_condition(&mut self, is_taken: &str, encode: impl FnOnce(&mut Self)) {
-        is_taken.clone_into(&mut self.taken);
+        let outer = std::mem::replace(&mut self.enclosing.taken, is_taken.to_owned());
         encode(self);
-        TRUE.clone_into(&mut self.taken);
+        self.enclosing.taken = outer;
     }
 
     /// Returns the condition under which the outcome that is being encoded is taken.
     pub(super) fn taken(&self) -> &str {
-        &self.taken
+        &self.enclosing.taken
     }
 
     /// Asserts a formula under that condition.
     pub(crate) fn assert_if_taken(&mut self, formula: &str) {
-        let is_always_taken = self.taken == TRUE;
-        self.assert(&if is_always_taken { formula.to_owned() } else { format!("(=> {} {formula})", self.taken) });
+        if self.taken() == TRUE {
+            self.assert(formula);
+        } else {
+            self.assert(&format!("(=> {} {formula})", self.taken()));
+        }
     }
 
     /// Encodes the body of a quantifier, a sum or an `also each`, in which one more variable is bound.
     pub(super) fn under_variable<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> T {
-        self.depth += 1;
+        self.enclosing.variables += 1;
         let result = encode(self);
-        self.depth -= 1;
+        self.enclosing.variables -= 1;
         result
     }
 
     /// Returns true inside [`Self::under_variable`]. A term can then depend on a variable, so it can neither be replaced
     /// by a constant nor occur in an assertion of its own.
     pub(crate) fn has_bound_variable(&self) -> bool {
-        self.depth > 0
+        self.enclosing.variables > 0
     }
 
     /// Returns a name that no enclosing variable has: `k0` for the outermost one, then `k1`, and so on.
     pub(super) fn next_variable(&self) -> String {
-        format!("k{}", self.depth)
+        format!("k{}", self.enclosing.variables)
     }
 
     /// Remembers a key, so that quantifiers and sums treat its row on its own.

@@ -28,8 +28,12 @@ impl SmtScript<'_> {
         let key = self.places.with_fields(self.places.key(entity));
         for place in self.places.entities[entity.0].iter() {
             if !key.contains(place) {
-                functions.extend(self.places.all[place].optional.then_some(RowFunction::Has(place)));
-                functions.extend((!self.places.is_record(place)).then_some(RowFunction::At(place)));
+                if self.places.all[place].optional {
+                    functions.push(RowFunction::Has(place));
+                }
+                if !self.places.is_record(place) {
+                    functions.push(RowFunction::At(place));
+                }
             }
             if self.is_list(place) {
                 functions.extend([RowFunction::Length(place), RowFunction::Occurrences(place)]);
@@ -69,6 +73,8 @@ impl SmtScript<'_> {
 
     /// Applies a function to a key in one of the worlds of the step. The number of occurrences in a list has
     /// [`ELEMENT`] as its second argument, which the caller binds.
+    ///
+    /// This notes the reading in [`SmtScript::is_read`] and [`SmtScript::reads_changes`], by which proofs skip questions.
     pub fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
         if let Some(part) = self.part_of_key(entity, function, key) {
             return part;

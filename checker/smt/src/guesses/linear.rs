@@ -23,7 +23,7 @@ impl Linear {
     }
 
     pub fn as_constant(&self) -> Option<i64> {
-        self.factors.is_empty().then_some(self.constant)
+        if self.factors.is_empty() { Some(self.constant) } else { None }
     }
 
     /// Adds a multiple of another sum. Returns `None` after an overflow.

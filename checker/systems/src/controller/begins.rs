@@ -41,7 +41,10 @@ impl<C: Controller> Explorer<'_, C> {
                 // command starts nothing, so it is no bad case.
                 let occurs = (claim.weigh)(&observation).map(|holds| holds && is_accepted);
                 let result = RuleResult::of(occurs, || vec![LoopStep::Issues]);
-                self.record_result(index, world_id, result, &mut exercised);
+                if result.applies() {
+                    exercised.insert(index);
+                }
+                self.keep_bad_case(index, world_id, result);
             }
         }
         self.count_exercised(exercised);

@@ -26,6 +26,10 @@ pub(super) enum RuleResult {
 }
 
 impl RuleResult {
+    pub(super) fn applies(&self) -> bool {
+        !matches!(self, Self::NotApplicable)
+    }
+
     /// Converts the result of a claim's condition; the acts demonstrate it where the condition holds.
     pub(super) fn of(condition: Option<bool>, acts: impl FnOnce() -> Vec<LoopStep>) -> Self {
         match condition {
@@ -43,7 +47,7 @@ pub(super) struct RuleSet(u64);
 impl RuleSet {
     pub(super) const CAPACITY: usize = u64::BITS as usize;
 
-    fn insert(&mut self, index: usize) {
+    pub(super) fn insert(&mut self, index: usize) {
         self.0 |= 1 << index;
     }
 
@@ -90,7 +94,10 @@ impl<C: Controller> Explorer<'_, C> {
                 RuleDefinition::Common(common) => self.common_rule(common, &round)?,
                 RuleDefinition::Claim(claim_index) => self.claim(claim_index, &round)?,
             };
-            self.record_result(index, world_id, result, &mut exercised);
+            if result.applies() {
+                exercised.insert(index);
+            }
+            self.keep_bad_case(index, world_id, result);
         }
         self.judged_idle.insert(idle, exercised);
         self.count_exercised(exercised);
@@ -105,17 +112,11 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(NextRound { idle, plan: planned.plan, listed, converged })
     }
 
-    /// Keeps the first bad case of the rule at an index, and adds the rule to `exercised` if it applies.
-    pub(super) fn record_result(&mut self, index: usize, world_id: u32, result: RuleResult, exercised: &mut RuleSet) {
-        match result {
-            RuleResult::NotApplicable => return,
-            RuleResult::Passed => {}
-            RuleResult::BadCase(acts) => {
-                let tally = &mut self.tallies[index];
-                tally.decided.get_or_insert((world_id, acts));
-            }
+    /// Keeps the result of the rule at an index if it is the first bad case of that rule.
+    pub(super) fn keep_bad_case(&mut self, index: usize, world_id: u32, result: RuleResult) {
+        if let RuleResult::BadCase(acts) = result {
+            self.tallies[index].decided.get_or_insert((world_id, acts));
         }
-        exercised.insert(index);
     }
 
     /// Counts one more world for each of these rules.
@@ -137,9 +138,11 @@ impl<C: Controller> Explorer<'_, C> {
             Moment::Ends => {
                 let after = self.after_round(round.idle)?;
                 let listed = self.rows.listed_store(&after.rows)?;
-                let condition = (claim.weigh)(&self.seen(after.wanted, &listed, round.plan, None));
-                let acts = if condition == Some(true) { self.acts_of_round(round.idle)? } else { Vec::new() };
-                Ok(RuleResult::of(condition, || acts))
+                Ok(match (claim.weigh)(&self.seen(after.wanted, &listed, round.plan, None)) {
+                    None => RuleResult::NotApplicable,
+                    Some(false) => RuleResult::Passed,
+                    Some(true) => RuleResult::BadCase(self.acts_of_round(round.idle)?),
+                })
             }
         }
     }

@@ -6,7 +6,7 @@
 
 use super::Controller;
 use super::explore::Explorer;
-use super::world::{LoopStep, World};
+use super::world::{CommandNumber, LoopStep, World};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::{StepReport, describe_path};
 use selvedge_engine::state_graph::{self, Delivery, PathStep};
@@ -61,22 +61,7 @@ impl<C: Controller> Explorer<'_, C> {
                 None => plain("Issue", agent, "there is nothing to issue".to_owned()),
             },
             LoopStep::Fails => match next {
-                Some(command) => {
-                    let step = self.command(declaration, before, command, before)?;
-                    let to = step.from.clone();
-                    let outcome = FAILS.to_owned();
-                    StepReport {
-                        outcome,
-                        to,
-                        event: None,
-                        more_events: Vec::new(),
-                        error: None,
-                        taken: None,
-                        changes: Vec::new(),
-                        others: Vec::new(),
-                        ..step
-                    }
-                }
+                Some(command) => as_failed(self.command(declaration, before, command, before)?),
                 None => plain("Fail", agent, "there is nothing to fail".to_owned()),
             },
             LoopStep::Wants(wanted) => {
@@ -94,7 +79,7 @@ impl<C: Controller> Explorer<'_, C> {
         &self,
         declaration: &Declaration,
         before: &World,
-        command: u16,
+        command: CommandNumber,
         after: &World,
     ) -> Result<StepReport, String> {
         let named = self.rows.command(command);
@@ -112,6 +97,21 @@ impl<C: Controller> Explorer<'_, C> {
         let Some(position) = after.position else { return "plans nothing".to_owned() };
         let steps: Vec<&str> = self.plans.plan(position.plan).steps.iter().map(|step| step.says.as_str()).collect();
         format!("plans {}", steps.join(", "))
+    }
+}
+
+/// Removes all effects from the report of a command, which the declaration would have answered if it had arrived.
+fn as_failed(step: StepReport) -> StepReport {
+    StepReport {
+        outcome: FAILS.to_owned(),
+        to: step.from.clone(),
+        event: None,
+        more_events: Vec::new(),
+        error: None,
+        taken: None,
+        changes: Vec::new(),
+        others: Vec::new(),
+        ..step
     }
 }
 

@@ -6,7 +6,7 @@
 
 use super::explore::Explorer;
 use super::render::FAILS;
-use super::world::{LoopStep, World};
+use super::world::{CommandNumber, LoopStep, World};
 use super::{Controller, Loop};
 use crate::replay::{Replayed, ReplayedStep, SavedPath, SavedStep, departure};
 use selvedge_engine::declaration::Declaration;
@@ -90,7 +90,7 @@ impl<C: Controller> Explorer<'_, C> {
     }
 
     /// Returns whether a saved step is this command.
-    fn is_saved_as(&self, command: u16, step: &SavedStep) -> bool {
+    fn is_saved_as(&self, command: CommandNumber, step: &SavedStep) -> bool {
         let named = self.rows.command(command);
         wire::encode_command(&self.system, named.id, &named.input) == step.wire
     }

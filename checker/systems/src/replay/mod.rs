@@ -114,11 +114,12 @@ struct Follower<'a> {
     declaration: &'a Declaration,
     input: &'a SessionInput,
     pending: Pending<'a>,
-    /// The steps so far, and their number. The instant and the rows are those after them.
     steps: Vec<ReplayedStep>,
+    /// The number of the steps that have been followed.
     count: usize,
+    /// The instant after them.
     now: i64,
-    /// `None` if they cannot be read.
+    /// The rows after them; `None` if they cannot be read.
     rows: Option<&'a Arc<World>>,
 }
 

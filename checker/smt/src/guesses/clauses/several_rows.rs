@@ -98,8 +98,15 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
                 continue;
             }
 
+            // The rows of a clause are different, so their keys are never equal.
             let are_distinct_keys = is_one_entity && is_own_key(left_path) && is_own_key(right_path);
-            let orders = operators_for(system, [left_field, right_field], are_distinct_keys);
+            let orders: &[Comparison] = match (are_distinct_keys, have_order(system, left_field, right_field)) {
+                (true, true) => &[Comparison::Lt, Comparison::Gt],
+                (true, false) => &[],
+                (false, true) => &COMPARISONS,
+                (false, false) => &EQUALITIES,
+            };
+
             let [left_value, right_value] = [left_path, right_path].map(|path| Expr::Path(path.clone()));
             let comparisons = orders.iter().map(|order| compare(*order, &left_value, &right_value));
             found.extend(comparisons.filter(|comparison| flow.suggests(comparison, &roots)));
@@ -108,17 +115,11 @@ fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usi
     found
 }
 
-/// Lists the operators with which to compare two values of one type. The keys of two rows of one entity are never equal,
-/// because the rows of a clause are different.
-fn operators_for(system: &System, fields: [&Field; 2], are_distinct_keys: bool) -> &'static [Comparison] {
-    let is_reference = fields.iter().any(|field| matches!(field.ty, Type::Ref(_)));
-    let has_order = matches!(sort_of(system, &fields[0].ty).0, ValueSort::Int | ValueSort::Instant) && !is_reference;
-    match (are_distinct_keys, has_order) {
-        (true, true) => &[Comparison::Lt, Comparison::Gt],
-        (true, false) => &[],
-        (false, true) => &COMPARISONS,
-        (false, false) => &EQUALITIES,
-    }
+/// Returns true if two values of one type can be compared with `<`.
+fn have_order(system: &System, one: &Field, other: &Field) -> bool {
+    let is_reference = |field: &Field| matches!(field.ty, Type::Ref(_));
+    let (sort, _) = sort_of(system, &one.ty);
+    matches!(sort, ValueSort::Int | ValueSort::Instant) && !is_reference(one) && !is_reference(other)
 }
 
 /// Lists the values of a row that are compared with those of other rows: its scalars, and its records that are keys.

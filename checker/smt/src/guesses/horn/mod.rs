@@ -90,7 +90,9 @@ impl<'s> RowTuple<'s> {
         let states = declared.state_ids().map(|state| Expr::In(ROW, [state].into())).collect();
         let mut tuple = Self { system, entity, variables: vec![Variable::with_cases(RowPart::State, states)] };
         (0..declared.fields.len()).for_each(|field| tuple.add_field(FieldId(field)));
-        tuple.variables.iter().any(|it| matches!(it.meaning, Meaning::Number(_))).then_some(tuple)
+
+        let has_number = tuple.variables.iter().any(|it| matches!(it.meaning, Meaning::Number(_)));
+        if has_number { Some(tuple) } else { None }
     }
 
     fn add_field(&mut self, id: FieldId) {

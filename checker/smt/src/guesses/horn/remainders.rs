@@ -65,9 +65,10 @@ impl Division {
             let Variable { range, meaning: Meaning::Number(number), .. } = &tuple.variables[dividend] else { continue };
             let [quotient, remainder] = [Arithmetic::Div, Arithmetic::Rem]
                 .map(|operation| compute(operation, number.clone(), int(self.divisor)));
-            let quotients = [range.0, range.1].map(|end| end.div_euclid(self.divisor.into())).into();
+            let (low, high) = *range;
+            let range_of_quotient = (low.div_euclid(self.divisor.into()), high.div_euclid(self.divisor.into()));
             divided.variables[dividend] = Variable::number(RowPart::Derived, self.range_of_remainder(), remainder);
-            divided.variables.push(Variable::number(RowPart::Derived, quotients, quotient));
+            divided.variables.push(Variable::number(RowPart::Derived, range_of_quotient, quotient));
         }
         divided
     }
@@ -76,13 +77,7 @@ impl Division {
     fn of_clause(&self, original: &HornClause) -> HornClause {
         let clause = original.with_gap_after_row(self.width, self.of_row.len());
         let of_inputs = numbered_quotients(self.inputs_to_divide(&clause), clause.variable_count);
-
-        // The number that takes the place of each variable. For a divided variable, that is `divisor * q + r`.
-        let mut values: Vec<_> = (0..clause.variable_count).map(Number::Variable).collect();
-        for (remainder, quotient) in self.of_row.iter().chain(&of_inputs) {
-            let multiple = self.with_divisor(Arithmetic::Mul, Number::Variable(*quotient));
-            values[*remainder] = Number::Computed(Arithmetic::Add, [multiple, Number::Variable(*remainder)].into());
-        }
+        let values = self.undivided_values(clause.variable_count, &of_inputs);
 
         // The known facts are about the row alone, so the ranges of the inputs belong to the body.
         let mut known = self.ranges_of_remainders(&self.of_row);
@@ -99,6 +94,16 @@ impl Division {
         }
     }
 
+    /// Returns the number that takes the place of each variable: `divisor * q + r` if it is divided, and else itself.
+    fn undivided_values(&self, variable_count: usize, of_inputs: &Quotients) -> Vec<Number> {
+        let mut values: Vec<_> = (0..variable_count).map(Number::Variable).collect();
+        for (&remainder, &quotient) in self.of_row.iter().chain(of_inputs) {
+            let multiple = self.with_divisor(Arithmetic::Mul, Number::Variable(quotient));
+            values[remainder] = Number::Computed(Arithmetic::Add, [multiple, Number::Variable(remainder)].into());
+        }
+        values
+    }
+
     /// Returns the inputs from which a clause computes the new value of a divided variable.
     fn inputs_to_divide(&self, clause: &HornClause) -> BTreeSet<usize> {
         let assignments = clause.assignments().filter(|(variable, _)| self.of_row.contains_key(variable));
@@ -109,17 +114,19 @@ impl Division {
     /// Returns the divided row after a step. `head` is the undivided one, and `values` replaces the variables in it.
     fn row_after(&self, head: &[Number], values: &[Number]) -> Vec<Number> {
         let mut after: Vec<_> = head.iter().map(|number| number.substituted(values)).collect();
+        let mut quotients = Vec::new();
         for (&dividend, &quotient) in &self.of_row {
             let is_unchanged = head[dividend] == Number::Variable(dividend);
             if is_unchanged {
                 after[dividend] = Number::Variable(dividend);
-                after.push(Number::Variable(quotient));
+                quotients.push(Number::Variable(quotient));
             } else {
                 let new_value = after[dividend].clone();
                 after[dividend] = self.with_divisor(Arithmetic::Rem, new_value.clone());
-                after.push(self.with_divisor(Arithmetic::Div, new_value));
+                quotients.push(self.with_divisor(Arithmetic::Div, new_value));
             }
         }
+        after.extend(quotients);
         after
     }
 

@@ -84,7 +84,8 @@ impl<'t> Scope<'t> {
     fn variable_at(&self, root: &Root, index: usize) -> Option<Number> {
         match root {
             Root::After => self.after.as_ref()?.get(index).cloned(),
-            _ => (*root == self.root).then_some(Number::Variable(index)),
+            _ if *root == self.root => Some(Number::Variable(index)),
+            _ => None,
         }
     }
 

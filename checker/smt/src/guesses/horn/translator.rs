@@ -8,7 +8,7 @@
 use super::draft::ClauseDraft;
 use super::scope::{NamedRow, Scope};
 use super::{Formula, Number, RowPart};
-use crate::encoding::element_exprs::limit_of_elements;
+use crate::encoding::element_exprs::{LimitOfElements, limit_of_elements};
 use crate::guesses::terms::{compare, element, over, sought_element};
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path};
@@ -79,7 +79,7 @@ impl Translator<'_> {
     /// Returns `sum >= 32 * length` for `all e in list: e >= 32`, and also for its opposite `some e in list: e < 32`.
     /// Returns `None` unless the elements of a list of the row are compared with a constant in such a way.
     fn implied_limit_of_sum(&self, elements: &Elements) -> Option<Formula> {
-        let (order, limit) = limit_of_elements(elements, elements.query == ListQuery::All)?;
+        let LimitOfElements { order, limit } = limit_of_elements(elements, elements.query == ListQuery::All)?;
         let sum = self.scope.variable(&elements.list, RowPart::Sum)?;
         let length = self.scope.variable(&elements.list, RowPart::Length)?;
         let total = Number::Computed(Arithmetic::Mul, [Number::Constant(limit), length].into());

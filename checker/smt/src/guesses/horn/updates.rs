@@ -20,7 +20,7 @@ enum ListTotal {
     Sum,
 }
 
-/// What a change does to one field.
+/// The effect of a change on one field.
 enum FieldUpdate<'c> {
     Kept,
     /// It is cleared, or not set in a new row.

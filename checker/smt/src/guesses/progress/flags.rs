@@ -15,6 +15,18 @@ use std::collections::BTreeSet;
 /// The maximum number of combinations of the values of flags.
 const MAX_FLAG_VALUES: i128 = 64;
 
+/// An expression that may become a flag.
+struct FlagCandidate {
+    flag: Expr,
+    value_count: i128,
+}
+
+impl FlagCandidate {
+    fn of_condition(condition: Expr) -> Self {
+        Self { flag: condition, value_count: 2 }
+    }
+}
+
 /// Lists expressions with few values that may decide what a row does next: those of the fields in `read` that are
 /// small or optional, and then some conditions.
 pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, conditions: Vec<Expr>) -> Vec<Expr> {
@@ -22,19 +34,19 @@ pub fn flags(system: &System, entity: EntityId, read: &BTreeSet<FieldId>, condit
     for field in read {
         let declared = system.entity(entity).field(*field);
         let path = column(ROW, Slot::Field(*field));
-        match sort_of(system, &declared.ty) {
-            _ if declared.optional => candidates.push((Expr::Is(path, true), 2)),
-            (ValueSort::Bool | ValueSort::Enum, (low, high)) => candidates.push((Expr::Path(path), high - low + 1)),
-            _ => {}
+        if declared.optional {
+            candidates.push(FlagCandidate::of_condition(Expr::Is(path, true)));
+        } else if let (ValueSort::Bool | ValueSort::Enum, (low, high)) = sort_of(system, &declared.ty) {
+            candidates.push(FlagCandidate { flag: Expr::Path(path), value_count: high - low + 1 });
         }
     }
-    candidates.extend(conditions.into_iter().map(|condition| (condition, 2)));
+    candidates.extend(conditions.into_iter().map(FlagCandidate::of_condition));
 
     let mut flags = Vec::new();
     let mut combinations = 1;
-    for (flag, values) in candidates {
-        if combinations * values <= MAX_FLAG_VALUES {
-            combinations *= values;
+    for FlagCandidate { flag, value_count } in candidates {
+        if combinations * value_count <= MAX_FLAG_VALUES {
+            combinations *= value_count;
             flags.push(flag);
         }
     }

@@ -8,7 +8,7 @@
 
 use super::super::{Controller, Decision, Step};
 use super::listing::containers;
-use super::recorder::Recorder;
+use super::recorder::{FreeId, Recorder};
 use selvedge_model::container::{Command, ContainerState as DeclaredState, Containers, ContainersRow};
 use selvedge_model::reconcile::{
     Container, ContainerState, DesiredState, Memory, Plan, Policy, Step as AgentStep, WorkloadSpec,
@@ -90,14 +90,17 @@ impl Controller for Agent {
 
 impl Agent {
     /// Ids for new containers: those that no container has, then those of containers that the plan ends.
-    fn free_ids(&self, actual: &[Container], plan: &Plan) -> Vec<(&'static str, &'static str)> {
+    fn free_ids(&self, actual: &[Container], plan: &Plan) -> Vec<FreeId> {
         let is_listed = |id: &str| actual.iter().any(|container| container.id.as_str() == id);
         let ends = |id: &str| {
             let ending = plan.steps.iter().filter(|step| step.action.ends());
             ending.filter_map(|step| step.container.as_ref()).any(|ended| ended.as_str() == id)
         };
-        let all = || self.ids.iter().flat_map(|(workload, ids)| ids.iter().map(move |id| (*workload, *id)));
-        all().filter(|(_, id)| !is_listed(id)).chain(all().filter(|(_, id)| is_listed(id) && ends(id))).collect()
+
+        let all = || self.ids.iter().flat_map(|&(workload, ids)| ids.iter().map(move |id| FreeId { workload, id }));
+        let unused = all().filter(|free| !is_listed(free.id));
+        let released = all().filter(|free| is_listed(free.id) && ends(free.id));
+        unused.chain(released).collect()
     }
 
     /// Converts one step of a plan, with the commands that carry it out.

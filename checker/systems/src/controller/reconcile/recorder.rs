@@ -12,14 +12,20 @@ use std::fmt;
 /// The image that the engine has to build before a container starts. All others are ready.
 const UNBUILT_IMAGE: &str = "b";
 
+/// An id that a new container of a workload can take.
+pub(super) struct FreeId {
+    pub(super) workload: &'static str,
+    pub(super) id: &'static str,
+}
+
 pub(super) struct Recorder {
-    /// The ids that new containers can take, each after the name of its workload.
-    free: Vec<(&'static str, &'static str)>,
+    /// In the order in which they are taken.
+    free: Vec<FreeId>,
     commands: Vec<Command>,
 }
 
 impl Recorder {
-    pub(super) fn new(free: Vec<(&'static str, &'static str)>) -> Self {
+    pub(super) fn new(free: Vec<FreeId>) -> Self {
         Self { free, commands: Vec::new() }
     }
 
@@ -54,8 +60,9 @@ impl Engine for Recorder {
 
     /// Records the creation and the start of a container.
     fn create(&mut self, order: &Order<'_>) -> Result<ContainerId, NoRoom> {
-        let fits = |(workload, _): &(&str, &str)| *workload == order.spec.id.as_str();
-        let (_, id) = self.free.remove(self.free.iter().position(fits).ok_or(NoRoom)?);
+        let first_fitting = self.free.iter().position(|free| free.workload == order.spec.id.as_str()).ok_or(NoRoom)?;
+        let id = self.free.remove(first_fitting).id;
+
         self.commands.push(Command::CreateContainer(CreateContainer {
             id: declared::ContainerId::new(id),
             workload: declared::WorkloadId::new(order.spec.id.as_str()),
