@@ -4,14 +4,17 @@
 //! values (*points*) of these variables and of `now`. For example, a command with the guard `now <= expires` has two
 //! branches: one for the points at which the guard holds, and one for the others.
 
-use super::cases::{Guard, NoValue};
+use super::cases::NoValue;
+use super::guard::Guard;
 use super::shape::ShapeId;
 use super::symbolic::{Surroundings, Symbolic};
-use super::zone::Offset;
+use super::zone::{Offset, Zone};
 use crate::rules::RuleId;
 use crate::search::Observation;
 use crate::state_graph::Delivery;
 use selvedge_spec::ir::{Expr, OutcomeId, RuleKind};
+use std::borrow::Cow;
+use std::rc::Rc;
 
 /// The world after a step that changes something.
 #[derive(Debug, PartialEq, Eq)]
@@ -105,9 +108,32 @@ impl Branch {
         self.guard.is_exact() && self.result.declined.is_empty()
     }
 
+    /// Returns the shape and the zone right after the branch; `None` if no point of the zone takes it.
+    pub(super) fn successor(&self, shape: ShapeId, zone: &Zone) -> Option<(ShapeId, Zone)> {
+        let part = self.guard.part_of(zone)?;
+        Some(match &self.result.arrival {
+            Some(arrival) => (arrival.shape, part.image(&arrival.values)),
+            None => (shape, part.without_unknowns(zone.size())),
+        })
+    }
+
     /// Returns true if the branch is a step that changes a row.
     pub(super) fn changes_row(&self) -> bool {
         self.result.arrival.as_ref().is_some_and(|arrival| arrival.changes_row)
+    }
+}
+
+/// A branch that some points of a zone may take.
+pub(super) struct PossibleBranch<'b, 'z> {
+    pub(super) branch: &'b Rc<Branch>,
+    /// These points, with further variables for the unknowns of the guard.
+    pub(super) part: Cow<'z, Zone>,
+}
+
+impl<'b, 'z> PossibleBranch<'b, 'z> {
+    /// Returns `None` if no point of the zone satisfies the guard.
+    pub(super) fn in_zone(branch: &'b Rc<Branch>, zone: &'z Zone) -> Option<Self> {
+        Some(Self { branch, part: branch.guard.part_of(zone)? })
     }
 }
 

@@ -30,6 +30,11 @@ impl Chooser {
         Self { attempt, random: Rng::with_seed(attempt) }
     }
 
+    /// Creates the chooser of the first attempt, which takes the earliest value of each interval.
+    pub(super) fn earliest() -> Self {
+        Self::new(0)
+    }
+
     /// Returns a value of an interval, by the strategy of this attempt.
     pub(super) fn choose(&mut self, low: Option<i64>, high: Option<i64>) -> i64 {
         let index = if self.attempt < 3 { self.attempt } else { self.random.u64(..3) };
@@ -68,6 +73,6 @@ impl Chooser {
 
 /// Returns the point of a zone that the first attempt chooses.
 pub(super) fn earliest_point(zone: &Zone) -> Vec<i64> {
-    let mut chooser = Chooser::new(0);
+    let mut chooser = Chooser::earliest();
     zone.point(|low, high| chooser.choose(low, high))
 }

@@ -51,21 +51,25 @@ pub(super) struct SearchControl<'w> {
     budget: usize,
     work: &'w mut WorkLimit,
     memory: MemoryGrowth,
-    restarts: usize,
-    /// The number of nodes at the last restart.
-    nodes_at_restart: usize,
-    /// True if the constants of widening have changed since then.
-    is_stale: bool,
+    restarts: Restarts,
 }
 
 impl<'w> SearchControl<'w> {
     pub(super) fn new(budget: usize, work: &'w mut WorkLimit) -> Self {
-        Self { budget, work, memory: MemoryGrowth::default(), restarts: 0, nodes_at_restart: 0, is_stale: false }
+        Self { budget, work, memory: MemoryGrowth::default(), restarts: Restarts::default() }
     }
 
-    /// Returns the limit, if any, that forbids to expand a node of this shape and depth in a pass of this size.
-    pub(super) fn stop(&mut self, model: &TimedModel<'_>, shape: ShapeId, depth: u32, nodes: usize) -> Option<Stop> {
+    /// Accounts for the memory and the work of a pass of this size. Returns the limit, if any, that forbids to expand a
+    /// node of this shape and depth.
+    pub(super) fn check_limits(
+        &mut self,
+        model: &TimedModel<'_>,
+        shape: ShapeId,
+        depth: u32,
+        nodes: usize,
+    ) -> Option<Stop> {
         let task: &Task = model.input.task;
+        // The rows of this node serve as a sample for all that were found since the last call.
         if nodes as u64 > self.memory.worlds() {
             self.memory.add(nodes as u64, &model.shapes.get(shape).rows);
         }
@@ -79,7 +83,7 @@ impl<'w> SearchControl<'w> {
         if self.work.is_exceeded || nodes > self.budget {
             return Some(Stop::Worlds);
         }
-        self.memory.exceeds(task.limits.max_bytes()).then_some(Stop::Memory)
+        if self.memory.exceeds(task.limits.max_bytes()) { Some(Stop::Memory) } else { None }
     }
 
     /// Decides whether a pass of this size ends before its next node; `None` if it goes on. `is_done` says that
@@ -92,23 +96,36 @@ impl<'w> SearchControl<'w> {
         is_done: bool,
     ) -> Option<PassEnd> {
         // After an interruption or the time limit, a new pass would find nothing.
-        if task.over().is_none() && self.must_restart(widening, nodes, is_done) {
-            return Some(PassEnd::Restart);
+        if task.over().is_none() {
+            self.restarts.is_owed |= widening.update();
+            // A pass with outdated constants must not be the result, whatever a restart costs.
+            if self.restarts.is_owed && (is_done || self.restarts.is_affordable(nodes)) {
+                self.restarts.record(nodes);
+                return Some(PassEnd::Restart);
+            }
         }
-        is_done.then_some(PassEnd::Finished)
+        if is_done { Some(PassEnd::Finished) } else { None }
+    }
+}
+
+/// The restarts of a search.
+#[derive(Default)]
+struct Restarts {
+    count: usize,
+    /// The number of nodes of the pass that was discarded last.
+    discarded_nodes: usize,
+    /// True if the constants of widening have changed during the current pass.
+    is_owed: bool,
+}
+
+impl Restarts {
+    /// Returns true if a pass of this size may be discarded. After many restarts it must be twice as large as the one
+    /// before, so that all further discarded passes together cost no more than twice the last of them.
+    fn is_affordable(&self, nodes: usize) -> bool {
+        self.count < IMMEDIATE_RESTARTS || nodes >= 2 * self.discarded_nodes
     }
 
-    /// Returns true if the search has to start again with new constants. After many restarts it waits until the
-    /// number of nodes has doubled, so that all restarts together cost no more than the last pass.
-    fn must_restart(&mut self, widening: &mut Widening, nodes: usize, is_done: bool) -> bool {
-        self.is_stale |= widening.update();
-        let is_affordable = self.restarts < IMMEDIATE_RESTARTS || nodes >= 2 * self.nodes_at_restart;
-        let must_restart = self.is_stale && (is_done || is_affordable);
-        if must_restart {
-            self.restarts += 1;
-            self.nodes_at_restart = nodes;
-            self.is_stale = false;
-        }
-        must_restart
+    fn record(&mut self, nodes: usize) {
+        *self = Self { count: self.count + 1, discarded_nodes: nodes, is_owed: false };
     }
 }

@@ -96,6 +96,11 @@ impl<'a> ModelInput<'a> {
         self.timers.iter().any(|timer| timer.limit == 0)
     }
 
+    /// Returns true if the command with this index is a timer that the bound allows no delay.
+    pub(super) fn is_prompt_timer(&self, index: usize) -> bool {
+        self.timers.iter().any(|timer| timer.limit == 0 && timer.index == index)
+    }
+
     /// Lists the timers of an entity that the bound never sends to the row with this key.
     pub(super) fn unsent_timers(&self, entity: EntityId, key: &Value) -> Vec<CommandId> {
         let timers = self.task.system.commands_on(entity).filter(|(_, command)| command.due.is_some());

@@ -12,9 +12,9 @@
 use super::branch::DeclinedItem;
 use super::model::TimedModel;
 use super::periodic::endless_run;
-use super::replay::{RealRun, ReplayGoal};
+use super::real_run::{RealRun, ReplayGoal};
+use super::route::Route;
 use super::run_graph::{GraphPrecision, RunGraph};
-use super::schedule::Route;
 use super::{ZoneCheck, refinement_budget};
 use crate::limits::Stop;
 use crate::liveness::{LassoWorlds, RunFindings, RunSearchError, find_runs};

@@ -9,7 +9,8 @@
 
 use super::cases::all_cases;
 use super::input::ModelInput;
-use super::shape::{Shape, ShapeId, Shapes, TimeSlot};
+use super::shape::{Shape, ShapeId, TimeSlot};
+use super::shapes::Shapes;
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{Constraint, FIRST_SLOT, NOW};
 use crate::support::fast_map::Map;

@@ -17,15 +17,15 @@
 //!
 //! | modules | job |
 //! |---|---|
-//! | `zone`, `linear`, `shape`, `location` | the data of a world |
+//! | `zone`, `linear`, `placeholder`, `shape`, `shapes`, `location` | the data of a world |
 //! | `input` | the commands, timers and rules of a model |
-//! | `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
+//! | `guard`, `cases`, `symbolic`, `step`, `branch`, `model` | split each step and each rule by its comparisons |
 //! | `step_cache` | reuse a step in all shapes that agree in what it reads |
 //! | `search`, `widening`, `standstill` | find everything that a finite run may show |
 //! | `control` | stop a search at its limits, or start it again |
 //! | `drift` | find the commands that may reach an end of the range of `Timestamp` |
 //! | `probe` | execute each branch at concrete instants, for the built-in rules |
-//! | `schedule`, `chooser`, `replay` | choose real instants for a finding, and execute them |
+//! | `route`, `schedule`, `chooser`, `real_run`, `replay` | choose real instants for a finding, and execute them |
 //! | `finite_runs` | repeat the search until its findings are confirmed |
 //! | `run_graph`, `cuts`, `fair_runs`, `duties`, `periodic`, `liveness` | the same for endless runs |
 //! | `separate_rows` | search one row at a time if the rows are independent |
@@ -45,19 +45,24 @@ mod drift;
 mod duties;
 mod fair_runs;
 mod finite_runs;
+mod guard;
 mod input;
 mod linear;
 mod liveness;
 mod location;
 mod model;
 mod periodic;
+mod placeholder;
 mod probe;
+mod real_run;
 mod replay;
+mod route;
 mod run_graph;
 mod schedule;
 mod search;
 mod separate_rows;
 mod shape;
+mod shapes;
 mod standstill;
 mod step;
 mod step_cache;
@@ -82,7 +87,8 @@ use control::WorkLimit;
 use input::ModelInput;
 use model::{ModelOptions, TimedModel};
 use probe::Prober;
-use replay::{Confirmed, RealRun};
+use real_run::RealRun;
+use replay::Confirmed;
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_spec::interpret::{World, due_at};
 use selvedge_spec::ir::{CommandId, EntityId, RuleBody, RunBody};

@@ -17,11 +17,14 @@
 mod conditions;
 
 use super::branch::{Arrival, Branch, BranchOf, BranchResult, DeclinedItem};
-use super::cases::{Guard, NoValue, TimeCase, all_cases};
+use super::cases::{NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
+use super::guard::Guard;
 use super::input::ModelInput;
 use super::location::{Locations, TimedLocation, has_ended};
-use super::shape::{Placeholder, Shape, ShapeId, Shapes, SlotId, TimeSlot};
+use super::placeholder::Placeholder;
+use super::shape::{Shape, ShapeId, SlotId, TimeSlot};
+use super::shapes::Shapes;
 use super::step::SymbolicStep;
 use super::step_cache::StepCache;
 use super::symbolic::Symbolic;

@@ -12,8 +12,9 @@ mod rounds;
 
 use super::branch::Branch;
 use super::model::TimedModel;
-use super::replay::RealRun;
-use super::schedule::{Leg, Route, ScheduledSteps};
+use super::real_run::RealRun;
+use super::route::{Leg, Route};
+use super::schedule::ScheduledSteps;
 use crate::rules::Ruling;
 use crate::state_graph::{Delivery, PathStep};
 use rounds::{ROUNDS, ScheduledLasso};
@@ -107,7 +108,7 @@ fn ruling_of(run: &RealRun, cycle_start: usize, end: usize, repetition: Repetiti
 fn has_planned_outcomes<'b>(run: &RealRun, branches: impl Iterator<Item = &'b Branch>) -> bool {
     // Putting a command in flight has no outcome, so the run lists none for it.
     let executed = branches.filter(|branch| branch.way != Delivery::Issued);
-    run.outcomes.iter().copied().map(Some).eq(executed.map(|branch| branch.result.outcome))
+    run.outcomes().map(Some).eq(executed.map(|branch| branch.result.outcome))
 }
 
 /// Returns true if a step from the index `start` on leaves all rows as they are, although its branch counts as a

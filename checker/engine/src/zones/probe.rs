@@ -13,10 +13,10 @@
 //! *tested* once it has been executed without a fault. It is then usually skipped in later nodes.
 
 mod plan;
+mod prediction;
 mod ranges;
 
-use super::branch::{Branch, BranchOf};
-use super::cases::Unknown;
+use super::branch::{Branch, BranchOf, PossibleBranch};
 use super::chooser::{Chooser, Preference};
 use super::input::ModelInput;
 use super::location::TimedLocation;
@@ -25,18 +25,13 @@ use super::shape::instant;
 use super::zone::{NOW, Zone};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
-use crate::step::{Lockstep, Successor};
+use crate::step::Lockstep;
 use plan::{ProbePlan, ProbePoints, Probing};
+use prediction::{ExecutedPoint, ExecutedStep};
 use ranges::ranges;
 use selvedge_spec::interpret::{Row, World};
 use selvedge_spec::ir::{EntityId, ExemptPart, System};
-use std::borrow::Cow;
 use std::rc::Rc;
-use std::sync::Arc;
-
-/// The size of a value, about 550 years, from which branches are not compared with the interpreter. Near the ends of
-/// the range of `Timestamp`, the interpreter clamps instants.
-const EXTREME_VALUE: i64 = 1 << 44;
 
 /// The world in which an execution starts, in the graph of that execution.
 const ORIGIN: WorldId = 0;
@@ -70,14 +65,13 @@ pub(super) struct Prober<'a> {
     /// True if the system under check refused to load the rows of a point. Those branches are untested, so the caller
     /// must not claim a proof.
     pub(super) was_refused: bool,
-    /// A row that no command of the model addresses. It is added to each point, and no step may change it.
-    bystander: Option<(EntityId, Row)>,
+    bystander: Option<Bystander>,
     /// The first row that `execute` has met. It can be the bystander of another model.
-    sample_row: Option<(EntityId, Row)>,
+    sample_row: Option<Bystander>,
 }
 
 impl<'a> Prober<'a> {
-    pub(super) fn new(input: &'a ModelInput<'a>, bystander: Option<(EntityId, Row)>) -> Self {
+    pub(super) fn new(input: &'a ModelInput<'a>, bystander: Option<Bystander>) -> Self {
         // Events may rebuild a row only if certain instants happen to be equal, and that differs from zone to zone.
         let probing = if rebuilds_rows(&input.task.system) { Probing::AlsoBetweenInEachZone } else { Probing::AtEnds };
         Self {
@@ -104,11 +98,11 @@ impl<'a> Prober<'a> {
     }
 
     /// Returns a row of this model, as the bystander for another.
-    pub(super) fn into_sample_row(self) -> Option<(EntityId, Row)> {
+    pub(super) fn into_sample_row(self) -> Option<Bystander> {
         self.sample_row
     }
 
-    /// Executes the branches of a node that need it. Each comes with its part of the node's zone.
+    /// Executes the branches of a node that need it.
     ///
     /// # Errors
     /// If a branch contradicts the interpreter.
@@ -116,13 +110,13 @@ impl<'a> Prober<'a> {
         &mut self,
         model: &TimedModel<'_>,
         location: &TimedLocation,
-        parts: &[(&'b Rc<Branch>, Cow<'_, Zone>)],
+        parts: &[PossibleBranch<'b, '_>],
     ) -> Result<Vec<ProbeFault<'b>>, String> {
         let mut faults = Vec::new();
         let mut unguarded = Vec::new();
         let mut whole_zone: Option<&Zone> = None;
 
-        for (branch, part) in parts {
+        for PossibleBranch { branch, part } in parts {
             match self.plan.points_for(model, location, branch) {
                 ProbePoints::None => {}
                 ProbePoints::Own(points) => faults.extend(self.test(model, location, &[branch], part, points)?),
@@ -187,15 +181,15 @@ impl<'a> Prober<'a> {
         let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
         let rows = location.shape.rows_at(&point);
         if self.sample_row.is_none() {
-            self.sample_row = rows.all_rows().next().map(|(entity, row)| (entity, row.clone()));
+            self.sample_row = rows.all_rows().next().map(|(entity, row)| Bystander { entity, row: row.clone() });
         }
 
-        let Some(store) = task.subject.restore(&self.with_bystander(rows)) else {
+        let Some(store) = task.subject.restore(&with_bystander(rows, self.bystander.as_ref())) else {
             return Ok(Execution::Refused);
         };
         let world = SystemState::at(store, instant(point[NOW]));
         self.lockstep.start_at(&world);
-        let results: Vec<_> = branches.iter().map(|branch| self.step(&world, location, branch, &point)).collect();
+        let steps: Vec<_> = branches.iter().filter_map(|branch| self.step(&world, location, branch, &point)).collect();
         let (graph, _) = self.lockstep.finish();
 
         let faults = self.collect_faults(&graph, branches);
@@ -203,30 +197,8 @@ impl<'a> Prober<'a> {
             return Ok(Execution::Faults(faults));
         }
 
-        if point.iter().all(|value| value.abs() < EXTREME_VALUE) {
-            self.compare_with_interpreter(model, branches, results, &point, &graph)?;
-        }
+        ExecutedPoint { model, point: &point, graph: &graph, bystander: self.bystander.as_ref() }.verify(&steps)?;
         Ok(Execution::Passed)
-    }
-
-    /// Fails if a branch does not predict the result of its execution at a point. `results` has one entry for each
-    /// branch, which is `None` if no step was executed for it.
-    fn compare_with_interpreter(
-        &self,
-        model: &TimedModel<'_>,
-        branches: &[&Rc<Branch>],
-        results: Vec<Option<Successor>>,
-        point: &[i64],
-        graph: &StateGraph,
-    ) -> Result<(), String> {
-        for (branch, after) in branches.iter().zip(results) {
-            let Some(after) = after else { continue };
-            // An approximated guard also has points at which the step takes another branch.
-            if branch.is_exact() && !self.predicts(model, branch, point, graph, &after) {
-                return Err(format!("zones and the interpreter disagree about {}", self.input.quote(branch.of)));
-            }
-        }
-        Ok(())
     }
 
     /// Counts the built-in rules that an execution of branches has exercised, and returns those that it has violated.
@@ -242,53 +214,39 @@ impl<'a> Prober<'a> {
 
             // A fault of the world itself has no command, and goes to the first branch.
             let command = graph.path(witness).first().map(|(_, action)| BranchOf::Command(action.command as usize));
-            let branch = branches.iter().find(|branch| Some(branch.of) == command).unwrap_or(&branches[0]);
-            faults.push(ProbeFault { rule, branch });
+            let of_command = branches.iter().find(|branch| Some(branch.of) == command);
+            faults.push(ProbeFault { rule, branch: of_command.unwrap_or(&branches[0]) });
         }
         faults
     }
 
-    /// Returns true if a branch has the outcome and the rows that its execution at a point gave.
-    fn predicts(
+    /// Executes the command of a branch, with the skew that its clock has at a point. Returns `None` for a branch
+    /// without a command, and if the step gives no world.
+    fn step<'b>(
         &self,
-        model: &TimedModel<'_>,
-        branch: &Branch,
+        world: &SystemState,
+        location: &TimedLocation,
+        branch: &'b Branch,
         point: &[i64],
-        graph: &StateGraph,
-        after: &Successor,
-    ) -> bool {
-        if after.answer.map(|(_, outcome)| outcome) != branch.result.outcome {
-            return false;
-        }
-
-        let expected = match &branch.result.arrival {
-            // After symmetry reduction the rows have other keys than the executed ones, so they cannot be compared.
-            Some(arrival) if arrival.has_renamed_keys() => return true,
-            Some(arrival) => {
-                let values: Vec<i64> = arrival.values.iter().map(|value| point[value.variable] + value.by).collect();
-                Some(Arc::new(self.with_bystander(model.shapes.get(arrival.shape).rows_at(&values))))
-            }
-            None => graph.rows(ORIGIN),
-        };
-        graph.rows(after.number) == expected
-    }
-
-    /// Executes the command of a branch, if it has one, with the skew that its clock has at a point.
-    fn step(&self, world: &SystemState, location: &TimedLocation, branch: &Branch, point: &[i64]) -> Option<Successor> {
+    ) -> Option<ExecutedStep<'b>> {
         let BranchOf::Command(index) = branch.of else { return None };
-        let reading = branch.guard.unknowns.iter().position(|unknown| matches!(unknown, Unknown::Reading(_)));
-        // A point has the variables of the shape first, and then one for each intermediate value of the guard
-        // (`unknowns`). The reading of a skewed clock is such a value.
-        let way = Delivery::with_skew(reading.map_or(0, |reading| point[location.shape.size() + reading] - point[NOW]));
-        self.lockstep.step_from(ORIGIN, world, Action::send(CommandIndex::new(index), way))
+        let clock = branch.guard.clock_variable(location.shape.size());
+        let action = Action::send(CommandIndex::new(index), Delivery::with_skew(point[clock] - point[NOW]));
+        Some(ExecutedStep { branch, after: self.lockstep.step_from(ORIGIN, world, action)? })
     }
+}
 
-    fn with_bystander(&self, mut rows: World) -> World {
-        if let Some((entity, row)) = &self.bystander {
-            rows.put(*entity, row.clone());
-        }
-        rows
+/// A row that no command of a model addresses. It is added to the rows of each point, and no step may change it.
+pub(super) struct Bystander {
+    entity: EntityId,
+    row: Row,
+}
+
+fn with_bystander(mut rows: World, bystander: Option<&Bystander>) -> World {
+    if let Some(Bystander { entity, row }) = bystander {
+        rows.put(*entity, row.clone());
     }
+    rows
 }
 
 /// Returns true if the rule `events_rebuild_rows` may apply to some step.

@@ -18,7 +18,7 @@
 mod builder;
 
 use super::branch::{Branch, DeclinedItem};
-use super::schedule::{Leg, Route};
+use super::route::{Leg, Route};
 use super::shape::ShapeId;
 use super::zone::{Constraint, Zone};
 use crate::limits::Stop;

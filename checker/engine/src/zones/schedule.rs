@@ -1,6 +1,6 @@
 //! Chooses real instants for a route through zones.
 //!
-//! A [`Route`] lists waits and branches without their instants. For example:
+//! A *route* lists waits and branches without their instants. For example:
 //!
 //! ```text
 //! leg                               effect
@@ -20,51 +20,22 @@
 //!
 //! The solver never takes a choice back, so `None` means that this *attempt* has failed, not that no instants exist.
 
+mod guards;
 mod solver;
 
 use super::branch::{Branch, BranchOf};
-use super::cases::{Guard, Unknown};
+use super::guard::Unknown;
 use super::linear::LinearSum;
 use super::model::TimedModel;
-use super::symbolic::months;
+use super::route::Leg;
 use super::zone::{Constraint, NOW, Offset, ZoneVariable};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
+use guards::ValuesInStep;
 use selvedge_spec::ir::{CLOCK_START, System};
 use solver::Solver;
-use std::rc::Rc;
 
 /// The maximum number of variables of a schedule. Its zone takes 8 bytes for each pair.
 const MAX_VARIABLES: usize = 2_000;
-
-/// A part of a route.
-#[derive(Clone)]
-pub(super) enum Leg {
-    /// Any time passes, or none.
-    Wait,
-    /// One millisecond passes.
-    Tick,
-    /// The current variables satisfy these constraints.
-    Require(Vec<Constraint>),
-    Take(Rc<Branch>),
-}
-
-impl Leg {
-    /// Returns the branch that the leg takes, if any.
-    pub(super) fn branch(&self) -> Option<&Branch> {
-        match self {
-            Self::Take(branch) => Some(branch),
-            Self::Wait | Self::Tick | Self::Require(_) => None,
-        }
-    }
-}
-
-/// Waits and branches without their instants.
-#[derive(Clone)]
-pub(super) struct Route {
-    /// The index of the first world in which it starts.
-    pub(super) first: usize,
-    pub(super) legs: Vec<Leg>,
-}
 
 /// An instant of a schedule.
 #[derive(Clone)]
@@ -114,6 +85,16 @@ impl ShapeValues {
         sum_over_shape.substituted(|variable| self.of(variable))
     }
 
+    /// Returns true if both variables of a constraint have a value.
+    fn knows(&self, constraint: &Constraint) -> bool {
+        constraint.last_variable() < self.0.len()
+    }
+
+    /// Requires constraints on these values.
+    fn require<'c>(&self, solver: &mut Solver, mut constraints: impl Iterator<Item = &'c Constraint>) -> Option<()> {
+        constraints.try_for_each(|constraint| solver.require_not_positive(self.excess(*constraint)))
+    }
+
     /// Returns a sum that is positive exactly where a constraint is broken.
     fn excess(&self, Constraint { left, right, most }: Constraint) -> LinearSum {
         self.of(left).minus(&self.0[right]).shifted(-most)
@@ -125,7 +106,7 @@ impl ShapeValues {
 pub(super) struct Schedule<'a> {
     system: &'a System,
     pub(super) solver: Solver,
-    /// The values of the current shape. Only within [`Schedule::take`], those of the guard's unknowns follow them.
+    /// The values after the last leg.
     values: ShapeValues,
     appointments: Vec<Appointment>,
     /// The real index of each command of the current shape, once symmetry reduction has renamed keys.
@@ -170,9 +151,9 @@ impl<'a> Schedule<'a> {
         &self.values.0
     }
 
-    /// Continues from a shape whose variables have these values, in place of the first world.
-    pub(super) fn start_at(&mut self, values: &[i128]) {
-        self.values = ShapeValues(values.iter().copied().map(LinearSum::from).collect());
+    /// Replaces the first world of a new schedule by one in which the variables of the shape have these values.
+    pub(super) fn starting_with(self, values: &[i128]) -> Self {
+        Self { values: ShapeValues(values.iter().copied().map(LinearSum::from).collect()), ..self }
     }
 
     /// Adds legs as one *section*. Returns `None` if no instants were found for them.
@@ -185,7 +166,9 @@ impl<'a> Schedule<'a> {
                     self.solver.require_not_positive(earlier.minus(&later))?;
                 }
                 Leg::Tick => self.values.0[NOW] = self.values.of(NOW).shifted(1),
-                Leg::Require(constraints) => self.require_known(constraints)?,
+                Leg::Require(constraints) => {
+                    self.values.require(&mut self.solver, constraints.iter().filter(|it| self.values.knows(it)))?;
+                }
                 Leg::Take(branch) => self.take(branch)?,
             }
         }
@@ -200,99 +183,22 @@ impl<'a> Schedule<'a> {
 
     /// Requires the guard of a branch, notes its command, and moves on to the values after it.
     fn take(&mut self, branch: &Branch) -> Option<()> {
-        // The guard appends the values of its unknowns, which the arrival may read. Both exits remove them again.
-        let shape_size = self.values.0.len();
-        let reading = self.require_guard(&branch.guard, branch.way)?;
+        let ValuesInStep { values, reading } = self.require_guard(&branch.guard, branch.way)?;
         if let BranchOf::Command(index) = branch.of {
             let action = Action::send(CommandIndex::new(self.real_command(index)), branch.way);
             let event = ScheduledEvent::Command { action, reading };
             self.appointments.push(Appointment { now: self.values.of(NOW), event });
         }
 
-        let Some(arrival) = &branch.result.arrival else {
-            // The step changes nothing, so only the values of the unknowns go away.
-            self.values.0.truncate(shape_size);
-            return Some(());
-        };
+        // A step without an arrival changes nothing.
+        let Some(arrival) = &branch.result.arrival else { return Some(()) };
+        self.values = ShapeValues(arrival.values.iter().map(|value| values.of_offset(*value)).collect());
 
-        self.values = ShapeValues(arrival.values.iter().map(|value| self.values.of_offset(*value)).collect());
         // If symmetry reduction swaps two keys after the step, later commands for one key really go to the other.
         if let Some(former) = &arrival.former_commands {
             self.real_commands = Some(former.iter().map(|index| self.real_command(*index)).collect());
         }
         Some(())
-    }
-
-    /// Requires each constraint of a guard, and returns the instant that the clock of the sender shows.
-    ///
-    /// A guard may have *unknowns*: intermediate values, such as `months(placed, 1)`, whose variables follow those of
-    /// the shape. Their values are appended to the current ones. Each constraint is required as soon as both its
-    /// variables have a value, so that it guides the choices for later unknowns.
-    fn require_guard(&mut self, guard: &Guard, way: Delivery) -> Option<LinearSum> {
-        self.require_known(&guard.constraints)?;
-
-        let mut reading = self.values.of(NOW);
-        for unknown in &guard.unknowns {
-            let value = self.value_of_unknown(unknown, way)?;
-            if matches!(unknown, Unknown::Reading(_)) {
-                reading = value.clone();
-            }
-
-            let variable = self.values.0.len();
-            self.values.0.push(value);
-            self.require_each(guard.constraints.iter().filter(|it| it.last_variable() == variable))?;
-        }
-        Some(reading)
-    }
-
-    /// Requires those of the constraints whose variables both have a value.
-    fn require_known(&mut self, constraints: &[Constraint]) -> Option<()> {
-        let known = self.values.0.len();
-        self.require_each(constraints.iter().filter(|it| it.last_variable() < known))
-    }
-
-    fn require_each<'c>(&mut self, mut constraints: impl Iterator<Item = &'c Constraint>) -> Option<()> {
-        constraints.try_for_each(|constraint| self.solver.require_not_positive(self.values.excess(*constraint)))
-    }
-
-    /// Returns the exact value of an unknown in a step with this delivery, after the choices that are needed for that.
-    fn value_of_unknown(&mut self, unknown: &Unknown, way: Delivery) -> Option<LinearSum> {
-        match unknown {
-            // A path has no step that is both late and skewed.
-            Unknown::Reading(skew) => self.skewed_reading(if way == Delivery::AtOnce { *skew } else { 0 }),
-            Unknown::Months { from, count } => {
-                self.jumps.push(Jump::FixedOperands);
-                let from = self.solver.fix(self.values.of_offset(*from))?;
-                Some(months(self.system, from, *count)?.into())
-            }
-            Unknown::Next { from, period, clock } => self.choose_next(self.values.of_offset(*from), *period, *clock),
-            Unknown::Nonlinear(operator, left, right) => {
-                self.jumps.push(Jump::FixedOperands);
-                let left = self.solver.fix(self.values.of_sum(left))?;
-                let right = self.solver.fix(self.values.of_sum(right))?;
-                Some(operator.apply(left, right)?.into())
-            }
-            Unknown::Sum(sum) => Some(self.values.of_sum(sum)),
-        }
-    }
-
-    /// Returns a new variable that differs from `now` by at most `skew`.
-    fn skewed_reading(&mut self, skew: i64) -> Option<LinearSum> {
-        let now = self.values.of(NOW);
-        let reading = self.solver.fresh_variable();
-        self.solver.require_between(-i128::from(skew), reading.clone().minus(&now), skew.into())?;
-        Some(reading)
-    }
-
-    /// Chooses the number of periods of a `next`, and returns its value.
-    fn choose_next(&mut self, from: LinearSum, period: i64, clock: ZoneVariable) -> Option<LinearSum> {
-        let elapsed = self.values.of(clock).minus(&from);
-        let periods = i128::from(self.solver.choose(&elapsed).checked_div_euclid(period)?) + 1;
-        let length = periods * i128::from(period);
-        self.jumps.push(Jump::Periods(periods));
-
-        self.solver.require_between(length - i128::from(period), elapsed, length - 1)?;
-        Some(from.shifted(length))
     }
 
     /// Returns the steps for given values of the solver's variables; `None` if an instant exceeds 64 bits.

@@ -7,6 +7,7 @@
 //! same stored instant, they fire in turn forever, and the clock never gets past it.
 
 use super::branch::{Branch, BranchOf};
+use super::input::ModelInput;
 use super::model::TimedModel;
 use super::shape::ShapeId;
 use super::zone::Zone;
@@ -16,55 +17,76 @@ use std::rc::Rc;
 /// The number of steps in one instant after which the search suspects that they never end.
 const MAX_STEPS: usize = 100;
 
+/// A set of worlds: a shape, which has their rows, and a zone, which has their instants.
+type Worlds = (ShapeId, Zone);
+
+/// A step on the way from the start of a search to its current worlds.
+struct TakenStep {
+    from: Worlds,
+    branch: Rc<Branch>,
+}
+
 /// A depth-first search over the steps of timers without delay, in which no time passes.
 #[derive(Default)]
 pub(super) struct Standstills {
     /// The worlds that the search has finished with, also in earlier calls, so that each cycle is reported once.
-    done: Set<(ShapeId, Zone)>,
-    /// The worlds before the current one, each with the step from it.
-    path: Vec<((ShapeId, Zone), Rc<Branch>)>,
+    done: Set<Worlds>,
 }
 
 impl Standstills {
-    /// Returns steps from a zone that may go on forever. They take a cycle twice: its first round may overwrite values.
-    /// The steps are only a suspicion, until a real run along them repeats a world.
+    /// Returns steps from a zone that may go on forever. They are only a suspicion, until a real run along them
+    /// repeats a world.
     pub(super) fn find(&mut self, model: &mut TimedModel<'_>, shape: ShapeId, zone: &Zone) -> Option<Vec<Rc<Branch>>> {
-        let timers = &model.input.timers;
         if !model.input.has_prompt_timer() {
             return None;
         }
+        self.search(model, &mut Vec::new(), shape, zone)
+    }
 
+    /// Goes on from the worlds at the end of a path, and leaves the path as it was.
+    fn search(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        path: &mut Vec<TakenStep>,
+        shape: ShapeId,
+        zone: &Zone,
+    ) -> Option<Vec<Rc<Branch>>> {
         let here = (shape, zone.clone().within(&model.location(shape).limits)?);
-        let cycle_start = self.path.iter().position(|(world, _)| *world == here);
-        if cycle_start.is_some() || self.path.len() == MAX_STEPS {
-            let cycle = cycle_start.map(|start| &self.path[start..]).unwrap_or_default();
-            let steps = self.path.iter().chain(cycle);
-            return Some(steps.map(|(_, branch)| Rc::clone(branch)).collect());
+        if let Some(cycle_start) = path.iter().position(|step| step.from == here) {
+            // The cycle is taken twice, because its first round may overwrite values.
+            return Some(branches_of(path.iter().chain(&path[cycle_start..])));
+        }
+        if path.len() == MAX_STEPS {
+            return Some(branches_of(path.iter()));
         }
         if self.done.contains(&here) {
             return None;
         }
 
+        let input = model.input;
         let (_, allowed) = &here;
-        let found = model.branches(shape).iter().find_map(|branch| {
-            let prompt = timers.iter().find(|timer| timer.limit == 0 && branch.of == BranchOf::Command(timer.index))?;
-            if !model.input.task.system.command(prompt.command).fires(branch.result.outcome?) {
-                return None;
+        let mut found = None;
+        for branch in model.branches(shape).iter().filter(|branch| fires_prompt_timer(input, branch)) {
+            let Some((next_shape, next_zone)) = branch.successor(shape, allowed) else { continue };
+            path.push(TakenStep { from: here.clone(), branch: Rc::clone(branch) });
+            found = self.search(model, path, next_shape, &next_zone);
+            path.pop();
+            if found.is_some() {
+                break;
             }
-
-            let part = branch.guard.part_of(allowed)?;
-            let (next_shape, next_zone) = match &branch.result.arrival {
-                Some(arrival) => (arrival.shape, part.image(&arrival.values)),
-                None => (shape, part.without_unknowns(allowed.size())),
-            };
-
-            self.path.push((here.clone(), Rc::clone(branch)));
-            let found = self.find(model, next_shape, &next_zone);
-            self.path.pop();
-            found
-        });
+        }
 
         self.done.insert(here);
         found
     }
+}
+
+fn branches_of<'s>(steps: impl Iterator<Item = &'s TakenStep>) -> Vec<Rc<Branch>> {
+    steps.map(|step| Rc::clone(&step.branch)).collect()
+}
+
+/// Returns true if a branch fires a timer that the bound allows no delay.
+fn fires_prompt_timer(input: &ModelInput<'_>, branch: &Branch) -> bool {
+    let BranchOf::Command(index) = branch.of else { return false };
+    input.is_prompt_timer(index) && branch.result.outcome.is_some_and(|outcome| input.command(index).fires(outcome))
 }

@@ -20,10 +20,11 @@
 //! That is sound only if [`related_entities`] misses nothing. A footprint that is too large merely saves less work.
 
 use super::branch::{Arrival, Branch, BranchResult};
-use super::cases::{Guard, Unknown};
+use super::guard::{Guard, Unknown};
 use super::input::ModelInput;
 use super::linear::LinearSum;
-use super::shape::{PartId, Shape, ShapeId, ShapePart, Shapes, SlotId};
+use super::shape::{Shape, ShapeId, SlotId};
+use super::shapes::{PartId, ShapePart, Shapes};
 use super::zone::{Constraint, FIRST_SLOT, Offset, ZoneVariable};
 use crate::entity_reads::EntityReads;
 use crate::support::fast_map::Map;

@@ -26,18 +26,21 @@
 
 mod clamping;
 mod compare;
+mod stored;
+mod surroundings;
 mod time;
 
 pub(super) use clamping::Clamping;
+pub(super) use surroundings::Surroundings;
 pub(super) use time::months;
 
-use super::cases::{NoValue, TimeCase, Unknown};
+use super::cases::{NoValue, TimeCase};
+use super::guard::Unknown;
 use super::linear::LinearSum;
-use super::shape::{Placeholder, Shape};
-use selvedge_spec::interpret::{Scope, Value, World};
-use selvedge_spec::ir::{
-    Arithmetic, CLOCK_START, Elements, EntityId, Expr, ListEdit, ListQuery, Path, Root, System, Time, ValueExpr,
-};
+use super::placeholder::{Placeholder, Referent};
+use super::shape::Shape;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Arithmetic, CLOCK_START, Elements, Expr, ListQuery, Path, Root, System};
 
 const KEY_DEPENDS_ON_CLOCK: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
 
@@ -51,49 +54,6 @@ pub(super) struct Symbolic<'a, 'c> {
     /// The number of times that `find` has read a placeholder, or `time` has read the clock. It serves
     /// [`Symbolic::depends_on_clock`].
     timed_reads: usize,
-}
-
-/// The context of an expression: the rows and inputs that it can name, and the clock that it reads.
-#[derive(Clone)]
-pub(super) struct Surroundings<'w> {
-    scope: Scope<'w>,
-    /// The rows over which quantifiers range.
-    pub(super) rows: &'w World,
-    /// The largest amount by which the clock that `now` reads differs from the true time.
-    skew: i64,
-    /// True if `basis`, the row that the sender of a command has seen, is an earlier row whose instants are not kept.
-    has_old_basis: bool,
-}
-
-impl<'w> Surroundings<'w> {
-    /// Creates surroundings in which `now` is the true time.
-    pub(super) fn new(scope: Scope<'w>, rows: &'w World) -> Self {
-        Self { scope, rows, skew: 0, has_old_basis: false }
-    }
-
-    /// Creates the surroundings of a condition on a whole world.
-    pub(super) fn world(system: &'w System, rows: &'w World) -> Self {
-        Self::new(Scope::world(system, rows), rows)
-    }
-
-    pub(super) fn with_skew(self, skew: i64) -> Self {
-        Self { skew, ..self }
-    }
-
-    pub(super) fn with_old_basis(self, has_old_basis: bool) -> Self {
-        Self { has_old_basis, ..self }
-    }
-
-    /// Iterates over the rows of an entity, each bound in surroundings of its own.
-    pub(super) fn each(&self, entity: EntityId) -> impl Iterator<Item = Self> {
-        let bind = move |row| Self { scope: self.scope.clone().with_bound_row(entity, row), ..*self };
-        self.rows.rows(entity).map(bind)
-    }
-
-    /// Binds an element of a list.
-    fn with_element(&self, element: &'w Value) -> Self {
-        Self { scope: self.scope.clone().with_element(element), ..*self }
-    }
 }
 
 impl<'a, 'c> Symbolic<'a, 'c> {
@@ -161,16 +121,8 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             }
             Expr::Convert(_, inner) => self.number(inner, at),
             Expr::Time(time) => self.time(time, at),
-            Expr::Count(rows) | Expr::Sum(_, rows) => {
-                let summand = if let Expr::Sum(path, _) = number { Some(path) } else { None };
-                let mut sum = LinearSum::default();
-                for at in at.each(rows.entity) {
-                    if self.holds(&rows.condition, &at)? {
-                        sum = sum.plus(&self.summand(summand, &at)?);
-                    }
-                }
-                Ok(within_64_bits(sum))
-            }
+            Expr::Count(rows) => self.sum_over(at.each(rows.entity), &rows.condition, None),
+            Expr::Sum(path, rows) => self.sum_over(at.each(rows.entity), &rows.condition, Some(path)),
             Expr::Elements(elements) if elements.is_number() => self.sum_of_elements(elements, at),
             Expr::Elements(elements) => Ok(i64::from(self.holds_for_elements(elements, at)?).into()),
             operand => {
@@ -180,54 +132,13 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         }
     }
 
-    /// Evaluates a value that a step stores. A value that depends on the clock, and every computed instant, becomes a
-    /// placeholder: a deadline that a timer postpones again and again must not give new shapes. A computed instant
-    /// passes through `clamping`, which keeps it within the range of `Timestamp`.
-    pub(super) fn stored(
-        &mut self,
-        source: &ValueExpr,
-        at: &Surroundings<'_>,
-        clamping: &mut Clamping,
-    ) -> Result<Option<Value>, NoValue> {
-        Ok(match source {
-            ValueExpr::Literal(literal) => Some(Value::from(literal)),
-            ValueExpr::Absent => None,
-            ValueExpr::Path(path) => self.find(path, at)?,
-            ValueExpr::Record(_, fields) => {
-                let values = fields.iter().map(|field| self.stored(field, at, clamping));
-                Some(Value::Record(values.collect::<Result<_, _>>()?))
-            }
-            ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition, at)?)),
-            ValueExpr::Number(number) => {
-                let is_instant = matches!(**number, Expr::Time(Time::Instant(_)));
-                let sum = self.number(number, at)?;
-                if !is_instant && let Some(constant) = sum.as_constant() {
-                    return Ok(Some(Value::Int(i64::try_from(constant).map_err(|_| NoValue::Meaningless)?)));
-                }
-                let sum = if is_instant { clamping.within_range(self, sum)? } else { sum };
-                self.computed.push(sum);
-                Some(Placeholder { index: self.computed.len() - 1, is_computed: true, is_instant }.value())
-            }
-            ValueExpr::List(list, edits) => {
-                let mut list = self.stored(list, at, clamping)?.ok_or(NoValue::Meaningless)?;
-                for (edit, element) in edits {
-                    let element = self.stored(element, at, clamping)?.ok_or(NoValue::Meaningless)?;
-                    if *edit != ListEdit::Append && (Placeholder::is_in(&list) || Placeholder::is_in(&element)) {
-                        return Err(NoValue::Undecidable("it inserts or removes a value that depends on the clock"));
-                    }
-                    list = list.edited([(*edit, element)]).ok_or(NoValue::Meaningless)?;
-                }
-                Some(list)
-            }
-        })
-    }
-
     /// Returns the sum for which a placeholder stands.
     pub(super) fn value_of(&self, placeholder: Placeholder) -> LinearSum {
-        if placeholder.is_computed {
-            self.computed[placeholder.index].clone()
-        } else {
-            LinearSum::variable(self.shape.variable(placeholder.index).expect("a shape lists the slots of its rows"))
+        match placeholder.referent {
+            Referent::Computed(index) => self.computed[index].clone(),
+            Referent::Slot(_) | Referent::Forgotten => {
+                LinearSum::variable(self.shape.variable_of(placeholder).expect("a shape lists the slots of its rows"))
+            }
         }
     }
 
@@ -308,11 +219,25 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         Ok(LinearSum::from(value.millis().ok_or(NoValue::Meaningless)?).shifted(-origin))
     }
 
-    /// Evaluates the term of a sum for one row or element. Without a path, it counts.
-    fn summand(&mut self, path: Option<&Path>, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
-        let Some(path) = path else { return Ok(1_i64.into()) };
-        let value = self.present(path, at)?;
-        self.as_number(&value)
+    /// Adds up the values at a path in the rows or elements that satisfy a condition. Without a path, it counts them.
+    fn sum_over<'w>(
+        &mut self,
+        items: impl Iterator<Item = Surroundings<'w>>,
+        condition: &Expr,
+        summand: Option<&Path>,
+    ) -> Result<LinearSum, NoValue> {
+        let mut sum = LinearSum::default();
+        for at in items {
+            if !self.holds(condition, &at)? {
+                continue;
+            }
+            let value = match summand {
+                Some(path) => self.present(path, &at)?,
+                None => Value::Int(1),
+            };
+            sum = sum.plus(&self.as_number(&value)?);
+        }
+        Ok(within_64_bits(sum))
     }
 
     /// Evaluates a condition on all elements of a list, on some element, or on the first.
@@ -326,14 +251,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     /// Counts or adds up the elements of a list that satisfy a condition.
     fn sum_of_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
-        let mut sum = LinearSum::default();
-        for item in items.iter() {
-            let at = at.with_element(item);
-            if self.holds(&elements.condition, &at)? {
-                sum = sum.plus(&self.summand(elements.summand(), &at)?);
-            }
-        }
-        Ok(within_64_bits(sum))
+        self.sum_over(items.iter().map(|item| at.with_element(item)), &elements.condition, elements.summand())
     }
 
     fn arithmetic(&mut self, operator: Arithmetic, left: LinearSum, right: LinearSum) -> Result<LinearSum, NoValue> {

@@ -9,8 +9,10 @@
 
 use super::branch::Arrival;
 use super::input::ModelInput;
-use super::shape::{Placeholder, Shape, Shapes, TimeSlot, replaced};
-use super::zone::FIRST_SLOT;
+use super::placeholder::Placeholder;
+use super::shape::{Shape, SlotId, TimeSlot};
+use super::shapes::Shapes;
+use super::zone::{NOW, ZERO, ZoneVariable};
 use crate::search::RowSorter;
 use selvedge_spec::interpret::World;
 
@@ -34,32 +36,45 @@ pub(super) fn sort(sorter: &RowSorter, input: &ModelInput<'_>, shapes: &mut Shap
     let Some(renaming) = sorter.sort(blurred) else { return };
     let former_commands = renaming.former_commands();
 
-    // Each new slot, with the variable that it had before.
     let mut slots = Vec::new();
     let mut rows = World::empty(&input.task.system);
     for (entity, row) in unsorted.rows.all_rows() {
-        let row = renaming.row(entity, row);
-        let row = replaced(&row, &mut |placeholder, position| {
-            let index = shapes.number_stored(entity, &row.key, position);
-            slots.extend(unsorted.variable(placeholder.index).map(|variable| (index, variable)));
-            Placeholder { index, ..placeholder }.value()
+        let row = shapes.with_own_slots(entity, &renaming.row(entity, row), |slot, former| {
+            slots.extend(unsorted.variable_of(former).map(|former_variable| RenamedSlot { slot, former_variable }));
         });
         rows.put(entity, row);
     }
+    add_timer_slots(&mut slots, input, shapes, &unsorted, &former_commands);
+    slots.sort_unstable();
 
-    // A timer takes over the running delay of the timer that was renamed to it.
+    let former_variables = [ZERO, NOW].into_iter().chain(slots.iter().map(|it| it.former_variable));
+    arrival.values = former_variables.map(|variable| arrival.values[variable]).collect();
+    arrival.shape = shapes.number_shape(Shape::new(rows, slots.iter().map(|it| it.slot).collect()));
+    arrival.former_commands = Some(former_commands.into());
+}
+
+/// A slot of the sorted shape, with the variable that its value has in the unsorted one.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct RenamedSlot {
+    slot: SlotId,
+    former_variable: ZoneVariable,
+}
+
+/// Lets each timer take over the running delay of the timer that was renamed to it. `former_commands` has, for each
+/// command of the bound, its index before the renaming.
+fn add_timer_slots(
+    slots: &mut Vec<RenamedSlot>,
+    input: &ModelInput<'_>,
+    shapes: &mut Shapes,
+    unsorted: &Shape,
+    former_commands: &[usize],
+) {
     for (number, timer) in input.timers.iter().enumerate() {
         let former = input.timers.iter().position(|other| other.index == former_commands[timer.index]);
         if let Some(former) = former
-            && let Some(variable) = unsorted.variable(shapes.number_slot(TimeSlot::DueSince(former)))
+            && let Some(former_variable) = unsorted.variable(shapes.number_slot(TimeSlot::DueSince(former)))
         {
-            slots.push((shapes.number_slot(TimeSlot::DueSince(number)), variable));
+            slots.push(RenamedSlot { slot: shapes.number_slot(TimeSlot::DueSince(number)), former_variable });
         }
     }
-
-    slots.sort_unstable();
-    let variables = (0..FIRST_SLOT).chain(slots.iter().map(|(_, variable)| *variable));
-    arrival.values = variables.map(|variable| arrival.values[variable]).collect();
-    arrival.shape = shapes.number_shape(Shape::new(rows, slots.iter().map(|(slot, _)| *slot).collect()));
-    arrival.former_commands = Some(former_commands.into());
 }

@@ -26,11 +26,14 @@
 //!
 //! Rounds of calendar months differ in length. They are followed one by one, up to the last clock of a verdict.
 
+mod periods;
+
 use crate::zones::chooser::earliest_point;
 use crate::zones::drift::LAST_CLOCK;
 use crate::zones::linear::LinearSum;
 use crate::zones::model::TimedModel;
-use crate::zones::schedule::{Jump, Leg, Route, Schedule, ScheduledSteps};
+use crate::zones::route::{Leg, Route};
+use crate::zones::schedule::{Jump, Schedule, ScheduledSteps};
 use crate::zones::zone::NOW;
 use std::ops::Range;
 
@@ -121,55 +124,6 @@ impl<'a> ScheduledLasso<'a> {
         self.candidate_periods().into_iter().find_map(|period| self.repeating_point(period))
     }
 
-    /// Lists lengths of a round that are worth trying.
-    fn candidate_periods(&self) -> Vec<i64> {
-        let mut periods: Vec<i64> = self.constant_moves().collect();
-        periods.extend(self.mean_lengths());
-        for distance in self.least_distances() {
-            if !periods.contains(&distance) {
-                periods.push(distance);
-            }
-        }
-
-        periods.retain(|period| *period > 0);
-        periods
-    }
-
-    /// Iterates over the constants by which the last round moves a value, such as the 10s of the lease.
-    fn constant_moves(&self) -> impl Iterator<Item = i64> {
-        let [.., last] = &self.rounds;
-        let moves = last.start.iter().zip(&last.end).filter_map(|(start, end)| end.clone().minus(start).as_constant());
-        moves.filter_map(|length| i64::try_from(length).ok())
-    }
-
-    /// Lists the extremes and the middle of the mean length that the last one, two and three rounds can have. The
-    /// length after the least one is listed too, because the least may be 0, which is no period.
-    fn mean_lengths(&self) -> Vec<i64> {
-        let [.., last] = &self.rounds;
-        let mut lengths = Vec::new();
-        for (count, oldest) in (1..).zip(self.rounds.iter().rev()) {
-            let total = last.end[NOW].clone().minus(&oldest.start[NOW]);
-            let (least_total, greatest_total) = self.schedule.solver.range(&total);
-            let low = divide_rounding_up(least_total.unwrap_or(1), count);
-            match greatest_total.map(|total| total / count) {
-                Some(high) => lengths.extend([high, low, low + 1, low.midpoint(high)]),
-                None => lengths.extend([low, low + 1]),
-            }
-        }
-        lengths
-    }
-
-    /// Iterates over the least distances between a variable of the last round and the same one of the round before.
-    /// The ends of a round may lie anywhere within a pause, but each step comes one period after its predecessor.
-    fn least_distances(&self) -> impl Iterator<Item = i64> {
-        let [.., previous, last] = &self.rounds;
-        previous.variables.clone().zip(last.variables.clone()).filter_map(|(earlier, later)| {
-            let distance = LinearSum::variable(later).minus(&LinearSum::variable(earlier));
-            let (least, _) = self.schedule.solver.range(&distance);
-            least
-        })
-    }
-
     /// Returns a point at which all rounds have this length, and can be continued forever.
     fn repeating_point(&self, period: i64) -> Option<Vec<i64>> {
         let mut solver = self.schedule.solver.clone();
@@ -229,8 +183,8 @@ impl<'a> ScheduledLasso<'a> {
     /// Returns the values of `now` and of the stored instants after one round from these values.
     fn after_round(&self, model: &TimedModel<'_>, values: &[i128]) -> Option<Vec<i128>> {
         // A round ends with a pause, whose length must suit the next round. So schedule two rounds, and keep one.
-        let mut two_rounds = Schedule::new(model, self.first, self.cycle.iter().chain(self.cycle), 0)?;
-        two_rounds.start_at(values);
+        let legs = self.cycle.iter().chain(self.cycle);
+        let mut two_rounds = Schedule::new(model, self.first, legs, 0)?.starting_with(values);
         two_rounds.follow(self.cycle)?;
         let after_one_round = two_rounds.values().to_vec();
         two_rounds.follow(self.cycle)?;
@@ -240,9 +194,4 @@ impl<'a> ScheduledLasso<'a> {
 
 fn values_at(sums: &[LinearSum], point: &[i64]) -> Vec<i128> {
     sums.iter().map(|sum| sum.at(point)).collect()
-}
-
-/// Divides a length of time, which is not negative, by a positive number.
-fn divide_rounding_up(length: i64, count: i64) -> i64 {
-    (length + count - 1) / count
 }

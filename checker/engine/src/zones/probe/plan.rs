@@ -52,10 +52,9 @@ impl ProbePlan {
         }
 
         let is_tested = self.is_tested.get(self.number_of(branch)) == Some(&true);
-        let is_unguarded = branch.guard.constraints.is_empty() && branch.guard.unknowns.is_empty();
         match (is_tested, self.probing) {
             (true, Probing::AtEnds) => ProbePoints::None,
-            _ if is_unguarded => ProbePoints::Shared,
+            _ if branch.guard.is_empty() => ProbePoints::Shared,
             (false, Probing::AtEnds) => ProbePoints::Own(&[Earliest, Latest]),
             (false, Probing::AlsoBetweenInEachZone) => ProbePoints::Own(&[Earliest, Latest, Between]),
             (true, Probing::AlsoBetweenInEachZone) => ProbePoints::Own(&[Between]),

@@ -7,16 +7,17 @@
 //! A *fact* can narrow the range further: it is what the static analysis knows of a field in one state.
 
 use crate::zones::location::TimedLocation;
-use crate::zones::shape::{Shapes, TimeSlot};
-use crate::zones::zone::{Constraint, FIRST_SLOT, ZERO, ZoneVariable};
+use crate::zones::shape::TimeSlot;
+use crate::zones::shapes::Shapes;
+use crate::zones::zone::{Constraint, ZERO, ZoneVariable};
 use selvedge_spec::ir::{Entity, Known, System, Type, TypeKind};
 
 /// Lists the constraints that types and facts put on the variables of a location, whose `shape` has the rows with
 /// their placeholders.
 pub(super) fn ranges(system: &System, shapes: &Shapes, location: &TimedLocation) -> Vec<Constraint> {
     let mut constraints = Vec::new();
-    for (variable, slot) in (FIRST_SLOT..).zip(&location.shape.slots) {
-        let TimeSlot::Stored { entity: entity_id, key, position } = shapes.slot(*slot) else { continue };
+    for (slot, variable) in location.shape.slot_variables() {
+        let TimeSlot::Stored { entity: entity_id, key, position } = shapes.slot(slot) else { continue };
         let entity = system.entity(*entity_id);
 
         let mut ty = type_at(system, entity, position);

@@ -87,7 +87,7 @@ impl GraphBuilder<'_, '_> {
             }
 
             let RunNode { shape, depth, .. } = self.graph.nodes[node];
-            match control.stop(self.model, shape, depth, count) {
+            match control.check_limits(self.model, shape, depth, count) {
                 Some(limit) => self.graph.stop = Some(limit),
                 None => self.expand(node),
             }
@@ -97,7 +97,7 @@ impl GraphBuilder<'_, '_> {
 
     fn add_first_nodes(&mut self) {
         for (index, first) in Rc::clone(&self.model.first).iter().enumerate() {
-            first.values.iter().for_each(|value| self.widening.learn_constant(value.by));
+            first.values.iter().for_each(|value| self.widening.learned.add_constant(value.by));
             for piece in self.split(first.shape, Zone::start().image(&first.values)) {
                 let node = self.find_or_add_node(first.shape, piece, None);
                 self.graph.nodes[node].first.get_or_insert(index);
@@ -125,7 +125,7 @@ impl GraphBuilder<'_, '_> {
             // A step has an arrival, the next shape with the values of its variables, if it changes something.
             if let Some(arrival) = &branch.result.arrival {
                 let to = self.model.location(arrival.shape);
-                self.widening.learn_branch(&location, branch, Some(&to));
+                self.widening.learned.add_branch(&location, branch, Some(&to));
                 for after in self.split(arrival.shape, part.image(&arrival.values)) {
                     self.add_edge_to_piece(node, Some(branch), arrival.shape, after);
                 }
@@ -166,7 +166,7 @@ impl GraphBuilder<'_, '_> {
         parent: Option<ParentEdge>,
     ) -> usize {
         let location = self.model.location(shape);
-        sides.iter().for_each(|side| self.widening.learn_constraint(&location, *side));
+        sides.iter().for_each(|side| self.widening.learned.add_constraint(&location, *side));
 
         let zone = self.widening.widen(&pass_time_within(zone, &sides), &location);
         // Widening and rounding may cross a cut, so the zone is limited to its sides again.

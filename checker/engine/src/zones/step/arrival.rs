@@ -15,8 +15,9 @@ use crate::zones::branch::Arrival;
 use crate::zones::cases::NoValue;
 use crate::zones::input::DelayedTimer;
 use crate::zones::linear::LinearSum;
-use crate::zones::shape::{Placeholder, Shape, SlotId, TimeSlot, replaced};
-use crate::zones::zone::{FIRST_SLOT, NOW, Offset, ZERO};
+use crate::zones::placeholder::Placeholder;
+use crate::zones::shape::{Shape, SlotId, TimeSlot};
+use crate::zones::zone::{NOW, Offset, ZERO};
 use selvedge_spec::interpret::internal::restarts_delay;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
@@ -89,10 +90,8 @@ impl SymbolicStep<'_, '_, '_> {
         let mut written = Vec::new();
         for (entity, key) in touched {
             let Some(row) = after.row(*entity, key) else { continue };
-            let row = replaced(row, &mut |placeholder, position| {
-                let index = self.shapes.number_stored(*entity, key, position);
-                written.push((index, self.symbolic.value_of(placeholder)));
-                Placeholder { index, is_computed: false, ..placeholder }.value()
+            let row = self.shapes.with_own_slots(*entity, row, |slot, placeholder| {
+                written.push((slot, self.symbolic.value_of(placeholder)));
             });
             rows.put(*entity, row);
         }
@@ -131,9 +130,9 @@ impl SymbolicStep<'_, '_, '_> {
             slots.push((slot, self.symbolic.case.offset(&value)?));
         }
         // The slots that the step did not write keep their values.
-        for (variable, slot) in (FIRST_SLOT..).zip(&from.slots) {
-            if !self.writes_slot(touched, *slot) {
-                slots.push((*slot, variable.into()));
+        for (slot, variable) in from.slot_variables() {
+            if !self.writes_slot(touched, slot) {
+                slots.push((slot, variable.into()));
             }
         }
         slots.sort_unstable_by_key(|(slot, _)| *slot);

@@ -6,7 +6,7 @@
 use super::Symbolic;
 use crate::zones::cases::NoValue;
 use crate::zones::linear::LinearSum;
-use crate::zones::shape::Placeholder;
+use crate::zones::placeholder::Placeholder;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::Comparison;
 

@@ -8,7 +8,8 @@
 //! constant (`by`), which is the only form that a zone can compare.
 
 use super::{Surroundings, Symbolic};
-use crate::zones::cases::{NoValue, Unknown};
+use crate::zones::cases::NoValue;
+use crate::zones::guard::Unknown;
 use crate::zones::linear::LinearSum;
 use crate::zones::zone::NOW;
 use selvedge_spec::interpret::{Scope, World};

@@ -18,12 +18,13 @@
 //! | `outline` | runs it, and keeps what is possible |
 //! | `settled` | decides which rules need no zones |
 //! | `paths` | finds real instants for its paths |
-//! | `steps` | repeats its steps with clocks, for the built-in rules |
+//! | `steps`, `stand_ins` | repeat its steps with clocks, for the built-in rules |
 
 mod outline;
 mod paths;
 mod rounds;
 mod settled;
+mod stand_ins;
 mod steps;
 mod task;
 

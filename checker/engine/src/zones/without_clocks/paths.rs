@@ -12,12 +12,12 @@
 use super::task::{UntimedPath, UntimedTask};
 use crate::rules::{RuleId, RuleRef, Ruling};
 use crate::search::{ExampleSearch, ExampleWorld, Observation};
-use crate::zones::branch::Branch;
+use crate::zones::branch::{Branch, PossibleBranch};
 use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
 use crate::zones::probe::Prober;
-use crate::zones::replay::{RealRun, ReplayGoal};
-use crate::zones::schedule::{Leg, Route};
+use crate::zones::real_run::{RealRun, ReplayGoal};
+use crate::zones::route::{Leg, Route};
 use crate::zones::shape::ShapeId;
 use crate::zones::zone::Zone;
 use crate::zones::{Shortcuts, ZoneCheck, ZoneProgress};
@@ -57,11 +57,7 @@ impl FollowedRoute {
     }
 
     fn take(&self, branch: &Rc<Branch>) -> Option<Self> {
-        let part = branch.guard.part_of(&self.zone)?;
-        let (shape, zone) = match &branch.result.arrival {
-            Some(arrival) => (arrival.shape, part.image(&arrival.values)),
-            None => (self.shape, part.without_unknowns(self.zone.size())),
-        };
+        let (shape, zone) = branch.successor(self.shape, &self.zone)?;
         Some(Self { route: self.route_through(branch), shape, zone })
     }
 }
@@ -112,7 +108,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         let is_real = self.routes_along(&path).iter().any(|FollowedRoute { route, .. }| {
             let mut runs = (0..route.attempts())
                 .filter_map(|attempt| RealRun::along(&self.model, route, attempt, ReplayGoal::WholeRoute));
-            runs.any(|run| run.outcomes == outcomes)
+            runs.any(|run| run.outcomes().eq(outcomes.iter().copied()))
         });
         if is_real {
             self.check.confirmed.observations.insert(Observation::Exercises(rule));
@@ -206,7 +202,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     /// Lists the branches at the end of a route that may show an observation.
     fn branches_showing(&mut self, followed: &FollowedRoute, observation: Observation) -> Vec<Rc<Branch>> {
         let branches = self.model.branches(followed.shape);
-        let parts: Vec<_> = branches.iter().filter_map(|it| Some((it, it.guard.part_of(&followed.zone)?))).collect();
+        let parts: Vec<_> = branches.iter().filter_map(|it| PossibleBranch::in_zone(it, &followed.zone)).collect();
 
         // A fault of the code shows only when a branch is executed.
         if let Observation::Decides(rule) = observation
@@ -217,7 +213,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
             return faults.into_iter().map(|fault| Rc::clone(fault.branch)).collect();
         }
 
-        parts.iter().map(|(branch, _)| *branch).filter(|branch| self.shows(branch, observation)).cloned().collect()
+        parts.iter().map(|it| it.branch).filter(|branch| self.shows(branch, observation)).cloned().collect()
     }
 
     /// Returns true if a branch has an observation itself, or leads to a shape with the observed state.

@@ -14,18 +14,20 @@
 
 use super::outline::UntimedOutline;
 use super::paths::PathFinder;
+use super::stand_ins::with_any_values;
 use super::task::UntimedTask;
 use crate::rules::{RuleId, TimerRule};
 use crate::search::{ExampleSearch, Examples, Observation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
+use crate::zones::branch::PossibleBranch;
 use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
 use crate::zones::probe::{Prober, rebuilds_rows};
-use crate::zones::shape::{Placeholder, Shape, ShapeId, Shapes, replaced};
+use crate::zones::shape::ShapeId;
 use crate::zones::zone::{Constraint, Zone};
 use selvedge_spec::internal::WithoutClocks;
-use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{CLOCK_START, Command, Expr, FieldId, OutcomeId, Slot, Step};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{CLOCK_START, Command, Expr, OutcomeId, Slot, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of worlds in which a real run is sought for the faults of one rule.
@@ -172,8 +174,7 @@ fn execute(
     // The slots may have any values, but `now` is not before the first worlds. Zones count from `CLOCK_START`.
     let has_started = Constraint::now_at_least(model.input.task.system.clock_start - CLOCK_START);
     let zone = Zone::all(location.shape.size()).within(&[has_started]).expect("one constraint leaves points");
-    // Each branch is executed in the part of the zone that satisfies its guard.
-    let parts: Vec<_> = branches.iter().filter_map(|branch| Some((branch, branch.guard.part_of(&zone)?))).collect();
+    let parts: Vec<_> = branches.iter().filter_map(|branch| PossibleBranch::in_zone(branch, &zone)).collect();
 
     // The prober knows tested branches by their numbers, which each new model uses again.
     prober.forget_branches();
@@ -190,47 +191,4 @@ fn deadline_reads_other_rows(timer: &Command, outcome: OutcomeId) -> bool {
 
     let mut sets = timer.outcome(outcome).sets.iter();
     sets.any(|set| read.contains(&Step::Slot(Slot::Field(set.field))) && set.value.has_number(Expr::relates_rows))
-}
-
-/// Returns the shape that has a slot for each number and each instant in a timed field of these rows.
-///
-/// A slot is named after its position in the row, so it takes two passes to replace a value:
-///
-/// ```text
-/// given                     Hold[1] { seats: 2, expires: <stand-in> }
-/// after with_placeholders   Hold[1] { seats: 2, expires: <placeholder without a slot> }
-/// after replaced            Hold[1] { seats: 2, expires: <placeholder for the slot of Hold[1].expires> }
-/// ```
-fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows: &World) -> ShapeId {
-    let mut shape = Shape::new(rows.clone(), Vec::new());
-    for (entity, row) in rows.all_rows() {
-        let mut row = row.clone();
-        for (field, value) in row.fields.iter_mut().enumerate() {
-            if untimed.timed_fields.contains(&(entity, FieldId(field))) {
-                *value = value.as_ref().map(with_placeholders);
-            }
-        }
-
-        let row = replaced(&row, &mut |placeholder, position| {
-            let index = shapes.number_stored(entity, &row.key, position);
-            shape.slots.push(index);
-            Placeholder { index, ..placeholder }.value()
-        });
-        shape.rows.put(entity, row);
-    }
-
-    shape.slots.sort_unstable();
-    shapes.number_shape(shape)
-}
-
-/// Replaces each number and each instant by a placeholder. The caller gives the placeholders their slots.
-fn with_placeholders(value: &Value) -> Value {
-    let placeholder = |is_instant| Placeholder { index: 0, is_computed: false, is_instant }.value();
-    match value {
-        Value::Int(_) => placeholder(false),
-        Value::Timestamp(_) => placeholder(true),
-        Value::Record(fields) => Value::Record(fields.iter().map(|it| it.as_ref().map(with_placeholders)).collect()),
-        Value::List(items) => Value::List(items.iter().map(with_placeholders).collect()),
-        Value::Bool(_) | Value::Text(_) | Value::Json(_) | Value::Variant(_) => value.clone(),
-    }
 }
