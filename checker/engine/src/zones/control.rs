@@ -31,6 +31,11 @@ impl WorkLimit {
         Self { most, is_exceeded: false }
     }
 
+    /// Creates a limit that is never exceeded.
+    pub(super) fn none() -> Self {
+        Self::new(usize::MAX)
+    }
+
     pub(super) fn is_exceeded(&self) -> bool {
         self.is_exceeded
     }
@@ -69,7 +74,6 @@ impl<'w> SearchControl<'w> {
         nodes: usize,
     ) -> Option<Stop> {
         let task: &Task = model.input.task;
-        // The rows of this node serve as a sample for all that were found since the last call.
         if nodes as u64 > self.memory.worlds() {
             self.memory.add(nodes as u64, &model.shapes.get(shape).rows);
         }

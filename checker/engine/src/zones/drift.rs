@@ -13,13 +13,14 @@
 //! step or a rule, such as `Pay` where `now <= expires`. The analysis is a fixed point over shapes, with an interval
 //! for each distance.
 
-use super::branch::BranchOf;
+use super::branch::{Arrival, BranchOf};
 use super::model::TimedModel;
 use super::shape::ShapeId;
 use super::zone::{Constraint, NOW, Offset, UNLIMITED, ZERO, Zone, add};
 use selvedge_spec::internal::CLOCK_END;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{CLOCK_START, CommandId};
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 const DAY: i64 = 86_400_000;
@@ -80,54 +81,79 @@ impl Distances {
 
     /// Loosens the limits until they allow all points of a zone. Returns true if one has grown.
     fn include(&mut self, zone: &Zone) -> bool {
-        const STRIDE: i64 = MAX_SHIFT / 2;
         let mut has_grown = false;
         for limit in self.limits.iter_mut().filter(|limit| !zone.implies(**limit)) {
             has_grown = true;
-            limit.most = match zone.most(limit.left, limit.right) {
-                most if self.growths < EXACT_GROWTHS => most,
-                most if most < 10 * MAX_SHIFT => (most.div_euclid(STRIDE) + 1) * STRIDE,
-                _ => UNLIMITED,
-            };
+            let exact = zone.most(limit.left, limit.right);
+            limit.most = if self.growths < EXACT_GROWTHS { exact } else { rounded_up(exact) };
         }
         self.growths += usize::from(has_grown);
         has_grown
     }
 }
 
+/// Rounds a limit up to a multiple of 500 years. From 10,000 years on it is dropped, so it cannot grow forever.
+fn rounded_up(limit: i64) -> i64 {
+    const STRIDE: i64 = MAX_SHIFT / 2;
+    if limit < 10 * MAX_SHIFT { (limit.div_euclid(STRIDE) + 1) * STRIDE } else { UNLIMITED }
+}
+
+/// The shapes that the analysis has reached.
+#[derive(Default)]
+struct ReachedShapes {
+    distances: BTreeMap<ShapeId, Distances>,
+    /// The shapes that are new or whose limits have grown, and so have to be visited.
+    pending: BTreeSet<ShapeId>,
+}
+
+impl ReachedShapes {
+    /// Adds the points after a step from a zone, and those at which time has passed since.
+    fn arrive(&mut self, from: &Zone, arrival: &Arrival) {
+        let mut zone = from.image(&arrival.values);
+        zone.pass_time();
+        let Some(zone) = zone.within(&[CLOCK_LIMIT]) else { return };
+
+        let needs_visit = match self.distances.entry(arrival.shape) {
+            Entry::Occupied(mut known) => known.get_mut().include(&zone),
+            Entry::Vacant(unknown) => {
+                unknown.insert(Distances::of(&zone));
+                true
+            }
+        };
+        if needs_visit {
+            self.pending.insert(arrival.shape);
+        }
+    }
+}
+
 /// Lists the drifts of a model, given for each branch whether a complete search took it.
 pub(super) fn drifts(model: &mut TimedModel<'_>, is_taken: &[bool]) -> Drifts {
-    let mut found = Drifts::new();
-    let mut known: BTreeMap<ShapeId, Distances> = BTreeMap::new();
-    let mut pending = BTreeSet::new();
-    let mut arrivals: Vec<_> = model.first.iter().map(|it| (it.shape, Zone::start().image(&it.values))).collect();
+    let mut reached = ReachedShapes::default();
+    for first in model.first.iter() {
+        reached.arrive(&Zone::start(), first);
+    }
 
     // A shape is visited again whenever its limits grow. That ends, because `include` soon rounds them up.
-    loop {
-        for (shape, mut zone) in arrivals.drain(..) {
-            zone.pass_time();
-            let Some(zone) = zone.within(&[CLOCK_LIMIT]) else { continue };
-            let is_new = !known.contains_key(&shape);
-            let has_grown = known.entry(shape).or_insert_with(|| Distances::of(&zone)).include(&zone);
-            if is_new || has_grown {
-                pending.insert(shape);
-            }
-        }
-
-        let Some(shape) = pending.pop_first() else { return found };
+    let mut found = Drifts::new();
+    while let Some(shape) = reached.pending.pop_first() {
         let location = model.location(shape);
-        let limits = known[&shape].limits.iter().chain(&location.limits).chain(&[CLOCK_LIMIT]);
+        let limits = reached.distances[&shape].limits.iter().chain(&location.limits).chain(&[CLOCK_LIMIT]);
         let Some(zone) = Zone::all(location.shape.size()).within(limits) else { continue };
 
         for branch in model.branches(shape).iter().filter(|branch| is_taken.get(branch.id) == Some(&true)) {
             let BranchOf::Command(index) = branch.of else { continue };
             let Some(part) = branch.guard.part_of(&zone) else { continue };
+
+            let (command, _) = model.input.task.commands[index];
             for end in [RangeEnd::First, RangeEnd::Last] {
                 if branch.result.shifted.iter().any(|value| end.is_passed(&part, *value)) {
-                    found.insert((model.input.task.commands[index].0, end));
+                    found.insert((command, end));
                 }
             }
-            arrivals.extend(branch.result.arrival.iter().map(|arrival| (arrival.shape, part.image(&arrival.values))));
+            if let Some(arrival) = &branch.result.arrival {
+                reached.arrive(&part, arrival);
+            }
         }
     }
+    found
 }

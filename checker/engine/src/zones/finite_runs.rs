@@ -22,12 +22,16 @@ use crate::rules::TimerRule;
 use crate::search::Observation;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The reach of widening in each search, until every finding is confirmed. The second search has the reach of the
-/// first, but keeps the comparisons that lead to a doubt (see [`Precision::doubted`]).
-const REACHES: [i64; 4] = [2, 2, 8, 64];
+/// The reach of widening in the first search.
+const FIRST_REACH: i64 = 2;
 
-/// The results of a search that no real run has confirmed.
-struct Unconfirmed {
+/// The reach in each repetition. Even with the same reach it is more precise, because it keeps the comparisons that
+/// lead to a doubt (see [`Precision::doubted`]).
+const REFINED_REACHES: [i64; 3] = [FIRST_REACH, 8, 64];
+
+/// A search whose observations have been replayed.
+struct ReplayedSearch {
+    search: ZoneSearch,
     /// The observations without a real run, each with the reason.
     doubts: BTreeMap<Observation, String>,
     /// True if the shortest route to some violation or example has no real run. A more precise search may then find a
@@ -41,42 +45,16 @@ impl ZoneCheck<'_> {
         &mut self,
         model: &mut TimedModel<'_>,
         prober: &mut Prober<'_>,
+        work: &mut WorkLimit,
     ) -> Result<(), String> {
-        let mut doubted = BTreeSet::new();
-        let mut budget = usize::MAX;
-        let mut best = None;
-
-        for (level, reach) in REACHES.into_iter().enumerate() {
-            let is_first = level == 0;
-            let precision = Precision { reach, doubted: &doubted, budget };
-            // The first search has every real run, so it finds each *drift*: a command that may move an instant beyond
-            // the range of `Timestamp`.
-            let search = if is_first {
-                search_until_drifts_are_known(model, prober, &precision, &mut self.work)?
-            } else {
-                ZoneSearch::run(model, prober, &precision, &mut self.work)?
-            };
-
-            let Unconfirmed { doubts, may_be_shorter } = self.confirm(model, &search);
-            let seeks_shorter_path = is_first && may_be_shorter;
-            let is_settled = doubts.keys().all(|doubt| self.is_harmless(*doubt)) && !seeks_shorter_path;
-            let is_cut_off = search.stop.is_some();
-            doubted.extend(doubts.keys());
-
-            if is_first {
-                budget = refinement_budget(search.zones());
-            }
-            if is_first || !is_cut_off {
-                best = Some((search, doubts));
-            }
-            if is_settled || is_cut_off {
-                break;
-            }
+        let precision = Precision { reach: FIRST_REACH, doubted: &BTreeSet::new(), budget: usize::MAX };
+        let search = search_until_drifts_are_known(model, prober, &precision, work)?;
+        let mut best = self.replay(model, search);
+        if best.search.stop.is_none() && (best.may_be_shorter || self.has_serious_doubt(&best)) {
+            best = self.refine(model, prober, work, best)?;
         }
+        self.adopt(best);
 
-        if let Some((search, doubts)) = best {
-            self.adopt(search, doubts);
-        }
         // The report on a search that was too large needs the number of distinct contents of each row. Zones take turns
         // with a search without clocks, which may reach a limit and end the check. So count at every stop, even one
         // that only ends a turn.
@@ -94,8 +72,37 @@ impl ZoneCheck<'_> {
         Ok(())
     }
 
-    /// Seeks a real run for each observation of a search.
-    fn confirm(&mut self, model: &mut TimedModel<'_>, search: &ZoneSearch) -> Unconfirmed {
+    /// Repeats a complete search more precisely until no serious doubt remains. Returns the last complete search.
+    fn refine(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        prober: &mut Prober<'_>,
+        work: &mut WorkLimit,
+        first: ReplayedSearch,
+    ) -> Result<ReplayedSearch, String> {
+        let budget = refinement_budget(first.search.zones());
+        let mut doubted = BTreeSet::new();
+        let mut best = first;
+
+        for reach in REFINED_REACHES {
+            doubted.extend(best.doubts.keys());
+            let search = ZoneSearch::run(model, prober, &Precision { reach, doubted: &doubted, budget }, work)?;
+            // Real runs count even if they come from a search that a limit has cut off.
+            let refined = self.replay(model, search);
+            if refined.search.stop.is_some() {
+                break;
+            }
+
+            best = refined;
+            if !self.has_serious_doubt(&best) {
+                break;
+            }
+        }
+        Ok(best)
+    }
+
+    /// Seeks a real run for each observation of a search, and adds all that these runs show to `self.confirmed`.
+    fn replay(&mut self, model: &mut TimedModel<'_>, search: ZoneSearch) -> ReplayedSearch {
         let mut doubts = BTreeMap::new();
         let mut may_be_shorter = false;
         for (observation, sightings) in &search.sightings {
@@ -104,16 +111,11 @@ impl ZoneCheck<'_> {
                 continue;
             }
 
-            // A site is a place in the search that shows the observation; the nearest comes first. Try them until one
-            // has a real run. `confirm` records all that the run shows in `self.confirmed`.
-            let mut first_real_site = None;
-            for (index, site) in sightings.sites.iter().enumerate() {
+            // A site is a place in the search that shows the observation; the nearest comes first.
+            let first_real_site = sightings.sites.iter().position(|site| {
                 let route = search.route(model, site);
-                if self.confirmed.confirm(model, &route, *observation) {
-                    first_real_site = Some(index);
-                    break;
-                }
-            }
+                self.confirmed.confirm(model, &route, *observation)
+            });
             may_be_shorter |= observation.has_path() && first_real_site != Some(0);
 
             // This doubt is provisional: those about confirmed observations are removed after the loop.
@@ -126,21 +128,21 @@ impl ZoneCheck<'_> {
 
         // The run for one observation may also show an earlier one, so doubts are removed only now.
         doubts.retain(|observation, _| !self.confirmed.observations.contains(observation));
-        Unconfirmed { doubts, may_be_shorter }
+        ReplayedSearch { search, doubts, may_be_shorter }
     }
 
-    /// Returns true if a doubt is not worth a more precise search. `finish` decides what it leaves open.
-    fn is_harmless(&self, observation: Observation) -> bool {
+    /// Returns true if some doubt is worth a more precise search. `finish` decides what the others leave open.
+    fn has_serious_doubt(&self, replayed: &ReplayedSearch) -> bool {
         // An observation without a rule matters only until real runs have reached all that coverage asks for.
-        observation.rule().is_none() && self.is_covered()
+        replayed.doubts.keys().any(|doubt| doubt.rule().is_some() || !self.is_covered())
     }
 
     /// Adds the results of the most precise complete search of a model, or of the first if a limit has cut that off.
     ///
     /// Independent rows each have a model of their own. So counts add up, the depth is the greatest, and any stop,
-    /// doubt or undecided item counts for the whole check. Paths and coverage are not taken from the search: `confirm`
+    /// doubt or undecided item counts for the whole check. Paths and coverage are not taken from the search: `replay`
     /// has put each observation either into `self.confirmed` or into `doubts`.
-    fn adopt(&mut self, search: ZoneSearch, doubts: BTreeMap<Observation, String>) {
+    fn adopt(&mut self, ReplayedSearch { search, doubts, .. }: ReplayedSearch) {
         self.zones += search.zones() as u64;
         self.steps += search.steps;
         self.depth = self.depth.max(search.depth());

@@ -1,4 +1,4 @@
-//! The commands, timers and rules from which a model is built, and their names in messages.
+//! The commands, timers and rules from which a model is built.
 //!
 //! A *model* describes the steps of a bound for the search with zones. A *branch* is one way in which a command or a
 //! rule can go: a command with the guard `now <= self.expires` has one before that instant and one after it.
@@ -7,15 +7,15 @@
 //! input of the bound: `Expire(1)` and `Expire(2)` have two indices and one `CommandId`. If rows do not affect each
 //! other, a model may have only the commands to one row. They keep their indices.
 
+mod wording;
+
 use super::branch::{Branch, BranchOf, RuleParts};
 use crate::rules::compiled::CompiledRules;
 use crate::rules::time_assumptions::TimeAssumptions;
 use crate::step::Lockstep;
 use crate::task::Task;
-use selvedge_spec::internal::inserted;
-use selvedge_spec::interpret::{Value, is_repeat, wire};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, RuleBody};
-use selvedge_spec::print::Printer;
+use selvedge_spec::interpret::{Value, is_repeat};
+use selvedge_spec::ir::{Command, CommandId, EntityId, RuleBody};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -28,6 +28,20 @@ pub(super) struct DelayedTimer<'a> {
     pub(super) key: &'a Value,
     /// The `delay`: the longest time for which it may be due without firing.
     pub(super) limit: i64,
+}
+
+impl<'a> DelayedTimer<'a> {
+    /// Returns the command with this index in the bound, if the bound assumes a `delay` for it.
+    fn of(task: &'a Task, time: &TimeAssumptions, index: usize) -> Option<Self> {
+        let (id, input) = &task.commands[index];
+        let command = task.system.command(*id);
+        let key = input.0[command.key_input].as_ref()?;
+        // A `delay` limits the first delivery of a message. A repeated delivery need not happen at all.
+        if is_repeat(command, input) {
+            return None;
+        }
+        Some(Self { index, command: *id, entity: command.entity, key, limit: time.limits[id.0]? })
+    }
 }
 
 /// The parts of a check that a model is built from.
@@ -46,20 +60,6 @@ pub(super) struct ModelInput<'a> {
 
 impl<'a> ModelInput<'a> {
     pub(super) fn new(task: &'a Task, rules: &'a Arc<CompiledRules>, commands: &'a [usize]) -> Self {
-        let time = &rules.time;
-        let mut timers = Vec::new();
-        for &index in commands {
-            let (id, input) = &task.commands[index];
-            let command = task.system.command(*id);
-            // A `delay` limits the first delivery of a message. A repeated delivery need not happen at all.
-            if let Some(key) = &input.0[command.key_input]
-                && !is_repeat(command, input)
-                && let Some(limit) = time.limits[id.0]
-            {
-                timers.push(DelayedTimer { index, command: *id, entity: command.entity, key, limit });
-            }
-        }
-
         let mut step_rules = Vec::new();
         let mut world_rules = Vec::new();
         for (index, rule) in task.system.rules.iter().enumerate().filter(|(_, it)| it.is_decided_within(task.bound)) {
@@ -71,12 +71,8 @@ impl<'a> ModelInput<'a> {
             }
         }
 
-        let timer_keys = task.commands.iter().filter_map(|(id, input)| {
-            let command = task.system.command(*id);
-            command.due.as_ref().and(input.0[command.key_input].as_ref()).map(|key| (*id, key))
-        });
-
-        Self { task, rules, time, commands, timers, timer_keys: inserted(timer_keys), step_rules, world_rules }
+        let timers = commands.iter().filter_map(|index| DelayedTimer::of(task, &rules.time, *index)).collect();
+        Self { task, rules, time: &rules.time, commands, timers, timer_keys: timer_keys(task), step_rules, world_rules }
     }
 
     /// Returns the declaration of the command with this index in the bound.
@@ -88,7 +84,11 @@ impl<'a> ModelInput<'a> {
     pub(super) fn fires(&self, branch: &Branch) -> bool {
         let BranchOf::Command(index) = branch.of else { return false };
         let command = self.command(index);
-        branch.result.outcome.map_or(command.due.is_some(), |outcome| command.fires(outcome))
+        match branch.result.outcome {
+            Some(outcome) => command.fires(outcome),
+            // A timer whose outcome is unknown may have fired.
+            None => command.due.is_some(),
+        }
     }
 
     /// Returns true if the bound assumes that some timer fires without delay.
@@ -107,68 +107,22 @@ impl<'a> ModelInput<'a> {
         timers.map(|(id, _)| id).filter(|id| !self.timer_keys.contains(&(*id, key))).collect()
     }
 
-    /// Says that a row has a timer which the bound never sends, and how to mend that.
-    pub(super) fn lacks_timer(&self, timer: CommandId, key: &Value) -> String {
-        let system = &self.task.system;
-        let command = system.command(timer);
-        let entity = system.entity(command.entity);
-        let mut listed = system.bounds.get(self.task.bound).into_iter().flat_map(|bound| &bound.keys[command.entity.0]);
-
-        // If the bound lists the key for the entity, only the values of the timer's own input can lack it.
-        let entry = if listed.any(|listed| Value::from(listed) == *key) {
-            format!("{}.{}", command.name, command.inputs[command.key_input].name)
-        } else {
-            entity.name.text.clone()
-        };
-        let key = wire::encode_value(system, &entity.key.ty, key);
-        format!(
-            "the row `{}[{key}]` has the timer `{}`, which the bound does not send to it: add its key to `{entry}`, \
-             or end the runs at that row with `until`",
-            entity.name, command.name
-        )
-    }
-
     /// Creates an executor of concrete steps. They count for no progress, and end at no limit.
     pub(super) fn lockstep(&self) -> Lockstep {
         Lockstep::with_rules(&Task { watch: Arc::default(), ..self.task.clone() }, Arc::clone(self.rules))
     }
+}
 
-    /// Names an item, with those of its expressions that compute with time.
-    pub(super) fn quote(&self, item: BranchOf) -> String {
-        let system = &self.task.system;
-        let printer = Printer::new(system);
-        match item {
-            BranchOf::Rows => "the filters of the views".to_owned(),
-            BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.as_declared().rules[index].body)),
-            BranchOf::Command(index) => self.quote_command(index),
+/// Lists the keys to which a bound sends each command with `due`.
+fn timer_keys(task: &Task) -> BTreeSet<(CommandId, &Value)> {
+    let mut keys = BTreeSet::new();
+    for (id, input) in task.commands.iter() {
+        let command = task.system.command(*id);
+        if command.due.is_some()
+            && let Some(key) = &input.0[command.key_input]
+        {
+            keys.insert((*id, key));
         }
     }
-
-    fn quote_command(&self, index: usize) -> String {
-        let system = &self.task.system;
-        let command = system.as_declared().command(self.task.commands[index].0);
-        let printer = Printer::new(system).on(command.entity).in_command(command);
-        let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
-
-        // The first outcome of a timer is `not_due`, whose guard only repeats the `due` clause.
-        for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
-            let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
-            parts.extend(guard.map(|guard| printer.expr(guard)));
-            // The values of an `also` may read its row, which this printer cannot name.
-            let values = outcome.own_sources().filter(|value| value.has_number(Expr::uses_time));
-            parts.extend(values.map(|value| printer.source(value)));
-            if outcome.also.iter().any(|also| also.sources().any(|value| value.has_number(Expr::uses_time))) {
-                parts.push(printer.effects_in_full(outcome).join(", "));
-            }
-        }
-
-        let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();
-        let parts = if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) };
-        format!("the command `{}`{parts}", command.name)
-    }
-
-    /// Says that zones cannot decide an item, and why.
-    pub(super) fn cannot_decide(&self, item: BranchOf, reason: &str) -> String {
-        format!("zones cannot decide {}: {reason}", self.quote(item))
-    }
+    keys
 }

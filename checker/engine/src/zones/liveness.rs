@@ -10,8 +10,9 @@
 //! The search for cycles numbers both the nodes and the edges of the graph, so a `WorldId` here can be either.
 
 use super::branch::DeclinedItem;
+use super::control::WorkLimit;
 use super::model::TimedModel;
-use super::periodic::endless_run;
+use super::periodic::{CycleFairness, endless_run};
 use super::real_run::{RealRun, ReplayGoal};
 use super::route::Route;
 use super::run_graph::{GraphPrecision, RunGraph};
@@ -23,13 +24,12 @@ use crate::search::Observation;
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RunBody;
 
-/// The precisions that are tried, until every finding is confirmed. A graph forgets distances in time beyond `reach`
-/// times the largest constant, and has fewer nodes with `rounds_limits`.
-const PRECISIONS: [GraphPrecision; 3] = [
-    GraphPrecision { reach: 2, rounds_limits: true },
-    GraphPrecision { reach: 8, rounds_limits: true },
-    GraphPrecision { reach: 8, rounds_limits: false },
-];
+/// The precision of the first graph, which is the only one that has to be complete.
+const COARSEST: GraphPrecision = GraphPrecision { reach: 2, rounds_limits: true };
+
+/// The precisions that are tried next, while a rule is in doubt.
+const FINER: [GraphPrecision; 2] =
+    [GraphPrecision { reach: 8, rounds_limits: true }, GraphPrecision { reach: 8, rounds_limits: false }];
 
 /// The maximum number of nodes to which a real run is sought, to show that a rule is not vacuous.
 const MAX_STARTS: usize = 8;
@@ -40,62 +40,109 @@ pub(crate) const ENDLESS_RUN: &str = "an endless run that violates it";
 /// A finding for which no real run was found, and the reason that the report gives.
 type RunDoubt = (Observation, String);
 
+/// The results of checking rules on one graph, apart from the real runs.
+struct GraphResult {
+    nodes: usize,
+    /// The limit that has ended the construction of the graph, or a search for cycles in it.
+    stop: Option<Stop>,
+    doubts: Vec<RunDoubt>,
+    /// Each searched rule, with the number of nodes in which it begins to wait for its goal.
+    exercised: Vec<(RuleId, u64)>,
+}
+
 impl ZoneCheck<'_> {
     /// Checks these declared rules on a model.
     ///
     /// # Errors
     /// If the search finds an invalid cycle.
-    pub(super) fn check_runs(&mut self, model: &mut TimedModel<'_>, rules: &[(usize, &RunBody)]) -> Result<(), String> {
-        let mut open = rules.to_vec();
-        let mut doubts = Vec::new();
-        let mut budget = usize::MAX;
+    pub(super) fn check_runs(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        rules: &[(usize, &RunBody)],
+        work: &mut WorkLimit,
+    ) -> Result<(), String> {
+        if rules.is_empty() || self.is_out_of_resources() {
+            return Ok(());
+        }
 
-        for (level, precision) in PRECISIONS.into_iter().enumerate() {
-            if open.is_empty() || matches!(self.stop, Some(Stop::Memory | Stop::Time | Stop::Interrupted)) {
+        let graph = RunGraph::build(model, rules, COARSEST, usize::MAX, work);
+        let coarsest = self.check_graph(model, &graph, rules)?;
+        drop(graph);
+        for (rule, nodes) in &coarsest.exercised {
+            self.exercised[rule.0] += nodes;
+        }
+        self.stop = self.stop.or(coarsest.stop);
+
+        let is_complete = coarsest.stop.is_none();
+        let doubts = if is_complete { self.refine_doubts(model, rules, work, coarsest)? } else { coarsest.doubts };
+        self.doubts.extend(doubts);
+        Ok(())
+    }
+
+    fn is_out_of_resources(&self) -> bool {
+        matches!(self.stop, Some(Stop::Memory | Stop::Time | Stop::Interrupted))
+    }
+
+    /// Checks the rules in doubt on finer graphs. Returns the doubts of the last complete graph.
+    fn refine_doubts(
+        &mut self,
+        model: &mut TimedModel<'_>,
+        rules: &[(usize, &RunBody)],
+        work: &mut WorkLimit,
+        coarsest: GraphResult,
+    ) -> Result<Vec<RunDoubt>, String> {
+        let budget = refinement_budget(coarsest.nodes);
+        let mut doubts = coarsest.doubts;
+        let mut open = rules.to_vec();
+
+        for precision in FINER {
+            // Every real run follows a path of each graph, so a finer one can only help a rule that is still in doubt.
+            open.retain(|(index, _)| is_doubted(&doubts, RuleId::declared(*index)));
+            if open.is_empty() || self.is_out_of_resources() {
                 break;
             }
 
-            let is_coarsest = level == 0;
-            let graph = RunGraph::build(model, &open, precision, budget, &mut self.work);
-            let mut stop = graph.stop;
-            let mut new_doubts = Vec::new();
-            for (index, body) in &open {
-                let rule = RuleId::declared(*index);
-                if let Some(text) = graph.declined.get(&DeclinedItem::Rule(rule)) {
-                    self.summary.open.insert(rule, text.clone());
-                    continue;
-                }
-                match find_runs(self.task, &graph, body, &graph.demands(model, body)) {
-                    Ok(found) => {
-                        if is_coarsest {
-                            self.exercised[rule.0] += nodes(&graph, &found.starts).count() as u64;
-                        }
-                        new_doubts.extend(self.confirm_runs(model, &graph, rule, body, &found).err());
-                    }
-                    Err(RunSearchError::Stopped(limit)) => stop = Some(limit),
-                    Err(RunSearchError::InvalidLasso(message)) => return Err(message),
-                }
-                // The graph lacks the runs after an unknown step. It can still show a violation, but proves nothing.
-                if let Some(text) = graph.declined.get(&DeclinedItem::Step) {
-                    self.summary.open.insert(rule, text.clone());
-                }
+            let graph = RunGraph::build(model, &open, precision, budget, work);
+            let finer = self.check_graph(model, &graph, &open)?;
+            if finer.stop.is_some() {
+                break;
             }
-
-            // Only the coarsest graph has to be complete. If a limit ends a finer one, the earlier doubts stay.
-            if is_coarsest {
-                self.stop = self.stop.or(stop);
-                budget = refinement_budget(graph.nodes.len());
-            }
-            if is_coarsest || stop.is_none() {
-                doubts = new_doubts;
-            }
-
-            // Every real run follows a path of each graph, so a finer one can only help a rule that is still in doubt.
-            open.retain(|(index, _)| stop.is_none() && is_doubted(&doubts, RuleId::declared(*index)));
+            doubts = finer.doubts;
         }
+        Ok(doubts)
+    }
 
-        self.doubts.extend(doubts);
-        Ok(())
+    /// Seeks the cycles that violate each rule, and real runs for them. A rule that the graph cannot decide is left open.
+    fn check_graph(
+        &mut self,
+        model: &TimedModel<'_>,
+        graph: &RunGraph,
+        rules: &[(usize, &RunBody)],
+    ) -> Result<GraphResult, String> {
+        let mut result =
+            GraphResult { nodes: graph.nodes.len(), stop: graph.stop, doubts: Vec::new(), exercised: Vec::new() };
+        for (index, body) in rules {
+            let rule = RuleId::declared(*index);
+            if let Some(text) = graph.declined.get(&DeclinedItem::Rule(rule)) {
+                self.summary.open.insert(rule, text.clone());
+                continue;
+            }
+
+            match find_runs(self.task, graph, body, &graph.demands(model, body)) {
+                Ok(found) => {
+                    result.exercised.push((rule, graph.nodes_among(&found.starts).count() as u64));
+                    result.doubts.extend(self.confirm_runs(model, graph, rule, body, &found).err());
+                }
+                Err(RunSearchError::Stopped(limit)) => result.stop = Some(limit),
+                Err(RunSearchError::InvalidLasso(message)) => return Err(message),
+            }
+
+            // The graph lacks the runs after an unknown step. It can still show a violation, but proves nothing.
+            if let Some(text) = graph.declined.get(&DeclinedItem::Step) {
+                self.summary.open.insert(rule, text.clone());
+            }
+        }
+        Ok(result)
     }
 
     /// Seeks a real run for the most serious finding about one rule.
@@ -144,13 +191,13 @@ impl ZoneCheck<'_> {
         body: &RunBody,
         LassoWorlds { stem, cycle }: &LassoWorlds,
     ) -> Result<(), RunDoubt> {
-        let stem_route = graph.route(graph.node_of(stem[0]), &edges(graph, stem));
-        let cycle_legs = graph.legs(&edges(graph, cycle));
+        let stem_route = graph.route(graph.node_of(stem[0]), &graph.edges_among(stem));
+        let cycle_legs = graph.legs(&graph.edges_among(cycle));
 
         // A run can be called fair only if it is known which commands are enabled on its cycle.
-        let knows_enabled = nodes(graph, cycle).all(|node| graph.knows_enabled(model, body, node));
-        let must_change = body.fair.iter().any(|assumption| assumption.strong);
-        let ruling = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, must_change) } else { None };
+        let knows_enabled = graph.nodes_among(cycle).all(|node| graph.knows_enabled(model, body, node));
+        let fairness = CycleFairness::of(body);
+        let ruling = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, fairness) } else { None };
         let Some(ruling) = ruling else {
             let whole = Route { first: stem_route.first, legs: [stem_route.legs, cycle_legs].concat() };
             let cause = "the checker only finds cycles whose rounds are equally long";
@@ -172,7 +219,7 @@ impl ZoneCheck<'_> {
         rule: RuleId,
         starts: &[WorldId],
     ) -> Result<(), RunDoubt> {
-        let routes: Vec<Route> = nodes(graph, starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
+        let routes: Vec<Route> = graph.nodes_among(starts).take(MAX_STARTS).map(|node| graph.route_to(node)).collect();
         if routes.iter().any(|route| real_run(model, route).is_some()) {
             self.confirmed.observations.insert(Observation::Exercises(rule));
             return Ok(());
@@ -181,16 +228,6 @@ impl ZoneCheck<'_> {
         let Some(route) = routes.first() else { return Ok(()) };
         Err((Observation::Exercises(rule), route.doubt(model.input, "a run that exercises it")))
     }
-}
-
-/// Iterates over the nodes among these worlds.
-fn nodes(graph: &RunGraph, worlds: &[WorldId]) -> impl Iterator<Item = usize> {
-    worlds.iter().filter(|world| graph.edge_of(**world).is_none()).map(|world| *world as usize)
-}
-
-/// Lists the edges among these worlds.
-fn edges(graph: &RunGraph, worlds: &[WorldId]) -> Vec<usize> {
-    worlds.iter().filter_map(|world| graph.edge_of(*world)).collect()
 }
 
 fn is_doubted(doubts: &[RunDoubt], rule: RuleId) -> bool {

@@ -21,6 +21,9 @@ use std::rc::Rc;
 /// search learns for each place the constants with which it is compared, and `widening` forgets limits beyond them.
 pub(super) type TimePlace = usize;
 
+/// The place of `ZERO` and `NOW`. No slot has it.
+const CLOCK_PLACE: TimePlace = 0;
+
 /// The properties that the slots of a place share.
 #[derive(PartialEq, Eq, Hash)]
 enum PlaceKey {
@@ -28,6 +31,19 @@ enum PlaceKey {
     Stored(EntityId, StateId, Vec<usize>),
     /// The instants from which one timer is due, in all rows.
     DueSince(CommandId),
+}
+
+impl PlaceKey {
+    fn of(input: &ModelInput<'_>, shape: &Shape, slot: &TimeSlot) -> Self {
+        match slot {
+            TimeSlot::Stored { entity, key, position } => {
+                // A shape has the row of each of its slots. Any place would do, because places only guide widening.
+                let state = shape.rows.row(*entity, key).map_or(StateId(0), |row| row.state);
+                Self::Stored(*entity, state, position.clone())
+            }
+            TimeSlot::DueSince(timer) => Self::DueSince(input.timers[*timer].command),
+        }
+    }
 }
 
 /// A shape, with what follows from it.
@@ -60,33 +76,36 @@ impl Locations {
         id: ShapeId,
         is_first: bool,
     ) -> Rc<TimedLocation> {
-        let location = self.known.entry(id).or_insert_with(|| {
-            let shape = Rc::clone(shapes.get(id));
-            // `ZERO` and `NOW` get the place 0, so the places of slots are numbered from 1.
-            let mut places = vec![0; FIRST_SLOT];
-            let mut limits = Vec::new();
-            for (variable, slot) in (FIRST_SLOT..).zip(&shape.slots) {
-                let place_key = match shapes.slot(*slot) {
-                    TimeSlot::Stored { entity, key, position } => {
-                        let state = shape.rows.row(*entity, key).map_or(StateId(0), |row| row.state);
-                        PlaceKey::Stored(*entity, state, position.clone())
-                    }
-                    TimeSlot::DueSince(index) => {
-                        let timer = &input.timers[*index];
-                        limits.push(Constraint { left: NOW, right: variable, most: timer.limit });
-                        PlaceKey::DueSince(timer.command)
-                    }
-                };
-                let next = self.places.len() + 1;
-                places.push(*self.places.entry(place_key).or_insert(next));
-            }
+        if let Some(known) = self.known.get(&id) {
+            return Rc::clone(known);
+        }
 
-            // The `until` of a bound ends a run, unless some commands are still sent after it.
-            let lets_time_pass = input.rules.sent_after_end.is_some() || !has_ended(input, &shape);
-            Rc::new(TimedLocation { shape, is_first, lets_time_pass, places, limits })
-        });
-        Rc::clone(location)
+        let shape = Rc::clone(shapes.get(id));
+        let mut places = vec![CLOCK_PLACE; FIRST_SLOT];
+        places
+            .extend(shape.slots.iter().map(|slot| self.number_place(PlaceKey::of(input, &shape, shapes.slot(*slot)))));
+        let limits = delay_limits(input, shapes, &shape);
+        // The `until` of a bound ends a run, unless some commands are still sent after it.
+        let lets_time_pass = input.rules.sent_after_end.is_some() || !has_ended(input, &shape);
+
+        let location = Rc::new(TimedLocation { shape, is_first, lets_time_pass, places, limits });
+        self.known.insert(id, Rc::clone(&location));
+        location
     }
+
+    fn number_place(&mut self, key: PlaceKey) -> TimePlace {
+        let unused = CLOCK_PLACE + 1 + self.places.len();
+        *self.places.entry(key).or_insert(unused)
+    }
+}
+
+/// Lists `now - due_since <= delay` for each timer with a delay that is set in a shape.
+fn delay_limits(input: &ModelInput<'_>, shapes: &Shapes, shape: &Shape) -> Vec<Constraint> {
+    let limits = shape.slot_variables().filter_map(|(slot, variable)| match shapes.slot(slot) {
+        TimeSlot::DueSince(timer) => Some(Constraint { left: NOW, right: variable, most: input.timers[*timer].limit }),
+        TimeSlot::Stored { .. } => None,
+    });
+    limits.collect()
 }
 
 /// Returns true if the `until` of the bound holds, whatever values the slots have.

@@ -122,8 +122,6 @@ struct ZoneCheck<'a> {
     /// See [`Explored::contents`].
     contents: Vec<(EntityId, usize)>,
     shortcuts: Shortcuts,
-    /// The limit on the work of the current call of [`ZoneCheck::search`].
-    work: WorkLimit,
     /// The reason why symmetry was asked for but not used.
     symmetry_obstacle: Option<String>,
 }
@@ -160,8 +158,9 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
     let whole = ModelInput::new(task, &rules, &all_commands);
     let Some(first) = check.first_rows(&whole) else { return Ok(check.finish()) };
 
-    let commands_by_row = if shortcuts == Shortcuts::Usual { independent_rows(task, &rules) } else { Vec::new() };
-    if commands_by_row.len() > 1 {
+    if shortcuts == Shortcuts::Usual
+        && let Some(commands_by_row) = independent_rows(task, &rules)
+    {
         check.search_each_row(&whole, &first, &commands_by_row)?;
         return Ok(check.finish());
     }
@@ -173,7 +172,7 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
         return without_clocks::explore(check, &whole, &first, &untimed, work);
     }
 
-    check.search(&whole, &first, usize::MAX, None)?;
+    check.search(&whole, &first, WorkLimit::none())?;
     Ok(check.finish())
 }
 
@@ -212,7 +211,6 @@ impl<'a> ZoneCheck<'a> {
             stop: None,
             contents: Vec::new(),
             shortcuts,
-            work: WorkLimit::new(usize::MAX),
             symmetry_obstacle: None,
         }
     }
@@ -223,35 +221,48 @@ impl<'a> ZoneCheck<'a> {
         self.confirmed = old.confirmed;
     }
 
-    /// Searches the zones of all rows together, from the start, within `most_work`. If `followed` is given, the search
-    /// follows only these commands, and so can find runs but proves nothing.
-    fn search(
+    /// Searches the zones of all rows together, from the start. The results replace those of earlier searches.
+    fn search(&mut self, input: &ModelInput<'_>, first: &[World], work: WorkLimit) -> Result<ZoneProgress, String> {
+        self.forget_zones();
+        let options = self.choose_model_options(input);
+        self.check_model(TimedModel::with_options(input, first, options), work)
+    }
+
+    /// Seeks real runs that have only these commands. Such a search proves nothing, so its other results are dropped.
+    fn seek_runs(
         &mut self,
         input: &ModelInput<'_>,
         first: &[World],
-        most_work: usize,
-        followed: Option<&BTreeSet<usize>>,
+        commands: &BTreeSet<usize>,
+        work: WorkLimit,
     ) -> Result<ZoneProgress, String> {
-        self.forget_zones();
-        self.work = WorkLimit::new(most_work);
-        let options = self.model_options(input, followed);
-        let mut model = TimedModel::with_options(input, first, options);
-        self.check_finite_runs(&mut model, &mut Prober::new(input, None))?;
+        let options = ModelOptions { sorter: None, followed: Some(commands), uncached_branches: usize::MAX };
+        let mut scratch = Self::new(self.task, input.rules.count, Shortcuts::None);
+        std::mem::swap(&mut scratch.confirmed, &mut self.confirmed);
+        let progress = scratch.check_model(TimedModel::with_options(input, first, options), work);
+        self.confirmed = scratch.confirmed;
+        progress
+    }
+
+    /// Checks the finite runs of a model, and then the endless ones.
+    fn check_model(&mut self, mut model: TimedModel<'_>, mut work: WorkLimit) -> Result<ZoneProgress, String> {
+        let input = model.input;
+        self.check_finite_runs(&mut model, &mut Prober::new(input, None), &mut work)?;
 
         // More work is of no use if the check is to end at a violation that it already has.
-        if self.work.is_exceeded() && self.fails_fast(input.rules) {
+        if work.is_exceeded() && self.fails_fast(input.rules) {
             self.stop = Some(Stop::Violation);
             return Ok(ZoneProgress::Ended);
         }
 
         // Fairness and obligations belong to single rows, so a cycle must not rename them.
         model.stop_sorting();
-        self.check_runs(&mut model, &rules_about_runs(self.task))?;
-        Ok(if self.work.is_exceeded() { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
+        self.check_runs(&mut model, &rules_about_runs(self.task), &mut work)?;
+        Ok(if work.is_exceeded() { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
     }
 
     /// Chooses the shortcuts of a model, and notes for the report whether it uses symmetry.
-    fn model_options<'f>(&mut self, input: &ModelInput<'_>, followed: Option<&'f BTreeSet<usize>>) -> ModelOptions<'f> {
+    fn choose_model_options(&mut self, input: &ModelInput<'_>) -> ModelOptions<'static> {
         let uncached_branches = match self.shortcuts {
             Shortcuts::None => usize::MAX,
             Shortcuts::Usual => UNCACHED_BRANCHES,
@@ -266,7 +277,7 @@ impl<'a> ZoneCheck<'a> {
             }
             self.summary.has_symmetry = sorter.is_some();
         }
-        ModelOptions { sorter, followed, uncached_branches }
+        ModelOptions { sorter, followed: None, uncached_branches }
     }
 
     /// Returns the rows of the first worlds; `None` after noting why zones cannot start from them.

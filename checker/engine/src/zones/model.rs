@@ -5,8 +5,7 @@
 //! stores `expires` as the variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome
 //! and, if it changes something, its *arrival*: the next shape with the values of its variables.
 //!
-//! The branches of a shape cover all values of its variables, so they are computed once and kept. A model never gives
-//! two branches the same `id`, because searches keep tables by it.
+//! The branches of a shape cover all values of its variables, so they are computed once and kept.
 //!
 //! Two options save work. *Sorting* is symmetry reduction: it renames the keys after each step, so that shapes which
 //! differ only in their keys become one. In a large model, shapes that agree in the rows of a step share that step
@@ -15,9 +14,10 @@
 //! A command is named by its index among the commands of the bound, which lists it once for each input.
 
 mod conditions;
+mod numbering;
 
-use super::branch::{Arrival, Branch, BranchOf, BranchResult, DeclinedItem};
-use super::cases::{NoValue, TimeCase, all_cases};
+use super::branch::{Arrival, Branch, BranchOf, BranchResult};
+use super::cases::NoValue;
 use super::drift::Drifts;
 use super::guard::Guard;
 use super::input::ModelInput;
@@ -25,18 +25,17 @@ use super::location::{Locations, TimedLocation, has_ended};
 use super::placeholder::Placeholder;
 use super::shape::{Shape, ShapeId, SlotId, TimeSlot};
 use super::shapes::Shapes;
-use super::step::SymbolicStep;
+use super::step::ShapeStep;
 use super::step_cache::StepCache;
-use super::symbolic::Symbolic;
 use super::symmetry;
 use super::zone::{NOW, Offset, ZERO};
-use crate::rules::RuleId;
 use crate::search::RowSorter;
-use crate::state_graph::{Action, Delivery};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use crate::step::Lockstep;
 use crate::step::clock::first_due_since;
 use crate::support::fast_map::Map;
 use conditions::{rule_cases, view_cases};
+use numbering::BranchNumbering;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CLOCK_START, OutcomeId};
 use std::collections::BTreeSet;
@@ -55,6 +54,17 @@ pub(super) struct ModelOptions<'a> {
     pub(super) uncached_branches: usize,
 }
 
+impl ModelOptions<'_> {
+    /// With symmetry reduction, redirects a step to its sorted shape.
+    fn sort_arrival(&self, input: &ModelInput<'_>, shapes: &mut Shapes, result: &mut BranchResult) {
+        if let Some(sorter) = &self.sorter
+            && let Some(arrival) = &mut result.arrival
+        {
+            symmetry::sort(sorter, input, shapes, arrival);
+        }
+    }
+}
+
 /// The automaton.
 pub(super) struct TimedModel<'a> {
     pub(super) input: &'a ModelInput<'a>,
@@ -71,8 +81,7 @@ pub(super) struct TimedModel<'a> {
     branches: Map<ShapeId, Rc<[Rc<Branch>]>>,
     /// The steps that several shapes share. They depend on the drifts, but are kept unsorted.
     cache: Option<StepCache>,
-    /// The number of branches created so far, and so the next [`Branch::id`].
-    branch_count: usize,
+    numbering: BranchNumbering<'a>,
 }
 
 impl<'a> TimedModel<'a> {
@@ -98,12 +107,12 @@ impl<'a> TimedModel<'a> {
             locations: Locations::default(),
             branches: Map::default(),
             cache: None,
-            branch_count: 0,
+            numbering: BranchNumbering::new(input),
         }
     }
 
     pub(super) fn branch_count(&self) -> usize {
-        self.branch_count
+        self.numbering.count()
     }
 
     /// Returns true if the model was still small when it created this branch: it had at most
@@ -159,7 +168,7 @@ impl<'a> TimedModel<'a> {
         let mut branches = self.view_branches(id);
         for rule in &self.input.world_rules {
             let cases = rule_cases(self.input, shape, *rule);
-            branches.extend(self.new_branches(BranchOf::Rule(rule.index), Delivery::AtOnce, cases));
+            branches.extend(self.numbering.branches(BranchOf::Rule(rule.index), Delivery::AtOnce, cases));
         }
         self.add_command_branches(&mut branches, id, shape);
         Rc::clone(self.branches.entry(id).or_insert(branches.into()))
@@ -174,13 +183,13 @@ impl<'a> TimedModel<'a> {
         for &index in input.commands {
             if is_sent(index) && reads_placeholder(input, shape, index) {
                 let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
-                branches.extend(self.new_branches(BranchOf::Command(index), Delivery::Issued, Err(reason)));
+                branches.extend(self.numbering.branches(BranchOf::Command(index), Delivery::Issued, Err(reason)));
             }
         }
 
         let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands);
         for action in actions.into_iter().filter(|action| is_sent(action.command as usize)) {
-            let is_large = self.branch_count >= self.options.uncached_branches;
+            let is_large = self.branch_count() >= self.options.uncached_branches;
             if is_large && action.way == Delivery::AtOnce && shape.flights.is_empty() {
                 self.add_cached_branches(branches, id, action);
             } else {
@@ -194,109 +203,46 @@ impl<'a> TimedModel<'a> {
     /// The step is computed once for its *footprint*: the smaller shape of only the rows that it can read or change.
     /// Each of these branches is then *lifted*, which translates it back to the whole shape.
     fn add_cached_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, action: Action) {
-        // The cache is taken out for this call, because computing a missing step borrows the whole model.
-        let mut cache = self.cache.take().unwrap_or_else(|| StepCache::new(self.input));
-        let footprint = cache.footprint(self.input, &mut self.shapes, id, action.command as usize);
-
-        for original in self.footprint_branches(&mut cache, footprint, action).iter() {
-            let (guard, mut result) = cache.lift(&self.input.task.system, &mut self.shapes, footprint, id, original);
-            self.redirect_to_sorted_shape(&mut result);
-            // All copies share the `original_id`, by which `probe` can execute one of them in place of all.
-            let Branch { original_id, of, way, .. } = **original;
-            branches.push(Rc::new(Branch { id: self.next_branch_id(), original_id, of, way, guard, result }));
-        }
-        self.cache = Some(cache);
-    }
-
-    /// Returns the branches of a step in its footprint, and computes them if the cache lacks them.
-    fn footprint_branches(&mut self, cache: &mut StepCache, footprint: ShapeId, action: Action) -> Rc<[Rc<Branch>]> {
+        let input = self.input;
         let index = action.command as usize;
-        Rc::clone(cache.branches.entry((index, footprint)).or_insert_with(|| {
-            let cases = self.step_cases(footprint, index, action.way);
-            self.new_branches(BranchOf::Command(index), action.way, cases).into()
-        }))
+        let cache = self.cache.get_or_insert_with(|| StepCache::new(input));
+        let footprint = cache.footprint(input, &mut self.shapes, id, index);
+        let originals = cache.branches_or_insert_with(index, footprint, || {
+            let step = ShapeStep { input, shapes: &mut self.shapes, drifts: &self.drifts, from: footprint, action };
+            self.numbering.branches(BranchOf::Command(index), action.way, step.cases())
+        });
+
+        for original in originals.iter() {
+            let (guard, mut result) = cache.lift(&input.task.system, &mut self.shapes, footprint, id, original);
+            self.options.sort_arrival(input, &mut self.shapes, &mut result);
+            branches.push(self.numbering.copy(original, guard, result));
+        }
     }
 
     /// Returns new branches for the rows and the views of a shape.
     pub(super) fn view_branches(&mut self, id: ShapeId) -> Vec<Rc<Branch>> {
         let cases = view_cases(self.input, self.shapes.get(id));
-        self.new_branches(BranchOf::Rows, Delivery::AtOnce, cases)
+        self.numbering.branches(BranchOf::Rows, Delivery::AtOnce, cases)
     }
 
     /// Returns new branches for one step from a shape.
-    pub(super) fn step_branches(&mut self, id: ShapeId, Action { command, way }: Action) -> Vec<Rc<Branch>> {
-        let index = command as usize;
-        let mut cases = self.step_cases(id, index, way);
-        cases.iter_mut().flatten().for_each(|(_, result)| self.redirect_to_sorted_shape(result));
-        self.new_branches(BranchOf::Command(index), way, cases)
-    }
-
-    fn step_cases(&mut self, id: ShapeId, index: usize, way: Delivery) -> Cases {
-        let shape = &*Rc::clone(self.shapes.get(id));
-        all_cases(shape.size(), |case| self.prepare_step(id, shape, index, way, case).run())
-    }
-
-    /// With symmetry reduction, redirects a step to its sorted shape.
-    fn redirect_to_sorted_shape(&mut self, result: &mut BranchResult) {
-        if let Some((sorter, arrival)) = self.options.sorter.as_ref().zip(result.arrival.as_mut()) {
-            symmetry::sort(sorter, self.input, &mut self.shapes, arrival);
+    pub(super) fn step_branches(&mut self, id: ShapeId, action: Action) -> Vec<Rc<Branch>> {
+        let mut cases = self.step(id, action).cases();
+        if let Ok(cases) = &mut cases {
+            for (_, result) in cases {
+                self.options.sort_arrival(self.input, &mut self.shapes, result);
+            }
         }
+        self.numbering.branches(BranchOf::Command(action.command as usize), action.way, cases)
     }
 
     /// Returns false if this outcome of a timer ends or postpones its `due`, whatever values the variables have.
     pub(super) fn may_stay_due(&mut self, id: ShapeId, index: usize, outcome: OutcomeId) -> bool {
-        let shape = &*Rc::clone(self.shapes.get(id));
-        let cases = all_cases(shape.size(), |case| {
-            self.prepare_step(id, shape, index, Delivery::AtOnce, case).stays_due(outcome)
-        });
-        let Ok(cases) = cases else { return true };
-        cases.iter().any(|(_, stays_due)| matches!(stays_due, Ok(true) | Err(_)))
+        self.step(id, Action::send(CommandIndex::new(index), Delivery::AtOnce)).may_stay_due(outcome)
     }
 
-    /// Sets up the command with this index for execution in one case.
-    fn prepare_step<'s, 'c>(
-        &'s mut self,
-        from_id: ShapeId,
-        from: &'s Shape,
-        index: usize,
-        way: Delivery,
-        case: &'s mut TimeCase<'c>,
-    ) -> SymbolicStep<'s, 's, 'c> {
-        SymbolicStep {
-            input: self.input,
-            shapes: &mut self.shapes,
-            symbolic: Symbolic::new(&self.input.task.system, from, case),
-            drifts: &self.drifts,
-            from_id,
-            from,
-            index,
-            way,
-            result: BranchResult::default(),
-        }
-    }
-
-    /// Turns cases into branches with new numbers. An error gives one branch without a guard, which
-    /// records that zones cannot decide this step or rule.
-    fn new_branches(&mut self, of: BranchOf, way: Delivery, cases: Cases) -> Vec<Rc<Branch>> {
-        let cases = cases.unwrap_or_else(|error| {
-            let item = match of {
-                BranchOf::Rule(rule) => DeclinedItem::Rule(RuleId::declared(rule)),
-                BranchOf::Command(_) | BranchOf::Rows => DeclinedItem::Step,
-            };
-            let declined = vec![(item, self.input.cannot_decide(of, error.reason()))];
-            vec![(Guard::default(), BranchResult { declined, ..BranchResult::default() })]
-        });
-
-        let branches = cases.into_iter().map(|(guard, result)| {
-            let id = self.next_branch_id();
-            Rc::new(Branch { id, original_id: id, of, way, guard, result })
-        });
-        branches.collect()
-    }
-
-    fn next_branch_id(&mut self) -> usize {
-        self.branch_count += 1;
-        self.branch_count - 1
+    fn step(&mut self, from: ShapeId, action: Action) -> ShapeStep<'_> {
+        ShapeStep { input: self.input, shapes: &mut self.shapes, drifts: &self.drifts, from, action }
     }
 }
 

@@ -17,7 +17,8 @@ use super::route::{Leg, Route};
 use super::schedule::ScheduledSteps;
 use crate::rules::Ruling;
 use crate::state_graph::{Delivery, PathStep};
-use rounds::{ROUNDS, ScheduledLasso};
+use rounds::{ROUNDS, ScheduledLasso, lasso_legs};
+use selvedge_spec::ir::RunBody;
 
 /// The maximum number of rounds before the equal rounds, in which the run may settle.
 const MAX_SETTLING_ROUNDS: usize = 2;
@@ -31,14 +32,31 @@ enum Repetition {
     Calendar,
 }
 
-/// Returns the ruling of a real run that takes a stem and then a cycle forever. With `must_change`, which strong
-/// fairness asks for, each step of the cycle that changes a row according to zones must also do so at the real
-/// instants.
-pub(super) fn endless_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change: bool) -> Option<Ruling> {
+/// The strongest fairness that a rule assumes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CycleFairness {
+    Weak,
+    /// Each step of the cycle that changes a row according to zones must also do so at the real instants.
+    Strong,
+}
+
+impl CycleFairness {
+    pub(super) fn of(rule: &RunBody) -> Self {
+        if rule.fair.iter().any(|assumption| assumption.strong) { Self::Strong } else { Self::Weak }
+    }
+}
+
+/// Returns the ruling of a real run that takes a stem and then a cycle forever.
+pub(super) fn endless_run(
+    model: &TimedModel<'_>,
+    stem: &Route,
+    cycle: &[Leg],
+    fairness: CycleFairness,
+) -> Option<Ruling> {
     let mut stem = stem.clone();
     for _ in 0..=MAX_SETTLING_ROUNDS {
         let attempts = Route { first: stem.first, legs: [&stem.legs, cycle].concat() }.attempts();
-        if let Some(ruling) = (0..attempts).find_map(|attempt| settled_run(model, &stem, cycle, must_change, attempt)) {
+        if let Some(ruling) = (0..attempts).find_map(|attempt| settled_run(model, &stem, cycle, fairness, attempt)) {
             return Some(ruling);
         }
         stem.legs.extend_from_slice(cycle);
@@ -47,10 +65,15 @@ pub(super) fn endless_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], m
 }
 
 /// Makes one attempt to schedule and execute a run that repeats from the end of the stem on.
-fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change: bool, attempt: u64) -> Option<Ruling> {
-    let legs = stem.legs.iter().chain(cycle.iter().cycle().take(ROUNDS * cycle.len()));
+fn settled_run(
+    model: &TimedModel<'_>,
+    stem: &Route,
+    cycle: &[Leg],
+    fairness: CycleFairness,
+    attempt: u64,
+) -> Option<Ruling> {
     let lasso = ScheduledLasso::new(model, stem, cycle, attempt)?;
-    let (repetition, point) = choose_point(model, &lasso, must_change)?;
+    let (repetition, point) = choose_point(model, &lasso, fairness)?;
 
     // The first section of the schedule is the stem, and each round is another.
     let ScheduledSteps { actions, section_ends } = lasso.steps_at(&point)?;
@@ -58,11 +81,11 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
 
     let run = RealRun::execute(model.input, stem.first, &actions);
     let path = run.path(actions.len());
-    let branches = legs.filter_map(Leg::branch);
+    let branches = lasso_legs(stem, cycle).filter_map(Leg::branch);
     if path.len() < actions.len() || !has_planned_outcomes(&run, branches.clone()) {
         return None;
     }
-    if must_change && has_idle_change(&path, branches, last_round_start) {
+    if fairness == CycleFairness::Strong && has_idle_change(&path, branches, last_round_start) {
         return None;
     }
 
@@ -76,14 +99,14 @@ fn settled_run(model: &TimedModel<'_>, stem: &Route, cycle: &[Leg], must_change:
 fn choose_point(
     model: &TimedModel<'_>,
     lasso: &ScheduledLasso<'_>,
-    must_change: bool,
+    fairness: CycleFairness,
 ) -> Option<(Repetition, Vec<i64>)> {
     if let Some(point) = lasso.periodic_point() {
         return Some((Repetition::Periodic, point));
     }
 
     // Later calendar rounds are only scheduled and not executed, so it is unknown whether their steps change a row.
-    if must_change || !lasso.has_fixed_operands() {
+    if fairness == CycleFairness::Strong || !lasso.has_fixed_operands() {
         return None;
     }
     Some((Repetition::Calendar, lasso.lasting_point(model)?))

@@ -16,6 +16,9 @@
 //! ```
 
 mod builder;
+mod vertices;
+
+pub(super) use vertices::Vertex;
 
 use super::branch::{Branch, DeclinedItem};
 use super::route::{Leg, Route};

@@ -3,6 +3,7 @@
 //! For example, three holds that never read each other need three small searches, each with the commands of one hold,
 //! in place of one search over all combinations of their states and deadlines.
 
+use super::control::WorkLimit;
 use super::drift::Drifts;
 use super::input::ModelInput;
 use super::model::TimedModel;
@@ -14,10 +15,10 @@ use crate::rules::compiled::CompiledRules;
 use crate::search::{Observation, is_decided_by_single_rows};
 use crate::task::Task;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{RuleBody, RunBody};
+use selvedge_spec::ir::{Expr, Rule, RuleBody, RunBody};
 use std::collections::BTreeMap;
 
-/// Returns the commands of each row, if one row at a time decides every rule; else nothing.
+/// Returns the commands of each row, if there are several rows and one at a time decides every rule.
 ///
 /// The claim is that whatever a run of the system shows, a run of one row alone shows too. A run has a start and steps,
 /// and rules judge it, so there are three conditions:
@@ -26,27 +27,35 @@ use std::collections::BTreeMap;
 /// - No command, view or rule over steps reads or changes a second row (`relates_rows`). So the steps of one row in a
 ///   run of the system are a run of that row alone. Other rows can only keep time from passing, so reading `now`
 ///   relates no rows.
-/// - One row decides each other rule of the bound, whatever the other rows are (`needs_one_row`). The rules about
+/// - One row decides each other rule of the bound, whatever the other rows are (`needs_only_one_row`). The rules about
 ///   coverage need no test, because each outcome, move and state is reached by one row.
 ///
 /// The converse can fail for fairness, which `recheck_unfair_violations` makes up for.
-pub(super) fn independent_rows(task: &Task, rules: &CompiledRules) -> Vec<Vec<usize>> {
+pub(super) fn independent_rows(task: &Task, rules: &CompiledRules) -> Option<Vec<Vec<usize>>> {
     let system = &task.system;
-    let needs_one_row = system.rules.iter().zip(&rules.premises).all(|(rule, premise)| match &rule.body {
-        _ if !rule.is_decided_within(task.bound) => true,
+    let mut rules_of_bound =
+        system.rules.iter().zip(&rules.premises).filter(|(it, _)| it.is_decided_within(task.bound));
+    let are_independent = rules_of_bound.all(|(rule, premise)| needs_only_one_row(rule, premise))
+        && !system.relates_rows()
+        && task.starts_without_rows();
+    if !are_independent {
+        return None;
+    }
+
+    let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (index, (id, input)) in task.commands.iter().enumerate() {
+        let command = system.command(*id);
+        rows.entry((command.entity, &input.0[command.key_input])).or_default().push(index);
+    }
+    if rows.len() > 1 { Some(rows.into_values().collect()) } else { None }
+}
+
+fn needs_only_one_row(rule: &Rule, premise: &Expr) -> bool {
+    match &rule.body {
         RuleBody::World(body) => is_decided_by_single_rows(rule.kind, body, premise),
         RuleBody::Run(body) => is_about_single_rows(body),
         RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => true,
-    });
-
-    let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    if needs_one_row && !system.relates_rows() && task.starts_without_rows() {
-        for (index, (id, input)) in task.commands.iter().enumerate() {
-            let command = system.command(*id);
-            rows.entry((command.entity, &input.0[command.key_input])).or_default().push(index);
-        }
     }
-    rows.into_values().collect()
 }
 
 /// Returns true if a rule assumes fairness for a command that can create a row.
@@ -73,10 +82,10 @@ impl ZoneCheck<'_> {
             let input = ModelInput::new(self.task, whole.rules, commands);
             let mut model = TimedModel::new(&input, first);
             let mut prober = Prober::new(&input, bystander);
-            self.check_finite_runs(&mut model, &mut prober)?;
+            self.check_finite_runs(&mut model, &mut prober, &mut WorkLimit::none())?;
             bystander = prober.into_sample_row();
 
-            self.check_runs(&mut model, &about_runs)?;
+            self.check_runs(&mut model, &about_runs, &mut WorkLimit::none())?;
             all_drifts.extend(model.drifts());
         }
         self.recheck_unfair_violations(whole, first, &about_runs, &all_drifts)
@@ -105,7 +114,7 @@ impl ZoneCheck<'_> {
 
         let mut model = TimedModel::new(whole, first);
         model.add_drifts(drifts);
-        self.check_runs(&mut model, &withdrawn)
+        self.check_runs(&mut model, &withdrawn, &mut WorkLimit::none())
     }
 
     /// Forgets the endless run that violates a rule. Returns false if there is none.

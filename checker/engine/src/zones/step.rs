@@ -25,43 +25,83 @@ mod rules;
 mod timers;
 
 use super::branch::{BranchOf, BranchResult, DeclinedItem};
-use super::cases::NoValue;
+use super::cases::{NoValue, TimeCase, all_cases};
 use super::drift::Drifts;
+use super::guard::Guard;
 use super::input::ModelInput;
 use super::shape::{Shape, ShapeId};
 use super::shapes::Shapes;
 use super::symbolic::{Clamping, Surroundings, Symbolic};
 use crate::rules::{Builtin, TimerRule};
 use crate::search::Observation;
-use crate::state_graph::Delivery;
+use crate::state_graph::{Action, Delivery};
 use effects::RowChanges;
 use selvedge_spec::interpret::{Row, Scope, Value};
-use selvedge_spec::ir::{Command, EntityId, OutcomeId};
+use selvedge_spec::ir::{Command, OutcomeId};
+use std::rc::Rc;
 
-/// A step in progress.
-pub(super) struct SymbolicStep<'a, 'b, 'c> {
+/// A step from a shape, before it is split into cases.
+pub(super) struct ShapeStep<'a> {
     pub(super) input: &'a ModelInput<'a>,
+    /// The known shapes. The step adds those to which it leads.
     pub(super) shapes: &'a mut Shapes,
-    pub(super) symbolic: Symbolic<'b, 'c>,
     /// The commands that may compute an instant beyond the range of `Timestamp`.
     pub(super) drifts: &'a Drifts,
-    pub(super) from_id: ShapeId,
-    /// The shape before the step.
-    pub(super) from: &'a Shape,
-    /// The index of the command in the bound.
-    pub(super) index: usize,
-    /// The delivery of the command: at once, or one of the two steps of a command that is in flight in between.
-    pub(super) way: Delivery,
-    /// Starts empty. The methods add to it, and `run` returns it.
-    pub(super) result: BranchResult,
+    pub(super) from: ShapeId,
+    pub(super) action: Action,
 }
 
-/// The rows that an outcome may change: first the addressed one.
-type TouchedRows = Vec<(EntityId, Value)>;
+impl ShapeStep<'_> {
+    /// Executes the step in each case. Fails if there are too many.
+    pub(super) fn cases(mut self) -> Result<Vec<(Guard, BranchResult)>, NoValue> {
+        let from = Rc::clone(self.shapes.get(self.from));
+        all_cases(from.size(), |case| self.in_case(&from, case).run())
+    }
 
-impl<'a> SymbolicStep<'a, '_, '_> {
+    /// Returns false if this outcome of a timer ends or postpones its `due`, whatever values the variables have.
+    pub(super) fn may_stay_due(mut self, outcome: OutcomeId) -> bool {
+        let from = Rc::clone(self.shapes.get(self.from));
+        let Ok(cases) = all_cases(from.size(), |case| self.in_case(&from, case).stays_due(outcome)) else {
+            return true;
+        };
+        cases.iter().any(|(_, stays_due)| matches!(stays_due, Ok(true) | Err(_)))
+    }
+
+    fn in_case<'s, 'c>(&'s mut self, from: &'s Shape, case: &'s mut TimeCase<'c>) -> SymbolicStep<'s, 'c> {
+        SymbolicStep {
+            input: self.input,
+            shapes: self.shapes,
+            symbolic: Symbolic::new(&self.input.task.system, from, case),
+            drifts: self.drifts,
+            from_id: self.from,
+            from,
+            command_index: self.action.command as usize,
+            way: self.action.way,
+            result: BranchResult::default(),
+        }
+    }
+}
+
+/// The execution of a step in one case.
+struct SymbolicStep<'a, 'c> {
+    input: &'a ModelInput<'a>,
+    shapes: &'a mut Shapes,
+    symbolic: Symbolic<'a, 'c>,
+    drifts: &'a Drifts,
+    from_id: ShapeId,
+    /// The shape before the step.
+    from: &'a Shape,
+    /// The index of the command in the bound.
+    command_index: usize,
+    /// The delivery of the command: at once, or one of the two steps of a command that is in flight in between.
+    way: Delivery,
+    /// The results so far. They are kept if a later part of the step cannot be decided.
+    result: BranchResult,
+}
+
+impl<'a> SymbolicStep<'a, '_> {
     /// Executes the step. If that fails, the result says why.
-    pub(super) fn run(mut self) -> BranchResult {
+    fn run(mut self) -> BranchResult {
         match self.execute() {
             Ok(()) => {}
             Err(NoValue::Meaningless) => {
@@ -69,7 +109,7 @@ impl<'a> SymbolicStep<'a, '_, '_> {
                 self.result.observations = vec![Observation::Decides(Builtin::OneOutcome.into())];
             }
             Err(NoValue::Undecidable(reason)) => {
-                let text = self.input.cannot_decide(BranchOf::Command(self.index), reason);
+                let text = self.input.cannot_decide(BranchOf::Command(self.command_index), reason);
                 self.result.declined.push((DeclinedItem::Step, text));
             }
         }
@@ -78,13 +118,13 @@ impl<'a> SymbolicStep<'a, '_, '_> {
 
     fn execute(&mut self) -> Result<(), NoValue> {
         let system = &*self.input.task.system;
-        let (id, _) = self.input.task.commands[self.index];
+        let (id, _) = self.input.task.commands[self.command_index];
         let command = system.command(id);
         let key = self.addressed_key()?;
         let before = &self.from.rows;
         let row = before.row(command.entity, key);
         if self.way == Delivery::Issued {
-            self.issue(row);
+            self.result.arrival = Some(self.issue(row));
             return Ok(());
         }
 
@@ -115,8 +155,12 @@ impl<'a> SymbolicStep<'a, '_, '_> {
         // 2. All runs after it would lack a timer that really fires, so the step is declined: it stays undecided.
         if let Some(reason) = self.unsent_timer(after, &touched)? {
             self.result.declined.push((DeclinedItem::Step, reason));
-        } else if rows_after.is_some() || has_fired || self.way != Delivery::AtOnce {
-            // Even if no row changes, a timer starts its delay again, and a late command is no longer in flight.
+            return Ok(());
+        }
+
+        // Even if no row changes, a timer that fires starts its delay again, and a late command ends its flight.
+        let may_change_world = rows_after.is_some() || has_fired || self.way != Delivery::AtOnce;
+        if may_change_world {
             self.result.arrival = self.arrive(after, &touched, has_fired)?;
         }
         Ok(())
@@ -124,14 +168,14 @@ impl<'a> SymbolicStep<'a, '_, '_> {
 
     /// Returns the key of the row to which the command is sent.
     fn addressed_key(&self) -> Result<&'a Value, NoValue> {
-        let (_, values) = &self.input.task.commands[self.index];
-        values.0[self.input.command(self.index).key_input].as_ref().ok_or(NoValue::Meaningless)
+        let (_, values) = &self.input.task.commands[self.command_index];
+        values.0[self.input.command(self.command_index).key_input].as_ref().ok_or(NoValue::Meaningless)
     }
 
     /// Returns the surroundings of guards and assigned values, given the addressed row. Only they have a skewed clock.
     fn surroundings_of_sender(&self, row: Option<&'a Row>) -> Surroundings<'a> {
         let system = &*self.input.task.system;
-        let (id, values) = &self.input.task.commands[self.index];
+        let (id, values) = &self.input.task.commands[self.command_index];
         let rows = &self.from.rows;
         let scope = Scope::guard(system, rows, system.command(*id), values, row);
         Surroundings::new(scope, rows).with_skew(self.input.time.skews[id.0])

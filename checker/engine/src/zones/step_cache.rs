@@ -8,27 +8,21 @@
 //! footprint are computed as any others, and then *lifted*: their variables get the numbers that they have in the whole
 //! shape, and the other parts stay as they are.
 //!
-//! For example, a command that reads only `Hold[2]` has that row as its footprint, whatever `Hold[1]` contains. Let it
-//! set `expires = expires + 5s` if `now <= expires`, and write `vN` for the variable with the number N:
-//!
-//! ```text
-//!             variables after ZERO and NOW             guard       values of the slots after the step
-//! footprint   v2 Hold[2].expires                       now <= v2   [v2 + 5s]
-//! whole       v2 Hold[1].expires, v3 Hold[2].expires   now <= v3   [v2, v3 + 5s]
-//! ```
+//! For example, a command that reads only `Hold[2]` has that row as its footprint, whatever `Hold[1]` contains.
 //!
 //! That is sound only if [`related_entities`] misses nothing. A footprint that is too large merely saves less work.
 
-use super::branch::{Arrival, Branch, BranchResult};
-use super::guard::{Guard, Unknown};
+mod lifting;
+
+use super::branch::{Branch, BranchResult};
+use super::guard::Guard;
 use super::input::ModelInput;
-use super::linear::LinearSum;
-use super::shape::{Shape, ShapeId, SlotId};
+use super::shape::ShapeId;
 use super::shapes::{PartId, ShapePart, Shapes};
-use super::zone::{Constraint, FIRST_SLOT, Offset, ZoneVariable};
 use crate::entity_reads::EntityReads;
 use crate::support::fast_map::Map;
 use crate::task::Task;
+use lifting::Lifting;
 use selvedge_spec::ir::{Command, EntityId, RelatedChange, RuleBody, System};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -40,7 +34,7 @@ pub(super) struct StepCache {
     /// For each command of the bound and each part so far, true if the part is in the footprint.
     is_inside: Vec<Vec<bool>>,
     /// The branches of each command of the bound in each of its footprints.
-    pub(super) branches: Map<(usize, ShapeId), Rc<[Rc<Branch>]>>,
+    branches: Map<(usize, ShapeId), Rc<[Rc<Branch>]>>,
     /// A buffer for a list of parts, which saves an allocation in each call.
     parts: Vec<PartId>,
 }
@@ -66,12 +60,23 @@ impl StepCache {
     ) -> ShapeId {
         let (id, _) = input.task.commands[index];
         let is_inside = &mut self.is_inside[index];
+        // Parts are numbered in the order of their discovery, so those since the last call come at the end.
         let new_parts = &shapes.parts()[is_inside.len()..];
         is_inside.extend(new_parts.iter().map(|part| is_in_footprint(input, index, &self.entities[id.0], part)));
 
         self.parts.clear();
         self.parts.extend(shapes.parts_of(whole).iter().filter(|part| is_inside[**part as usize]));
         shapes.number_parts(&input.task.system, &self.parts)
+    }
+
+    /// Returns the branches of the command with this index in a footprint, and computes them at the first call.
+    pub(super) fn branches_or_insert_with(
+        &mut self,
+        index: usize,
+        footprint: ShapeId,
+        compute: impl FnOnce() -> Vec<Rc<Branch>>,
+    ) -> Rc<[Rc<Branch>]> {
+        Rc::clone(self.branches.entry((index, footprint)).or_insert_with(|| compute().into()))
     }
 
     /// Returns the guard and the result that a branch of a footprint has in the whole shape.
@@ -140,77 +145,6 @@ fn is_in_footprint(input: &ModelInput<'_>, index: usize, related: &BTreeSet<Enti
     let command = input.command(index);
     let (_, values) = &input.task.commands[index];
     related.contains(&entity) || (entity == command.entity && values.0[command.key_input].as_ref() == Some(key))
-}
-
-/// Translates the variables of a footprint to those of the whole shape. Both are the shapes before the step.
-struct Lifting {
-    footprint: Rc<Shape>,
-    whole: Rc<Shape>,
-}
-
-impl Lifting {
-    /// Lifts the arrival of a step: the shape after it, and the value of each variable of that shape as a variable from
-    /// before the step plus a constant.
-    fn arrival(&self, of_footprint: &Arrival, shapes: &Shapes, whole_after: ShapeId) -> Arrival {
-        let footprint_after = shapes.get(of_footprint.shape);
-        let value_of = |slot: &SlotId| match footprint_after.variable(*slot) {
-            Some(variable_after) => self.offset(of_footprint.values[variable_after]),
-            // A slot outside the footprint keeps its value.
-            None => self.slot(*slot).into(),
-        };
-
-        let zero_and_now = of_footprint.values[..FIRST_SLOT].iter().copied();
-        let values = zero_and_now.chain(shapes.get(whole_after).slots.iter().map(value_of)).collect();
-        Arrival { shape: whole_after, values, changes_row: of_footprint.changes_row, former_commands: None }
-    }
-
-    /// Returns the variable that a slot has in the whole shape.
-    fn slot(&self, slot: SlotId) -> ZoneVariable {
-        self.whole.variable(slot).expect("a shape has the slots of its parts")
-    }
-
-    fn variable(&self, variable: ZoneVariable) -> ZoneVariable {
-        // The variables are `ZERO` and `NOW`, then the slots, and then the unknowns: the intermediate results of
-        // the step, such as that of `months`.
-        if variable < FIRST_SLOT {
-            variable
-        } else if variable < self.footprint.size() {
-            self.slot(self.footprint.slots[variable - FIRST_SLOT])
-        } else {
-            variable - self.footprint.size() + self.whole.size()
-        }
-    }
-
-    fn offset(&self, offset: Offset) -> Offset {
-        Offset { variable: self.variable(offset.variable), by: offset.by }
-    }
-
-    fn sum(&self, sum: &LinearSum) -> LinearSum {
-        sum.substituted(|variable| LinearSum::variable(self.variable(variable)))
-    }
-
-    fn constraint(&self, Constraint { left, right, most }: Constraint) -> Constraint {
-        Constraint { left: self.variable(left), right: self.variable(right), most }
-    }
-
-    fn unknown(&self, unknown: &Unknown) -> Unknown {
-        match unknown {
-            Unknown::Reading(skew) => Unknown::Reading(*skew),
-            Unknown::Months { from, count } => Unknown::Months { from: self.offset(*from), count: *count },
-            Unknown::Next { from, period, clock } => {
-                Unknown::Next { from: self.offset(*from), period: *period, clock: self.variable(*clock) }
-            }
-            Unknown::Sum(sum) => Unknown::Sum(self.sum(sum)),
-            Unknown::Nonlinear(operator, left, right) => Unknown::Nonlinear(*operator, self.sum(left), self.sum(right)),
-        }
-    }
-
-    fn guard(&self, guard: &Guard) -> Guard {
-        Guard {
-            unknowns: guard.unknowns.iter().map(|unknown| self.unknown(unknown)).collect(),
-            constraints: guard.constraints.iter().map(|constraint| self.constraint(*constraint)).collect(),
-        }
-    }
 }
 
 /// Lists the entities in which a command or a rule over its steps may read or change a row that it does not address.

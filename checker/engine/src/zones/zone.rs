@@ -9,7 +9,7 @@
 //! For example, adding `y - x <= 3` to a zone with `x - now <= 10` also sets the entry of `y - now` to 13. The zone
 //! then implies `y - now <= 20`, which takes one comparison. Adding `now - y <= -14` would leave no point, and fails.
 
-use super::linear::LinearSum;
+mod sums;
 
 /// The index of a coordinate. Instants count from the start of the clock.
 pub(super) type ZoneVariable = usize;
@@ -90,9 +90,11 @@ pub(super) fn finite(limit: i64) -> Option<i64> {
 impl Zone {
     /// Creates the zone of all points with this number of variables.
     pub(super) fn all(size: usize) -> Self {
-        let mut limits = vec![UNLIMITED; size * size];
-        limits.iter_mut().step_by(size + 1).for_each(|limit| *limit = 0);
-        Self { size, limits: limits.into() }
+        let mut all = Self { size, limits: vec![UNLIMITED; size * size].into() };
+        for variable in 0..size {
+            *all.most_mut(variable, variable) = 0;
+        }
+        all
     }
 
     /// Creates the zone at the start of the clock, without stored values.
@@ -108,6 +110,10 @@ impl Zone {
     /// Returns the largest value of `left - right`.
     pub(super) fn most(&self, left: ZoneVariable, right: ZoneVariable) -> i64 {
         self.limits[left * self.size + right]
+    }
+
+    fn most_mut(&mut self, left: ZoneVariable, right: ZoneVariable) -> &mut i64 {
+        &mut self.limits[left * self.size + right]
     }
 
     /// Iterates over the limits of all differences that have one.
@@ -152,7 +158,7 @@ impl Zone {
     fn shorten(&mut self, from: ZoneVariable, length: i64, via: ZoneVariable) {
         for to in 0..self.size {
             let limit = add(length, self.most(via, to));
-            let entry = &mut self.limits[from * self.size + to];
+            let entry = self.most_mut(from, to);
             *entry = limit.min(*entry);
         }
     }
@@ -165,7 +171,7 @@ impl Zone {
     /// Adds the points at which any time has passed.
     pub(super) fn pass_time(&mut self) {
         for other in (0..self.size).filter(|other| *other != NOW) {
-            self.limits[NOW * self.size + other] = UNLIMITED;
+            *self.most_mut(NOW, other) = UNLIMITED;
         }
     }
 
@@ -203,57 +209,25 @@ impl Zone {
     pub(super) fn loosened(&self, loosen: impl Fn(Constraint) -> i64) -> Self {
         let mut loose = self.clone();
         for constraint in self.constraints() {
-            loose.limits[constraint.left * self.size + constraint.right] = loosen(constraint).max(constraint.most);
+            *loose.most_mut(constraint.left, constraint.right) = loosen(constraint).max(constraint.most);
         }
 
-        // The algorithm of Floyd and Warshall makes each entry as small as the others allow again.
         if loose != *self {
-            for via in 0..self.size {
-                for from in (0..self.size).filter(|from| *from != via) {
-                    let length = loose.most(from, via);
-                    if length != UNLIMITED {
-                        loose.shorten(from, length, via);
-                    }
-                }
-            }
+            loose.close();
         }
         loose
     }
 
-    /// Returns a number that no value of a sum exceeds.
-    pub(super) fn above(&self, sum: &LinearSum) -> i64 {
-        let mut terms = sum.terms().to_vec();
-        // A multiple of `ZERO` adds nothing, and lets the factors add up to 0.
-        terms.push((ZERO, -terms.iter().map(|(_, factor)| factor).sum::<i128>()));
-        let limit = self.above_pairs(&mut terms).and_then(|limit| limit.checked_add(sum.constant()));
-        limit.map_or(UNLIMITED, |limit| i64::try_from(limit.max((-UNLIMITED).into())).unwrap_or(UNLIMITED))
-    }
-
-    /// Writes terms whose factors add up to 0 as a sum of differences in several ways, and returns the best limit.
-    /// For example, `a + b - c - d` is both `(a - c) + (b - d)` and `(a - d) + (b - c)`.
-    fn above_pairs(&self, terms: &mut [(ZoneVariable, i128)]) -> Option<i128> {
-        let Some(positive) = terms.iter().position(|(_, factor)| *factor > 0) else { return Some(0) };
-        let mut best = None;
-        for negative in 0..terms.len() {
-            let (left, left_factor) = terms[positive];
-            let (right, right_factor) = terms[negative];
-            let most = self.most(left, right);
-            let times = left_factor.min(-right_factor);
-            if times <= 0 || most == UNLIMITED {
-                continue;
+    /// Makes each entry as small as the others allow, by the algorithm of Floyd and Warshall.
+    fn close(&mut self) {
+        for via in 0..self.size {
+            for from in (0..self.size).filter(|from| *from != via) {
+                let length = self.most(from, via);
+                if length != UNLIMITED {
+                    self.shorten(from, length, via);
+                }
             }
-
-            // Take `times * (left - right)` out of the sum, limit the rest, and put it back.
-            terms[positive] = (left, left_factor - times);
-            terms[negative] = (right, right_factor + times);
-            let rest = self.above_pairs(terms);
-            terms[positive] = (left, left_factor);
-            terms[negative] = (right, right_factor);
-
-            let limit = rest.and_then(|rest| rest.checked_add(times.checked_mul(most.into())?));
-            best = best.into_iter().chain(limit).min();
         }
-        best
     }
 
     /// Returns a point. `choose` gets the least and the greatest value that each variable can still have.
@@ -281,6 +255,7 @@ impl Zone {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::zones::linear::LinearSum;
 
     const REACH: i64 = 4;
 

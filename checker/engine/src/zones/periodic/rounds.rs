@@ -95,8 +95,7 @@ impl<'a> ScheduledLasso<'a> {
     /// Schedules the stem and the rounds; `None` if no instants are found. `attempt` selects the values that the solver
     /// chooses where it has to guess, so another attempt may succeed.
     pub(super) fn new(model: &TimedModel<'a>, stem: &Route, cycle: &'a [Leg], attempt: u64) -> Option<Self> {
-        let legs = stem.legs.iter().chain(cycle.iter().cycle().take(ROUNDS * cycle.len()));
-        let mut schedule = Schedule::new(model, stem.first, legs, attempt)?;
+        let mut schedule = Schedule::new(model, stem.first, lasso_legs(stem, cycle), attempt)?;
         schedule.follow(&stem.legs)?;
 
         let mut next_round = || ScheduledRound::follow(&mut schedule, cycle);
@@ -190,6 +189,11 @@ impl<'a> ScheduledLasso<'a> {
         two_rounds.follow(self.cycle)?;
         Some(values_at(&after_one_round, &earliest_point(two_rounds.solver.solutions())))
     }
+}
+
+/// Iterates over the legs that are scheduled: those of the stem, and of each round.
+pub(super) fn lasso_legs<'l>(stem: &'l Route, cycle: &'l [Leg]) -> impl Iterator<Item = &'l Leg> + Clone {
+    stem.legs.iter().chain(std::iter::repeat_n(cycle, ROUNDS).flatten())
 }
 
 fn values_at(sums: &[LinearSum], point: &[i64]) -> Vec<i128> {

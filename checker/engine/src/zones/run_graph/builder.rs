@@ -16,6 +16,7 @@ use crate::zones::branch::{Branch, DeclinedItem};
 use crate::zones::chooser::earliest_point;
 use crate::zones::control::{PassEnd, SearchControl, WorkLimit};
 use crate::zones::cuts::{Cuts, ZonePiece};
+use crate::zones::location::TimedLocation;
 use crate::zones::model::TimedModel;
 use crate::zones::shape::{ShapeId, instant};
 use crate::zones::widening::Widening;
@@ -109,10 +110,16 @@ impl GraphBuilder<'_, '_> {
     fn expand(&mut self, node: usize) {
         let shape = self.graph.nodes[node].shape;
         let zone = self.graph.nodes[node].zone.clone();
+        self.add_step_edges(node, shape, &zone);
+        self.add_time_edges(node, shape, &zone);
+        self.model.input.task.watch.expanded(1);
+    }
+
+    fn add_step_edges(&mut self, node: usize, shape: ShapeId, zone: &Zone) {
         let location = self.model.location(shape);
 
         for branch in self.model.branches(shape).iter().filter(|branch| branch.is_step()) {
-            let Some(part) = branch.guard.part_of(&zone) else { continue };
+            let Some(part) = branch.guard.part_of(zone) else { continue };
             self.graph.nodes[node].possible.push(Rc::clone(branch));
             // If zones cannot express a step, the graph lacks the runs after it, and must say so.
             let declined_steps = branch.result.declined.iter().filter(|(item, _)| *item == DeclinedItem::Step);
@@ -134,7 +141,9 @@ impl GraphBuilder<'_, '_> {
                 self.add_edge(node, node, Some(branch));
             }
         }
+    }
 
+    fn add_time_edges(&mut self, node: usize, shape: ShapeId, zone: &Zone) {
         for later in self.split(shape, zone.ticked()) {
             // Time has already passed in the zone of a node, so without crossing a cut the run stays in it.
             if later.sides == self.graph.nodes[node].sides {
@@ -143,7 +152,6 @@ impl GraphBuilder<'_, '_> {
                 self.add_edge_to_piece(node, None, shape, later);
             }
         }
-        self.model.input.task.watch.expanded(1);
     }
 
     fn add_edge(&mut self, from: usize, to: usize, branch: Option<&Rc<Branch>>) {
@@ -168,9 +176,7 @@ impl GraphBuilder<'_, '_> {
         let location = self.model.location(shape);
         sides.iter().for_each(|side| self.widening.learned.add_constraint(&location, *side));
 
-        let zone = self.widening.widen(&pass_time_within(zone, &sides), &location);
-        // Widening and rounding may cross a cut, so the zone is limited to its sides again.
-        let zone = pass_time_within(if self.rounds_limits { self.widening.round(&zone) } else { zone }, &sides);
+        let zone = self.enlarged(zone, &sides, &location);
 
         // A zone lies on one side of each cut, so it determines its sides, and the key needs none.
         let graph = &mut self.graph;
@@ -192,6 +198,16 @@ impl GraphBuilder<'_, '_> {
             });
             graph.nodes.len() - 1
         })
+    }
+
+    /// Returns the zone of the node for a piece. It includes the piece, and lies on the same sides of the cuts.
+    fn enlarged(&self, piece: Zone, sides: &[Constraint], location: &TimedLocation) -> Zone {
+        let mut zone = self.widening.widen(&pass_time_within(piece, sides), location);
+        if self.rounds_limits {
+            zone = self.widening.round(&zone);
+        }
+        // Widening and rounding may cross a cut, so the zone is limited to its sides again.
+        pass_time_within(zone, sides)
     }
 
     /// Splits the points of a zone that the assumed delays allow by all cuts of its shape.

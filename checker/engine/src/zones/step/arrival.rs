@@ -9,7 +9,8 @@
 //! For example, take a shape with the slots `placed` and `expires`, and a step that sets `expires = now + 10s`. It
 //! arrives in the same shape, with the values `[ZERO, NOW, placed, NOW + 10s]`.
 
-use super::{SymbolicStep, TouchedRows};
+use super::SymbolicStep;
+use super::effects::TouchedRows;
 use crate::state_graph::{CommandIndex, Delivery, InFlightCommand};
 use crate::zones::branch::Arrival;
 use crate::zones::cases::NoValue;
@@ -19,26 +20,25 @@ use crate::zones::placeholder::Placeholder;
 use crate::zones::shape::{Shape, SlotId, TimeSlot};
 use crate::zones::zone::{NOW, Offset, ZERO};
 use selvedge_spec::interpret::internal::restarts_delay;
-use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::interpret::{Row, World};
 use std::sync::Arc;
 
 /// The slots that a step writes, each with its value as a sum of the variables before the step.
 type WrittenSlots = Vec<(SlotId, LinearSum)>;
 
-impl SymbolicStep<'_, '_, '_> {
+impl SymbolicStep<'_, '_> {
     /// Puts the command in flight. `basis` is the row that its sender sees. Zones do not keep the instants of a basis,
     /// so `Symbolic::find` declines a rule that reads them.
-    pub(super) fn issue(&mut self, basis: Option<&Row>) {
+    pub(super) fn issue(&mut self, basis: Option<&Row>) -> Arrival {
         let Shape { rows, slots, flights } = self.from;
         let basis = basis.map(|row| Arc::new(Placeholder::forget_all(row)));
         let mut flights = flights.clone();
-        flights.push(InFlightCommand::new(CommandIndex::new(self.index), basis));
+        flights.push(InFlightCommand::new(CommandIndex::new(self.command_index), basis));
         flights.sort();
 
         let shape = self.shapes.number_shape(Shape { rows: rows.clone(), slots: slots.clone(), flights });
         let values = (0..self.from.size()).map(Offset::from).collect();
-        self.result.arrival = Some(Arrival { shape, values, changes_row: false, former_commands: None });
+        Arrival { shape, values, changes_row: false, former_commands: None }
     }
 
     /// Returns the commands in flight after this one was executed.
@@ -67,7 +67,7 @@ impl SymbolicStep<'_, '_, '_> {
         let (rows, mut written) = self.assign_slots(after, touched);
         let changes_row = rows != from.rows || !written.iter().all(|(slot, value)| self.is_old_value(*slot, value));
 
-        self.write_timers(after, touched, has_fired, &mut written)?;
+        written.extend(self.timer_slots(after, touched, has_fired)?);
         let slots = self.slots_after(touched, written)?;
 
         let stored = slots.iter().map(|(_, value)| *value);
@@ -76,8 +76,8 @@ impl SymbolicStep<'_, '_, '_> {
         let flights = self.flights_after(after);
         let shape = self.shapes.number_shape(Shape { rows, slots, flights });
 
-        let keeps_value = |(variable, value): (usize, &Offset)| *value == variable.into();
-        if shape == self.from_id && values.iter().enumerate().all(keeps_value) {
+        let keeps_values = || values.iter().copied().eq((0..values.len()).map(Offset::from));
+        if shape == self.from_id && keeps_values() {
             return Ok(None);
         }
         Ok(Some(Arrival { shape, values, changes_row, former_commands: None }))
@@ -88,7 +88,7 @@ impl SymbolicStep<'_, '_, '_> {
     fn assign_slots(&mut self, after: &World, touched: &TouchedRows) -> (World, WrittenSlots) {
         let mut rows = after.clone();
         let mut written = Vec::new();
-        for (entity, key) in touched {
+        for (entity, key) in touched.iter() {
             let Some(row) = after.row(*entity, key) else { continue };
             let row = self.shapes.with_own_slots(*entity, row, |slot, placeholder| {
                 written.push((slot, self.symbolic.value_of(placeholder)));
@@ -98,28 +98,26 @@ impl SymbolicStep<'_, '_, '_> {
         (rows, written)
     }
 
-    /// Adds the slot of each timer that the step affects and that is set afterwards.
-    fn write_timers(
-        &mut self,
-        after: &World,
-        touched: &TouchedRows,
-        has_fired: bool,
-        written: &mut WrittenSlots,
-    ) -> Result<(), NoValue> {
-        let timers = &self.input.timers;
-        let system = &*self.input.task.system;
-        let commands = &self.input.task.commands;
+    /// Lists the slot of each timer that the step affects and that is set afterwards.
+    fn timer_slots(&mut self, after: &World, touched: &TouchedRows, has_fired: bool) -> Result<WrittenSlots, NoValue> {
+        let input = self.input;
+        let executed = &input.task.commands[self.command_index];
 
-        for (index, timer) in timers.iter().enumerate() {
+        let mut written = Vec::new();
+        for (number, timer) in input.timers.iter().enumerate() {
             if !self.affects_timer(touched, timer) {
                 continue;
             }
-            let restarts = has_fired && restarts_delay(system, after, &commands[self.index], &commands[timer.index]);
-            if let Some(since) = self.due_since(index, after, restarts)? {
-                written.push((self.shapes.number_slot(TimeSlot::DueSince(index)), since));
+
+            let slot = self.shapes.number_slot(TimeSlot::DueSince(number));
+            let restarts =
+                has_fired && restarts_delay(&input.task.system, after, executed, &input.task.commands[timer.index]);
+            let since_before = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
+            if let Some(since) = self.due_since(timer, after, since_before)? {
+                written.push((slot, since));
             }
         }
-        Ok(())
+        Ok(written)
     }
 
     /// Lists all slots after the step in ascending order, each with its value.
@@ -147,17 +145,13 @@ impl SymbolicStep<'_, '_, '_> {
     /// Returns true if the step computes a slot anew or removes it.
     fn writes_slot(&self, touched: &TouchedRows, slot: SlotId) -> bool {
         match self.shapes.slot(slot) {
-            TimeSlot::Stored { entity, key, .. } => is_touched(touched, *entity, key),
+            TimeSlot::Stored { entity, key, .. } => touched.contains(*entity, key),
             TimeSlot::DueSince(timer) => self.affects_timer(touched, &self.input.timers[*timer]),
         }
     }
 
     /// Returns true if the step may change when a timer is due. Any step may change which messages are owed.
     fn affects_timer(&self, touched: &TouchedRows, timer: &DelayedTimer<'_>) -> bool {
-        is_touched(touched, timer.entity, timer.key) || self.input.task.system.command(timer.command).inbox.is_some()
+        touched.contains(timer.entity, timer.key) || self.input.task.system.command(timer.command).inbox.is_some()
     }
-}
-
-fn is_touched(touched: &TouchedRows, entity: EntityId, key: &Value) -> bool {
-    touched.iter().any(|(touched_entity, touched_key)| *touched_entity == entity && touched_key == key)
 }

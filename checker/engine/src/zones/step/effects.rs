@@ -3,12 +3,31 @@
 //! All expressions read the rows before the step, and all changes go to a copy. For example, `expires = now + 10s`
 //! writes a new placeholder that stands for this sum. `NoValue::Meaningless` means that the interpreter fails too.
 
-use super::{SymbolicStep, TouchedRows};
+use super::SymbolicStep;
 use crate::search::Observation;
 use crate::zones::cases::NoValue;
 use crate::zones::symbolic::{Clamping, Surroundings};
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::{Change, Command, Effect, OutcomeId, Target};
+use selvedge_spec::ir::{Change, Command, Effect, EntityId, OutcomeId, Target};
+
+/// The entity and the key of each row that an outcome may change: the addressed one, and the targets of each `also`.
+/// No row is listed twice.
+pub(super) struct TouchedRows(Vec<(EntityId, Value)>);
+
+impl TouchedRows {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &(EntityId, Value)> {
+        self.0.iter()
+    }
+
+    pub(super) fn contains(&self, entity: EntityId, key: &Value) -> bool {
+        self.iter().any(|(touched_entity, touched_key)| *touched_entity == entity && touched_key == key)
+    }
+
+    pub(super) fn is_addressed(&self, entity: EntityId, key: &Value) -> bool {
+        let (addressed_entity, addressed_key) = &self.0[0];
+        *addressed_entity == entity && addressed_key == key
+    }
+}
 
 /// The result of applying an outcome.
 pub(super) struct RowChanges {
@@ -17,7 +36,7 @@ pub(super) struct RowChanges {
     pub(super) touched: TouchedRows,
 }
 
-impl SymbolicStep<'_, '_, '_> {
+impl SymbolicStep<'_, '_> {
     /// Applies an outcome of a command to the addressed row, which has this key, and to the targets of each `also`.
     pub(super) fn change_rows(
         &mut self,
@@ -28,7 +47,7 @@ impl SymbolicStep<'_, '_, '_> {
         clamping: &mut Clamping,
     ) -> Result<RowChanges, NoValue> {
         let outcome = command.outcome(answer);
-        let mut touched = vec![(command.entity, key.clone())];
+        let mut touched = TouchedRows(vec![(command.entity, key.clone())]);
         if !outcome.changes_rows() {
             return Ok(RowChanges { rows_after: None, touched });
         }
@@ -39,33 +58,40 @@ impl SymbolicStep<'_, '_, '_> {
         self.change_row(addressed, key, at, &mut after, clamping)?;
 
         for also in &outcome.also {
-            let mut targets = Vec::new();
-            match &also.target {
-                Target::One(lookup) => {
-                    let key = self.symbolic.key(&lookup.key, at)?.ok_or(NoValue::Meaningless)?;
-                    targets.push((key, at.clone()));
-                }
-                Target::Each { entity, condition } => {
-                    for (row, at_row) in at.rows.rows(*entity).zip(at.each(*entity)) {
-                        if self.symbolic.holds(condition, &at_row)? {
-                            targets.push((row.key.clone(), at_row));
-                        }
-                    }
-                }
-            }
-
-            for (target_key, at_target) in targets {
+            for (target_key, at_target) in self.targets(&also.target, at)? {
                 self.change_row(also.change(), &target_key, &at_target, &mut after, clamping)?;
-                let target = (also.entity(), target_key);
                 // An outcome may not change a row twice.
-                if touched.contains(&target) {
+                if touched.contains(also.entity(), &target_key) {
                     return Err(NoValue::Meaningless);
                 }
-                touched.push(target);
+                touched.0.push((also.entity(), target_key));
             }
         }
 
         Ok(RowChanges { rows_after: Some(after), touched })
+    }
+
+    /// Lists the keys of the rows that an `also` changes, each with the surroundings of the values that it gets.
+    fn targets<'w>(
+        &mut self,
+        target: &Target,
+        at: &Surroundings<'w>,
+    ) -> Result<Vec<(Value, Surroundings<'w>)>, NoValue> {
+        match target {
+            Target::One(lookup) => {
+                let key = self.symbolic.key(&lookup.key, at)?.ok_or(NoValue::Meaningless)?;
+                Ok(vec![(key, at.clone())])
+            }
+            Target::Each { entity, condition } => {
+                let mut targets = Vec::new();
+                for (row, at_row) in at.rows.rows(*entity).zip(at.each(*entity)) {
+                    if self.symbolic.holds(condition, &at_row)? {
+                        targets.push((row.key.clone(), at_row));
+                    }
+                }
+                Ok(targets)
+            }
+        }
     }
 
     /// Writes the new content of one row to `after`, or removes it there.

@@ -5,16 +5,17 @@
 //! is called *due since*. For example, a step at 12:00 sets the deadline 11:00. With a delay of 5s the timer is due
 //! since 12:00, and fires by 12:00:05.
 
-use super::{SymbolicStep, TouchedRows};
+use super::SymbolicStep;
+use super::effects::TouchedRows;
 use crate::zones::cases::NoValue;
+use crate::zones::input::DelayedTimer;
 use crate::zones::linear::LinearSum;
-use crate::zones::shape::TimeSlot;
 use crate::zones::symbolic::{Clamping, Surroundings};
 use crate::zones::zone::NOW;
 use selvedge_spec::interpret::{Scope, Value, World, is_owed};
 use selvedge_spec::ir::{Command, Expr, OutcomeId, Time};
 
-impl SymbolicStep<'_, '_, '_> {
+impl SymbolicStep<'_, '_> {
     /// Returns the instant at which a command is due for a row; `None` if it has no timer. A `due` clause cannot
     /// read the clock, so a skew does not matter here.
     fn due(&mut self, command: &Command, key: &Value, rows: &World) -> Result<Option<LinearSum>, NoValue> {
@@ -38,7 +39,7 @@ impl SymbolicStep<'_, '_, '_> {
             return Ok(None);
         }
 
-        for (entity, key) in touched {
+        for (entity, key) in touched.iter() {
             for timer in input.unsent_timers(*entity, key) {
                 if self.due(input.task.system.command(timer), key, after)?.is_some() {
                     return Ok(Some(input.lacks_timer(timer, key)));
@@ -56,9 +57,9 @@ impl SymbolicStep<'_, '_, '_> {
     }
 
     /// Returns true if a timer that is due and answers with this outcome is then due no later. It reads no guard.
-    pub(in crate::zones) fn stays_due(mut self, outcome: OutcomeId) -> Result<bool, NoValue> {
-        let (id, _) = self.input.task.commands[self.index];
-        let command = self.input.command(self.index);
+    pub(super) fn stays_due(mut self, outcome: OutcomeId) -> Result<bool, NoValue> {
+        let (id, _) = self.input.task.commands[self.command_index];
+        let command = self.input.command(self.command_index);
         let key = self.addressed_key()?;
         let rows = &self.from.rows;
         let at_sender = self.surroundings_of_sender(rows.row(command.entity, key));
@@ -77,18 +78,14 @@ impl SymbolicStep<'_, '_, '_> {
     }
 
     /// Returns the instant since which a timer with a delay is due after the step, as [`crate::step::clock`] defines
-    /// it. `None` means that the timer is not set. With `restarts`, the instant from before the step is forgotten.
+    /// it; `None` if the timer is not set. `since_before` is the start of a delay that may go on from before the step.
     pub(super) fn due_since(
         &mut self,
-        timer_index: usize,
+        timer: &DelayedTimer<'_>,
         after: &World,
-        restarts: bool,
+        since_before: Option<LinearSum>,
     ) -> Result<Option<LinearSum>, NoValue> {
-        let timer = &self.input.timers[timer_index];
         let command = self.input.task.system.command(timer.command);
-        let slot = self.shapes.number_slot(TimeSlot::DueSince(timer_index));
-        let since_before = if restarts { None } else { self.from.variable(slot).map(LinearSum::variable) };
-
         if command.inbox.is_none() {
             return self.deadline_due_since(command, timer.key, after, since_before);
         }

@@ -17,17 +17,19 @@
 //! | `rounds` | divides the rules between it and zones |
 //! | `outline` | runs it, and keeps what is possible |
 //! | `settled` | decides which rules need no zones |
-//! | `paths` | finds real instants for its paths |
+//! | `paths`, `routes` | find real instants for its paths |
 //! | `steps`, `stand_ins` | repeat its steps with clocks, for the built-in rules |
 
 mod outline;
 mod paths;
 mod rounds;
+mod routes;
 mod settled;
 mod stand_ins;
 mod steps;
 mod task;
 
+use super::control::WorkLimit;
 use super::input::ModelInput;
 use super::{ZoneCheck, ZoneProgress};
 use crate::explored::Explored;
@@ -62,81 +64,101 @@ enum Winner {
 /// # Errors
 /// If a search contradicts itself or the interpreter.
 pub(super) fn explore(
-    mut check: ZoneCheck<'_>,
+    check: ZoneCheck<'_>,
     input: &ModelInput<'_>,
     first: &[World],
     untimed: &WithoutClocks,
     work: usize,
 ) -> Result<Explored, String> {
-    Ok(match take_turns(&mut check, input, first, untimed, work)? {
-        Winner::Zones => check.finish(),
-        Winner::ZonesWithSettledRules(outline) => outline.add_to_result_of_zones(check),
-        Winner::WithoutClocks(outline) => outline.into_result(check),
+    let mut turns = Turns { check, input, first, work };
+    let winner = turns.take_turns(untimed)?;
+    Ok(match winner {
+        Winner::Zones => turns.check.finish(),
+        Winner::ZonesWithSettledRules(outline) => outline.add_to_result_of_zones(turns.check),
+        Winner::WithoutClocks(outline) => outline.into_result(turns.check),
     })
 }
 
-/// Gives zones more work in each turn, and the search without clocks more memory.
-fn take_turns(
-    check: &mut ZoneCheck<'_>,
-    input: &ModelInput<'_>,
-    first: &[World],
-    untimed: &WithoutClocks,
-    mut work: usize,
-) -> Result<Winner, String> {
-    let bytes = input.task.limits.max_bytes();
-    let mut outline = None;
-    for share in [bytes / FIRST_MEMORY_DIVISOR, bytes] {
-        if check.search(input, first, work, None)? == ZoneProgress::Ended {
-            return Ok(Winner::Zones);
-        }
-        work = work.max(1) * GROWTH;
-
-        outline = UntimedOutline::search(check, input, first, untimed, share)?;
-        let needs_more_memory = outline.as_ref().is_some_and(|outline| outline.explored.stop == Some(Stop::Memory));
-        if !needs_more_memory {
-            break;
-        }
-    }
-
-    let Some(outline) = outline else {
-        // The search without clocks has declined this system, for example because all its rules depend on time.
-        check.search(input, first, usize::MAX, None)?;
-        return Ok(Winner::Zones);
-    };
-
-    // Zones may fit into the memory that was too small for the outline, so they get a last turn without a limit of work.
-    if outline.explored.stop == Some(Stop::Memory) {
-        check.search(input, first, usize::MAX, None)?;
-        if matches!(check.stop, None | Some(Stop::Violation)) {
-            return Ok(Winner::Zones);
-        }
-    }
-
-    match outline.explored.stop {
-        None => confirm_outline(check, input, first, outline, work),
-        // An outline that has stopped may lack real runs, so it is not verified. The search that got further wins.
-        Some(stop) if check.zones > outline.explored.worlds => {
-            check.stop = Some(stop);
-            Ok(Winner::Zones)
-        }
-        Some(_) => Ok(Winner::WithoutClocks(outline)),
-    }
+/// A check whose two searches take turns.
+struct Turns<'a, 'c> {
+    /// The results of the last turn of zones, and the real runs of all turns.
+    check: ZoneCheck<'c>,
+    input: &'a ModelInput<'a>,
+    first: &'a [World],
+    /// The work that zones get in their next turn.
+    work: usize,
 }
 
-/// Lets zones seek real runs for what a complete outline leaves possible. They may find them long before they end.
-fn confirm_outline(
-    check: &mut ZoneCheck<'_>,
-    input: &ModelInput<'_>,
-    first: &[World],
-    outline: UntimedOutline,
-    mut work: usize,
-) -> Result<Winner, String> {
-    let mut progress = ZoneProgress::OutOfWork;
-    while progress == ZoneProgress::OutOfWork && !outline.settles_all(check) {
-        progress = check.search(input, first, work, None)?;
-        work = work.saturating_mul(GROWTH);
+impl Turns<'_, '_> {
+    /// Gives each search a turn, and a second one if the search without clocks needs more memory.
+    fn take_turns(&mut self, untimed: &WithoutClocks) -> Result<Winner, String> {
+        let all_bytes = self.input.task.limits.max_bytes();
+        let mut outline = None;
+        for bytes in [all_bytes / FIRST_MEMORY_DIVISOR, all_bytes] {
+            if self.search_zones()? == ZoneProgress::Ended {
+                return Ok(Winner::Zones);
+            }
+
+            outline = UntimedOutline::search(&mut self.check, self.input, self.first, untimed, bytes)?;
+            let needs_more_memory = outline.as_ref().is_some_and(|it| it.explored.stop == Some(Stop::Memory));
+            if !needs_more_memory {
+                break;
+            }
+        }
+
+        let Some(outline) = outline else {
+            // The search without clocks has declined this system, for example because all its rules depend on time.
+            self.search_zones_to_the_end()?;
+            return Ok(Winner::Zones);
+        };
+        match outline.explored.stop {
+            None => self.after_complete_outline(outline),
+            Some(stop) => self.after_stopped_outline(outline, stop),
+        }
     }
 
-    outline.verify(check, input)?;
-    Ok(if outline.settles_all(check) { Winner::WithoutClocks(outline) } else { Winner::ZonesWithSettledRules(outline) })
+    /// Lets zones seek real runs for what a complete outline leaves possible. They may find them long before they end.
+    fn after_complete_outline(&mut self, outline: UntimedOutline) -> Result<Winner, String> {
+        while !outline.settles_all(&self.check) {
+            if self.search_zones()? == ZoneProgress::Ended {
+                break;
+            }
+        }
+
+        outline.verify(&self.check, self.input)?;
+        if outline.settles_all(&self.check) {
+            Ok(Winner::WithoutClocks(outline))
+        } else {
+            Ok(Winner::ZonesWithSettledRules(outline))
+        }
+    }
+
+    /// Chooses the search that has got further. An outline that has stopped may lack real runs, so it settles nothing.
+    fn after_stopped_outline(&mut self, outline: UntimedOutline, stop: Stop) -> Result<Winner, String> {
+        // Zones may fit into the memory that was too small for the outline.
+        if stop == Stop::Memory {
+            self.search_zones_to_the_end()?;
+            if matches!(self.check.stop, None | Some(Stop::Violation)) {
+                return Ok(Winner::Zones);
+            }
+        }
+
+        if self.check.zones > outline.explored.worlds {
+            self.check.stop = Some(stop);
+            Ok(Winner::Zones)
+        } else {
+            Ok(Winner::WithoutClocks(outline))
+        }
+    }
+
+    /// Gives zones a turn, and more work for the next.
+    fn search_zones(&mut self) -> Result<ZoneProgress, String> {
+        let limit = WorkLimit::new(self.work);
+        self.work = self.work.max(1).saturating_mul(GROWTH);
+        self.check.search(self.input, self.first, limit)
+    }
+
+    fn search_zones_to_the_end(&mut self) -> Result<(), String> {
+        self.check.search(self.input, self.first, WorkLimit::none()).map(drop)
+    }
 }
