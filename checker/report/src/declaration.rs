@@ -4,6 +4,7 @@ pub(crate) mod derived;
 pub(crate) mod omissions;
 pub(crate) mod proof_file;
 pub(crate) mod refusal;
+mod statement;
 pub(crate) mod warnings;
 
 pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
@@ -101,16 +102,8 @@ impl Declaration {
         let found = source::declarations(text, is_rust);
         let mut found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
         let count = found.len();
-        let only = if count == 1 { found.pop() } else { None };
-        let Some(tokens) = only else {
-            let included = source::included_files(text).join("`, `");
-            let problem = match count {
-                0 if included.is_empty() => "contains no `lifecycle! { ... }`".to_owned(),
-                0 => format!("includes its declarations from `{included}`: name one of these files"),
-                _ => format!("contains {count} declarations: put each in a file of its own"),
-            };
-            return Err(RefusedDeclaration::unreadable(path, CommandError::usage(format!("`{path}` {problem}"))));
-        };
+        let (Some(tokens), 1) = (found.pop(), count) else { return Err(not_one_declaration(path, text, count)) };
+
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
         let Examined { analysis, problems, warnings, .. } = examine(tokens, is_rust);
         match analysis.into_valid() {
@@ -186,59 +179,17 @@ impl Declaration {
         let text = self.text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
         (line, text.trim())
     }
-
-    /// Returns the text from a span to the end of the file.
-    fn text_from(&self, at: SpanId) -> &str {
-        let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
-        let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
-        let rest = &self.text[start..];
-        &rest[rest.char_indices().nth(column).map_or(rest.len(), |(index, _)| index)..]
-    }
-
-    /// Returns the text from a span to the end of its statement, on one line and without comments.
-    ///
-    /// A statement ends at its semicolon, or before the brace that closes the block around it. A *heading* has no
-    /// semicolon of its own, and ends before the first block that contains one: of `Door { initial Open; }` only `Door`
-    /// remains.
-    pub(crate) fn statement(&self, at: SpanId) -> String {
-        let mut rest = self.text_from(at);
-        let mut statement = String::new();
-        let mut depth = 0_usize;
-        // The headings are a `due` clause, and the name of a machine, to which its implicit outcomes point.
-        let is_heading = rest.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
-        let mut outer_block_start = 0;
-
-        while !rest.is_empty() {
-            let (token, after) = rest.split_at(token_length(rest));
-            match token {
-                "{" => {
-                    if depth == 0 {
-                        outer_block_start = statement.len();
-                    }
-                    depth += 1;
-                }
-                ";" if is_heading && depth > 0 => {
-                    statement.truncate(outer_block_start);
-                    break;
-                }
-                "}" if depth == 0 => break,
-                "}" => depth -= 1,
-                _ => {}
-            }
-            let is_comment = token.starts_with("//") || token.starts_with("/*");
-            statement.push_str(if is_comment { " " } else { token });
-            if token == ";" && depth == 0 {
-                break;
-            }
-            rest = after;
-        }
-        statement.split_whitespace().collect::<Vec<_>>().join(" ")
-    }
 }
 
-/// Returns the length of the comment or the string with which a text begins, or else of its first character.
-fn token_length(text: &str) -> usize {
-    source::opaque_length(text).max(text.chars().next().map_or(0, char::len_utf8))
+/// Refuses a file that has this number of declarations, which is not 1.
+fn not_one_declaration(path: &str, text: &str, count: usize) -> RefusedDeclaration {
+    let included = source::included_files(text).join("`, `");
+    let problem = match count {
+        0 if included.is_empty() => "contains no `lifecycle! { ... }`".to_owned(),
+        0 => format!("includes its declarations from `{included}`: name one of these files"),
+        _ => format!("contains {count} declarations: put each in a file of its own"),
+    };
+    RefusedDeclaration::unreadable(path, CommandError::usage(format!("`{path}` {problem}")))
 }
 
 fn is_rust(path: &str) -> bool {

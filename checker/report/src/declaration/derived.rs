@@ -1,7 +1,8 @@
 //! Declarations that the checker derives from that of the user.
 
+use super::Declaration;
 use super::omissions::Omissions;
-use super::{Declaration, token_length};
+use super::statement::token_length;
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 

@@ -3,19 +3,15 @@
 //! The checklist has an entry for each claim, with a `Finding`. For example, an `always` rule holds in a declared
 //! bound, but has no proof. Its finding is `Established`, and the headline adds the *gap* `1 not proved`. If the *proof
 //! file*, which keeps the proofs of earlier checks, lists the rule, its finding is `NotExamined`, and the check fails.
-//!
-//! So `lacks_proof` says that a proof is missing, and `needs_proof` that this would fail the check. A proof starts from
-//! the *first rows*, those that a bound declares to exist before any command.
 
 use crate::checklist::{Checklist, Finding};
 use crate::numbers::plural;
-use crate::report::demands::Demands;
+use crate::report::left_out::LeftOutClaim;
 use crate::report::phrases::reason;
-use crate::report::{Extent, Report, RuleReport, VerdictScope};
-use crate::rules::{Builtin, Kind, rules_of};
+use crate::report::proofs::MissingProof;
+use crate::report::{Report, RuleReport, VerdictScope};
+use crate::rules::{Kind, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::internal::ExemptionOrigin;
-use selvedge_spec::ir::{ExemptPart, System};
 
 /// The subject of the entry which claims that the search was complete.
 const EXPLORATION: &str = "the exploration";
@@ -46,17 +42,9 @@ impl Report {
                 list.record(entry, self.inapplicable(&name));
             }
         }
-        for ExemptClaim { subject, cause } in exemptions(system) {
+        for LeftOutClaim { subject, cause } in self.left_out_claims() {
             let entry = list.add(subject);
             list.record(entry, Finding::LeftOut { cause });
-        }
-        for outcome in self.forbidden_outcomes() {
-            let entry = list.add(format!("{} for {outcome}", Builtin::EveryOutcomeReached.name()));
-            list.record(entry, Finding::LeftOut { cause: "it would break a rule".to_owned() });
-        }
-        for command in self.left_out_commands() {
-            let entry = list.add(format!("the command {command}"));
-            list.record(entry, Finding::LeftOut { cause: format!("`without` in the bound {}", self.bound) });
         }
         list
     }
@@ -70,8 +58,8 @@ impl Report {
     pub(super) fn gaps(&self) -> Option<String> {
         let mut gaps = Vec::from_iter(self.checklist().gaps());
 
-        // A missing proof that is needed counts as not examined already.
-        let unproved = self.rules.iter().filter(|rule| self.lacks_proof(rule) && !self.needs_proof(rule)).count();
+        let unproved =
+            self.rules.iter().filter(|rule| self.missing_proof(rule) == Some(MissingProof::Tolerated)).count();
         if unproved > 0 {
             gaps.push(format!("{unproved} not proved"));
         }
@@ -96,46 +84,6 @@ impl Report {
         rule.verdict == Verdict::Holds
             && !rule.kind.is_search()
             && self.declaration.omissions.with_overlong_runs.contains(&rule.name)
-    }
-
-    /// Returns true if a proof of a rule is expected, but there is none, or none from the first rows of some bound.
-    /// None is expected of a rule with `within`, which speaks only of the bounds that it names.
-    ///
-    /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if the
-    /// proof file lists one.
-    pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
-        let could_have_proof = match rule.kind {
-            Kind::Always | Kind::Never => rule.verdict != Verdict::Violated,
-            Kind::Eventually => rule.verdict == Verdict::Holds && (self.has_no_bound() || self.is_in_proof_file(rule)),
-            _ => false,
-        };
-        let is_only_searched =
-            self.scope(&rule.name).is_some_and(|scope| matches!(scope.extent, Extent::Bound | Extent::Tried));
-        could_have_proof
-            && self.declared(rule).is_some_and(|declared| declared.within.is_empty())
-            && (is_only_searched || self.is_proved_for_one_start(rule))
-    }
-
-    /// Returns true if the proof of a rule covers the first rows of the first bound, but not those of every bound.
-    pub(super) fn is_proved_for_one_start(&self, rule: &RuleReport) -> bool {
-        self.declaration.omissions.proved_for_one_start.contains(&rule.name)
-    }
-
-    /// Returns true if a rule fails the check without a proof.
-    ///
-    /// A proof that the proof file lists is always required. A check without a bound also requires one for each safety
-    /// rule, unless the only obstacle is that a type has more values than the search, or that a further bound has other
-    /// first rows.
-    fn needs_proof(&self, rule: &RuleReport) -> bool {
-        let is_excused = rule.kind == Kind::Eventually
-            || self.declaration.omissions.with_too_few_values.contains(&rule.name)
-            || self.is_proved_for_one_start(rule);
-        (self.has_no_bound() && !is_excused) || self.is_in_proof_file(rule)
-    }
-
-    /// Returns true if the proof file lists a rule as proved.
-    fn is_in_proof_file(&self, rule: &RuleReport) -> bool {
-        self.declaration.omissions.with_kept_proofs.contains(&rule.name)
     }
 
     /// Returns true if `--rule` has left out the rule with this name.
@@ -164,15 +112,6 @@ impl Report {
         }
     }
 
-    /// Lists the outcomes that need no path, because they would break a rule. The list is empty if any rule is violated,
-    /// since such an outcome may then have been reached.
-    pub(super) fn forbidden_outcomes(&self) -> Vec<String> {
-        if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
-            return Vec::new();
-        }
-        Demands::forbidden_outcomes(self.declaration.system.as_declared())
-    }
-
     /// Returns the finding for a rule that does not apply.
     fn inapplicable(&self, name: &str) -> Finding {
         let rules = &self.declaration.system.rules;
@@ -182,42 +121,6 @@ impl Report {
             Finding::Established { scope: "no world or step that was explored has an instance of it".to_owned() }
         }
     }
-}
-
-/// A part of a built-in rule that the declaration switches off.
-struct ExemptClaim {
-    subject: String,
-    cause: String,
-}
-
-fn exemptions(system: &System) -> Vec<ExemptClaim> {
-    let mut all = Vec::new();
-    for exemption in &system.exemptions {
-        match ExemptionOrigin::of(system, exemption) {
-            // The translation of a machine adds this exemption for an outcome that the author has not written.
-            ExemptionOrigin::Implicit => continue,
-            ExemptionOrigin::Declared => {}
-        }
-        let part = match exemption.part {
-            ExemptPart::System => system.name.text.clone(),
-            ExemptPart::Event(event) => system.events[event.0].name.text.clone(),
-            ExemptPart::Outcome(command, outcome) => {
-                let command = system.command(command);
-                format!("{}.{}", command.name, command.outcome(outcome).name)
-            }
-        };
-        let subject = format!("{} for {part}", exemption.rule);
-        all.push(ExemptClaim { subject, cause: format!("allowed: {}", exemption.reason) });
-    }
-    for entity in &system.entities {
-        // A state without facts is unreachable, which a valid declaration has to allow explicitly.
-        for state in entity.state_ids().filter(|state| entity.facts[state.0].is_none()) {
-            let subject =
-                format!("{} for {}.{}", Builtin::EveryStateReached.name(), entity.name, entity.state(state).name);
-            all.push(ExemptClaim { subject, cause: "allowed: unreachable_state".to_owned() });
-        }
-    }
-    all
 }
 
 /// Sets the verdict to that of the checklist.
@@ -257,7 +160,7 @@ pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
     let extent = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
     let grounds = scope.map_or("", |scope| &scope.reason);
     let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
-    let lacks_needed_proof = report.needs_proof(rule) && report.lacks_proof(rule);
+    let lacks_needed_proof = report.missing_proof(rule) == Some(MissingProof::FailsCheck);
     match rule.verdict {
         Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
         Verdict::Incomplete if scope.is_some() => {

@@ -6,9 +6,9 @@
 //!
 //! Moves and states are paired with the index of their entity.
 
-use crate::report::Coverage;
 use crate::report::demands::Demands;
 use crate::report::permanent_rows::PermanentRows;
+use crate::report::{Coverage, Share};
 use crate::steps::Cell;
 use selvedge_spec::ir::{CommandId, EntityId, MoveId, StateId, System};
 use std::collections::BTreeSet;
@@ -42,50 +42,89 @@ pub fn coverage_within(
     states: &BTreeSet<(usize, StateId)>,
 ) -> Coverage {
     let system = system.as_declared();
-    let demands = Demands::new(system);
-    let answered: BTreeSet<_> = cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
     let reached = Reached { cells: cells.clone(), moves: moves.clone(), states: states.clone() };
-    let mut coverage = Coverage { reached, ..Coverage::default() };
-    for (index, command) in system.commands.iter().enumerate() {
-        let id = CommandId(index);
-        let entity = system.entity(command.entity);
-        for outcome in command.outcome_ids() {
-            let is_reached = answered.contains(&(id, outcome));
-            if !is_reached && permanent.rule_out(id, command, command.outcome(outcome)) {
-                continue;
-            }
-            let name = || format!("{}.{}", command.name, command.outcome(outcome).wire);
-            if is_reached || demands.requires_outcome(id, outcome) {
-                coverage.outcomes.count(is_reached, name);
-            }
-        }
-        for place in std::iter::once(None).chain(entity.state_ids().map(Some)) {
-            for outcome in command.answers.at(place) {
-                let is_reached = cells.contains(&(id, place, *outcome));
-                let is_ruled_out = place.is_none() && permanent.contain(command.entity);
-                if !is_reached && (is_ruled_out || !demands.requires_cell((id, place, *outcome))) {
-                    continue;
+    let counter = Counter { system, demands: Demands::new(system), permanent, reached: &reached };
+    Coverage {
+        outcomes: counter.outcomes(),
+        moves: counter.moves(),
+        states: counter.states(),
+        cells: counter.cells(),
+        reached,
+    }
+}
+
+/// Compares what was reached with what is demanded.
+struct Counter<'a> {
+    system: &'a System,
+    demands: Demands<'a>,
+    permanent: &'a PermanentRows<'a>,
+    reached: &'a Reached,
+}
+
+impl Counter<'_> {
+    fn outcomes(&self) -> Share {
+        let answered: BTreeSet<_> =
+            self.reached.cells.iter().map(|(command, _, outcome)| (*command, *outcome)).collect();
+        let mut share = Share::default();
+        for (id, command) in (0..).map(CommandId).zip(&self.system.commands) {
+            for outcome_id in command.outcome_ids() {
+                let outcome = command.outcome(outcome_id);
+                let is_reached = answered.contains(&(id, outcome_id));
+                let is_demanded =
+                    || !self.permanent.rule_out(id, command, outcome) && self.demands.requires_outcome(id, outcome_id);
+                if is_reached || is_demanded() {
+                    share.count(is_reached, || format!("{}.{}", command.name, outcome.wire));
                 }
+            }
+        }
+        share
+    }
+
+    fn cells(&self) -> Share {
+        let mut share = Share::default();
+        for (id, command) in (0..).map(CommandId).zip(&self.system.commands) {
+            let entity = self.system.entity(command.entity);
+            for place in std::iter::once(None).chain(entity.state_ids().map(Some)) {
+                let is_possible_place = place.is_some() || !self.permanent.contain(command.entity);
                 let at = place.map_or("absent", |state| entity.state(state).name.as_str());
-                let name = || format!("{}.{} in {at}", command.name, command.outcome(*outcome).wire);
-                coverage.cells.count(is_reached, name);
+
+                for &outcome in command.answers.at(place) {
+                    let cell = (id, place, outcome);
+                    let is_reached = self.reached.cells.contains(&cell);
+                    if is_reached || (is_possible_place && self.demands.requires_cell(cell)) {
+                        share.count(is_reached, || {
+                            format!("{}.{} in {at}", command.name, command.outcome(outcome).wire)
+                        });
+                    }
+                }
             }
         }
+        share
     }
-    for (index, entity) in system.entities.iter().enumerate() {
-        for (id, mv) in entity.moves.iter().enumerate() {
-            let is_reached = moves.contains(&(index, MoveId(id)));
-            if is_reached || demands.requires_move(EntityId(index), MoveId(id)) {
-                coverage.moves.count(is_reached, || mv.wire.clone());
+
+    fn moves(&self) -> Share {
+        let mut share = Share::default();
+        for (index, entity) in self.system.entities.iter().enumerate() {
+            for (id, declared) in (0..).map(MoveId).zip(&entity.moves) {
+                let is_reached = self.reached.moves.contains(&(index, id));
+                if is_reached || self.demands.requires_move(EntityId(index), id) {
+                    share.count(is_reached, || declared.wire.clone());
+                }
             }
         }
-        for state in entity.state_ids() {
-            let name = || entity.state(state).name.text.clone();
-            let is_reached = states.contains(&(index, state));
-            if is_reached || demands.requires_state(EntityId(index), state) {
-                coverage.states.count(is_reached, name);
-            }
-        }
+        share
     }
-    coverage
+
+    fn states(&self) -> Share {
+        let mut share = Share::default();
+        for (index, entity) in self.system.entities.iter().enumerate() {
+            for state in entity.state_ids() {
+                let is_reached = self.reached.states.contains(&(index, state));
+                if is_reached || self.demands.requires_state(EntityId(index), state) {
+                    share.count(is_reached, || entity.state(state).name.text.clone());
+                }
+            }
+        }
+        share
+    }
 }

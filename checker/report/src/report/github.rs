@@ -5,6 +5,7 @@ use crate::report::repository::path_in_repository;
 use crate::report::source_line::SourceLine;
 use crate::report::{Report, RuleReport};
 use crate::verdict::Verdict;
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -46,15 +47,21 @@ pub(super) fn render(lines: &[WorkflowLine]) -> String {
         match entry {
             WorkflowLine::Log(text) => _ = writeln!(out, "{text}"),
             WorkflowLine::Annotation { level, file, line, title, text } => {
-                let number = *counts_by_level.entry(level).and_modify(|count| *count += 1).or_insert(1);
+                let earlier: &mut usize = counts_by_level.entry(level).or_default();
                 let titles: Vec<&str> = lines.iter().filter_map(|other| other.title_at(level)).collect();
+                // If not all fit, the last place is kept for the summary.
+                let shown_in_full = if titles.len() > MAX_SHOWN { MAX_SHOWN - 1 } else { titles.len() };
 
-                if number == MAX_SHOWN && titles.len() > MAX_SHOWN {
-                    let rest = &titles[MAX_SHOWN - 1..];
-                    write_annotation(&mut out, level, file, *line, &format!("{} more", rest.len()), &rest.join("\n"));
-                } else if number <= MAX_SHOWN {
-                    write_annotation(&mut out, level, file, *line, title, text);
+                match (*earlier).cmp(&shown_in_full) {
+                    Ordering::Less => write_annotation(&mut out, level, file, *line, title, text),
+                    Ordering::Equal => {
+                        let rest = &titles[shown_in_full..];
+                        let title = format!("{} more", rest.len());
+                        write_annotation(&mut out, level, file, *line, &title, &rest.join("\n"));
+                    }
+                    Ordering::Greater => {}
                 }
+                *earlier += 1;
             }
         }
     }

@@ -27,23 +27,33 @@ pub fn markdown(verdict: Verdict, reports: &[Report]) -> String {
         }
         table.write(&mut out);
     }
-    let head = out.len();
+
+    let head = out.clone();
     for report in reports {
         system(&mut out, report);
         details(&mut out, report);
     }
     if out.len() > LONGEST {
-        // Start again without the details. The worst reports come first, so that the cut spares them.
-        out.truncate(head);
-        let mut worst_first: Vec<&Report> = reports.iter().collect();
-        worst_first.sort_by_key(|report| std::cmp::Reverse(report.verdict));
-        worst_first.into_iter().for_each(|report| system(&mut out, report));
-        out.truncate(out[..out.floor_char_boundary(LONGEST)].rfind('\n').unwrap_or(0));
-        out.push_str("\n\nThis report is shortened to fit a comment. `--report html=report.html` writes all of it.");
+        out = shortened(head, reports);
     }
+
     out.truncate(out.trim_end().len());
     out.push('\n');
     out
+}
+
+/// Appends the reports to the head of a page without their details, and cuts the result after a whole line. The worst
+/// reports come first, so that the cut spares them.
+fn shortened(mut out: String, reports: &[Report]) -> String {
+    let mut worst_first: Vec<&Report> = reports.iter().collect();
+    worst_first.sort_by_key(|report| std::cmp::Reverse(report.verdict));
+    for report in worst_first {
+        system(&mut out, report);
+    }
+
+    let fitting = &out[..out.floor_char_boundary(LONGEST)];
+    let whole_lines = fitting.rsplit_once('\n').map_or("", |(lines, _)| lines);
+    format!("{whole_lines}\n\nThis report is shortened to fit a comment. `--report html=report.html` writes all of it.")
 }
 
 /// A verdict as an emoji and a word.

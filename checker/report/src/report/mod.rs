@@ -1,5 +1,6 @@
 //! The report of a check, and its formats.
 
+mod assumptions;
 mod bound_values;
 mod cells;
 mod checklist;
@@ -12,6 +13,7 @@ mod github;
 mod html;
 mod json;
 mod junit;
+mod left_out;
 mod markdown;
 mod messages;
 mod omissions;
@@ -19,6 +21,7 @@ mod other_bounds;
 mod path;
 mod permanent_rows;
 mod phrases;
+mod proofs;
 mod refused;
 mod repeats;
 mod repository;

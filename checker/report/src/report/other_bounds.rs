@@ -1,20 +1,17 @@
-//! What a bound leaves out or derives, and what other bounds reach in its place.
+//! What a bound leaves out, and what other bounds reach in its place.
 //!
 //! For example, the bound `small` leaves out `Refund`, so `every_outcome_reached` is vacuous there. If the check within
 //! another bound reaches the missing outcomes, [`add_coverage`] makes that rule hold in the report on `small`.
 //!
 //! A rule is *vacuous* if nothing has *exercised* it: for `P implies Q`, no world or step has met the *premise* `P`. A
-//! bound leaves out steps by `without`, which names commands, or by `until`, which ends its runs early. Its *derived*
-//! entries are those that the analysis has added for entities and inputs that had none.
+//! bound leaves out steps by `without`, which names commands, or by `until`, which ends its runs early.
 
-use crate::report::bound_values::assumed_values;
 use crate::report::coverage::coverage_within;
 use crate::report::permanent_rows::PermanentRows;
-use crate::report::{CellReport, Report, RuleReport};
+use crate::report::{CellReport, Coverage, Report, RuleReport};
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Bound, CommandId, Expr};
-use selvedge_spec::print::Printer;
 
 impl Report {
     /// Returns the bound of the check, if the declaration has it.
@@ -31,34 +28,13 @@ impl Report {
     }
 
     /// Returns the condition after `until`.
-    fn end_of_runs(&self) -> Option<&Expr> {
+    pub(super) fn end_of_runs(&self) -> Option<&Expr> {
         let system = self.declaration.system.as_declared();
         system.end_of_runs(system.bounds.iter().position(|bound| bound.name.text == self.bound)?)
     }
 
     fn leaves_out_steps(&self) -> bool {
         !self.left_out_commands().is_empty() || self.end_of_runs().is_some()
-    }
-
-    /// Describes the `until`, the `without` and the derived entries of the bound, and its values of Rust types that are
-    /// not known to be legal.
-    pub(super) fn assumptions_about_inputs(&self) -> Vec<String> {
-        let mut assumptions = Vec::new();
-        if let Some(end) = self.end_of_runs() {
-            let end = Printer::new(self.declaration.system.as_declared()).expr(end);
-            assumptions.push(format!("a run ends as soon as `{end}`"));
-        }
-        let left_out = self.left_out_commands();
-        if !left_out.is_empty() {
-            assumptions.push(format!("nobody sends {}", left_out.join(", ")));
-        }
-        if let Some(bound) = self.declared_bound().filter(|bound| !bound.derived.is_empty()) {
-            assumptions.push(format!("the bound has the derived entries `{}`", bound.derived.join(" ")));
-        }
-        if let Some(bound) = self.declared_bound() {
-            assumptions.extend(assumed_values(&self.declaration.system, bound));
-        }
-        assumptions
     }
 }
 
@@ -120,28 +96,14 @@ pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
 
     let permanent = PermanentRows::new(system, bound);
     let joint = coverage_within(system, &permanent, &reached.cells, &reached.moves, &reached.states);
-    let shares = [
-        (Builtin::EveryOutcomeReached, &joint.outcomes),
-        (Builtin::EveryMoveReached, &joint.moves),
-        (Builtin::EveryStateReached, &joint.states),
-        (Builtin::EveryCellReached, &joint.cells),
-    ];
 
     let mut has_added = false;
     for rule in report.rules.iter_mut().filter(|rule| matches!(rule.verdict, Verdict::Vacuous | Verdict::Incomplete)) {
-        let share = shares.iter().find(|(builtin, _)| builtin.name() == rule.name);
-        let (verdict, detail) = match share.map(|(_, share)| &share.missing[..]) {
-            // A rule about coverage is judged anew, by what both checks have reached.
-            Some([]) => (Verdict::Holds, String::new()),
-            Some(missing) => (rule.verdict, format!("never reached: {}", missing.join(", "))),
-            // Any other rule only needs its premise to be met somewhere.
-            None if !is_settled_by(rule, elsewhere) => continue,
-            None if elsewhere.has_no_bound() => (Verdict::Holds, "exercised only beyond the bounds".to_owned()),
-            None => (Verdict::Holds, format!("exercised only within the bound {}", elsewhere.bound)),
-        };
-        has_added |= detail != rule.detail;
-        rule.verdict = verdict;
-        rule.detail = detail;
+        if let Some(Judgement { verdict, detail }) = judge_again(rule, &joint, elsewhere) {
+            has_added |= detail != rule.detail;
+            rule.verdict = verdict;
+            rule.detail = detail;
+        }
     }
 
     if has_added {
@@ -150,4 +112,43 @@ pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
         report.verdict = report.checklist().verdict();
     }
     has_added
+}
+
+/// The new verdict on a rule, with its explanation.
+struct Judgement {
+    verdict: Verdict,
+    detail: String,
+}
+
+/// Judges an open rule by what two checks have done together; `None` if the other check changes nothing about it.
+fn judge_again(rule: &RuleReport, joint: &Coverage, elsewhere: &Report) -> Option<Judgement> {
+    if let Some(missing) = missing_items(rule, joint) {
+        return Some(if missing.is_empty() {
+            Judgement { verdict: Verdict::Holds, detail: String::new() }
+        } else {
+            Judgement { verdict: rule.verdict, detail: format!("never reached: {}", missing.join(", ")) }
+        });
+    }
+
+    if !is_settled_by(rule, elsewhere) {
+        return None;
+    }
+    let place = if elsewhere.has_no_bound() {
+        "beyond the bounds".to_owned()
+    } else {
+        format!("within the bound {}", elsewhere.bound)
+    };
+    Some(Judgement { verdict: Verdict::Holds, detail: format!("exercised only {place}") })
+}
+
+/// Returns the unreached items that a rule of coverage asks for; `None` for any other rule.
+fn missing_items<'c>(rule: &RuleReport, coverage: &'c Coverage) -> Option<&'c [String]> {
+    let shares = [
+        (Builtin::EveryOutcomeReached, &coverage.outcomes),
+        (Builtin::EveryMoveReached, &coverage.moves),
+        (Builtin::EveryStateReached, &coverage.states),
+        (Builtin::EveryCellReached, &coverage.cells),
+    ];
+    let (_, share) = shares.into_iter().find(|(builtin, _)| builtin.name() == rule.name)?;
+    Some(&share.missing)
 }

@@ -52,6 +52,13 @@ struct StepNumbers {
     last: usize,
 }
 
+impl StepNumbers {
+    /// Returns these steps of a path. Their numbers count from 1.
+    fn of(self, path: &[StepReport]) -> &[StepReport] {
+        &path[self.first - 1..self.last]
+    }
+}
+
 /// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. If many parts remain, it folds
 /// outer loops too. The last step always shows.
 #[must_use]
@@ -89,31 +96,45 @@ pub(super) fn abridged(path: &[StepReport]) -> Vec<PathPart<'_>> {
 /// Replaces the further rounds of each repeated stretch by one part.
 fn without_repeats<'a>(path: &[StepReport], parts: Vec<FoldablePart<'a>>, max_period: usize) -> Vec<FoldablePart<'a>> {
     let kinds: Vec<_> = parts.iter().map(|part| part.kind.clone()).collect();
+    // The last part of the path is in no stretch, so that it always shows.
+    let foldable_end = kinds.len().saturating_sub(1);
     let mut rest = parts.into_iter();
     let mut kept = Vec::new();
-    while rest.len() > 0 {
-        // The last part of the path is no candidate, so that it always shows.
-        let candidates = &kinds[kinds.len() - rest.len()..kinds.len() - 1];
-        let RepeatedPrefix { period, repeats } = best_repeated_prefix(candidates, max_period);
-        let StepNumbers { first, last } = steps_of(&rest.as_slice()[..period]);
-        kept.extend(rest.by_ref().take(period));
 
-        if let Some(last_hidden) = rest.by_ref().take(period * repeats).last() {
-            let hidden = StepNumbers { first: last + 1, last: last_hidden.steps.last };
-            let round = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
-            let times = plural(repeats, "more time");
-            let inputs = if has_same_inputs(&path[first - 1..hidden.last], last + 1 - first) {
-                ""
-            } else {
-                ", with other inputs"
-            };
-            let text = format!("Steps {} to {}: like {round}, {times}{inputs}.", hidden.first, hidden.last);
-            // The kind includes what is repeated, since an outer round may begin with this part.
-            let kind = format!("{repeats} times {:?}", &candidates[..period]);
-            kept.push(FoldablePart { part: PathPart::Repeats(text), steps: hidden, kind });
-        }
+    let mut start = 0;
+    while start < kinds.len() {
+        let RepeatedPrefix { period, repeats } = best_repeated_prefix(&kinds[start..foldable_end], max_period);
+        let first_round: Vec<_> = rest.by_ref().take(period).collect();
+        let further_rounds: Vec<_> = rest.by_ref().take(period * repeats).collect();
+        start += first_round.len() + further_rounds.len();
+
+        let summary = if repeats == 0 { None } else { Some(summarise(path, &first_round, &further_rounds)) };
+        kept.extend(first_round);
+        kept.extend(summary);
     }
     kept
+}
+
+/// Returns the part that stands for the further rounds of a stretch.
+fn summarise<'a>(
+    path: &[StepReport],
+    first_round: &[FoldablePart<'_>],
+    further_rounds: &[FoldablePart<'_>],
+) -> FoldablePart<'a> {
+    let shown = steps_of(first_round);
+    let hidden = steps_of(further_rounds);
+    let repeats = further_rounds.len() / first_round.len();
+
+    let StepNumbers { first, last } = shown;
+    let round = if first == last { format!("step {last}") } else { format!("steps {first} to {last}") };
+    let times = plural(repeats, "more time");
+    let all_rounds = StepNumbers { first, last: hidden.last }.of(path);
+    let inputs = if has_same_inputs(all_rounds, shown.of(path).len()) { "" } else { ", with other inputs" };
+    let text = format!("Steps {} to {}: like {round}, {times}{inputs}.", hidden.first, hidden.last);
+
+    // The kind includes what is repeated, since an outer round may begin with this part.
+    let kinds: Vec<_> = first_round.iter().map(|part| &part.kind).collect();
+    FoldablePart { part: PathPart::Repeats(text), steps: hidden, kind: format!("{repeats} times {kinds:?}") }
 }
 
 /// Returns true if each command has the inputs of the one that comes `period` steps before it. Waits may differ.

@@ -5,8 +5,10 @@
 
 mod brief;
 mod causes;
+mod layout;
 pub(super) mod outline;
 mod paths;
+mod remarks;
 mod rules;
 pub(super) mod wording;
 
@@ -16,9 +18,10 @@ pub use causes::{Blame, Cause};
 use crate::numbers::{grouped, plural};
 use crate::report::phrases::complete;
 use crate::report::scope::{INVARIANTS, NumberedGrounds};
-use crate::report::{FoundHazard, Report, RuleReport, Share, code_spans};
+use crate::report::{FoundHazard, Report, RuleReport, Share};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
+use layout::{Ink, NO_BREAK, ink, unbroken_code};
 use std::fmt::Write as _;
 
 /// The layout of a text report.
@@ -37,9 +40,6 @@ const INDENT: usize = 4;
 
 /// The width of the column of verdicts: the longest word and a space.
 const VERDICTS: usize = Verdict::Incomplete.word().len() + 1;
-
-/// A space at which lines are not broken.
-const NO_BREAK: char = '\u{a0}';
 
 /// All reports as text. If there are several, a summary follows at the end, where a terminal shows it.
 #[must_use]
@@ -83,35 +83,6 @@ struct Page {
     out: String,
     /// The footnotes that the lines of rules have cited so far. The method `grounds` prints them after the rules.
     grounds: NumberedGrounds,
-}
-
-#[derive(Clone, Copy)]
-enum Ink {
-    Strong,
-    Good,
-    Bad,
-    Warn,
-    Faint,
-}
-
-impl Ink {
-    fn code(self) -> &'static str {
-        match self {
-            Self::Strong => "1",
-            Self::Good => "1;32",
-            Self::Bad => "1;31",
-            Self::Warn => "1;33",
-            Self::Faint => "2",
-        }
-    }
-}
-
-fn ink(verdict: Verdict) -> Ink {
-    match verdict {
-        Verdict::Holds => Ink::Good,
-        Verdict::Violated => Ink::Bad,
-        Verdict::Incomplete | Verdict::Vacuous => Ink::Warn,
-    }
 }
 
 impl Page {
@@ -159,46 +130,6 @@ impl Page {
         if let Some(step) = &report.declaration.omissions.next_step {
             self.line(2, &format!("{} {}.", self.inked(Ink::Strong, "Next:"), unbroken_code(step)));
         }
-    }
-
-    /// Writes the title of a section after an empty line.
-    fn title(&mut self, title: &str) {
-        self.out.push('\n');
-        self.line(2, &self.inked(Ink::Strong, title));
-    }
-
-    fn inked(&self, ink: Ink, text: &str) -> String {
-        if self.style.colour { format!("\x1b[{}m{text}\x1b[0m", ink.code()) } else { text.to_owned() }
-    }
-
-    /// Writes a line at this indentation. A long one is broken between words and continued two columns further in.
-    /// If the text has several lines, each is written in this way, except that an indented line is never broken.
-    fn line(&mut self, indent: usize, text: &str) {
-        if let Some((first, rest)) = text.split_once('\n') {
-            self.line(indent, first);
-            for line in rest.lines() {
-                self.line(indent, &if line.starts_with(' ') { unbroken(line) } else { line.to_owned() });
-            }
-            return;
-        }
-
-        let limit = self.style.width.max(40);
-        let mut used = indent;
-        self.out.extend(std::iter::repeat_n(' ', indent));
-        for (index, word) in text.split(' ').enumerate() {
-            let length = shown_length(word);
-            if index > 0 && used + 1 + length > limit {
-                self.out.push('\n');
-                self.out.extend(std::iter::repeat_n(' ', indent + 2));
-                used = indent + 2;
-            } else if index > 0 {
-                self.out.push(' ');
-                used += 1;
-            }
-            self.out.push_str(&word.replace(NO_BREAK, " "));
-            used += length;
-        }
-        self.out.push('\n');
     }
 
     fn headline(&mut self, report: &Report) {
@@ -338,42 +269,5 @@ fn kind_and_name(rule: &RuleReport) -> String {
     match rule.kind {
         Kind::Builtin => rule.name.clone(),
         kind => format!("{} {}", kind.word(), rule.name),
-    }
-}
-
-/// Keeps each piece of code in a text on one line, so that it can be pasted.
-fn unbroken_code(text: &str) -> String {
-    let parts = code_spans(text)
-        .into_iter()
-        .map(|(is_code, part)| if is_code { format!("`{}`", unbroken(part)) } else { part.to_owned() });
-    parts.collect()
-}
-
-fn unbroken(text: &str) -> String {
-    text.replace(' ', &NO_BREAK.to_string())
-}
-
-/// The width of a word, without colour codes.
-fn shown_length(word: &str) -> usize {
-    let mut length = 0;
-    let mut in_code = false;
-    for c in word.chars() {
-        match (in_code, c) {
-            (false, '\x1b') => in_code = true,
-            (true, 'm') => in_code = false,
-            (false, _) => length += 1,
-            (true, _) => {}
-        }
-    }
-    length
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::report::text::*;
-
-    #[test]
-    fn colours_take_no_columns() {
-        assert_eq!(shown_length("\x1b[1;32mholds\x1b[0m"), 5);
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The page is also well-formed XML, so that tests can parse it.
 
+mod cases;
 mod coverage;
 mod decisions;
 mod illegal;
@@ -12,6 +13,7 @@ mod rules;
 mod sequence;
 mod stamp;
 mod summary;
+mod written_rule;
 
 pub use sequence::sequence_diagram;
 
@@ -97,7 +99,7 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     let _ = writeln!(out, "<section class=\"system\" id=\"{id}\">\n<h2>{title}</h2>");
     summary::banner(out, report);
 
-    let failures = rules::failures(report);
+    let failures = cases::failures(report);
     if !failures.is_empty() {
         let _ =
             writeln!(out, "<section id=\"{id}-counterexamples\"><h3>Rules that do not hold</h3>\n{failures}</section>");
@@ -131,7 +133,7 @@ fn sections(id: &str, report: &Report) -> [Section; 8] {
     let section = |name, title, note, body| Section { name, title, note, body };
     [
         section("lifecycle", "Lifecycle", entities.join(", "), lifecycle::diagrams(id, report)),
-        section("hazards", "Hazards", format!("{} permitted", report.findings.len()), rules::hazards(report)),
+        section("hazards", "Hazards", format!("{} permitted", report.findings.len()), cases::hazards(report)),
         section("rules", "Rules", format!("{holding} of {} hold", report.claims().count()), rules::table(report)),
         section("coverage", "Coverage", reached, coverage::heat_maps(report)),
         section("sizes", "Method and bound", report.subject.to_owned(), summary::method(report)),

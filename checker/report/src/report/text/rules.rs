@@ -1,14 +1,11 @@
 //! The rules in a text report: those that do not hold with their reasons, the other declared ones, and one line for the
 //! other built-in ones.
 
-use super::wording::claim_and_detail;
-use super::{INDENT, Ink, Page, ink, kind_and_name};
+use super::{INDENT, Ink, Page, kind_and_name};
 use crate::numbers::plural;
-use crate::report::phrases::{describe_run, describe_start};
 use crate::report::{Extent, Report, RuleReport};
-use crate::rules::{Builtin, Kind};
+use crate::rules::Kind;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::is_machine;
 
 /// The width of the column of rule names.
 const NAME_WIDTH: usize = 34;
@@ -20,9 +17,6 @@ const SECTIONS: [(Verdict, &str); 3] = [
     (Verdict::Vacuous, "Rules that were never exercised"),
 ];
 
-/// The built-in rules that `#[allow(every_outcome_reached)]` switches off for an outcome.
-const REACH_OUTCOMES: [Builtin; 2] = [Builtin::EveryOutcomeReached, Builtin::EveryCellReached];
-
 impl Page {
     pub(super) fn rules(&mut self, report: &Report) {
         let (routine, mut unmet): (Vec<_>, Vec<_>) = report.claims().partition(|rule| self.is_routine(report, rule));
@@ -31,22 +25,27 @@ impl Page {
             let rules: Vec<_> = unmet.iter().copied().filter(|rule| rule.verdict == verdict).collect();
             self.section(report, title, &rules, &[]);
         }
+        self.routine_rules(report, routine);
 
-        let (built_in, declared): (Vec<_>, Vec<_>) = routine.into_iter().partition(|rule| rule.kind == Kind::Builtin);
+        let forbidden = report.forbidden_outcomes();
+        if !forbidden.is_empty() {
+            self.line(2, &format!("Needs no path, because it would break a rule: {}", forbidden.join(", ")));
+        }
+    }
+
+    /// Writes the rules that need no explanation, and those that are not applicable: first the declared ones.
+    fn routine_rules(&mut self, report: &Report, rules: Vec<&RuleReport>) {
+        let (built_in, declared): (Vec<_>, Vec<_>) = rules.into_iter().partition(|rule| rule.kind == Kind::Builtin);
+
         let is_declared = |name: &&str| report.declaration.system.rules.iter().any(|rule| rule.name.text == *name);
-        let not_applicable = report.not_applicable.iter().map(String::as_str);
-        let (inapplicable_declared, inapplicable_built_in): (Vec<_>, Vec<_>) =
-            not_applicable.filter(|name| !report.is_unselected(name)).partition(is_declared);
+        let inapplicable = report.not_applicable.iter().map(String::as_str).filter(|name| !report.is_unselected(name));
+        let (inapplicable_declared, inapplicable_built_in): (Vec<_>, Vec<_>) = inapplicable.partition(is_declared);
+
         self.section(report, "Declared rules", &declared, &inapplicable_declared);
         if self.style.verbose {
             self.section(report, "Built-in rules", &built_in, &inapplicable_built_in);
         } else {
             self.count_built_in(report, &built_in);
-        }
-
-        let forbidden = report.forbidden_outcomes();
-        if !forbidden.is_empty() {
-            self.line(2, &format!("Needs no path, because it would break a rule: {}", forbidden.join(", ")));
         }
     }
 
@@ -102,83 +101,13 @@ impl Page {
         self.remarks(report, rule);
     }
 
-    /// Says how far the verdict on a rule reaches.
+    /// Says how far the verdict on a rule reaches. A verbose page adds a footnote with the grounds.
     pub(super) fn extent(&mut self, report: &Report, rule: &RuleReport) -> String {
         match report.scope(&rule.name) {
             Some(scope) if self.style.verbose => self.grounds.cite(rule.verdict, scope),
             Some(_) if rule.verdict == Verdict::Incomplete => "not decided".to_owned(),
             Some(scope) => scope.words(),
             None => format!("in {}", report.qualified(plural(rule.worlds_exercised, "world"))),
-        }
-    }
-
-    /// Writes the lines below the verdict on a rule.
-    pub(super) fn remarks(&mut self, report: &Report, rule: &RuleReport) {
-        let scope = report.scope(&rule.name);
-        let skipped = report.skipped_outcomes(rule);
-        if !skipped.is_empty() && rule.path.is_none() {
-            self.line(INDENT + 4, &format!("not evaluated at {}", skipped.join(", ")));
-        }
-        if rule.verdict != Verdict::Holds {
-            let is_bounded = scope.is_none_or(|scope| scope.bound.is_some());
-            self.explain(report, rule, is_bounded);
-        }
-
-        // The obstacle to a proof is the next thing to work on, unless there is a violation to mend.
-        // A verbose report has the obstacle in a footnote.
-        // The grounds of a proof from some first rows name no obstacle. A note says what that proof lacks.
-        let has_obstacle = report.lacks_proof(rule) && !report.is_proved_for_one_start(rule);
-        let is_open = has_obstacle || (rule.verdict == Verdict::Incomplete && rule.detail.is_empty());
-        if let Some(scope) = scope
-            && is_open
-            && !self.style.verbose
-            && !scope.reason.is_empty()
-            && report.verdict != Verdict::Violated
-        {
-            self.line(INDENT + 4, &scope.reason);
-        }
-    }
-
-    /// Writes why a rule does not hold.
-    fn explain(&mut self, report: &Report, rule: &RuleReport, is_bounded: bool) {
-        let indent = INDENT + 4;
-        let (claim, detail) = claim_and_detail(&report.declaration, rule);
-        if !claim.is_empty() {
-            self.line(indent, &claim);
-        }
-        if !detail.is_empty() {
-            self.line(indent, &self.inked(ink(rule.verdict), &detail));
-        }
-        if rule.verdict == Verdict::Vacuous && REACH_OUTCOMES.map(Builtin::name).contains(&rule.name.as_str()) {
-            let allow = "`#[allow(every_outcome_reached, reason = \"...\")]`";
-            let remedy = if report.left_out_commands().is_empty() {
-                "Widen the bound"
-            } else {
-                "Some bound has to send the commands after `without`. Add one, widen this one"
-            };
-            let part = if is_machine(&report.declaration.system) { "transition" } else { "outcome" };
-            self.line(indent, &format!("{remedy}, or write {allow} before the {part}."));
-        }
-
-        if !rule.start.is_empty() {
-            self.line(indent, &describe_start(&rule.start));
-        }
-
-        match &rule.path {
-            Some(path) if rule.loop_from.is_some() => {
-                self.line(indent, &describe_run(rule));
-                self.path(indent, report, path);
-            }
-            Some(path) if path.is_empty() => self.line(indent, "In the initial world, before any command."),
-            Some(path) => {
-                self.line(indent, &format!("{}, {}:", report.path_title(&rule.name), plural(path.len(), "step")));
-                self.path(indent, report, path);
-            }
-            None if rule.kind.is_search() && rule.verdict == Verdict::Violated => {
-                let within = if is_bounded { " within the bound" } else { "" };
-                self.line(indent, &format!("No world and no step{within} satisfies it."));
-            }
-            None => {}
         }
     }
 }

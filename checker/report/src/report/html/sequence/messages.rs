@@ -1,16 +1,21 @@
 //! The arrows of messages, from their emission to each delivery.
 //!
 //! A [`Flight`] is one message. Its arrow leaves the lane of the emitting row, runs down a vertical *channel* beside
-//! that lane, and turns to the target at the delivering step. Coordinates are SVG pixels, and drawing advances `self.y`.
+//! that lane, and turns to the target at the delivering step. Coordinates are SVG pixels.
 
+use super::canvas::{Gap, LINE, STATE_WIDTH};
 use super::lanes::Lane;
+use super::layout::{GUTTER, MAX_CHARS, MIN_CHARS};
 use super::monospace::width_of;
-use super::{GUTTER, LINE, MAX_CHARS, MIN_CHARS, STATE_WIDTH, SequenceDrawing};
+use super::{REMARK_GAP, SequenceDrawing};
 use crate::report::flow::Flight;
 use std::fmt::Write as _;
 
 /// The distance from the left end of an arrow to its labels.
 const LABEL_INDENT: usize = 6;
+
+/// The distance by which the label of a waiting message begins left of its channel.
+const WAITING_LABEL_OVERHANG: usize = 80;
 
 /// Messages from one row take turns among this many channels, so that their lines do not cover each other.
 const CHANNELS: usize = 4;
@@ -41,10 +46,10 @@ impl SequenceDrawing<'_> {
         let origins = passing.map(|flight| self.x(Lane::Row(&flight.message.origin)));
         let Some(nearest_origin) = origins.filter(|origin| *origin >= arrow_x).min() else { return beside_arrow };
 
-        let call_chars = self.with_plain_keys(&self.path[step_index].flow.call).chars().count();
+        let call_chars = self.canvas.layout.with_plain_keys(&self.path[step_index].flow.call).chars().count();
         let label_width = width_of(call_chars.clamp(MIN_CHARS, MAX_CHARS));
         // A channel is less than half a lane away from its origin.
-        let left_of_channels = nearest_origin.saturating_sub(self.lane_width / 2 + label_width);
+        let left_of_channels = nearest_origin.saturating_sub(self.canvas.layout.lane_width / 2 + label_width);
         if left_of_channels > GUTTER { left_of_channels.min(beside_arrow) } else { beside_arrow }
     }
 
@@ -57,31 +62,38 @@ impl SequenceDrawing<'_> {
 
         let again = if is_first { "" } else { ", again" };
         let label = format!("{} of step {}{again}{words}", flight.message.event, flight.sent + 1);
-        self.lines(&format!("q-event{class}"), label_x, &label);
+        self.canvas.text(&format!("q-event{class}"), label_x, &label, Gap::HalfLine);
 
-        self.y -= 8;
-        let channel = self.departure(flight_index, class, &format!("H{to}"));
-        self.tip(&format!("q-tip q-event{class}"), channel, to);
+        self.message_line(flight_index, class, Some(to));
+        self.canvas.tip(&format!("q-tip q-event{class}"), self.channel_x(flight_index), to);
     }
 
-    /// Draws a message from its emission down to `self.y`, and appends the SVG path commands `rest`. Returns the x of
-    /// its channel.
-    fn departure(&mut self, flight_index: usize, class: &str, rest: &str) -> usize {
+    /// Returns the x of a message's channel. It lies on the side of the target, and outside the box of a state if the
+    /// lane is wide enough. Each further message from the same row takes the next channel inwards.
+    fn channel_x(&self, flight_index: usize) -> usize {
+        let message = self.flights[flight_index].message;
+        let earlier = self.flights[..flight_index].iter().filter(|other| other.message.origin == message.origin);
+        let outermost = (self.canvas.layout.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2;
+        let distance = outermost - CHANNEL_GAP * (earlier.count() % CHANNELS);
+
+        let from = self.x(Lane::Row(&message.origin));
+        if self.x(Lane::Row(&message.target)) < from { from - distance } else { from + distance }
+    }
+
+    /// Draws a message from its emission down its channel to the cursor, and on to `target_x` if it arrives.
+    fn message_line(&mut self, flight_index: usize, class: &str, target_x: Option<usize>) {
         let Flight { message, sent, .. } = &self.flights[flight_index];
         let from = self.x(Lane::Row(&message.origin));
-        let earlier = self.flights[..flight_index].iter().filter(|other| other.message.origin == message.origin);
-        let outermost = (self.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2;
-        let distance = outermost - CHANNEL_GAP * (earlier.count() % CHANNELS);
-        let channel = if self.x(Lane::Row(&message.target)) < from { from - distance } else { from + distance };
+        let channel = self.channel_x(flight_index);
+        let rest = target_x.map_or_else(String::new, |x| format!("H{x}"));
 
-        let start = self.emitted_at[*sent];
-        let end = self.y;
+        let start = self.step_ends[*sent];
+        let end = self.canvas.y();
         let _ = writeln!(
-            self.arrows,
+            self.canvas.arrows,
             "<circle class=\"q-event{class}\" cx=\"{from}\" cy=\"{start}\" r=\"3.5\"/>\
              <path class=\"q-message{class}\" d=\"M{from} {start}H{channel}V{end}{rest}\"/>"
         );
-        channel
     }
 
     /// The messages that no step has accepted. Their lines end in the air.
@@ -91,14 +103,15 @@ impl SequenceDrawing<'_> {
             let overtaking = flight.overtaken_by(self.path, self.path.len());
             let OvertakenMark { class, words } = OvertakenMark::of(overtaking);
 
-            self.y += 14;
-            let channel = self.departure(flight_index, &format!(" q-waiting{class}"), "");
-            self.y += LINE;
+            self.canvas.skip(REMARK_GAP);
+            self.message_line(flight_index, &format!(" q-waiting{class}"), None);
+            self.canvas.skip(LINE);
+
             let event = &flight.message.event;
             let target = flight.message.target.text();
             let label = format!("{event} of step {} is still on its way to {target}{words}", flight.sent + 1);
-            self.lines(&format!("q-event{class}"), channel.saturating_sub(80), &label);
-            self.y -= 10;
+            let left = self.channel_x(flight_index).saturating_sub(WAITING_LABEL_OVERHANG);
+            self.canvas.text(&format!("q-event{class}"), left, &label, Gap::Tight);
         }
     }
 }

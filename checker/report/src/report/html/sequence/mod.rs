@@ -6,52 +6,31 @@
 //!
 //! Coordinates are SVG pixels. The diagram is drawn from top to bottom, and `style.css` has the classes `q-...`.
 
+mod canvas;
 mod lanes;
+mod layout;
 mod messages;
 mod monospace;
 
 use crate::report::StepReport;
 use crate::report::flow::{Flight, RowName, flights};
-use crate::report::html::markup::text;
-use crate::report::html::path::{CYCLE, PathEnd};
-use crate::report::phrases::field_change;
+use crate::report::html::path::PathEnd;
+use canvas::{Canvas, Gap, LINE, STATE_HEIGHT, STATE_WIDTH};
 use lanes::{Lane, lanes};
-use monospace::{chars_in, shortened, width_of, wrapped};
-use std::fmt::Write as _;
+use layout::{LEFT_MARGIN, Layout, PADDING};
 
-/// The space for the numbers of the steps, left of the lanes.
-const GUTTER: usize = 24;
-/// The width that up to `FEW_LANES` lanes share, and the width of each if there are more.
-const NARROW: usize = 368;
-const FEW_LANES: usize = 4;
-const LANE: usize = 124;
-/// Many lanes shrink to share the width of the page, as far as their headings stay legible.
-const WIDE: usize = 1_080;
-const NARROWEST_LANE: usize = 72;
-/// The height of a line of text.
-const LINE: usize = 16;
-/// The least and the greatest number of characters in a line beside an arrow.
-const MIN_CHARS: usize = 32;
-const MAX_CHARS: usize = 52;
-/// The greatest number of lines of a key above its lane.
-const KEY_LINES: usize = 3;
-/// The greatest width of a state's box.
-const STATE_WIDTH: usize = 128;
+/// The distance between a step and the baseline of the next.
+const STEP_GAP: usize = 28;
+/// The distance between a remark, such as an emitted event, and what comes before it.
+const REMARK_GAP: usize = 14;
 
 /// A diagram under construction.
 struct SequenceDrawing<'a> {
     path: &'a [StepReport],
     flights: &'a [Flight<'a>],
-    lanes: Vec<Lane<'a>>,
-    lane_width: usize,
-    /// For each step drawn so far, the y at which its messages leave. `step` appends to it.
-    emitted_at: Vec<usize>,
-    /// The y of the next element. Each drawing method moves it down, except `tip` and `state`.
-    y: usize,
-    /// The layers, from back to front. The lanes lie between the first two.
-    bands: String,
-    arrows: String,
-    labels: String,
+    canvas: Canvas<'a>,
+    /// For each step drawn so far, the y at which it ends and its messages leave.
+    step_ends: Vec<usize>,
 }
 
 /// The diagram of a path that has no verdict at its end.
@@ -63,319 +42,119 @@ pub fn sequence_diagram(path: &[StepReport], title: &str) -> String {
 /// The diagram of a path, in an element that scrolls if there are many lanes.
 pub(super) fn diagram(path: &[StepReport], title: &str, ending: Option<&PathEnd>) -> String {
     let flights = &flights(path);
-    let lanes = lanes(path, flights);
-    let lane_width = if lanes.len() <= FEW_LANES {
-        NARROW / lanes.len().max(1)
-    } else {
-        (WIDE / lanes.len()).clamp(NARROWEST_LANE, LANE)
-    };
-    let mut drawing = SequenceDrawing {
-        path,
-        flights,
-        lanes,
-        lane_width,
-        emitted_at: Vec::new(),
-        y: 0,
-        bands: String::new(),
-        arrows: String::new(),
-        labels: String::new(),
-    };
+    let canvas = Canvas::with_headings(Layout::new(lanes(path, flights)));
+    let mut drawing = SequenceDrawing { path, flights, canvas, step_ends: Vec::new() };
 
-    let top = drawing.headings();
     drawing.initial_states();
     for index in 0..path.len() {
         if ending.is_some_and(|ending| ending.loop_from == Some(index)) {
-            drawing.cycle();
+            drawing.canvas.cycle();
         }
         drawing.step(index);
+        drawing.step_ends.push(drawing.canvas.y());
     }
     drawing.still_in_flight();
     if let Some(ending) = ending {
-        drawing.ending(ending);
+        drawing.canvas.ending(ending);
     }
-    drawing.finish(title, top)
+    drawing.canvas.finish(title)
 }
 
 impl SequenceDrawing<'_> {
-    fn width(&self) -> usize {
-        GUTTER + (self.lane_width * self.lanes.len()).max(NARROW) + 4
-    }
-
-    /// The position of a lane. One that the diagram lacks lies to the right of all others.
     fn x(&self, lane: Lane) -> usize {
-        let index = self.lanes.iter().position(|other| *other == lane).unwrap_or(self.lanes.len());
-        GUTTER + self.lane_width * index + self.lane_width / 2
+        self.canvas.layout.x(lane)
     }
 
-    /// Writes the name above each lane. Returns the position at which the lanes begin.
-    fn headings(&mut self) -> usize {
-        let max_chars = chars_in(self.lane_width - 4);
-        let mut bottom = 0;
-
-        for lane in &self.lanes {
-            let x = self.x(*lane);
-            let mut lines = Vec::new();
-            match lane {
-                Lane::Actor(name) => lines.push(("q-head q-key", shortened(name, max_chars))),
-                Lane::Timers => lines.push(("q-head q-key", "timers".to_owned())),
-                Lane::Outside => lines.push(("q-head q-key", "outside".to_owned())),
-                Lane::Row(row) => {
-                    if row.is_outside {
-                        lines.push(("q-head q-outside", "outside".to_owned()));
-                    }
-                    lines.push(("q-head", shortened(&row.entity, max_chars)));
-                    let key = wrapped(&shortened(&row.key, max_chars * KEY_LINES), max_chars);
-                    lines.extend(key.into_iter().map(|line| ("q-head q-key", line)));
-                }
-            }
-
-            self.labels.push_str("<g class=\"q-lane\">");
-            for (index, (class, line)) in lines.iter().enumerate() {
-                let y = LINE * (index + 1);
-                let _ = write!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text> ", text(line));
-                bottom = y.max(bottom);
-            }
-            self.labels.push_str("</g>\n");
-        }
-
-        self.y = bottom + 8;
-        self.y
-    }
-
-    /// The state of each row before the path addresses or changes it.
+    /// Draws the state of each row before the path addresses or changes it.
     fn initial_states(&mut self) {
-        self.y += 4;
-        for lane in self.lanes.clone() {
-            let first = self.path.iter().find_map(|step| {
-                let is_addressed = step.flow.row.as_ref().map(Lane::Row) == Some(lane);
-                if is_addressed { Some(&step.from) } else { lane.changed_by_also(step).map(|other| &other.from) }
-            });
-            if let Some(first) = first {
-                self.state(self.x(lane), first, self.lane_width - 4);
+        let widest = self.canvas.layout.lane_width - PADDING;
+        self.canvas.skip(PADDING);
+        for lane in self.canvas.layout.lanes.clone() {
+            if let Some(state) = self.path.iter().find_map(|step| state_before(step, lane)) {
+                self.canvas.state(self.x(lane), state, widest);
             }
         }
-        self.y += 20;
+        self.canvas.skip(STATE_HEIGHT - PADDING);
     }
 
     fn step(&mut self, index: usize) {
         let step = &self.path[index];
-        self.y += 28;
-        let _ = writeln!(
-            self.labels,
-            "<circle class=\"q-ball\" cx=\"12\" cy=\"{}\" r=\"10\"/><text class=\"q-number\" x=\"12\" y=\"{}\">{}</text>",
-            self.y - 4,
-            self.y,
-            index + 1
-        );
-
-        if let Some(row) = &step.flow.row {
-            self.command(index, row);
-        } else {
-            let top = self.y - 18;
-            self.lines("q-name", GUTTER + 4, &step.command);
-            self.lines("q-input", GUTTER + 4, &step.outcome);
-            self.y -= 8;
-            if step.passes_ms.is_some() {
-                let width = self.width();
-                let height = self.y - top;
-                let _ = writeln!(
-                    self.bands,
-                    "<rect class=\"q-time\" x=\"0\" y=\"{top}\" width=\"{width}\" height=\"{height}\"/>"
-                );
-            }
+        self.canvas.skip(STEP_GAP);
+        self.canvas.step_number(index + 1);
+        match &step.flow.row {
+            Some(row) => self.command(index, row),
+            None => self.step_without_row(step),
         }
-        self.emitted_at.push(self.y);
     }
 
+    /// Draws a step that is no command, such as a wait.
+    fn step_without_row(&mut self, step: &StepReport) {
+        let baseline = self.canvas.y();
+        self.canvas.text("q-name", LEFT_MARGIN, &step.command, Gap::NextLine);
+        self.canvas.text("q-input", LEFT_MARGIN, &step.outcome, Gap::HalfLine);
+        if step.passes_ms.is_some() {
+            self.canvas.time_band(baseline);
+        }
+    }
+
+    /// Draws the arrow of a command, and its results below it.
     fn command(&mut self, index: usize, row: &RowName) {
-        let path = self.path;
-        let flights = self.flights;
-        let step = &path[index];
-        let flight = flights.iter().position(|flight| flight.deliveries.contains(&index));
-        let from =
-            self.x(flight.map_or_else(|| Lane::sender(step), |position| Lane::Row(&flights[position].message.origin)));
+        let step = &self.path[index];
+        let delivered = self.flights.iter().position(|flight| flight.deliveries.contains(&index));
+        let sender = match delivered {
+            Some(flight) => Lane::Row(&self.flights[flight].message.origin),
+            None => Lane::sender(step),
+        };
+        let from = self.x(sender);
         let to = self.x(Lane::Row(row));
         let left = self.start_of_labels(index, from.min(to));
 
-        self.lines("q-name", left, &step.flow.call);
-        if let Some(position) = flight {
-            self.delivery(position, index, left, to);
+        if let Some(flight) = delivered {
+            self.canvas.text("q-name", left, &step.flow.call, Gap::NextLine);
+            self.delivery(flight, index, left, to);
         } else {
-            self.y -= 8;
-            let _ = write!(self.arrows, "<path class=\"q-call\" d=\"M{from} {}H{to}\"/>", self.y);
-            self.tip("q-tip", from, to);
+            self.canvas.text("q-name", left, &step.flow.call, Gap::HalfLine);
+            self.canvas.call_arrow(from, to);
         }
 
-        self.y += LINE;
+        self.canvas.skip(LINE);
         let taken = step.taken.as_ref().map_or_else(String::new, |taken| format!(", move {taken}"));
-        self.lines("q-outcome", left, &format!("{}{taken}", step.outcome_text()));
-        self.y -= 10;
+        self.canvas.text("q-outcome", left, &format!("{}{taken}", step.outcome_text()), Gap::Tight);
+        self.new_states(step, to);
+        self.canvas.changes(step, left);
+        self.events_and_error(step, left);
+        self.canvas.skip(PADDING);
+    }
+
+    /// Draws the states that a step enters, one below the other. `addressed_x` is the lane of its own row.
+    fn new_states(&mut self, step: &StepReport, addressed_x: usize) {
+        let mut states = Vec::new();
         if step.from != step.to || step.taken.is_some() {
-            self.state(to, &step.to, STATE_WIDTH);
-            self.y += 26;
+            states.push((addressed_x, &step.to));
         }
-        for lane in self.lanes.clone() {
+        for &lane in &self.canvas.layout.lanes {
             if let Some(changed) = lane.changed_by_also(step).filter(|changed| changed.from != changed.to) {
-                self.state(self.x(lane), &changed.to, STATE_WIDTH);
-                self.y += 26;
+                states.push((self.x(lane), &changed.to));
             }
         }
 
-        self.changes(step, left);
-        for (word, message) in step.messages() {
-            self.y += 14;
-            self.lines("q-input", left, &format!("{word} {}", message.split('(').next().unwrap_or_default()));
-            self.y -= 10;
-        }
-        self.y += 4;
-    }
-
-    /// Draws the head of an arrow that ends at `to`.
-    fn tip(&mut self, class: &str, from: usize, to: usize) {
-        let back = if to > from { to - 9 } else { to + 9 };
-        let y = self.y;
-        let _ = writeln!(self.arrows, "<path class=\"{class}\" d=\"M{to} {y}L{back} {}V{}z\"/>", y - 4, y + 4);
-    }
-
-    /// Returns the left edge of a text, and the number of characters in each of its lines. It begins at `left`, or
-    /// further left if its `wanted` characters would get too little room.
-    fn room(&self, left: usize, wanted: usize) -> (usize, usize) {
-        let right = self.width() - 8;
-        let left = left.clamp(GUTTER + 4, right - width_of(wanted.clamp(1, MIN_CHARS)));
-        (left, chars_in(right - left).min(MAX_CHARS))
-    }
-
-    /// Writes the keys that are records as the headings of their lanes do.
-    fn with_plain_keys(&self, content: &str) -> String {
-        let mut rows = Vec::new();
-        for lane in &self.lanes {
-            if let Lane::Row(row) = lane
-                && row.wire.starts_with('{')
-            {
-                rows.push(row);
-            }
-        }
-
-        // A key can contain another.
-        rows.sort_by_key(|row| std::cmp::Reverse(row.wire.len()));
-        rows.iter().fold(content.to_owned(), |content, row| content.replace(&row.wire, &row.key))
-    }
-
-    /// Writes a wrapped text, and leaves `y` at the baseline of the next line.
-    fn lines(&mut self, class: &str, left: usize, content: &str) {
-        let content = self.with_plain_keys(content);
-        let (x, max_chars) = self.room(left, content.chars().count());
-        for line in wrapped(&content, max_chars) {
-            let _ = writeln!(self.labels, "<text class=\"{class}\" x=\"{x}\" y=\"{}\">{}</text>", self.y, text(&line));
-            self.y += LINE;
+        for (x, state) in states {
+            self.canvas.state(x, state, STATE_WIDTH);
+            self.canvas.skip(STATE_HEIGHT + 2);
         }
     }
 
-    /// A box on a lane with the row's new state.
-    fn state(&mut self, x: usize, name: &str, widest: usize) {
-        let natural = width_of(name.chars().count()) + 16;
-        let width = natural.min(widest);
-        let x = x.min(self.width() - 2 - width / 2);
-        let class = if name == "absent" { "q-state q-absent" } else { "q-state" };
-        let squeezed = if natural > widest {
-            format!(" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\"", widest - 12)
-        } else {
-            String::new()
-        };
-
-        let _ = writeln!(
-            self.labels,
-            "<g class=\"{class}\"><rect x=\"{}\" y=\"{}\" width=\"{width}\" height=\"24\" rx=\"6\"/>\
-             <text x=\"{x}\" y=\"{}\"{squeezed}>{}</text></g>",
-            x - width / 2,
-            self.y,
-            self.y + 16,
-            text(name)
-        );
-    }
-
-    /// A note with the fields that changed.
-    fn changes(&mut self, step: &StepReport, left: usize) {
-        let (x, max_chars) = self.room(left, MIN_CHARS);
-        let changes = step.all_changes();
-        let lines: Vec<String> = changes
-            .iter()
-            .flat_map(|change| wrapped(&self.with_plain_keys(&field_change(change)), max_chars))
-            .collect();
-        let Some(longest) = lines.iter().map(|line| line.chars().count()).max() else { return };
-
-        let y = self.y + 4;
-        let width = width_of(longest) + 10;
-        let height = LINE * lines.len() + 8;
-        let _ = writeln!(
-            self.labels,
-            "<rect class=\"q-note\" x=\"{}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>",
-            x - 4
-        );
-        for (index, line) in lines.iter().enumerate() {
-            let y = y + LINE * (index + 1);
-            let _ = writeln!(self.labels, "<text class=\"q-change\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
+    fn events_and_error(&mut self, step: &StepReport, left: usize) {
+        for (verb, message) in step.messages() {
+            let name = message.split('(').next().unwrap_or_default();
+            self.canvas.skip(REMARK_GAP);
+            self.canvas.text("q-input", left, &format!("{verb} {name}"), Gap::Tight);
         }
-        self.y = y + height;
     }
+}
 
-    /// A line across all lanes at the start of a cycle.
-    fn cycle(&mut self) {
-        self.y += 14;
-        let y = self.y;
-        let end = self.width() - 4;
-        let _ = writeln!(self.arrows, "<path class=\"q-again\" d=\"M4 {y}H{end}\"/>");
-        self.y += LINE;
-        self.lines("q-input", GUTTER, CYCLE);
-        self.y -= LINE;
-    }
-
-    /// A box across all lanes with the result of the path.
-    fn ending(&mut self, ending: &PathEnd) {
-        self.y += LINE;
-        let width = self.width() - 8;
-        let lines = wrapped(&ending.text, chars_in(width - 16));
-        let height = LINE * lines.len() + 12;
-        let _ = writeln!(
-            self.labels,
-            "<rect class=\"q-end q-{}\" x=\"4\" y=\"{}\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>",
-            ending.class, self.y
-        );
-
-        for (index, line) in lines.iter().enumerate() {
-            let x = width / 2 + 4;
-            let y = self.y + 18 + LINE * index;
-            let _ = writeln!(self.labels, "<text class=\"q-said\" x=\"{x}\" y=\"{y}\">{}</text>", text(line));
-        }
-        self.y += height;
-    }
-
-    fn finish(self, title: &str, top: usize) -> String {
-        let width = self.width();
-        let height = self.y + 4;
-        // A narrow diagram is enlarged where there is room, and shrinks on a phone.
-        let is_wide = self.lanes.len() > FEW_LANES;
-        let (class, scale) = if is_wide { ("diagram wide", 100) } else { ("diagram", 115) };
-        let title = text(title);
-        let scrolls =
-            if is_wide { format!(" role=\"group\" tabindex=\"0\" aria-label=\"{title}\"") } else { String::new() };
-        let mut out = format!(
-            "<div class=\"{class}\"{scrolls}><svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sequence\" viewBox=\"0 0 {width} {height}\" \
-             width=\"{}\" height=\"{}\" role=\"img\" aria-label=\"{title}; the list of steps says the same in words\">\n",
-            width * scale / 100,
-            height * scale / 100
-        );
-
-        for lane in self.lanes.iter().filter(|lane| lane.is_outside()) {
-            let x = self.x(*lane) - self.lane_width / 2;
-            let width = self.lane_width;
-            let _ =
-                writeln!(out, "<rect class=\"q-beyond\" x=\"{x}\" y=\"0\" width=\"{width}\" height=\"{}\"/>", self.y);
-        }
-        out.push_str(&self.bands);
-        for lane in &self.lanes {
-            let _ = writeln!(out, "<path class=\"q-life\" d=\"M{} {top}V{}\"/>", self.x(*lane), self.y);
-        }
-        out + &self.arrows + &self.labels + "</svg></div>\n"
-    }
+/// Returns the state that the row of a lane has before a step; `None` if the step neither addresses nor changes it.
+fn state_before<'s>(step: &'s StepReport, lane: Lane) -> Option<&'s str> {
+    let is_addressed = step.flow.row.as_ref().map(Lane::Row) == Some(lane);
+    if is_addressed { Some(&step.from) } else { Some(&lane.changed_by_also(step)?.from) }
 }

@@ -1,0 +1,104 @@
+//! The counterexamples and the hazards, with their paths.
+
+use crate::numbers::plural;
+use crate::report::html::markup::{code, codes, prose, text, verdict};
+use crate::report::html::path::{PathEnd, path_section};
+use crate::report::html::rules::meaning;
+use crate::report::phrases::{on_one_line, reason, short_step, undecided_reason};
+use crate::report::{Report, RuleReport, StepReport};
+use crate::verdict::Verdict;
+use std::fmt::Write as _;
+
+/// Every violated, vacuous or undecided rule, with its counterexample.
+pub(super) fn failures(report: &Report) -> String {
+    let mut out = String::new();
+    let mut drawn: Vec<&RuleReport> = Vec::new();
+    for rule in report.unmet() {
+        let twin = drawn.iter().copied().find(|earlier| counterexample(earlier) == counterexample(rule));
+        failure(&mut out, report, rule, twin);
+        drawn.push(rule);
+    }
+    let undecided = report.undecided();
+    if !undecided.is_empty() {
+        let _ = writeln!(
+            out,
+            "<article class=\"case b-incomplete\"><h4>{}</h4>\n<p><strong>{}</strong></p>\n<p>{}</p>\n</article>",
+            verdict(Verdict::Incomplete),
+            prose(&undecided_reason(report)),
+            codes(undecided)
+        );
+    }
+    out
+}
+
+/// The counterexample of a rule as JSON, because steps cannot be compared directly.
+fn counterexample(rule: &RuleReport) -> serde_json::Value {
+    serde_json::json!([rule.path, rule.start, rule.loop_from])
+}
+
+/// `twin` is an earlier rule with the same counterexample.
+fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&RuleReport>) {
+    let word = rule.verdict.word();
+    let place = report.deciding_line(rule);
+    let _ = writeln!(
+        out,
+        "<article class=\"case b-{word}\"><h4>{} {} {}</h4>\n<p>{}</p>\n<p class=\"reason\">{}</p>\n\
+         <p class=\"line\">{}</p>",
+        verdict(rule.verdict),
+        text(rule.kind.word()),
+        code(&rule.name),
+        meaning(report, rule),
+        prose(&reason(report, rule)),
+        code(&format!("{}:{}", place.path, place.line)),
+    );
+
+    if let Some(path) = rule.path.as_ref().filter(|path| !path.is_empty()) {
+        match twin {
+            Some(twin) => _ = writeln!(out, "<p>The path is the same as for {} above.</p>", code(&twin.name)),
+            None => out.push_str(&violating_path(report, rule, path)),
+        }
+    }
+    out.push_str("</article>\n");
+}
+
+fn violating_path(report: &Report, rule: &RuleReport, path: &[StepReport]) -> String {
+    let kind = if rule.loop_from.is_some() { "A run" } else { report.path_title(&rule.name) };
+    let last_words = match rule.loop_from {
+        None => format!("{} is violated here", rule.name),
+        Some(start) if start == path.len() => "from here on nothing changes".to_owned(),
+        Some(start) => format!("repeats from step {}", start + 1),
+    };
+    let ending = PathEnd { class: "broken", text: last_words, loop_from: rule.loop_from };
+    path_section(path, &format!("{kind} that violates {}", rule.name), &ending)
+}
+
+/// The hazards, each in a collapsed section.
+pub(super) fn hazards(report: &Report) -> String {
+    if report.findings.is_empty() {
+        return String::new();
+    }
+    let mut out = String::from("<p>Dangers that the declaration permits, each with the shortest path to it.</p>\n");
+    for finding in &report.findings {
+        let _ = writeln!(
+            out,
+            "<details class=\"case b-hazard\"><summary><h4>{}</h4> <span class=\"count\">{}</span>\
+             <span class=\"says\">{}</span><span class=\"path\">{}</span></summary>",
+            code(&finding.name),
+            plural(finding.path.len(), "step"),
+            prose(&on_one_line(&finding.says)),
+            short(&finding.path)
+        );
+        let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), loop_from: None };
+        out.push_str(&path_section(
+            &finding.path,
+            &format!("{} to {}", report.path_title(&finding.name), finding.name),
+            &ending,
+        ));
+        out.push_str("</details>\n");
+    }
+    out
+}
+
+fn short(path: &[StepReport]) -> String {
+    path.iter().map(|step| text(&short_step(step))).collect::<Vec<_>>().join(" → ")
+}

@@ -1,0 +1,69 @@
+//! The claims that the user has left out of a check: by `#[allow]`, by a rule, or by `without` in the bound.
+
+use crate::report::Report;
+use crate::report::demands::Demands;
+use crate::rules::Builtin;
+use crate::verdict::Verdict;
+use selvedge_spec::internal::ExemptionOrigin;
+use selvedge_spec::ir::{ExemptPart, System};
+
+/// A command, or a part of a built-in rule, about which the check says nothing.
+pub(super) struct LeftOutClaim {
+    pub(super) subject: String,
+    pub(super) cause: String,
+}
+
+impl Report {
+    pub(super) fn left_out_claims(&self) -> Vec<LeftOutClaim> {
+        let mut claims = exemptions(&self.declaration.system);
+        for outcome in self.forbidden_outcomes() {
+            let subject = format!("{} for {outcome}", Builtin::EveryOutcomeReached.name());
+            claims.push(LeftOutClaim { subject, cause: "it would break a rule".to_owned() });
+        }
+        for command in self.left_out_commands() {
+            let cause = format!("`without` in the bound {}", self.bound);
+            claims.push(LeftOutClaim { subject: format!("the command {command}"), cause });
+        }
+        claims
+    }
+
+    /// Lists the outcomes that need no path, because they would break a rule. The list is empty if any rule is violated,
+    /// since such an outcome may then have been reached.
+    pub(super) fn forbidden_outcomes(&self) -> Vec<String> {
+        if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
+            return Vec::new();
+        }
+        Demands::forbidden_outcomes(self.declaration.system.as_declared())
+    }
+}
+
+/// Lists the parts of built-in rules that the declaration switches off with `#[allow]`.
+fn exemptions(system: &System) -> Vec<LeftOutClaim> {
+    let mut all = Vec::new();
+    for exemption in &system.exemptions {
+        match ExemptionOrigin::of(system, exemption) {
+            // The translation of a machine adds this exemption for an outcome that the author has not written.
+            ExemptionOrigin::Implicit => continue,
+            ExemptionOrigin::Declared => {}
+        }
+        let part = match exemption.part {
+            ExemptPart::System => system.name.text.clone(),
+            ExemptPart::Event(event) => system.events[event.0].name.text.clone(),
+            ExemptPart::Outcome(command, outcome) => {
+                let command = system.command(command);
+                format!("{}.{}", command.name, command.outcome(outcome).name)
+            }
+        };
+        let subject = format!("{} for {part}", exemption.rule);
+        all.push(LeftOutClaim { subject, cause: format!("allowed: {}", exemption.reason) });
+    }
+    for entity in &system.entities {
+        // A state without facts is unreachable, which a valid declaration has to allow explicitly.
+        for state in entity.state_ids().filter(|state| entity.facts[state.0].is_none()) {
+            let subject =
+                format!("{} for {}.{}", Builtin::EveryStateReached.name(), entity.name, entity.state(state).name);
+            all.push(LeftOutClaim { subject, cause: "allowed: unreachable_state".to_owned() });
+        }
+    }
+    all
+}

@@ -1,0 +1,99 @@
+//! The lines below the verdict on a rule: why it does not hold, or why it is not proved.
+
+use super::wording::claim_and_detail;
+use super::{INDENT, Page, ink};
+use crate::numbers::plural;
+use crate::report::phrases::{describe_run, describe_start};
+use crate::report::{Report, RuleReport};
+use crate::rules::Builtin;
+use crate::verdict::Verdict;
+use selvedge_spec::internal::is_machine;
+
+const REMARK_INDENT: usize = INDENT + 4;
+
+/// The built-in rules that `#[allow(every_outcome_reached)]` switches off for an outcome.
+const REACH_OUTCOMES: [Builtin; 2] = [Builtin::EveryOutcomeReached, Builtin::EveryCellReached];
+
+impl Page {
+    /// Writes the lines below the verdict on a rule.
+    pub(super) fn remarks(&mut self, report: &Report, rule: &RuleReport) {
+        let skipped = report.skipped_outcomes(rule);
+        if !skipped.is_empty() && rule.path.is_none() {
+            self.line(REMARK_INDENT, &format!("not evaluated at {}", skipped.join(", ")));
+        }
+        if rule.verdict != Verdict::Holds {
+            self.explain(report, rule);
+        }
+
+        // The obstacle is the next thing to work on, unless there is a violation to mend. A verbose report has it in a
+        // footnote.
+        if !self.style.verbose
+            && report.verdict != Verdict::Violated
+            && let Some(obstacle) = obstacle(report, rule)
+        {
+            self.line(REMARK_INDENT, obstacle);
+        }
+    }
+
+    /// Writes why a rule does not hold.
+    fn explain(&mut self, report: &Report, rule: &RuleReport) {
+        let (claim, detail) = claim_and_detail(&report.declaration, rule);
+        if !claim.is_empty() {
+            self.line(REMARK_INDENT, &claim);
+        }
+        if !detail.is_empty() {
+            self.line(REMARK_INDENT, &self.inked(ink(rule.verdict), &detail));
+        }
+        if rule.verdict == Verdict::Vacuous && REACH_OUTCOMES.map(Builtin::name).contains(&rule.name.as_str()) {
+            self.line(REMARK_INDENT, &remedy_for_unreached_outcome(report));
+        }
+
+        if !rule.start.is_empty() {
+            self.line(REMARK_INDENT, &describe_start(&rule.start));
+        }
+        self.path_or_its_absence(report, rule);
+    }
+
+    fn path_or_its_absence(&mut self, report: &Report, rule: &RuleReport) {
+        match &rule.path {
+            Some(path) if rule.loop_from.is_some() => {
+                self.line(REMARK_INDENT, &describe_run(rule));
+                self.path(REMARK_INDENT, report, path);
+            }
+            Some(path) if path.is_empty() => self.line(REMARK_INDENT, "In the initial world, before any command."),
+            Some(path) => {
+                self.line(
+                    REMARK_INDENT,
+                    &format!("{}, {}:", report.path_title(&rule.name), plural(path.len(), "step")),
+                );
+                self.path(REMARK_INDENT, report, path);
+            }
+            None if rule.kind.is_search() && rule.verdict == Verdict::Violated => {
+                let is_bounded = report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some());
+                let within = if is_bounded { " within the bound" } else { "" };
+                self.line(REMARK_INDENT, &format!("No world and no step{within} satisfies it."));
+            }
+            None => {}
+        }
+    }
+}
+
+/// Returns what keeps a rule from being proved or decided, unless its detail says that already.
+fn obstacle<'r>(report: &'r Report, rule: &RuleReport) -> Option<&'r str> {
+    // The grounds of a proof from some first rows name no obstacle. A note says what that proof lacks.
+    let is_unproved = report.lacks_proof(rule) && !report.is_proved_for_one_start(rule);
+    let is_undecided = rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
+    let reason = &report.scope(&rule.name)?.reason;
+    if (is_unproved || is_undecided) && !reason.is_empty() { Some(reason) } else { None }
+}
+
+fn remedy_for_unreached_outcome(report: &Report) -> String {
+    let allow = "`#[allow(every_outcome_reached, reason = \"...\")]`";
+    let remedy = if report.left_out_commands().is_empty() {
+        "Widen the bound"
+    } else {
+        "Some bound has to send the commands after `without`. Add one, widen this one"
+    };
+    let part = if is_machine(&report.declaration.system) { "transition" } else { "outcome" };
+    format!("{remedy}, or write {allow} before the {part}.")
+}
