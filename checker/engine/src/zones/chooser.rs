@@ -17,17 +17,20 @@ pub(super) enum Preference {
     Between,
 }
 
-/// A strategy to choose values. The attempts 0 to 2 each keep to one [`Preference`], and later attempts draw a
-/// preference for each value.
+/// The preferences of the first attempts, one each.
+const PREFERENCES: [Preference; 3] = [Preference::Earliest, Preference::Latest, Preference::Between];
+
+/// A strategy to choose values.
 #[derive(Clone)]
 pub(super) struct Chooser {
-    attempt: u64,
+    /// The preference for all values; `None` if one is drawn for each.
+    fixed: Option<Preference>,
     random: Rng,
 }
 
 impl Chooser {
     pub(super) fn new(attempt: u64) -> Self {
-        Self { attempt, random: Rng::with_seed(attempt) }
+        Self { fixed: nth_preference(attempt), random: Rng::with_seed(attempt) }
     }
 
     /// Creates the chooser of the first attempt, which takes the earliest value of each interval.
@@ -37,12 +40,9 @@ impl Chooser {
 
     /// Returns a value of an interval, by the strategy of this attempt.
     pub(super) fn choose(&mut self, low: Option<i64>, high: Option<i64>) -> i64 {
-        let index = if self.attempt < 3 { self.attempt } else { self.random.u64(..3) };
-        let preference = match index {
-            0 => Preference::Earliest,
-            1 => Preference::Latest,
-            _ => Preference::Between,
-        };
+        let preference = self.fixed.unwrap_or_else(|| {
+            nth_preference(self.random.u64(..PREFERENCES.len() as u64)).expect("the index is in range")
+        });
         self.prefer(preference, low, high)
     }
 
@@ -52,15 +52,22 @@ impl Chooser {
         // The value of the interval that is nearest to the start of the clock.
         let anchor = 0.clamp(low.unwrap_or(i64::MIN), high.unwrap_or(i64::MAX));
         let near = |end: Option<i64>| end.filter(|end| end.abs_diff(anchor) < FAR);
-        match (preference, near(low), near(high)) {
-            (Preference::Earliest, Some(end), _) | (Preference::Latest, _, Some(end)) => end,
-            (Preference::Earliest, None, _) => anchor,
-            // The clock starts on 1 January, so this reaches a day that the next month lacks.
-            (Preference::Latest, _, None) => anchor + 30 * DAY,
-            (Preference::Between, Some(low), Some(high)) if high - low > 1 => self.random.i64(low + 1..high),
-            (Preference::Between, Some(low), Some(high)) => self.random.i64(low..=high),
-            (Preference::Between, None, Some(high)) => anchor.min(high - 1) - self.distance(),
-            (Preference::Between, _, None) => anchor + 1 + self.distance(),
+
+        match preference {
+            Preference::Earliest => near(low).unwrap_or(anchor),
+            // The clock starts on 1 January, so 30 days reach a day that the next month lacks.
+            Preference::Latest => near(high).unwrap_or_else(|| anchor + 30 * DAY),
+            Preference::Between => self.between(anchor, near(low), near(high)),
+        }
+    }
+
+    /// Draws a value of an interval that contains `anchor`, and avoids its ends if possible.
+    fn between(&mut self, anchor: i64, low: Option<i64>, high: Option<i64>) -> i64 {
+        match (low, high) {
+            (Some(low), Some(high)) if high - low > 1 => self.random.i64(low + 1..high),
+            (Some(low), Some(high)) => self.random.i64(low..=high),
+            (None, Some(high)) => anchor.min(high - 1) - self.distance(),
+            (_, None) => anchor + 1 + self.distance(),
         }
     }
 
@@ -69,6 +76,10 @@ impl Chooser {
         let bits = self.random.u32(8..37);
         self.random.i64(0..1 << bits)
     }
+}
+
+fn nth_preference(index: u64) -> Option<Preference> {
+    PREFERENCES.get(usize::try_from(index).ok()?).copied()
 }
 
 /// Returns the point of a zone that the first attempt chooses.

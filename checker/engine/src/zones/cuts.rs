@@ -112,7 +112,10 @@ fn add_cuts_of_rules(
     let world = Surroundings::world(system, &shape.rows);
     let mut declined = Vec::new();
     for (index, rule) in rules {
-        let instances: Vec<_> = rule.entity.map_or_else(|| vec![world.clone()], |entity| world.each(entity).collect());
+        let instances = match rule.entity {
+            Some(entity) => world.each(entity).collect(),
+            None => vec![world.clone()],
+        };
         for at in &instances {
             for condition in rule.conditions() {
                 if let Err(error) = add_cuts(system, shape, condition, at, cuts) {

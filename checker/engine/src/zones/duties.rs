@@ -8,6 +8,7 @@
 //! know only that `months(placed, 1)` lies 28 to 31 days after `placed`, so they *approximate* a guard that reads it.
 
 use super::branch::{Branch, BranchOf};
+use super::input::ModelInput;
 use super::model::TimedModel;
 use super::run_graph::RunNode;
 use crate::liveness::{Recurrence, fair_row};
@@ -50,11 +51,17 @@ impl Duty<'_> {
     /// if it visits no *request*, a node in which the duty is enabled, or some *response*, a node that excuses it. A
     /// node in which the duty is disabled excuses weak fairness, but not strong fairness.
     pub(super) fn recurrence_in(&self, model: &TimedModel<'_>, node: &RunNode) -> Recurrence {
-        let is_enabled = self.is_enabled(model, node);
+        if self.is_enabled(model, node) {
+            return Recurrence { is_request: true, is_response: false };
+        }
+
+        let is_weak = match self.source {
+            DutySource::Timer => true,
+            DutySource::Assumption(assumption) => !assumption.strong,
+        };
         // An open transaction only lets other commands wait. It does not excuse them.
-        let is_excused = !is_enabled && !is_in_transaction(&model.input.task.system, &node.sample_rows);
-        let is_strong = matches!(self.source, DutySource::Assumption(assumption) if assumption.strong);
-        Recurrence { is_request: is_enabled, is_response: is_excused && !is_strong }
+        let is_excused = is_weak && !is_in_transaction(&model.input.task.system, &node.sample_rows);
+        Recurrence { is_request: false, is_response: is_excused }
     }
 
     /// Returns true if zones say exactly whether the duty is enabled in a node.
@@ -85,30 +92,30 @@ impl Duty<'_> {
     }
 }
 
-/// Lists the duties of the timers and of a rule's fairness assumptions. An assumption has a duty for each row, or a
-/// single duty if the step of any row satisfies it.
+/// Lists the duties of the timers and of a rule's fairness assumptions.
 pub(super) fn duties<'a>(model: &TimedModel<'_>, rule: &'a RunBody) -> Vec<Duty<'a>> {
-    let task = model.input.task;
-    let mut duties = Vec::new();
-    for &index in model.input.commands {
-        if model.input.command(index).due.is_some() {
-            duties.push(Duty { commands: vec![index], source: DutySource::Timer });
-        }
-    }
+    let input = model.input;
+    let timers = input.commands.iter().filter(|index| input.command(**index).due.is_some());
+    let mut duties: Vec<_> = timers.map(|index| Duty { commands: vec![*index], source: DutySource::Timer }).collect();
 
     for assumption in &rule.fair {
-        let mut rows: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-        for &index in model.input.commands {
-            let (id, input) = &task.commands[index];
-            let is_assumed = assumption.commands().any(|(fair, _)| fair == *id);
-            if is_assumed && let Some(row) = fair_row(task.system.command(*id), input) {
-                let group = if assumption.any_row { None } else { Some(row) };
-                rows.entry(group).or_default().push(index);
-            }
-        }
-        for commands in rows.into_values() {
+        for commands in command_groups(input, assumption) {
             duties.push(Duty { commands, source: DutySource::Assumption(assumption) });
         }
     }
     duties
+}
+
+/// Groups the commands of an assumption by their rows. They form a single group if the step of any row satisfies it.
+fn command_groups(input: &ModelInput<'_>, assumption: &Fairness) -> impl Iterator<Item = Vec<usize>> {
+    let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for &index in input.commands {
+        let (id, values) = &input.task.commands[index];
+        let is_assumed = assumption.commands().any(|(fair, _)| fair == *id);
+        if is_assumed && let Some(row) = fair_row(input.command(index), values) {
+            let group = if assumption.any_row { None } else { Some(row) };
+            groups.entry(group).or_default().push(index);
+        }
+    }
+    groups.into_values()
 }

@@ -13,7 +13,7 @@ use super::branch::DeclinedItem;
 use super::control::WorkLimit;
 use super::model::TimedModel;
 use super::periodic::{CycleFairness, endless_run};
-use super::real_run::{RealRun, ReplayGoal};
+use super::real_run::RealRun;
 use super::route::Route;
 use super::run_graph::{GraphPrecision, RunGraph};
 use super::{ZoneCheck, refinement_budget};
@@ -235,5 +235,5 @@ fn is_doubted(doubts: &[RunDoubt], rule: RuleId) -> bool {
 }
 
 fn real_run(model: &TimedModel<'_>, route: &Route) -> Option<RealRun> {
-    (0..route.attempts()).find_map(|attempt| RealRun::along(model, route, attempt, ReplayGoal::WholeRoute))
+    RealRun::all_along(model, route).next()
 }

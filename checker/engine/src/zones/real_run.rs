@@ -91,6 +91,11 @@ impl RealRun {
         if has_ended_early && goal == ReplayGoal::WholeRoute { None } else { Some(run) }
     }
 
+    /// Iterates over the attempts that execute a whole route.
+    pub(super) fn all_along(model: &TimedModel<'_>, route: &Route) -> impl Iterator<Item = Self> {
+        (0..route.attempts()).filter_map(move |attempt| Self::along(model, route, attempt, ReplayGoal::WholeRoute))
+    }
+
     /// Returns the steps of a cycle that stops time, because only timers without delay fire in it. Only the part of the
     /// run after the last step of another kind is examined.
     pub(super) fn standstill(&self, input: &ModelInput<'_>) -> Option<Range<usize>> {

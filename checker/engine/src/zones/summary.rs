@@ -81,10 +81,13 @@ impl ZoneCheck<'_> {
             return false;
         }
 
-        if observations.difference(real).any(|it| it.rule().is_some() || it.is_beyond_bound(system)) {
+        // A rule depends on each observation about it, and all rules on one that shows the bound to be too small.
+        let mut unshown = observations.difference(real);
+        if unshown.any(|it| it.rule().is_some() || it.is_beyond_bound(system)) {
             return true;
         }
 
+        // The others are about coverage, and matter only if it asks for them.
         let missing_with_them = ReachedItems::of(real.union(observations)).missing(system);
         missing_with_them < self.reached().missing(system)
     }

@@ -26,6 +26,7 @@
 
 mod clamping;
 mod compare;
+mod keys;
 mod stored;
 mod surroundings;
 mod time;
@@ -42,8 +43,6 @@ use super::shape::Shape;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Arithmetic, CLOCK_START, Elements, Expr, ListQuery, Path, Root, System};
 
-const KEY_DEPENDS_ON_CLOCK: NoValue = NoValue::Undecidable("the key of a row depends on the clock");
-
 /// An evaluation in progress.
 pub(super) struct Symbolic<'a, 'c> {
     system: &'a System,
@@ -51,8 +50,7 @@ pub(super) struct Symbolic<'a, 'c> {
     pub(super) case: &'a mut TimeCase<'c>,
     /// The values of the placeholders that [`Symbolic::stored`] has created.
     computed: Vec<LinearSum>,
-    /// The number of times that `find` has read a placeholder, or `time` has read the clock. It serves
-    /// [`Symbolic::depends_on_clock`].
+    /// The number of times that the clock or a placeholder was read. An expression that adds to it depends on time.
     timed_reads: usize,
 }
 
@@ -142,14 +140,6 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         }
     }
 
-    /// Reads the key of another row.
-    pub(super) fn key(&mut self, key: &Path, at: &Surroundings<'_>) -> Result<Option<Value>, NoValue> {
-        match self.find(key, at)? {
-            Some(key) if Placeholder::is_in(&key) => Err(KEY_DEPENDS_ON_CLOCK),
-            key => Ok(key),
-        }
-    }
-
     /// Makes sure that the interpreter can find the row at which a path starts.
     fn check_root(&mut self, root: &Root, at: &Surroundings<'_>) -> Result<(), NoValue> {
         match root {
@@ -159,30 +149,6 @@ impl<'a, 'c> Symbolic<'a, 'c> {
                 Ok(())
             }
         }
-    }
-
-    /// Makes sure that a constant, computed or built key does not depend on the clock.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `holds`")]
-    fn check_key(&mut self, key: &Expr, at: &Surroundings<'_>) -> Result<(), NoValue> {
-        match key {
-            Expr::Literal(_) => Ok(()),
-            Expr::Path(path) => self.key(path, at).map(drop),
-            Expr::Record(_, fields) => fields.iter().flatten().try_for_each(|field| self.check_key(field, at)),
-            number => {
-                if self.depends_on_clock(number, at)? {
-                    Err(KEY_DEPENDS_ON_CLOCK)
-                } else {
-                    Ok(())
-                }
-            }
-        }
-    }
-
-    /// Evaluates a number, and returns true if that reads the clock or a placeholder.
-    fn depends_on_clock(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<bool, NoValue> {
-        let reads_before = self.timed_reads;
-        self.number(number, at)?;
-        Ok(self.timed_reads != reads_before)
     }
 
     /// Reads the value at a path; `None` if it is absent.

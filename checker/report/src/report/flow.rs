@@ -1,9 +1,5 @@
-//! Who sends the command of each step of a path, and which emission each delivery belongs to.
-//!
-//! For example, step 1 emits a message, step 2 cancels the row that it is for, and step 3 delivers it. That is one
-//! [`Flight`], from step 1 to step 3, which step 2 has *overtaken*.
+//! Who sends the command of a step, and which messages the step emits.
 
-use crate::report::StepReport;
 use selvedge_spec::interpret::{self, Input, StepResult, Value, wire};
 use selvedge_spec::ir::{CommandId, EntityId, EventId, System, Type, TypeKind};
 
@@ -47,9 +43,9 @@ pub(super) struct SentMessage {
     pub(super) event: String,
     pub(super) origin: RowName,
     pub(super) target: RowName,
-    command: String,
-    /// The command as [`StepReport::wire`] has it.
-    wire: serde_json::Value,
+    pub(super) command: String,
+    /// The command as [`StepReport::wire`](super::StepReport::wire) has it.
+    pub(super) wire: serde_json::Value,
 }
 
 impl StepFlow {
@@ -72,21 +68,29 @@ impl StepFlow {
         };
         let row = declared.0[command.key_input].as_ref().map(|key| RowName::new(system, command.entity, key));
 
-        let mut sent = Vec::new();
-        if let Some((step, addressed)) = step.zip(row.as_ref()) {
-            if let Some((event, values)) = &step.event {
-                sent.extend(messages(system.as_declared(), addressed, *event, values));
-            }
-            for more in &step.more_events {
-                let origin = more.row.as_ref().map(|(entity, key)| RowName::new(system, *entity, key));
-                let (event, values) = &more.event;
-                sent.extend(messages(system.as_declared(), origin.as_ref().unwrap_or(addressed), *event, values));
-            }
-        }
+        let sent = match (step, &row) {
+            (Some(step), Some(addressed)) => emitted_messages(system, step, addressed),
+            _ => Vec::new(),
+        };
         Self { sender, row, call: super::path::command_text(system, id, declared), sent }
     }
 }
 
+/// Lists the messages of all events of a step. An event comes from the addressed row, unless it names another.
+fn emitted_messages(system: &System, step: &StepResult, addressed: &RowName) -> Vec<SentMessage> {
+    let mut sent = Vec::new();
+    if let Some((event, values)) = &step.event {
+        sent.extend(messages(system.as_declared(), addressed, *event, values));
+    }
+    for more in &step.more_events {
+        let origin = more.row.as_ref().map(|(entity, key)| RowName::new(system, *entity, key));
+        let (event, values) = &more.event;
+        sent.extend(messages(system.as_declared(), origin.as_ref().unwrap_or(addressed), *event, values));
+    }
+    sent
+}
+
+/// Lists a message for each command that comes `from` an event.
 fn messages(system: &System, origin: &RowName, event: EventId, values: &[Option<Value>]) -> Vec<SentMessage> {
     let each = system.commands.iter().enumerate().filter_map(|(index, command)| {
         let from = command.from.as_ref().filter(|from| from.event == Some(event))?;
@@ -113,12 +117,6 @@ impl RowName {
         }
     }
 
-    fn is_moved_by(&self, step: &StepReport) -> bool {
-        let others = step.others.iter().map(|other| (&other.entity, &other.row, other.from != other.to));
-        let mut rows = others.chain([(&step.entity, &step.row, step.from != step.to)]);
-        rows.any(|(entity, key, is_moved)| is_moved && *entity == self.entity && *key == self.wire)
-    }
-
     /// `Order 1`
     pub(super) fn text(&self) -> String {
         format!("{} {}", self.entity, self.key)
@@ -137,66 +135,4 @@ fn key_text(system: &System, ty: &Type, key: &Value) -> String {
         serde_json::Value::String(text) if !text.trim().is_empty() => text,
         other => other.to_string(),
     }
-}
-
-/// A message of a path.
-pub(super) struct Flight<'a> {
-    pub(super) message: &'a SentMessage,
-    /// The index of the step that emits it.
-    pub(super) sent: usize,
-    /// The indices of the steps that deliver it.
-    pub(super) deliveries: Vec<usize>,
-    /// True once a delivery was neither a repeat nor rejected.
-    pub(super) is_accepted: bool,
-}
-
-impl Flight<'_> {
-    /// Finds the last step between the emission and `end` that changes the state of the origin or the target.
-    /// Deliveries of the same event do not count.
-    pub(super) fn overtaken_by(&self, path: &[StepReport], end: usize) -> Option<usize> {
-        let SentMessage { event, origin, target, .. } = self.message;
-        (self.sent + 1..end).rev().find(|index| {
-            let step = &path[*index];
-            let is_same_event =
-                matches!(&step.flow.sender, StepSender::Message { event: delivered, .. } if delivered == event);
-            !is_same_event && (origin.is_moved_by(step) || target.is_moved_by(step))
-        })
-    }
-
-    /// Returns true if the message was emitted before the step at this index, and its last delivery is still to come.
-    pub(super) fn is_under_way_at(&self, index: usize) -> bool {
-        self.sent < index && (!self.is_accepted || self.deliveries.iter().any(|step| *step >= index))
-    }
-
-    fn describe(&self) -> String {
-        let SentMessage { event, origin, target, command, .. } = self.message;
-        format!("`{event}` from {} to `{command}` on {}, since step {}", origin.text(), target.text(), self.sent + 1)
-    }
-}
-
-/// The messages of a path, in the order of their emission. Of equal messages, the oldest is taken to arrive first.
-pub(super) fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
-    let mut flights: Vec<Flight> = Vec::new();
-    for (index, step) in path.iter().enumerate() {
-        if let StepSender::Message { is_repeat, .. } = step.flow.sender {
-            let waiting = flights.iter().position(|flight| flight.message.wire == step.wire && !flight.is_accepted);
-            // If no equal message waits, this step repeats one that was accepted.
-            let latest = || flights.iter().rposition(|flight| flight.message.wire == step.wire);
-
-            if let Some(position) = waiting.or_else(latest) {
-                flights[position].deliveries.push(index);
-                flights[position].is_accepted |= !is_repeat && step.error.is_none();
-            }
-        }
-
-        let sent = step.flow.sent.iter();
-        flights.extend(sent.map(|message| Flight { message, sent: index, deliveries: Vec::new(), is_accepted: false }));
-    }
-    flights
-}
-
-/// Describes the messages that wait at the end of a path. Backticks mark code.
-#[must_use]
-pub fn messages_in_flight(path: &[StepReport]) -> Vec<String> {
-    flights(path).iter().filter(|flight| !flight.is_accepted).map(Flight::describe).collect()
 }

@@ -1,9 +1,10 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
 use crate::numbers::{grouped, plural};
+use crate::report::grounds::NumberedGrounds;
 use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
 use crate::report::repeats::{self, PathPart};
-use crate::report::scope::{INVARIANTS, NumberedGrounds};
+use crate::report::scope::INVARIANTS;
 use crate::report::{Report, RuleReport, Share, StepReport, code_spans};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -177,7 +178,7 @@ fn rules(out: &mut String, report: &Report) {
     let mut table = Table::new(["Verdict", "Rule", "", NumberedGrounds::column(report), "Description"]);
     let mut grounds = NumberedGrounds::default();
     for rule in rules {
-        let scope = prose(&grounds.cell(report, rule));
+        let scope = prose(&grounds.cite_in_cell(report, rule));
         let [verdict, kind] = [badge(rule.verdict), rule.kind.word()].map(str::to_owned);
         table.row([verdict, code(&rule.name), kind, scope, prose(&on_one_line(&rule.says))]);
     }
@@ -187,7 +188,7 @@ fn rules(out: &mut String, report: &Report) {
     }
     folded(out, &summary, |out| {
         table.write(out);
-        for line in grounds.lines(report) {
+        for line in grounds.into_lines(report) {
             let _ = writeln!(out, "{}\n", prose(&line));
         }
         if !report.invariants().is_empty() {

@@ -19,6 +19,7 @@ struct BoundStart<'a> {
 /// The entities whose rows of the bound exist in every world.
 #[derive(Default)]
 pub struct PermanentRows<'a> {
+    /// `None` if no rows are permanent.
     start: Option<BoundStart<'a>>,
     /// For each entity, true if its rows are permanent.
     entities: Vec<bool>,
@@ -30,9 +31,12 @@ impl<'a> PermanentRows<'a> {
     pub fn new(system: &'a System, bound: &'a Bound) -> Self {
         let entities: Vec<_> =
             (0..system.entities.len()).map(|index| has_permanent_rows(system, bound, EntityId(index))).collect();
-        let first =
-            if entities.contains(&true) { bound.start.first().map(|start| one_world_of(system, start)) } else { None };
-        Self { start: first.map(|world| BoundStart { system, bound, world }), entities }
+        match bound.start.first() {
+            Some(start) if entities.contains(&true) => {
+                Self { start: Some(BoundStart { system, bound, world: one_world_of(system, start) }), entities }
+            }
+            _ => Self::default(),
+        }
     }
 
     /// Returns true if the rows of an entity exist in every world.
@@ -71,12 +75,12 @@ impl<'a> PermanentRows<'a> {
         let Some(BoundStart { system, bound, world }) = &self.start else { return false };
         let mut reads_rows = false;
         row_exists.visit_paths(&mut |path| reads_rows |= !matches!(path.root, Root::Input | Root::Key(..)));
-        !reads_rows
-            && command.from.is_none()
-            && inputs(bound, id).all(|input| {
-                let scope = Scope::guard(system, world, command, &input, None);
-                scope.holds(row_exists).unwrap_or(false)
-            })
+        if reads_rows || command.from.is_some() {
+            return false;
+        }
+
+        inputs(bound, id)
+            .all(|input| matches!(Scope::guard(system, world, command, &input, None).holds(row_exists), Ok(true)))
     }
 }
 

@@ -5,19 +5,21 @@
 
 mod brief;
 mod causes;
+pub(super) mod claims;
 mod layout;
 pub(super) mod outline;
 mod paths;
 mod remarks;
 mod rules;
-pub(super) mod wording;
+mod wording;
 
 pub use brief::{Caption, captioned_overview};
 pub use causes::{Blame, Cause};
 
 use crate::numbers::{grouped, plural};
+use crate::report::grounds::NumberedGrounds;
 use crate::report::phrases::complete;
-use crate::report::scope::{INVARIANTS, NumberedGrounds};
+use crate::report::scope::INVARIANTS;
 use crate::report::{FoundHazard, Report, RuleReport, Share};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -214,7 +216,7 @@ impl Page {
             return;
         }
         self.title("Grounds");
-        for line in self.grounds.lines(report) {
+        for line in std::mem::take(&mut self.grounds).into_lines(report) {
             self.line(INDENT, &line);
         }
         if !report.invariants().is_empty() {

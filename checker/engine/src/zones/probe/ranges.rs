@@ -10,7 +10,7 @@ use crate::zones::location::TimedLocation;
 use crate::zones::shape::TimeSlot;
 use crate::zones::shapes::Shapes;
 use crate::zones::zone::{Constraint, ZERO, ZoneVariable};
-use selvedge_spec::ir::{Entity, Known, System, Type, TypeKind};
+use selvedge_spec::ir::{Entity, Known, StateId, System, Type, TypeKind};
 
 /// Lists the constraints that types and facts put on the variables of a location, whose `shape` has the rows with
 /// their placeholders.
@@ -20,26 +20,46 @@ pub(super) fn ranges(system: &System, shapes: &Shapes, location: &TimedLocation)
         let TimeSlot::Stored { entity: entity_id, key, position } = shapes.slot(slot) else { continue };
         let entity = system.entity(*entity_id);
 
-        let mut ty = type_at(system, entity, position);
-        while let Type::Named(type_id) = ty
-            && let TypeKind::Newtype(base, range) = &system.type_def(*type_id).kind
-        {
-            if let Some(range) = range {
-                constraints.extend(range_constraints(variable, range.low, range.high));
-            }
-            ty = base;
-        }
-
-        let facts = location.shape.rows.row(*entity_id, key).and_then(|row| entity.facts[row.state.0].as_ref());
-        if let Some(Known::Int(set)) = facts.map(|facts| &facts.fields[position[0]].value)
-            && let Some((low, _)) = set.ranges.first()
-            && let Some((_, high)) = set.ranges.last()
-        {
-            constraints.extend(range_constraints(variable, *low, *high));
+        add_ranges_of_type(&mut constraints, system, type_at(system, entity, position), variable);
+        if let Some(row) = location.shape.rows.row(*entity_id, key) {
+            add_range_of_fact(&mut constraints, entity, row.state, position[0], variable);
         }
     }
-
     constraints
+}
+
+/// Adds the range of a newtype, and those of the newtypes on which it is based.
+fn add_ranges_of_type<'s>(
+    constraints: &mut Vec<Constraint>,
+    system: &'s System,
+    mut ty: &'s Type,
+    variable: ZoneVariable,
+) {
+    while let Type::Named(type_id) = ty
+        && let TypeKind::Newtype(base, range) = &system.type_def(*type_id).kind
+    {
+        if let Some(range) = range {
+            constraints.extend(range_constraints(variable, range.low, range.high));
+        }
+        ty = base;
+    }
+}
+
+/// Adds the least and the greatest value that an integer field can have in a state. A zone cannot express the gaps.
+fn add_range_of_fact(
+    constraints: &mut Vec<Constraint>,
+    entity: &Entity,
+    state: StateId,
+    field: usize,
+    variable: ZoneVariable,
+) {
+    if let Some(facts) = &entity.facts[state.0]
+        && let Known::Int(set) = &facts.fields[field].value
+        && let Some((low, _)) = set.ranges.first()
+        && let Some((_, high)) = set.ranges.last()
+    {
+        constraints.extend(range_constraints(variable, *low, *high));
+    }
 }
 
 /// Returns the type at a position in a row: the index of a field, and then those within records and lists.

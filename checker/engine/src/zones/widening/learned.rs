@@ -146,13 +146,15 @@ impl LearnedConstants {
             }
             self.add_constant(value.by);
 
-            if value.variable != NOW
-                && let Some(source) = at.places.get(value.variable)
-            {
-                let is_moved = source != target || value.by != 0;
-                if is_moved {
-                    self.has_news |= self.copies.insert(PlaceCopy { source: *source, target: *target, by: value.by });
-                }
+            // No comparison has to be passed back to `now`, and an intermediate result has no place.
+            if value.variable == NOW {
+                continue;
+            }
+            let Some(&source) = at.places.get(value.variable) else { continue };
+
+            let keeps_value = source == *target && value.by == 0;
+            if !keeps_value {
+                self.has_news |= self.copies.insert(PlaceCopy { source, target: *target, by: value.by });
             }
         }
     }

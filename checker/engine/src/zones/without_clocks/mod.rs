@@ -17,11 +17,13 @@
 //! | `rounds` | divides the rules between it and zones |
 //! | `outline` | runs it, and keeps what is possible |
 //! | `settled` | decides which rules need no zones |
+//! | `result` | combines its result with that of zones |
 //! | `paths`, `routes` | find real instants for its paths |
 //! | `steps`, `stand_ins` | repeat its steps with clocks, for the built-in rules |
 
 mod outline;
 mod paths;
+mod result;
 mod rounds;
 mod routes;
 mod settled;

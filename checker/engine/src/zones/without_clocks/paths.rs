@@ -8,14 +8,14 @@
 //! A path is *confirmed* once a real run shows its *observation*: that a rule is violated, say, or that an outcome is
 //! reached.
 
-use super::routes::{FollowedRoute, routes_along};
+use super::routes::routes_along;
 use super::task::{UntimedPath, UntimedTask};
 use crate::rules::{RuleId, Ruling};
 use crate::search::{ExampleSearch, ExampleWorld, Observation};
 use crate::zones::control::WorkLimit;
 use crate::zones::input::ModelInput;
 use crate::zones::model::TimedModel;
-use crate::zones::real_run::{RealRun, ReplayGoal};
+use crate::zones::real_run::RealRun;
 use crate::zones::{ZoneCheck, ZoneProgress};
 use selvedge_spec::interpret::World;
 use std::collections::BTreeSet;
@@ -68,11 +68,10 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         let Some(path) = self.path_of(start) else { return Ok(()) };
 
         // The same outcomes lead to the same rows, apart from the values that the rule does not read.
-        let outcomes: Vec<_> = path.steps.iter().filter_map(|(_, outcome)| *outcome).collect();
-        let is_real = routes_along(&mut self.model, &path).iter().any(|FollowedRoute { route, .. }| {
-            let mut runs = (0..route.attempts())
-                .filter_map(|attempt| RealRun::along(&self.model, route, attempt, ReplayGoal::WholeRoute));
-            runs.any(|run| run.outcomes().eq(outcomes.iter().copied()))
+        let outcomes: Vec<_> = path.steps.iter().filter_map(|step| step.outcome).collect();
+        let routes = routes_along(&mut self.model, &path);
+        let is_real = routes.iter().any(|followed| {
+            RealRun::all_along(&self.model, &followed.route).any(|run| run.outcomes().eq(outcomes.iter().copied()))
         });
         if is_real {
             self.check.confirmed.observations.insert(Observation::Exercises(rule));
@@ -144,7 +143,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
 
 /// Lists the commands of a path, the timers, and the deliveries with an assumed delay.
 fn commands_near(input: &ModelInput<'_>, path: &UntimedPath) -> BTreeSet<usize> {
-    let mut commands: BTreeSet<usize> = path.steps.iter().map(|(action, _)| action.command as usize).collect();
+    let mut commands: BTreeSet<usize> = path.steps.iter().map(|step| step.action.command as usize).collect();
     commands.extend(input.commands.iter().filter(|index| input.command(**index).due.is_some()));
     commands.extend(input.timers.iter().map(|timer| timer.index));
     commands

@@ -106,7 +106,13 @@ impl DividedRules {
             Stop::Depth if round.skips_open_rule => AfterRound::LeaveToZones,
             // After any other limit, such as that of time or memory, the result is reported as incomplete, unless the
             // caller tries again with more memory.
-            _ => AfterRound::Finish,
+            Stop::Depth
+            | Stop::Worlds
+            | Stop::Time
+            | Stop::Memory
+            | Stop::Numbers
+            | Stop::Interrupted
+            | Stop::Undecided => AfterRound::Finish,
         }
     }
 }
@@ -120,9 +126,8 @@ fn is_searchable(system: &System, untimed: &WithoutClocks, index: usize) -> bool
 /// Iterates over those of these declared rules that a search has decided, each with the length of its path.
 fn path_lengths(explored: &Explored, rules: &BTreeSet<usize>) -> impl Iterator<Item = (RuleId, usize)> {
     rules.iter().filter_map(move |index| {
-        let rule = RuleId::declared(*index);
-        let ruling = &explored.rulings[rule.0];
-        if ruling.meaningless.is_some() { None } else { ruling.decided.as_ref().map(|path| (rule, path.len())) }
+        let (Observation::Decides(rule), ruling) = finding(explored, RuleId::declared(*index))? else { return None };
+        Some((rule, ruling.decided.as_ref()?.len()))
     })
 }
 

@@ -7,7 +7,7 @@
 //! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of values
 //! of these variables and of `now`. An *observation* is something like a violated rule or a reached state.
 
-use super::task::UntimedPath;
+use super::task::{UntimedPath, UntimedStep};
 use crate::rules::RuleRef;
 use crate::search::Observation;
 use crate::zones::branch::{Branch, PossibleBranch};
@@ -73,7 +73,7 @@ pub(super) fn routes_along(model: &mut TimedModel<'_>, path: &UntimedPath) -> Ve
     let start = FollowedRoute { route, shape: first.shape, zone: Zone::start().image(&first.values) };
 
     let mut routes = Vec::from_iter(start.wait(model));
-    for (action, outcome) in &path.steps {
+    for UntimedStep { action, outcome } in &path.steps {
         for followed in std::mem::take(&mut routes) {
             let branches = model.step_branches(followed.shape, *action);
             let fitting = branches.iter().filter(|branch| branch.result.outcome == *outcome);

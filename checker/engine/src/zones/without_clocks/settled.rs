@@ -1,4 +1,4 @@
-//! Decides which rules need no further search over zones, and combines the results of both searches.
+//! Decides which rules need no further search over zones.
 //!
 //! A system with time has two searches. That over *zones*, which are sets of values of the clock and the stored
 //! instants, keeps its results in `check`. These include the *real runs*: paths executed at concrete instants.
@@ -14,7 +14,6 @@
 
 use super::outline::UntimedOutline;
 use super::rounds::is_coverage;
-use crate::explored::Explored;
 use crate::rules::{Kind, RuleId, RuleRef, TimerRule};
 use crate::search::Observation;
 use crate::zones::ZoneCheck;
@@ -26,14 +25,14 @@ use std::collections::BTreeSet;
 
 impl UntimedOutline {
     /// Returns the rules whose verdict and path no further search can change.
-    fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
+    pub(super) fn settled(&self, check: &ZoneCheck<'_>) -> BTreeSet<RuleId> {
         let system = &check.task.system;
         // No verdict is final while it is open whether the bound has too little room for the waiting messages.
         if self.possible.iter().any(|it| it.is_beyond_bound(system) && !check.has_shown(*it)) {
             return BTreeSet::new();
         }
 
-        let is_coverage_final = self.is_final(check, |observation| observation.is_about_coverage());
+        let is_coverage_final = self.has_enough_real_runs(check, |observation| observation.is_about_coverage());
         let is_settled =
             |rule: &RuleId| if is_coverage(system, *rule) { is_coverage_final } else { self.settles(check, *rule) };
         inserted((0..self.rule_count()).map(RuleId).filter(is_settled))
@@ -55,7 +54,7 @@ impl UntimedOutline {
             return true;
         }
         let Some(path) = &ruling.decided else {
-            return self.is_final(check, |observation| observation.rule() == Some(rule));
+            return self.has_enough_real_runs(check, |observation| observation.rule() == Some(rule));
         };
 
         // Only the violation of a declared safety rule needs a shortest path.
@@ -73,7 +72,7 @@ impl UntimedOutline {
     }
 
     /// Returns true if no further real run for the selected possible observations could change a verdict.
-    fn is_final(&self, check: &ZoneCheck<'_>, is_selected: impl Fn(&Observation) -> bool) -> bool {
+    fn has_enough_real_runs(&self, check: &ZoneCheck<'_>, is_selected: impl Fn(&Observation) -> bool) -> bool {
         !check.needs_real_runs_for(&self.possible.iter().copied().filter(is_selected).collect())
     }
 
@@ -92,42 +91,6 @@ impl UntimedOutline {
             }
             _ => Ok(()),
         }
-    }
-
-    /// Returns the result of zones, for when they have ended and the outline has settled only some rules. These keep
-    /// their verdicts even if zones ended at a limit.
-    pub(super) fn add_to_result_of_zones(self, mut check: ZoneCheck<'_>) -> Explored {
-        let settled = self.settled(&check);
-        check.doubts.retain(|doubt, _| doubt.rule().is_none_or(|rule| !settled.contains(&rule)));
-        for rule in &settled {
-            check.exercised[rule.0] = check.exercised[rule.0].max(self.exercised[rule.0]);
-        }
-
-        check.summary.settled = settled;
-        check.summary.worlds_without_clocks = Some(self.explored.worlds);
-        check.finish()
-    }
-
-    /// Returns the result of this search, for when it has settled all rules, or got at least as far as zones before a
-    /// limit.
-    ///
-    /// Paths and coverage come from the real runs of the check, and the counts and the stop from this search. The
-    /// doubts of zones, which are their observations without a real run, can be dropped: either all rules are settled,
-    /// or `stop` marks the result as incomplete.
-    pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
-        let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
-        // The counts of contents explain why a search is large. Those of zones serve if this search has none.
-        let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
-
-        // `finish` derives the rulings and the summary from these fields, in which worlds take the place of zones.
-        check.forget_zones();
-        check.zones = worlds;
-        check.stop = stop;
-        check.exercised = self.exercised;
-        check.summary.method_without_clocks = Some(method);
-
-        // It only copies the other fields, so they are replaced afterwards.
-        Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
     }
 }
 

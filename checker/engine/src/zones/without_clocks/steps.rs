@@ -56,8 +56,13 @@ impl TimerFiring {
     fn of(input: &ModelInput<'_>, untimed_task: &UntimedTask, rows: &World, copy: CopyIndex) -> Option<Self> {
         let command = untimed_task.real_command(copy).get();
         let declared = input.command(command);
-        let outcome = if declared.due.is_some() { untimed_task.outcome(rows, copy)? } else { return None };
-        declared.fires(outcome).then_some(Self { command, outcome })
+        let is_timer = declared.due.is_some();
+        if !is_timer {
+            return None;
+        }
+
+        let outcome = untimed_task.outcome(rows, copy)?;
+        if declared.fires(outcome) { Some(Self { command, outcome }) } else { None }
     }
 
     /// Returns true if the step may neither end nor postpone the deadline of its timer, for some values of the slots.

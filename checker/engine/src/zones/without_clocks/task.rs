@@ -32,8 +32,13 @@ pub(super) struct UntimedTask {
 pub(super) struct UntimedPath {
     /// The index of its first world.
     pub(super) first: usize,
-    /// Each step, with its outcome if it has one.
-    pub(super) steps: Vec<(Action, Option<OutcomeId>)>,
+    pub(super) steps: Vec<UntimedStep>,
+}
+
+pub(super) struct UntimedStep {
+    pub(super) action: Action,
+    /// `None` if the command is only put in flight, or the interpreter gives it no outcome.
+    pub(super) outcome: Option<OutcomeId>,
 }
 
 impl UntimedTask {
@@ -86,7 +91,7 @@ impl UntimedTask {
         let steps = steps.iter().map(|PathStep { before, act, .. }| {
             let command = act.command as usize;
             let outcome = if act.way == Delivery::Issued { None } else { self.outcome(before, command) };
-            (Action::send(self.real_command(command), act.way), outcome)
+            UntimedStep { action: Action::send(self.real_command(command), act.way), outcome }
         });
         Some(UntimedPath { first, steps: steps.collect() })
     }

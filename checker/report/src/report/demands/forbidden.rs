@@ -37,9 +37,13 @@ impl<'a> KnownRow<'a> {
     fn breaks_rule(self, system: &System) -> bool {
         system.rules.iter().filter(|rule| rule.within.is_empty()).any(|rule| {
             let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return false };
-            // `always` over all rows is broken by a row with a false body, and `never` over some row by a true one.
-            let claims_each_row = rule.kind == if *all { RuleKind::Always } else { RuleKind::Never };
-            claims_each_row && *entity == self.entity && self.value_of(body) == Some(!all)
+            let breaking_value = match (rule.kind, all) {
+                (RuleKind::Always, true) => false,
+                (RuleKind::Never, false) => true,
+                // One row cannot break any other form.
+                _ => return false,
+            };
+            *entity == self.entity && self.value_of(body) == Some(breaking_value)
         })
     }
 

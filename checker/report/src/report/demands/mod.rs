@@ -84,8 +84,7 @@ impl<'a> Demands<'a> {
     #[must_use]
     pub fn requires_move(&self, entity: EntityId, id: MoveId) -> bool {
         let declared = self.system.entity(entity).move_(id);
-        self.outcomes_with(&|change| takes_move(change, entity, id))
-            .any(|(command, outcome)| self.is_wanted(command, outcome))
+        self.wants_outcome_with(&|change| takes_move(change, entity, id))
             && self.requires_state(entity, declared.to)
             && declared.from.iter().any(|state| self.requires_state(entity, *state))
     }
@@ -127,22 +126,26 @@ impl<'a> Demands<'a> {
     /// Returns true unless an outcome is excused, or needs a row in a waived state.
     fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
-        let states =
+        let required_states =
             self.system.entity(command.entity).state_ids().filter(|state| self.requires_state(command.entity, *state));
-        let mut places = states.map(Some).chain([None]);
-        !self.excused.contains(&(id, outcome)) && places.any(|place| command.answers.at(place).contains(&outcome))
+        let mut required_places = required_states.map(Some).chain([None]);
+        !self.excused.contains(&(id, outcome))
+            && required_places.any(|place| command.answers.at(place).contains(&outcome))
     }
 
     /// Returns true for a state that is not yet waived, although no wanted outcome leads into it any more.
     fn is_cut_off(&self, id: EntityId, state: StateId) -> bool {
         let entity = self.system.entity(id);
         let enters = |change: &Change<'_>| change.entity == id && entered_state(entity, change.effect) == Some(state);
-        let mut ways = self.outcomes_with(&enters).peekable();
-        self.requires_state(id, state)
-            && ways.peek().is_some()
-            && !ways.any(|(command, outcome)| self.is_wanted(command, outcome))
+        let has_way_in = || self.outcomes_with(&enters).next().is_some();
+        self.requires_state(id, state) && has_way_in() && !self.wants_outcome_with(&enters)
     }
 
+    fn wants_outcome_with(&self, is_sought: &dyn Fn(&Change<'_>) -> bool) -> bool {
+        self.outcomes_with(is_sought).any(|(command, outcome)| self.is_wanted(command, outcome))
+    }
+
+    /// Iterates over the outcomes that make such a change to their own row, or to the target of an `also`.
     fn outcomes_with(&self, is_sought: &dyn Fn(&Change<'_>) -> bool) -> impl Iterator<Item = (CommandId, OutcomeId)> {
         outcomes(self.system).filter(move |(id, outcome)| {
             let command = self.system.command(*id);

@@ -61,16 +61,14 @@ fn row_change(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String 
 
 /// The states in which an outcome can answer, after `absent` if it can do so without a row.
 fn places(entity: &Entity, command: &Command, outcome: OutcomeId) -> String {
-    let all = std::iter::once(None).chain(entity.state_ids().map(Some));
-    let answering = all.filter(|place| command.answers.at(*place).contains(&outcome));
-    let names: Vec<String> = answering
-        .map(|place| place.map_or_else(|| "absent".to_owned(), |state| text(&entity.state(state).name.text)))
-        .collect();
-    if names.len() > 2 && names.len() == entity.states.len() && names[0] != "absent" {
-        "every state".to_owned()
-    } else {
-        names.join(", ")
-    }
+    let answers_in = |place| command.answers.at(place).contains(&outcome);
+    let absent = if answers_in(None) { Some("absent".to_owned()) } else { None };
+    let states = entity.state_ids().filter(|state| answers_in(Some(*state)));
+    let names: Vec<String> =
+        absent.into_iter().chain(states.map(|state| text(&entity.state(state).name.text))).collect();
+
+    let is_every_state = names.len() == entity.states.len() && names.first().is_some_and(|name| name != "absent");
+    if is_every_state && names.len() > 2 { "every state".to_owned() } else { names.join(", ") }
 }
 
 /// One table for each entity: a row for each field, a column for each state.

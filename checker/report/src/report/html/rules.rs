@@ -1,12 +1,12 @@
 //! The table of rules.
 
+use crate::report::grounds::NumberedGrounds;
 use crate::report::html::markup::{HtmlTable, code, number, plain, prose, text, verdict};
 use crate::report::html::written_rule::as_written;
 use crate::report::phrases::on_one_line;
-use crate::report::scope::{INVARIANTS, NumberedGrounds};
+use crate::report::scope::INVARIANTS;
 use crate::report::{Report, RuleReport};
 use crate::rules::Kind;
-use crate::verdict::Verdict;
 use selvedge_spec::print::Printer;
 
 /// The mark of a hazard that was found. Its verdict is *holds*, but a green tick would read as "no danger".
@@ -21,7 +21,7 @@ pub(super) fn table(report: &Report) -> String {
     rules.sort_by_key(|rule| (std::cmp::Reverse(rule.verdict), rule.kind == Kind::Builtin, rule.is_found_hazard()));
     for rule in rules {
         let word = if rule.is_found_hazard() { PERMITTED.to_owned() } else { verdict(rule.verdict) };
-        let scope = text(&grounds.cell(report, rule));
+        let scope = text(&grounds.cite_in_cell(report, rule));
         table.row(
             &code(&rule.name),
             [
@@ -36,7 +36,7 @@ pub(super) fn table(report: &Report) -> String {
         let reason = text(&report.not_applicable_reason(name));
         table.row(&code(name), [plain("not applicable"), plain(""), plain(""), plain(reason)]);
     }
-    let footnotes: String = grounds.lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
+    let footnotes: String = grounds.into_lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
     table.finish() + &footnotes + &invariants(report)
 }
 

@@ -39,8 +39,10 @@ pub fn captioned_overview(
     let mut blames = Vec::new();
 
     for of_system in reports.chunk_by(|report, next| is_same_system(report, next, title_of)) {
-        let causes = caption_of(&of_system[0]).map(|caption| caption.causes).unwrap_or_default();
-        page.begin_system(title_of(&of_system[0]));
+        let system_caption = caption_of(&of_system[0]);
+        let causes = system_caption.map(|caption| caption.causes).unwrap_or_default();
+        page.begin_system(system_caption.map(|caption| caption.title));
+
         for of_check in of_system.chunk_by(differ_only_in_bound) {
             // The caption's sentence claims that the rules hold in all bounds. Checks without it go into the summary.
             let caption = caption_of(&of_check[0]);
@@ -118,26 +120,33 @@ impl Page {
 
         let claims = reports.iter().flat_map(Report::claims);
         let rules: BTreeMap<&str, Kind> = claims.map(|rule| (rule.name.as_str(), rule.kind)).collect();
-        if let Some(sentence) = caption_sentence {
-            let worlds = plural(reports.iter().map(|report| report.worlds).sum::<usize>(), "world");
-            // Only the first clause, such as "the generated code".
-            let subject = first.subject.split([',', ';']).next().unwrap_or_default();
-            self.line(2, sentence);
-            self.line(
-                2,
-                &format!("{} · {worlds} · engine {}, on {subject}", plural(rules.len(), "rule"), first.engine),
-            );
-        } else {
-            for report in reports {
-                let bound = if reports.len() == 1 { String::new() } else { format!("{}: ", report.bound) };
-                self.line(2, &(bound + &self.sizes(report)));
-            }
-            let built_in = rules.values().filter(|kind| **kind == Kind::Builtin).count();
-            self.line(2, &format!("rules that hold: {} declared, {built_in} built in", rules.len() - built_in));
-            self.line(2, &format!("engine {}, on {}", first.engine, first.subject));
+        match caption_sentence {
+            Some(sentence) => self.sentence_and_totals(reports, sentence, rules.len()),
+            None => self.sizes_and_counts(reports, &rules),
+        }
+        self.assumptions(&first.assumptions());
+    }
+
+    /// Writes the sentence of a caption, and one line for all bounds together.
+    fn sentence_and_totals(&mut self, reports: &[Report], sentence: &str, rule_count: usize) {
+        let Report { engine, subject, .. } = &reports[0];
+        let worlds = plural(reports.iter().map(|report| report.worlds).sum::<usize>(), "world");
+        // Only the first clause, such as "the generated code".
+        let subject = subject.split([',', ';']).next().unwrap_or_default();
+        self.line(2, sentence);
+        self.line(2, &format!("{} · {worlds} · engine {engine}, on {subject}", plural(rule_count, "rule")));
+    }
+
+    /// Writes the size of each bound, and the number of the rules, which are given by name.
+    fn sizes_and_counts(&mut self, reports: &[Report], rules: &BTreeMap<&str, Kind>) {
+        for report in reports {
+            let bound = if reports.len() == 1 { String::new() } else { format!("{}: ", report.bound) };
+            self.line(2, &(bound + &self.sizes(report)));
         }
 
-        self.assumptions(&first.assumptions());
+        let built_in = rules.values().filter(|kind| **kind == Kind::Builtin).count();
+        self.line(2, &format!("rules that hold: {} declared, {built_in} built in", rules.len() - built_in));
+        self.line(2, &format!("engine {}, on {}", reports[0].engine, reports[0].subject));
     }
 
     /// Writes each hazard without a known cause once, with the first sentence of its documentation.

@@ -1,6 +1,7 @@
 //! The sentences of a text report as data, for the playground, which lays them out itself.
 
-use super::wording::{Wording, claim_and_detail};
+use super::claims::claim_and_detail;
+use super::wording::Wording;
 use super::{Page, Style, kind_and_name};
 use crate::report::phrases::{complete, describe_run, describe_start, field_change};
 use crate::report::repeats::{PathPart, abridged};
@@ -67,6 +68,16 @@ pub struct OutlinedStep {
     pub state: String,
 }
 
+impl OutlinedStep {
+    /// Appends a sentence about hidden steps. There can be two, if an inner and an outer loop end at this step.
+    fn add_repeats(&mut self, sentence: String) {
+        self.repeats = Some(match &self.repeats {
+            Some(inner) => format!("{inner} {sentence}"),
+            None => sentence,
+        });
+    }
+}
+
 impl Outline {
     /// Outlines a report.
     #[must_use]
@@ -81,9 +92,6 @@ impl Outline {
             obstacles.push(complete(report));
         }
 
-        let hazards = report.rules.iter().filter(|rule| rule.is_found_hazard());
-        let (failed, others): (Vec<_>, Vec<_>) =
-            listed.iter().copied().partition(|rule| rule.verdict != Verdict::Holds);
         Self {
             verdict: report.verdict.word(),
             headline: lines(|page| page.headline(report)).concat(),
@@ -95,14 +103,17 @@ impl Outline {
                 page.next_step(report);
             }),
             hazards: report.findings.iter().map(|hazard| hazard.name.clone()).collect(),
-            paths: failed
-                .into_iter()
-                .chain(hazards)
-                .chain(others)
-                .filter_map(|rule| outline_path(report, rule))
-                .collect(),
+            paths: outline_paths(report, &listed),
         }
     }
+}
+
+/// Outlines the paths of the listed rules that do not hold, of the hazards, and of the other listed rules.
+fn outline_paths(report: &Report, listed: &[&RuleReport]) -> Vec<OutlinedPath> {
+    let failed = listed.iter().copied().filter(|rule| rule.verdict != Verdict::Holds);
+    let hazards = report.rules.iter().filter(|rule| rule.is_found_hazard());
+    let holding = listed.iter().copied().filter(|rule| rule.verdict == Verdict::Holds);
+    failed.chain(hazards).chain(holding).filter_map(|rule| outline_path(report, rule)).collect()
 }
 
 /// Returns the lines that a function writes, without their indentation.
@@ -132,11 +143,7 @@ fn outline_path(report: &Report, rule: &RuleReport) -> Option<OutlinedPath> {
     for part in abridged(path) {
         match part {
             PathPart::Step(number, step) => steps.push(outline_step(report, number, step, &wording)),
-            PathPart::Repeats(sentence) => match &mut steps.last_mut()?.repeats {
-                // An inner and an outer loop can end at the same step.
-                Some(inner) => *inner += &format!(" {sentence}"),
-                none => *none = Some(sentence),
-            },
+            PathPart::Repeats(sentence) => steps.last_mut()?.add_repeats(sentence),
         }
     }
 

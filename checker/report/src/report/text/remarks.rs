@@ -1,6 +1,6 @@
 //! The lines below the verdict on a rule: why it does not hold, or why it is not proved.
 
-use super::wording::claim_and_detail;
+use super::claims::claim_and_detail;
 use super::{INDENT, Page, ink};
 use crate::numbers::plural;
 use crate::report::phrases::{describe_run, describe_start};

@@ -1,6 +1,7 @@
 //! The lanes of a sequence diagram, and their order.
 
-use crate::report::flow::{Flight, RowName, StepSender};
+use crate::report::flights::Flight;
+use crate::report::flow::{RowName, StepSender};
 use crate::report::{ChangedRow, StepReport};
 
 /// A vertical line of the diagram.

@@ -13,7 +13,8 @@ mod messages;
 mod monospace;
 
 use crate::report::StepReport;
-use crate::report::flow::{Flight, RowName, flights};
+use crate::report::flights::{Flight, flights};
+use crate::report::flow::RowName;
 use crate::report::html::path::PathEnd;
 use canvas::{Canvas, Gap, LINE, STATE_HEIGHT, STATE_WIDTH};
 use lanes::{Lane, lanes};
