@@ -11,14 +11,13 @@
 
 use super::branch::{BranchOf, DeclinedItem};
 use super::cases::{NoValue, all_cases};
-use super::input::ModelInput;
+use super::input::{ModelInput, RunRule};
 use super::model::TimedModel;
 use super::shape::{Shape, ShapeId};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{Constraint, Zone};
-use crate::rules::RuleId;
 use selvedge_spec::internal::inserted;
-use selvedge_spec::ir::{Expr, RunBody, System};
+use selvedge_spec::ir::{Expr, System};
 use std::collections::BTreeSet;
 
 /// The rules whose conditions cannot be expressed as cuts, each with the reason.
@@ -37,7 +36,7 @@ pub(super) struct ZonePiece {
 
 impl Cuts {
     /// Finds the cuts of a shape, for its steps and for these declared rules.
-    pub(super) fn of(model: &mut TimedModel<'_>, shape: ShapeId, rules: &[(usize, &RunBody)]) -> (Self, DeclinedRules) {
+    pub(super) fn of(model: &mut TimedModel<'_>, shape: ShapeId, rules: &[RunRule<'_>]) -> (Self, DeclinedRules) {
         let mut cuts = cuts_of_guards(model, shape);
         let declined = add_cuts_of_rules(model.input, model.shapes.get(shape), rules, &mut cuts);
 
@@ -105,22 +104,22 @@ fn cuts_of_guards(model: &mut TimedModel<'_>, shape: ShapeId) -> Vec<Constraint>
 fn add_cuts_of_rules(
     input: &ModelInput<'_>,
     shape: &Shape,
-    rules: &[(usize, &RunBody)],
+    rules: &[RunRule<'_>],
     cuts: &mut Vec<Constraint>,
 ) -> DeclinedRules {
     let system = &*input.task.system;
     let world = Surroundings::world(system, &shape.rows);
     let mut declined = Vec::new();
-    for (index, rule) in rules {
-        let instances = match rule.entity {
+    for rule in rules {
+        let instances = match rule.body.entity {
             Some(entity) => world.each(entity).collect(),
             None => vec![world.clone()],
         };
         for at in &instances {
-            for condition in rule.conditions() {
+            for condition in rule.body.conditions() {
                 if let Err(error) = add_cuts(system, shape, condition, at, cuts) {
-                    let text = input.cannot_decide(BranchOf::Rule(*index), error.reason());
-                    declined.push((DeclinedItem::Rule(RuleId::declared(*index)), text));
+                    let text = input.cannot_decide(BranchOf::Rule(rule.index), error.reason());
+                    declined.push((DeclinedItem::Rule(rule.id()), text));
                 }
             }
         }

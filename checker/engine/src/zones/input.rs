@@ -10,12 +10,13 @@
 mod wording;
 
 use super::branch::{Branch, BranchOf, RuleParts};
+use crate::rules::RuleId;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::time_assumptions::TimeAssumptions;
 use crate::step::Lockstep;
 use crate::task::Task;
 use selvedge_spec::interpret::{Value, is_repeat};
-use selvedge_spec::ir::{Command, CommandId, EntityId, RuleBody};
+use selvedge_spec::ir::{Command, CommandId, EntityId, RuleBody, RunBody};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -41,6 +42,29 @@ impl<'a> DelayedTimer<'a> {
             return None;
         }
         Some(Self { index, command: *id, entity: command.entity, key, limit: time.limits[id.0]? })
+    }
+}
+
+/// A declared rule about runs, which is a liveness rule.
+#[derive(Clone, Copy)]
+pub(super) struct RunRule<'a> {
+    /// Its index in the declaration.
+    pub(super) index: usize,
+    pub(super) body: &'a RunBody,
+}
+
+impl<'a> RunRule<'a> {
+    /// Lists those that apply to the bound of a task.
+    pub(super) fn all(task: &'a Task) -> Vec<Self> {
+        let rules = task.system.rules.iter().enumerate().filter_map(|(index, rule)| match &rule.body {
+            RuleBody::Run(body) if rule.is_decided_within(task.bound) => Some(Self { index, body }),
+            _ => None,
+        });
+        rules.collect()
+    }
+
+    pub(super) fn id(self) -> RuleId {
+        RuleId::declared(self.index)
     }
 }
 

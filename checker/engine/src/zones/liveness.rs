@@ -11,6 +11,7 @@
 
 use super::branch::DeclinedItem;
 use super::control::WorkLimit;
+use super::input::RunRule;
 use super::model::TimedModel;
 use super::periodic::{CycleFairness, endless_run};
 use super::real_run::RealRun;
@@ -58,7 +59,7 @@ impl ZoneCheck<'_> {
     pub(super) fn check_runs(
         &mut self,
         model: &mut TimedModel<'_>,
-        rules: &[(usize, &RunBody)],
+        rules: &[RunRule<'_>],
         work: &mut WorkLimit,
     ) -> Result<(), String> {
         if rules.is_empty() || self.is_out_of_resources() {
@@ -87,7 +88,7 @@ impl ZoneCheck<'_> {
     fn refine_doubts(
         &mut self,
         model: &mut TimedModel<'_>,
-        rules: &[(usize, &RunBody)],
+        rules: &[RunRule<'_>],
         work: &mut WorkLimit,
         coarsest: GraphResult,
     ) -> Result<Vec<RunDoubt>, String> {
@@ -97,7 +98,7 @@ impl ZoneCheck<'_> {
 
         for precision in FINER {
             // Every real run follows a path of each graph, so a finer one can only help a rule that is still in doubt.
-            open.retain(|(index, _)| is_doubted(&doubts, RuleId::declared(*index)));
+            open.retain(|rule| is_doubted(&doubts, rule.id()));
             if open.is_empty() || self.is_out_of_resources() {
                 break;
             }
@@ -117,12 +118,12 @@ impl ZoneCheck<'_> {
         &mut self,
         model: &TimedModel<'_>,
         graph: &RunGraph,
-        rules: &[(usize, &RunBody)],
+        rules: &[RunRule<'_>],
     ) -> Result<GraphResult, String> {
         let mut result =
             GraphResult { nodes: graph.nodes.len(), stop: graph.stop, doubts: Vec::new(), exercised: Vec::new() };
-        for (index, body) in rules {
-            let rule = RuleId::declared(*index);
+        for &RunRule { index, body } in rules {
+            let rule = RuleId::declared(index);
             if let Some(text) = graph.declined.get(&DeclinedItem::Rule(rule)) {
                 self.summary.open.insert(rule, text.clone());
                 continue;

@@ -14,6 +14,7 @@
 //! A command is named by its index among the commands of the bound, which lists it once for each input.
 
 mod conditions;
+mod first_worlds;
 mod numbering;
 
 use super::branch::{Arrival, Branch, BranchOf, BranchResult};
@@ -23,21 +24,20 @@ use super::guard::Guard;
 use super::input::ModelInput;
 use super::location::{Locations, TimedLocation, has_ended};
 use super::placeholder::Placeholder;
-use super::shape::{Shape, ShapeId, SlotId, TimeSlot};
+use super::shape::{Shape, ShapeId};
 use super::shapes::Shapes;
 use super::step::ShapeStep;
 use super::step_cache::StepCache;
 use super::symmetry;
-use super::zone::{NOW, Offset, ZERO};
 use crate::search::RowSorter;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use crate::step::Lockstep;
-use crate::step::clock::first_due_since;
 use crate::support::fast_map::Map;
 use conditions::{rule_cases, view_cases};
+use first_worlds::first_arrivals;
 use numbering::BranchNumbering;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{CLOCK_START, OutcomeId};
+use selvedge_spec::ir::OutcomeId;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -69,7 +69,7 @@ impl ModelOptions<'_> {
 pub(super) struct TimedModel<'a> {
     pub(super) input: &'a ModelInput<'a>,
     pub(super) shapes: Shapes,
-    /// The first worlds, as arrivals from [`CLOCK_START`], the instant from which variables count.
+    /// The first worlds, as arrivals from `CLOCK_START`, the instant from which variables count.
     pub(super) first: Rc<[Arrival]>,
     options: ModelOptions<'a>,
     /// The commands that are known to *drift*: to move an instant towards an end of the range of `Timestamp`, as
@@ -92,10 +92,7 @@ impl<'a> TimedModel<'a> {
 
     pub(super) fn with_options(input: &'a ModelInput<'a>, first: &[World], options: ModelOptions<'a>) -> Self {
         let mut shapes = Shapes::default();
-        let timer_slots: Vec<_> =
-            (0..input.timers.len()).map(|timer| shapes.number_slot(TimeSlot::DueSince(timer))).collect();
-
-        let first = first.iter().map(|rows| first_arrival(input, &mut shapes, &timer_slots, rows)).collect();
+        let first = first_arrivals(input, &mut shapes, first);
 
         Self {
             input,
@@ -180,6 +177,7 @@ impl<'a> TimedModel<'a> {
         let is_after_end = has_ended(input, shape);
         let is_sent = |index: usize| !is_after_end || input.rules.goes_on(input.task.commands[index].0);
 
+        // Such a command could be sent with values that no input has, so its sending stays undecided.
         for &index in input.commands {
             if is_sent(index) && reads_placeholder(input, shape, index) {
                 let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");
@@ -244,27 +242,6 @@ impl<'a> TimedModel<'a> {
     fn step(&mut self, from: ShapeId, action: Action) -> ShapeStep<'_> {
         ShapeStep { input: self.input, shapes: &mut self.shapes, drifts: &self.drifts, from, action }
     }
-}
-
-/// Returns a first world as an arrival. `timer_slots` has, for each timer with a delay, the number under which shapes
-/// store the instant since which it is due.
-///
-/// An arrival gives the values of `ZERO`, of `NOW` and of each slot, in this order, as offsets from the variables
-/// before it. Before a first world, `NOW` is the constant [`CLOCK_START`], whereas the system's own clock starts at
-/// `system.clock_start`. If that is an hour later, and one timer is due from then on, the values are
-/// `[ZERO, NOW + 1h, NOW + 1h]`.
-fn first_arrival(input: &ModelInput<'_>, shapes: &mut Shapes, timer_slots: &[SlotId], rows: &World) -> Arrival {
-    let system = &input.task.system;
-    let mut shape = Shape::new(rows.clone(), Vec::new());
-    let offset_of = |instant: i64| Offset { variable: NOW, by: instant - CLOCK_START };
-    let mut values: Vec<Offset> = vec![ZERO.into(), offset_of(system.clock_start)];
-    for (timer, slot) in input.timers.iter().zip(timer_slots) {
-        if let Some(since) = first_due_since(system, &input.task.commands[timer.index], rows) {
-            shape.slots.push(*slot);
-            values.push(offset_of(since));
-        }
-    }
-    Arrival { shape: shapes.number_shape(shape), values, changes_row: false, former_commands: None }
 }
 
 /// Returns true if the sender of a command would copy a value that depends on the clock. No input of the bound stands

@@ -42,6 +42,26 @@ pub(super) struct ProbeFault<'b> {
     pub(super) branch: &'b Rc<Branch>,
 }
 
+impl<'b> ProbeFault<'b> {
+    /// Returns the violation of a rule in the graph of an execution of these branches, if there is one.
+    fn of(rule: RuleId, graph: &StateGraph, branches: &[&'b Rc<Branch>]) -> Option<Self> {
+        let path = graph.path(graph.record(rule).decided?);
+        let command = path.first().map(|(_, action)| BranchOf::Command(action.command as usize));
+        let of_command = branches.iter().find(|branch| Some(branch.of) == command);
+        // A fault of the world itself has no command, and goes to the first branch.
+        Some(Self { rule, branch: of_command.unwrap_or(&branches[0]) })
+    }
+}
+
+/// Branches that are executed together, and the points of a location among which one is chosen for that.
+struct Trial<'a, 'b, 'm> {
+    model: &'a TimedModel<'m>,
+    location: &'a TimedLocation,
+    zone: &'a Zone,
+    /// At least one branch. The zone satisfies the guard of each.
+    branches: &'a [&'b Rc<Branch>],
+}
+
 /// The result of executing branches at one point.
 enum Execution<'b> {
     /// They violate no built-in rule there.
@@ -119,7 +139,9 @@ impl<'a> Prober<'a> {
         for PossibleBranch { branch, part } in parts {
             match self.plan.points_for(model, location, branch) {
                 ProbePoints::None => {}
-                ProbePoints::Own(points) => faults.extend(self.test(model, location, &[branch], part, points)?),
+                ProbePoints::Own(points) => {
+                    faults.extend(self.test(&Trial { model, location, zone: part, branches: &[branch] }, points)?);
+                }
                 ProbePoints::Shared => {
                     // A branch without a guard has the whole zone as its part, so all these parts are equal.
                     unguarded.push(*branch);
@@ -130,24 +152,17 @@ impl<'a> Prober<'a> {
 
         // One point serves all branches without a guard.
         if let Some(zone) = whole_zone {
-            faults.extend(self.test(model, location, &unguarded, zone, &[Preference::Between])?);
+            faults.extend(self.test(&Trial { model, location, zone, branches: &unguarded }, &[Preference::Between])?);
         }
         Ok(faults)
     }
 
     /// Executes branches at some points of a zone, and notes whether they are tested afterwards. Returns their faults.
-    fn test<'b>(
-        &mut self,
-        model: &TimedModel<'_>,
-        location: &TimedLocation,
-        branches: &[&'b Rc<Branch>],
-        zone: &Zone,
-        points: &[Preference],
-    ) -> Result<Vec<ProbeFault<'b>>, String> {
+    fn test<'b>(&mut self, trial: &Trial<'_, 'b, '_>, points: &[Preference]) -> Result<Vec<ProbeFault<'b>>, String> {
         let mut faults = Vec::new();
         let mut is_tested = true;
         for preference in points {
-            match self.execute(model, location, branches, zone, *preference)? {
+            match self.execute(trial, *preference)? {
                 Execution::Passed => {}
                 Execution::Faults(found) => {
                     faults.extend(found);
@@ -158,21 +173,15 @@ impl<'a> Prober<'a> {
             }
         }
 
-        for branch in branches {
+        for branch in trial.branches {
             self.plan.set_tested(branch, is_tested);
         }
         Ok(faults)
     }
 
     /// Executes branches at one point of a zone.
-    fn execute<'b>(
-        &mut self,
-        model: &TimedModel<'_>,
-        location: &TimedLocation,
-        branches: &[&'b Rc<Branch>],
-        zone: &Zone,
-        preference: Preference,
-    ) -> Result<Execution<'b>, String> {
+    fn execute<'b>(&mut self, trial: &Trial<'_, 'b, '_>, preference: Preference) -> Result<Execution<'b>, String> {
+        let Trial { model, location, zone, branches } = *trial;
         let task = self.input.task;
         let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, location)) else {
             return Ok(Execution::NoLegalPoint);
@@ -192,32 +201,17 @@ impl<'a> Prober<'a> {
         let steps: Vec<_> = branches.iter().filter_map(|branch| self.step(&world, location, branch, &point)).collect();
         let (graph, _) = self.lockstep.finish();
 
-        let faults = self.collect_faults(&graph, branches);
+        let rules = probed_rules(&task.system, &graph);
+        for rule in rules.clone().filter(|rule| graph.record(*rule).exercised > 0) {
+            self.exercised[rule.0] += 1;
+        }
+        let faults: Vec<_> = rules.filter_map(|rule| ProbeFault::of(rule, &graph, branches)).collect();
         if !faults.is_empty() {
             return Ok(Execution::Faults(faults));
         }
 
         ExecutedPoint { model, point: &point, graph: &graph, bystander: self.bystander.as_ref() }.verify(&steps)?;
         Ok(Execution::Passed)
-    }
-
-    /// Counts the built-in rules that an execution of branches has exercised, and returns those that it has violated.
-    fn collect_faults<'b>(&mut self, graph: &StateGraph, branches: &[&'b Rc<Branch>]) -> Vec<ProbeFault<'b>> {
-        let timer_rule = TimerRule::TimersAdvance.id(&self.input.task.system);
-        let rules = Builtin::ALL.iter().copied().map(RuleId::from).chain([timer_rule]);
-
-        let mut faults = Vec::new();
-        for rule in rules.filter(|rule| rule.0 < graph.rules()) {
-            let record = graph.record(rule);
-            self.exercised[rule.0] += u64::from(record.exercised > 0);
-            let Some(witness) = record.decided else { continue };
-
-            // A fault of the world itself has no command, and goes to the first branch.
-            let command = graph.path(witness).first().map(|(_, action)| BranchOf::Command(action.command as usize));
-            let of_command = branches.iter().find(|branch| Some(branch.of) == command);
-            faults.push(ProbeFault { rule, branch: of_command.unwrap_or(&branches[0]) });
-        }
-        faults
     }
 
     /// Executes the command of a branch, with the skew that its clock has at a point. Returns `None` for a branch
@@ -234,6 +228,12 @@ impl<'a> Prober<'a> {
         let action = Action::send(CommandIndex::new(index), Delivery::with_skew(point[clock] - point[NOW]));
         Some(ExecutedStep { branch, after: self.lockstep.step_from(ORIGIN, world, action)? })
     }
+}
+
+/// Iterates over the rules that single steps test: the built-in ones, and `timers_advance` if the system has timers.
+fn probed_rules(system: &System, graph: &StateGraph) -> impl Iterator<Item = RuleId> + Clone {
+    let all = Builtin::ALL.iter().copied().map(RuleId::from).chain([TimerRule::TimersAdvance.id(system)]);
+    all.filter(|rule| rule.0 < graph.rules())
 }
 
 /// A row that no command of a model addresses. It is added to the rows of each point, and no step may change it.

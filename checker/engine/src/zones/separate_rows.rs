@@ -3,12 +3,12 @@
 //! For example, three holds that never read each other need three small searches, each with the commands of one hold,
 //! in place of one search over all combinations of their states and deadlines.
 
+use super::ZoneCheck;
 use super::control::WorkLimit;
 use super::drift::Drifts;
-use super::input::ModelInput;
+use super::input::{ModelInput, RunRule};
 use super::model::TimedModel;
 use super::probe::Prober;
-use super::{ZoneCheck, rules_about_runs};
 use crate::liveness::is_about_single_rows;
 use crate::rules::RuleId;
 use crate::rules::compiled::CompiledRules;
@@ -72,7 +72,7 @@ impl ZoneCheck<'_> {
         first: &[World],
         commands_by_row: &[Vec<usize>],
     ) -> Result<(), String> {
-        let about_runs = rules_about_runs(self.task);
+        let about_runs = RunRule::all(self.task);
         self.summary.separate_rows = commands_by_row.len();
 
         // Each search gets a row from the search before it, to test that its commands leave other rows unchanged.
@@ -102,13 +102,13 @@ impl ZoneCheck<'_> {
         &mut self,
         whole: &ModelInput<'_>,
         first: &[World],
-        about_runs: &[(usize, &RunBody)],
+        about_runs: &[RunRule<'_>],
         drifts: &Drifts,
     ) -> Result<(), String> {
         let mut withdrawn = Vec::new();
-        for &(index, body) in about_runs {
-            if creates_rows(self.task, body) && self.withdraw(RuleId::declared(index)) {
-                withdrawn.push((index, body));
+        for &rule in about_runs {
+            if creates_rows(self.task, rule.body) && self.withdraw(rule.id()) {
+                withdrawn.push(rule);
             }
         }
 

@@ -11,11 +11,8 @@
 //! The constants are learned from the branches that a search takes, and the search starts again when they grow. No
 //! verdict depends on their being right: [`Zone::loosened`] only adds points, and every finding is replayed.
 //!
-//! A *place* is a set of variables that share their constants, such as the field `placed` of all holds in one state.
-//! A *location* gives the place of each variable of a zone. The variable `ZERO`, the instant from which all others
-//! count, has a place too, because `now <= 5s` compares its age. [`ReadAges`] has the largest constants with which the
-//! ages of a place are compared. A place is *related* if it is compared with another stored value, as in
-//! `paid <= placed + 5s`: then no constant says which of its ages matter.
+//! The variables of one field in one state share their constants, which [`ReadAges`] has. The field is *related* if it
+//! is compared with another stored value, as in `paid <= placed + 5s`.
 //!
 //! The *horizon* is the largest constant times a factor, the *reach*. The *grain* is a common divisor of the constants.
 //! With a reach of 2, they are 20s and 10s in the example.

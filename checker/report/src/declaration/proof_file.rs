@@ -46,18 +46,19 @@ pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Decla
         return declaration;
     }
 
-    let proof_text = match read_text(&path.to_string_lossy()) {
-        _ if path == declaring_file => Err(UnreadableProofs {
-            reason: format!("`{}` is the declaration itself", path.display()),
-            ascii: "".into(),
-        }),
-        Ok(text) => Ok(text.into()),
-        Err(refusal) => {
-            let reason = refusal.error.message.trim_start_matches("error: ").to_owned();
-            Err(UnreadableProofs { reason, ascii: ascii_of(&std::fs::read(&path).unwrap_or_default()) })
-        }
+    let proof_text = if path == declaring_file {
+        Err(UnreadableProofs { reason: format!("`{}` is the declaration itself", path.display()), ascii: "".into() })
+    } else {
+        read_proofs(&path)
     };
     Declaration { proof_text, ..declaration }
+}
+
+fn read_proofs(path: &Path) -> Result<Arc<str>, UnreadableProofs> {
+    read_text(&path.to_string_lossy()).map(Arc::from).map_err(|refusal| {
+        let reason = refusal.error.message.trim_start_matches("error: ").to_owned();
+        UnreadableProofs { reason, ascii: ascii_of(&std::fs::read(path).unwrap_or_default()) }
+    })
 }
 
 /// The same declaration with these bytes as its proof file, which messages call `name`.

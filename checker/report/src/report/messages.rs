@@ -42,18 +42,7 @@ fn ordered_inboxes(system: &System) -> impl Iterator<Item = &Inbox> {
 pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
     let mut assumptions = Vec::new();
     for (command, (most, delay)) in system.commands.iter().zip(bound.messages.iter().zip(&bound.delay)) {
-        let Some((from, inbox)) = command.from.as_ref().zip(command.inbox.as_ref()) else { continue };
-        let others: Vec<_> = siblings(system, command).map(|it| it.name.as_str()).collect();
-
-        let times = if inbox.is_routed() { "once" } else { "at least once" };
-        let is_unordered = from.event.is_some_and(|event| system.events[event.0].is_unordered);
-        let order = if inbox.is_ordered() && !is_unordered { ", in the order of its row" } else { "" };
-        let joint = if others.is_empty() { String::new() } else { format!(", together with {}", others.join(" and ")) };
-        let delay = delay.map_or("with any delay".to_owned(), |delay| format!("at most {} late", duration(delay)));
-        assumptions.push(format!(
-            "{} reaches {} {times}{order}{joint}, {delay} (room for {most} messages)",
-            from.name, command.name
-        ));
+        assumptions.extend(delivery_assumption(system, command, *most, *delay));
     }
 
     // A message of the outbox that is not routed goes to a function of the program. That must not report success before
@@ -69,6 +58,20 @@ pub(super) fn assumptions(system: &System, bound: &Bound) -> Vec<String> {
     assumptions
         .extend(readers.map(|command| format!("{} is sent only with values that the bound lists", command.name)));
     assumptions
+}
+
+/// Says how the messages for a command arrive, given the `room` and the `delay` of the bound; `None` if it gets none.
+fn delivery_assumption(system: &System, command: &Command, room: usize, delay: Option<i64>) -> Option<String> {
+    let from = command.from.as_ref()?;
+    let inbox = command.inbox.as_ref()?;
+    let others: Vec<_> = siblings(system, command).map(|it| it.name.as_str()).collect();
+
+    let times = if inbox.is_routed() { "once" } else { "at least once" };
+    let is_unordered = from.event.is_some_and(|event| system.events[event.0].is_unordered);
+    let order = if inbox.is_ordered() && !is_unordered { ", in the order of its row" } else { "" };
+    let joint = if others.is_empty() { String::new() } else { format!(", together with {}", others.join(" and ")) };
+    let delay = delay.map_or("with any delay".to_owned(), |delay| format!("at most {} late", duration(delay)));
+    Some(format!("{} reaches {} {times}{order}{joint}, {delay} (room for {room} messages)", from.name, command.name))
 }
 
 /// Lists those assumptions about messages that exclude runs of a real outbox.

@@ -21,10 +21,17 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 #[must_use]
 pub fn sarif(verdict: Verdict, reports: &[Report]) -> String {
     let mut rules = RuleIndex::default();
-    let all = reports.iter().flat_map(|report| report.rules.iter().map(move |rule| (report, rule)));
-    let mut results: Vec<Value> =
-        all.filter_map(|(report, rule)| result(report, rule, rules.add_rule(report, rule))).collect();
-    results.extend(reports.iter().filter_map(|report| undecided(report, &mut rules)));
+    let mut results = Vec::new();
+    for report in reports {
+        for rule in &report.rules {
+            let index = rules.add_rule(report, rule);
+            results.extend(result(report, rule, index));
+        }
+    }
+    for report in reports {
+        results.extend(undecided(report, &mut rules));
+    }
+
     let invocation = json!({
         "executionSuccessful": true,
         "exitCode": verdict.exit() as u8,

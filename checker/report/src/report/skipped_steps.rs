@@ -1,7 +1,7 @@
 //! The outcomes that a rule over steps passes over, because it needs the row before and after the step.
 
 use crate::report::{Report, RuleReport};
-use selvedge_spec::ir::{CommandId, Effect, RuleBody};
+use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Outcome, RuleBody};
 
 impl Report {
     /// Warns of each rule that would be violated if it did not skip an outcome.
@@ -23,22 +23,28 @@ impl Report {
         if body.covers_absent_rows() {
             return Vec::new();
         }
-        let commands = self.declaration.system.as_declared().commands.iter().enumerate();
 
         let mut names = Vec::new();
-        for (_, command) in commands.filter(|(index, _)| body.command.is_none_or(|only| only == CommandId(*index))) {
-            for id in command.outcome_ids().filter(|id| body.outcome.is_none_or(|only| only == *id)) {
-                let outcome = command.outcome(id);
-                let lacks_row = body.command.is_some() && command.answers.absent.contains(&id);
-                let mut changes = outcome.changes(command.entity).filter(|change| change.entity == body.entity);
+        for (id, command) in (0..).map(CommandId).zip(&self.declaration.system.as_declared().commands) {
+            if body.command.is_some_and(|only| only != id) {
+                continue;
+            }
 
-                if changes.any(|change| change.effect.creates() || matches!(change.effect, Effect::Delete)) {
+            for outcome_id in command.outcome_ids().filter(|id| body.outcome.is_none_or(|only| only == *id)) {
+                let outcome = command.outcome(outcome_id);
+                if creates_or_deletes(command, outcome, body.entity) {
                     names.push(format!("{}.{}", command.name, outcome.name));
-                } else if lacks_row {
+                } else if body.command.is_some() && command.answers.absent.contains(&outcome_id) {
                     names.push(format!("{}.{} without a row", command.name, outcome.name));
                 }
             }
         }
         names
     }
+}
+
+/// Returns true if an outcome of a command creates or deletes a row of an entity.
+fn creates_or_deletes(command: &Command, outcome: &Outcome, entity: EntityId) -> bool {
+    let mut changes = outcome.changes(command.entity).filter(|change| change.entity == entity);
+    changes.any(|change| change.effect.creates() || matches!(change.effect, Effect::Delete))
 }

@@ -3,7 +3,7 @@
 use super::ModelInput;
 use crate::zones::branch::BranchOf;
 use selvedge_spec::interpret::{Value, wire};
-use selvedge_spec::ir::{CommandId, Expr};
+use selvedge_spec::ir::{CommandId, Due, Expr, Outcome, ValueExpr};
 use selvedge_spec::print::Printer;
 
 impl ModelInput<'_> {
@@ -45,16 +45,9 @@ impl ModelInput<'_> {
         let printer = Printer::new(system).on(command.entity).in_command(command);
         let mut parts: Vec<String> = command.due.iter().map(|due| printer.expr(&due.instant)).collect();
 
-        // The first outcome of a timer is `not_due`, whose guard only repeats the `due` clause.
-        for outcome in command.outcomes.iter().skip(usize::from(command.due.is_some())) {
-            let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
-            parts.extend(guard.map(|guard| printer.expr(guard)));
-            // The values of an `also` may read its row, which this printer cannot name.
-            let values = outcome.own_sources().filter(|value| value.has_number(Expr::uses_time));
-            parts.extend(values.map(|value| printer.source(value)));
-            if outcome.also.iter().any(|also| also.sources().any(|value| value.has_number(Expr::uses_time))) {
-                parts.push(printer.effects_in_full(outcome).join(", "));
-            }
+        // The guard of `not_due` only repeats the `due` clause.
+        for id in command.outcome_ids().filter(|id| command.due.is_none() || *id != Due::NOT_DUE) {
+            parts.extend(timed_parts(&printer, command.outcome(id)));
         }
 
         let parts: Vec<String> = parts.iter().map(|part| format!("`{part}`")).collect();
@@ -66,4 +59,18 @@ impl ModelInput<'_> {
     pub(in crate::zones) fn cannot_decide(&self, item: BranchOf, reason: &str) -> String {
         format!("zones cannot decide {}: {reason}", self.quote(item))
     }
+}
+
+/// Prints the guard and the values of an outcome that compute with time.
+fn timed_parts(printer: &Printer<'_>, outcome: &Outcome) -> Vec<String> {
+    let is_timed = |value: &ValueExpr| value.has_number(Expr::uses_time);
+    let guard = outcome.guard.iter().filter(|guard| guard.uses_time());
+    let mut parts: Vec<String> = guard.map(|guard| printer.expr(guard)).collect();
+    parts.extend(outcome.own_sources().filter(|value| is_timed(value)).map(|value| printer.source(value)));
+
+    // The values of an `also` may read its row, which this printer cannot name. So all effects are printed.
+    if outcome.also.iter().any(|also| also.sources().any(is_timed)) {
+        parts.push(printer.effects_in_full(outcome).join(", "));
+    }
+    parts
 }

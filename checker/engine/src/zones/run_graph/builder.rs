@@ -16,12 +16,12 @@ use crate::zones::branch::{Branch, DeclinedItem};
 use crate::zones::chooser::earliest_point;
 use crate::zones::control::{PassEnd, SearchControl, WorkLimit};
 use crate::zones::cuts::{Cuts, ZonePiece};
+use crate::zones::input::RunRule;
 use crate::zones::location::TimedLocation;
 use crate::zones::model::TimedModel;
 use crate::zones::shape::{ShapeId, instant};
 use crate::zones::widening::Widening;
 use crate::zones::zone::{Constraint, NOW, Zone};
-use selvedge_spec::ir::RunBody;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ impl RunGraph {
     /// Builds the graph for these declared rules, with at most about `budget` nodes.
     pub(in crate::zones) fn build(
         model: &mut TimedModel<'_>,
-        rules: &[(usize, &RunBody)],
+        rules: &[RunRule<'_>],
         precision: GraphPrecision,
         budget: usize,
         work: &mut WorkLimit,
@@ -63,7 +63,7 @@ struct ParentEdge {
 /// The state of one pass.
 struct GraphBuilder<'a, 'm> {
     model: &'a mut TimedModel<'m>,
-    rules: &'a [(usize, &'a RunBody)],
+    rules: &'a [RunRule<'a>],
     rounds_limits: bool,
     widening: &'a mut Widening,
     cuts: Map<ShapeId, Cuts>,

@@ -13,6 +13,12 @@ use crate::zones::zone::{Constraint, ZERO, Zone, finite};
 /// The maximum number of variables of a sum whose range is computed. The work grows with the factorial of this number.
 const MAX_RANGE_TERMS: usize = 6;
 
+/// Limits on the values of a sum. An end is `None` if no limit is known.
+pub(in crate::zones) struct SumRange {
+    pub(in crate::zones) low: Option<i64>,
+    pub(in crate::zones) high: Option<i64>,
+}
+
 /// The conditions so far, and their solutions.
 #[derive(Clone)]
 pub(in crate::zones) struct Solver {
@@ -50,18 +56,18 @@ impl Solver {
     }
 
     /// Returns limits on the values that a sum can still have.
-    pub(in crate::zones) fn range(&self, sum: &LinearSum) -> (Option<i64>, Option<i64>) {
+    pub(in crate::zones) fn range(&self, sum: &LinearSum) -> SumRange {
         if sum.terms().len() > MAX_RANGE_TERMS {
-            return (None, None);
+            return SumRange { low: None, high: None };
         }
 
         let negated_low = finite(self.zone.above(&sum.clone().times(-1)));
-        (negated_low.map(|limit| -limit), finite(self.zone.above(sum)))
+        SumRange { low: negated_low.map(|limit| -limit), high: finite(self.zone.above(sum)) }
     }
 
     /// Proposes a value within the range of a sum. It adds no condition.
     pub(super) fn choose(&mut self, sum: &LinearSum) -> i64 {
-        let (low, high) = self.range(sum);
+        let SumRange { low, high } = self.range(sum);
         self.chooser.choose(low, high)
     }
 
@@ -77,7 +83,7 @@ impl Solver {
         self.conditions.push(sum.clone());
         loop {
             if let Some(constraint) = sum.as_constraint() {
-                return self.zone.constrain(constraint).then_some(());
+                return if self.zone.constrain(constraint) { Some(()) } else { None };
             }
             sum = self.fix_oldest(&sum)?;
         }

@@ -11,38 +11,44 @@ use super::{Surroundings, Symbolic};
 use crate::zones::cases::NoValue;
 use crate::zones::guard::Unknown;
 use crate::zones::linear::LinearSum;
-use crate::zones::zone::NOW;
+use crate::zones::zone::{NOW, ZoneVariable};
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{CLOCK_START, Expr, Literal, System, Time};
 
 /// The maximum number of months that zones add to an instant: 10,000 years.
-const MAX_MONTHS: i128 = 120_000;
+const MAX_MONTHS: i64 = 120_000;
 
 impl Symbolic<'_, '_> {
     pub(super) fn time(&mut self, time: &Time, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
         match time {
-            Time::Now => Ok(LinearSum::variable(self.clock(at.skew))),
+            Time::Now => Ok(LinearSum::variable(self.read_clock(at.skew))),
             Time::Millis(inner) | Time::Instant(inner) => self.number(inner, at),
             Time::Months(from, count) => {
                 let from = self.number(from, at)?;
-                let count = self.number(count, at)?.as_constant().filter(|count| count.abs() <= MAX_MONTHS);
-                let count = count.and_then(|count| i64::try_from(count).ok());
-                let count =
-                    count.ok_or(NoValue::Undecidable("its number of months is too large or depends on the clock"))?;
-
-                match from.as_constant() {
-                    Some(from) => months(self.system, from, count).map(LinearSum::from).ok_or(NoValue::Meaningless),
-                    None if count == 0 => Ok(from),
-                    None => {
-                        let from = self.case.offset(&from)?;
-                        Ok(LinearSum::variable(self.case.unknown(Unknown::Months { from, count })))
-                    }
-                }
+                let count = self.number(count, at)?;
+                self.add_months(from, &count)
             }
             Time::Next(from, period) => {
                 let from = self.number(from, at)?;
                 let period = self.number(period, at)?;
                 self.next(&from, &period, at)
+            }
+        }
+    }
+
+    /// Evaluates `months(from, count)`. The result is exact if `from` is a constant, or nothing is added.
+    fn add_months(&mut self, from: LinearSum, count: &LinearSum) -> Result<LinearSum, NoValue> {
+        let count = match count.as_constant().map(i64::try_from) {
+            Some(Ok(count)) if (-MAX_MONTHS..=MAX_MONTHS).contains(&count) => count,
+            _ => return Err(NoValue::Undecidable("its number of months is too large or depends on the clock")),
+        };
+
+        match from.as_constant() {
+            Some(from) => months(self.system, from, count).map(LinearSum::from).ok_or(NoValue::Meaningless),
+            None if count == 0 => Ok(from),
+            None => {
+                let from = self.case.offset(&from)?;
+                Ok(LinearSum::variable(self.case.unknown(Unknown::Months { from, count })))
             }
         }
     }
@@ -54,7 +60,7 @@ impl Symbolic<'_, '_> {
             return Err(NoValue::Undecidable("its period depends on the clock"));
         }
 
-        let clock = self.clock(at.skew);
+        let clock = self.read_clock(at.skew);
         for candidate in [from.clone(), from.clone().plus(period)] {
             if !self.case.is_at_most(&candidate, &LinearSum::variable(clock))? {
                 return Ok(candidate);
@@ -67,7 +73,7 @@ impl Symbolic<'_, '_> {
 
     /// Returns the variable that `now` reads on a clock that may be wrong by `skew`. Counts the reading, by which
     /// `depends_on_clock` notices it.
-    fn clock(&mut self, skew: i64) -> usize {
+    fn read_clock(&mut self, skew: i64) -> ZoneVariable {
         self.timed_reads += 1;
         if skew == 0 { NOW } else { self.case.unknown(Unknown::Reading(skew)) }
     }

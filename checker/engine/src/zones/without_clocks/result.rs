@@ -5,7 +5,7 @@
 //! the outline and the real runs decide it, so that zones could change neither its verdict nor its path.
 
 use super::outline::UntimedOutline;
-use crate::explored::Explored;
+use crate::explored::{Explored, ZoneSummary};
 use crate::zones::ZoneCheck;
 
 impl UntimedOutline {
@@ -29,19 +29,23 @@ impl UntimedOutline {
     /// Paths and coverage come from the real runs of the check, and the counts and the stop from this search. The
     /// doubts of zones, which are their observations without a real run, can be dropped: either all rules are settled,
     /// or `stop` marks the result as incomplete.
-    pub(super) fn into_result(self, mut check: ZoneCheck<'_>) -> Explored {
+    pub(super) fn into_result(self, check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
         // The counts of contents explain why a search is large. Those of zones serve if this search has none.
-        let contents = if contents.is_empty() { std::mem::take(&mut check.contents) } else { contents };
+        let contents = if contents.is_empty() { check.contents } else { contents };
 
-        // `finish` derives the rulings and the summary from these fields, in which worlds take the place of zones.
-        check.forget_zones();
-        check.zones = worlds;
-        check.stop = stop;
-        check.exercised = self.exercised;
-        check.summary.method_without_clocks = Some(method);
-
-        // It only copies the other fields, so they are replaced afterwards.
-        Explored { steps, depth, contents, symmetry_obstacles, ..check.finish() }
+        let blank = ZoneCheck::new(check.task, check.exercised.len(), check.shortcuts);
+        let combined = ZoneCheck {
+            confirmed: check.confirmed,
+            exercised: self.exercised,
+            summary: ZoneSummary { method_without_clocks: Some(method), ..blank.summary },
+            zones: worlds,
+            depth,
+            stop,
+            contents,
+            ..blank
+        };
+        // A `ZoneCheck` has no room for more than 64 bits of steps, or for several obstacles.
+        Explored { steps, symmetry_obstacles, ..combined.finish() }
     }
 }

@@ -42,7 +42,8 @@ pub(super) struct HtmlTable {
     caption: String,
     class: &'static str,
     head: Vec<String>,
-    out: String,
+    /// The markup of the rows so far.
+    body: String,
 }
 
 /// The CSS class of tables that become lists on narrow screens: each cell appears on a line of its own, after its
@@ -51,49 +52,46 @@ const STACKED: &str = "stacked";
 
 impl HtmlTable {
     pub(super) fn new<S: Into<String>>(class: &'static str, caption: &str, head: impl IntoIterator<Item = S>) -> Self {
-        let head: Vec<String> = head.into_iter().map(Into::into).collect();
-        let mut table = Self { caption: text(caption), class, head, out: String::new() };
-        let cells: Vec<String> = table.head.iter().map(|cell| table.head_cell(cell)).collect();
-        table.out = format!("<thead><tr>{}</tr></thead>\n<tbody>\n", cells.concat());
-        table
-    }
-
-    fn head_cell(&self, cell: &str) -> String {
-        // The cell above the row names stays empty, because the caption describes the rows.
-        if cell.is_empty() { "<td></td>".to_owned() } else { format!("<th scope=\"col\">{cell}</th>") }
+        Self { caption: text(caption), class, head: head.into_iter().map(Into::into).collect(), body: String::new() }
     }
 
     /// A heading across the table for the rows below it.
     pub(super) fn group(&mut self, name: &str) {
-        let empty = self.out.ends_with("<tbody>\n");
-        let between = if empty { "" } else { "</tbody>\n<tbody>\n" };
+        let between = if self.body.is_empty() { "" } else { "</tbody>\n<tbody>\n" };
         let columns = self.head.len();
         let _ = writeln!(
-            self.out,
+            self.body,
             "{between}<tr class=\"group\"><th scope=\"rowgroup\" colspan=\"{columns}\"><span>{name}</span></th></tr>"
         );
     }
 
     /// A row: its name, and its cells, each with a class.
     pub(super) fn row<S: AsRef<str>>(&mut self, name: &str, cells: impl IntoIterator<Item = (&'static str, S)>) {
-        let _ = write!(self.out, "<tr><th scope=\"row\">{name}</th>");
+        let _ = write!(self.body, "<tr><th scope=\"row\">{name}</th>");
         for (index, (class, cell)) in cells.into_iter().enumerate() {
             let class = if class.is_empty() { String::new() } else { format!(" class=\"{class}\"") };
             let label = if self.class.contains(STACKED) { self.head.get(index + 1) } else { None };
             let label = label.map_or_else(String::new, |label| format!(" data-label=\"{label}\""));
-            let _ = write!(self.out, "<td{class}{label}>{}</td>", cell.as_ref());
+            let _ = write!(self.body, "<td{class}{label}>{}</td>", cell.as_ref());
         }
-        self.out.push_str("</tr>\n");
+        self.body.push_str("</tr>\n");
     }
 
     /// Closes the table and wraps it in a region that scrolls horizontally on narrow screens.
     pub(super) fn finish(self) -> String {
-        let Self { caption, class, out, .. } = self;
+        let Self { caption, class, head, body } = self;
+        let head: String = head.iter().map(|cell| head_cell(cell)).collect();
         format!(
             "<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"{caption}\">\
-             <table class=\"{class}\"><caption><span>{caption}</span></caption>\n{out}</tbody>\n</table></div>\n"
+             <table class=\"{class}\"><caption><span>{caption}</span></caption>\n\
+             <thead><tr>{head}</tr></thead>\n<tbody>\n{body}</tbody>\n</table></div>\n"
         )
     }
+}
+
+fn head_cell(cell: &str) -> String {
+    // The cell above the row names stays empty, because the caption describes the rows.
+    if cell.is_empty() { "<td></td>".to_owned() } else { format!("<th scope=\"col\">{cell}</th>") }
 }
 
 /// A cell without a class.

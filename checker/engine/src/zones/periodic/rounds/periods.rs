@@ -38,9 +38,10 @@ impl ScheduledLasso<'_> {
         let mut lengths = Vec::new();
         for (count, oldest) in (1..).zip(self.rounds.iter().rev()) {
             let total = last.end[NOW].clone().minus(&oldest.start[NOW]);
-            let (least_total, greatest_total) = self.schedule.solver.range(&total);
-            let low = divide_rounding_up(least_total.unwrap_or(1), count);
-            match greatest_total.map(|total| total / count) {
+            let range = self.schedule.solver.range(&total);
+            // Without a lower limit, the least positive length will do.
+            let low = divide_rounding_up(range.low.unwrap_or(1), count);
+            match range.high.map(|total| total / count) {
                 Some(high) => lengths.extend([high, low, low + 1, low.midpoint(high)]),
                 None => lengths.extend([low, low + 1]),
             }
@@ -54,8 +55,7 @@ impl ScheduledLasso<'_> {
         let [.., previous, last] = &self.rounds;
         previous.variables.clone().zip(last.variables.clone()).filter_map(|(earlier, later)| {
             let distance = LinearSum::variable(later).minus(&LinearSum::variable(earlier));
-            let (least, _) = self.schedule.solver.range(&distance);
-            least
+            self.schedule.solver.range(&distance).low
         })
     }
 }
