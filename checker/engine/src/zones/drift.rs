@@ -2,9 +2,9 @@
 //!
 //! Such an instant is stored as the nearest end of the range. Widening forgets where an instant lies, so if every step
 //! had a case for that, zones would take it in most declarations. A search therefore starts without these cases. This
-//! module then follows the branches that it took, and keeps for each stored value only its distances to `now` and to the
-//! start of the clock. Until an instant first leaves the range, a real run takes only those branches. So if none of them
-//! can leave it, no real run does.
+//! module then follows the branches that it took, and keeps for each stored value only its distances to `now` and to
+//! the start of the clock. Until an instant first leaves the range, a real run takes only those branches. So if none of
+//! them can leave it, no real run does.
 //!
 //! For example, a command that sets `expires = now + 1d` keeps that instant within a day of the clock. One that sets
 //! `expires = expires + 1d` without a guard can move it without end: that command *drifts* to the last instant.

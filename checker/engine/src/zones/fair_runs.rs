@@ -4,8 +4,9 @@
 //! on the clock. An edge is a step, or one millisecond that passes. The *sides* of a node are the constraints that hold
 //! while a run stays in it. A *duty* is a set of steps of which a fair run takes one.
 //!
-//! Each demand is a [`Recurrence`] on the nodes and edges: if the run visits a *request* again and again, it also visits
-//! a *response* again and again. Every fair real run meets all of them, so a graph without such a cycle proves the rule.
+//! Each demand is a [`Recurrence`] on the nodes and edges: if the run visits a *request* again and again, it also
+//! visits a *response* again and again. Every fair real run meets all of them, so a graph without such a cycle proves
+//! the rule.
 //!
 //! For example, take a cycle whose nodes all have `now <= expires`. Each is a request of the demand for `expires`, and
 //! a step that changes `expires` is a response. Without such a step the cycle does not count: a run that stays on it

@@ -71,7 +71,8 @@ fn limits_of_sum(sum: &LinearSum, unknown: ZoneVariable, zone: &Zone) -> Vec<Con
 fn length_of_months(count: i64) -> (i64, i64) {
     // The calendar repeats after 146,097 days, which are 4,800 months.
     const MEAN: i64 = 146_097 * DAY / 4_800;
-    // Both ends of the span may be off by 2.5 days. The upper limit has one more day, because the lower is rounded down.
+    // Both ends of the span may be off by 2.5 days. The upper limit has one more day, because the lower is rounded
+    // down.
     let least_by_mean = (MEAN * count - 5 * DAY).div_euclid(DAY) * DAY;
     let most_by_mean = least_by_mean + 11 * DAY;
 

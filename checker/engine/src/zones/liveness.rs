@@ -113,7 +113,8 @@ impl ZoneCheck<'_> {
         Ok(doubts)
     }
 
-    /// Seeks the cycles that violate each rule, and real runs for them. A rule that the graph cannot decide is left open.
+    /// Seeks the cycles that violate each rule, and real runs for them. A rule that the graph cannot decide is left
+    /// open.
     fn check_graph(
         &mut self,
         model: &TimedModel<'_>,

@@ -25,7 +25,8 @@ impl Declaration {
     /// Returns the text from a span to the end of its statement, on one line and without comments.
     pub(crate) fn statement(&self, at: SpanId) -> String {
         let text = self.text_from(at);
-        // The implicit outcomes point to a `due` clause or to the name of a machine. These have no semicolon of their own.
+        // The implicit outcomes point to a `due` clause or to the name of a machine. These have no semicolon of their
+        // own.
         let is_heading = text.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
         let length = statement_length(text, if is_heading { Ending::BeforeBody } else { Ending::Semicolon });
 

@@ -138,7 +138,8 @@ pub fn open_rules(report: &Report) -> Vec<&str> {
     open.map(|rule| rule.name.as_str()).collect()
 }
 
-/// Returns true for a `reach` or a `hazard` that a search has found no example of, although one may lie beyond its bound.
+/// Returns true for a `reach` or a `hazard` that a search has found no example of, although one may lie beyond its
+/// bound.
 #[must_use]
 pub fn lacks_example(report: &Report, rule: &RuleReport) -> bool {
     rule.kind.is_search()

@@ -49,8 +49,8 @@ pub(super) struct SentMessage {
 }
 
 impl StepFlow {
-    /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as the
-    /// user has declared it. `step` is `None` if the command is only issued.
+    /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as
+    /// the user has declared it. `step` is `None` if the command is only issued.
     pub(super) fn of(
         system: &System,
         id: CommandId,

@@ -1,7 +1,7 @@
 //! The footnotes of a report.
 //!
-//! In `holds for every value and any number of rows [1]`, the footnote `[1]` has the *ground* of the verdict: the method
-//! that gave it, or the reason why none went further. Rules with the same ground share a footnote.
+//! In `holds for every value and any number of rows [1]`, the footnote `[1]` has the *ground* of the verdict: the
+//! method that gave it, or the reason why none went further. Rules with the same ground share a footnote.
 
 use crate::numbers::{grouped, plural};
 use crate::report::{Report, RuleReport, VerdictScope};

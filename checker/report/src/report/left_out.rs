@@ -27,8 +27,8 @@ impl Report {
         claims
     }
 
-    /// Lists the outcomes that need no path, because they would break a rule. The list is empty if any rule is violated,
-    /// since such an outcome may then have been reached.
+    /// Lists the outcomes that need no path, because they would break a rule. The list is empty if any rule is
+    /// violated, since such an outcome may then have been reached.
     pub(super) fn forbidden_outcomes(&self) -> Vec<String> {
         if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
             return Vec::new();

@@ -73,7 +73,8 @@ fn is_settled_by(rule: &RuleReport, elsewhere: &Report) -> bool {
         return false;
     }
 
-    // `excuse_missing_way_back` leaves a rule that is vacuous although exercised. Only a check with all steps settles it.
+    // `excuse_missing_way_back` leaves a rule that is vacuous although exercised. Only a check with all steps settles
+    // it.
     let is_excused = is_about_way_back(rule) && rule.worlds_exercised > 0;
     if is_excused && elsewhere.leaves_out_steps() {
         return false;

@@ -1,7 +1,7 @@
 //! Outcomes that a bound cannot reach because their rows exist in every world.
 //!
-//! The declaration has to answer commands to rows that do not exist. If a bound starts with all its rows, and no command
-//! deletes them, such an answer cannot be reached there, and its absence from the coverage says nothing.
+//! The declaration has to answer commands to rows that do not exist. If a bound starts with all its rows, and no
+//! command deletes them, such an answer cannot be reached there, and its absence from the coverage says nothing.
 //!
 //! For example, a bound starts with `Jug[1]` and `Jug[2]`, which are all its keys. These rows are *permanent*, so the
 //! outcome `unknown when absent => reject ...` of a command on `Jug` is not demanded there.

@@ -30,8 +30,8 @@ impl Report {
     /// Returns true if a proof of a rule is expected, but there is none, or none from the first rows of some bound.
     /// None is expected of a rule with `within`, which speaks only of the bounds that it names.
     ///
-    /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if the
-    /// proof file lists one.
+    /// Most forms of liveness have no proofs. So a proof of liveness is expected only in a check without a bound, or if
+    /// the proof file lists one.
     pub(super) fn lacks_proof(&self, rule: &RuleReport) -> bool {
         let could_have_proof = match rule.kind {
             Kind::Always | Kind::Never => rule.verdict != Verdict::Violated,

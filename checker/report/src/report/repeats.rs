@@ -59,8 +59,8 @@ impl StepNumbers {
     }
 }
 
-/// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. If many parts remain, it folds
-/// outer loops too. The last step always shows.
+/// Lists the steps, but only the first round of a stretch whose commands and outcomes repeat. If many parts remain, it
+/// folds outer loops too. The last step always shows.
 #[must_use]
 pub fn folded(path: &[StepReport]) -> Vec<PathPart<'_>> {
     folded_parts(path).into_iter().map(|foldable| foldable.part).collect()

@@ -89,7 +89,8 @@ impl Report {
         notes
     }
 
-    /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in `reason`.
+    /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in
+    /// `reason`.
     pub(super) fn path_title(&self, rule: &str) -> &'static str {
         let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
         if has_origin { "Path" } else { "Shortest path" }

@@ -16,8 +16,8 @@ impl Report {
         warnings
     }
 
-    /// Names the outcomes that a rule selects, but in which its row is created or deleted. For a rule about one command,
-    /// also those that can answer without a row.
+    /// Names the outcomes that a rule selects, but in which its row is created or deleted. For a rule about one
+    /// command, also those that can answer without a row.
     pub(super) fn skipped_outcomes(&self, rule: &RuleReport) -> Vec<String> {
         let Some(RuleBody::Step(body)) = self.declared(rule).map(|rule| &rule.body) else { return Vec::new() };
         if body.covers_absent_rows() {

@@ -33,7 +33,8 @@ pub struct Style {
     pub colour: bool,
     /// The number of columns.
     pub width: usize,
-    /// Adds the methods, the grounds, the coverage and every built-in rule, and shows the paths to hazards step by step.
+    /// Adds the methods, the grounds, the coverage and every built-in rule, and shows the paths to hazards step by
+    /// step.
     pub verbose: bool,
 }
 

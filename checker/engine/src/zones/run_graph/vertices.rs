@@ -1,7 +1,7 @@
 //! Presents a [`RunGraph`] to the search for fair cycles.
 //!
-//! That search can only demand that a run visits certain worlds, whereas fairness also speaks of steps. So each node and
-//! each edge becomes a world of its own, a *vertex*:
+//! That search can only demand that a run visits certain worlds, whereas fairness also speaks of steps. So each node
+//! and each edge becomes a world of its own, a *vertex*:
 //!
 //! ```text
 //! run graph   node 0 ----- edge 0 -----> node 1

@@ -1,7 +1,7 @@
 //! Makes sure that the key of a row does not depend on the clock.
 //!
-//! A value that does is a *placeholder* for a variable. The interpreter would take it for a constant, and so look up the
-//! wrong row. For example, `Slot[self.placed]` is declined if `placed` was set to `now`.
+//! A value that does is a *placeholder* for a variable. The interpreter would take it for a constant, and so look up
+//! the wrong row. For example, `Slot[self.placed]` is declined if `placed` was set to `now`.
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::NoValue;

@@ -4,8 +4,8 @@
 //! which also fixes the *branch* of each step: the results of its comparisons. A route only suggests a real run, so
 //! leaving some out is sound.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of values
-//! of these variables and of `now`. An *observation* is something like a violated rule or a reached state.
+//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
+//! values of these variables and of `now`. An *observation* is something like a violated rule or a reached state.
 
 use super::task::{UntimedPath, UntimedStep};
 use crate::rules::RuleRef;

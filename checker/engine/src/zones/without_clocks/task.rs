@@ -112,8 +112,8 @@ fn system_for_rules(untimed: &WithoutClocks, rules: &BTreeSet<usize>) -> (System
         }
     }
 
-    // Two rules would hold too easily, and are not decided here: `events_rebuild_rows`, because a constant stands in for
-    // each stored instant, and that for `resettable`, because a way back may exist only without clocks.
+    // Two rules would hold too easily, and are not decided here: `events_rebuild_rows`, because a constant stands in
+    // for each stored instant, and that for `resettable`, because a way back may exist only without clocks.
     let exempted = Builtin::EventsRebuildRows.name();
     system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
     system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);

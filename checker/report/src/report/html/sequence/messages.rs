@@ -1,6 +1,6 @@
 //! The arrows of messages, from their emission to each delivery.
 //!
-//! A [`Flight`] is one message. Its arrow leaves the lane of the emitting row, runs down a vertical *channel* beside
+//! A [`Flight`] is one message. Its arrow leaves the lane of the emitting row, runs down a vertical *channel* next to
 //! that lane, and turns to the target at the delivering step. Coordinates are SVG pixels.
 
 use super::canvas::{Gap, LINE, STATE_WIDTH};
@@ -38,8 +38,8 @@ impl OvertakenMark {
 }
 
 impl SequenceDrawing<'_> {
-    /// Returns the x of the labels of a step whose arrow begins at `arrow_x`. If there is room, the labels lie left of all
-    /// channels that pass the step, so that no line crosses them.
+    /// Returns the x of the labels of a step whose arrow begins at `arrow_x`. If there is room, the labels lie left of
+    /// all channels that pass the step, so that no line crosses them.
     pub(super) fn start_of_labels(&self, step_index: usize, arrow_x: usize) -> usize {
         let beside_arrow = arrow_x + LABEL_INDENT;
         let passing = self.flights.iter().filter(|flight| flight.is_under_way_at(step_index));

@@ -1,5 +1,5 @@
-//! A path as a sequence diagram. Each actor, the timers and each row have a lane. A command is an arrow from its sender,
-//! a message an arrow from its emission to its delivery, and passing time a band across all lanes.
+//! A path as a sequence diagram. Each actor, the timers and each row have a lane. A command is an arrow from its
+//! sender, a message an arrow from its emission to its delivery, and passing time a band across all lanes.
 //!
 //! With up to four lanes the diagram fits a phone. Its text uses a monospaced font, so that widths are known without
 //! font metrics.
