@@ -21,7 +21,7 @@ impl Cutoffs<'_, '_> {
     /// Adds the certificate of a complete search, or a note that it has none.
     pub(super) fn certify(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>, reached: &[ReachedArrangement]) {
         let proved = plan.rules.iter().filter(|rule| self.evidence.is_unbroken(**rule));
-        let rules: Vec<&Rule> = proved.map(|rule| &self.setting.places.system.rules[*rule]).collect();
+        let rules: Vec<&Rule> = proved.map(|rule| &self.setting.system_with_logs.rules[*rule]).collect();
         if rules.is_empty() && !plan.builtin {
             return;
         }
@@ -57,7 +57,7 @@ impl Cutoffs<'_, '_> {
 
         // Each step continues from a copy of the script, which knows all declarations but must not repeat their text.
         let mut text = std::mem::take(&mut script.text);
-        for (id, command) in self.setting.places.system.commands_on(entity) {
+        for (id, command) in self.setting.system_with_logs.commands_on(entity) {
             for outcome in command.outcome_ids() {
                 let questions = self.questions_about_step(script.clone(), id, outcome, rules)?;
                 text += &format!("(push 1)\n{questions}(pop 1)\n");
@@ -87,7 +87,7 @@ impl Cutoffs<'_, '_> {
         outcome: OutcomeId,
         rules: &[&Rule],
     ) -> Option<String> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let command = system.command(id);
         let name = format!("{}.{}", command.name, command.outcome(outcome).name);
         let scope = script.step((id, outcome));

@@ -105,7 +105,7 @@ impl SearchPlan {
 impl Cutoffs<'_, '_> {
     /// Plans the searches, and records the reason for each rule without a cutoff.
     pub(super) fn plan(&mut self) -> Vec<SearchPlan> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let first_row_counts = self.setting.first_row_counts();
         let cutoffs = RowCutoffs::new(self.setting.places, &first_row_counts);
         let cutoffs = || cutoffs.as_ref().map_err(String::clone);
@@ -145,7 +145,7 @@ impl Cutoffs<'_, '_> {
     /// Plans one search for each entity. If some entity has no cutoff, a single search tests them all.
     fn plan_builtin_rules(&mut self, cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>) -> Vec<SearchPlan> {
         let mut plans = Vec::new();
-        for entity in (0..self.setting.places.system.entities.len()).map(EntityId) {
+        for entity in (0..self.setting.system_with_logs.entities.len()).map(EntityId) {
             let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
             // No search covers lists of any length, so random runs test the built-in rules.
             if self.setting.uses_elements {

@@ -140,7 +140,7 @@ impl<'a> Cutoffs<'_, 'a> {
 
     /// Copies the system, without the declared rules that other searches decide.
     fn system_with_rules_of(&self, plan: &SearchPlan) -> Arc<System> {
-        let mut system = self.setting.places.system.clone();
+        let mut system = self.setting.system_with_logs.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
         Arc::new(system)
     }

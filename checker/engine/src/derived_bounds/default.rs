@@ -26,7 +26,7 @@ pub fn with_derived_bound(declaration: &Declaration) -> Option<(Declaration, Str
 }
 
 fn choose(evidence: &Evidence<'_>) -> Option<DerivedBound> {
-    let max_rows = if needs_several_rows(evidence.setting.system) { MAX_SMALL_ROWS } else { 1 };
+    let max_rows = if needs_several_rows(evidence.setting.declared_system) { MAX_SMALL_ROWS } else { 1 };
     (2..=max_rows)
         .rev()
         .filter_map(|rows| small_bound(evidence, rows))

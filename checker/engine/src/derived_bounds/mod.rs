@@ -97,7 +97,7 @@ fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
     }
 
     let mut name = "derived".to_owned();
-    while setting.system.bounds.iter().any(|bound| bound.name.text == name) {
+    while setting.declared_system.bounds.iter().any(|bound| bound.name.text == name) {
         name.push('_');
     }
     let text = format!("bound {name} {{ {entries} }}");
@@ -117,7 +117,7 @@ pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<Derive
 
     let mut entries = Vec::new();
     for entity in contending_entities(evidence) {
-        let entry = format!("{}: {rows};", evidence.setting.system.entity(entity).name);
+        let entry = format!("{}: {rows};", evidence.setting.declared_system.entity(entity).name);
         // The type of the key may have fewer values.
         let is_valid = with_entries(evidence.setting, &entry).is_some();
         if is_valid {
@@ -130,7 +130,7 @@ pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<Derive
 /// Lists the entities that get several rows: those that the undecided rules read, without the targets of their
 /// references. Two bookings get in each other's way if they refer to the same seat, so one seat is enough.
 fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
-    let system = evidence.setting.system;
+    let system = evidence.setting.declared_system;
     let read = read_by_undecided_rules(evidence);
     let refers = |from: EntityId, to| from != to && system.entity(from).fields.iter().any(|it| it.ty == Type::Ref(to));
     let is_referred_to = |to: EntityId| read.iter().any(|from| refers(*from, to));
@@ -138,7 +138,7 @@ fn contending_entities(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
 }
 
 fn read_by_undecided_rules(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
-    let system = evidence.setting.system;
+    let system = evidence.setting.declared_system;
     let mut reads = EntityReads::default();
     for (index, rule) in system.rules.iter().enumerate() {
         match &rule.body {

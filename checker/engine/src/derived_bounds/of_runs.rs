@@ -49,12 +49,12 @@ impl<'a> Samples<'a> {
         let mut examples = vec![Run { first: 0, steps: Vec::new() }];
         examples.extend(rules.iter().filter_map(|rule| run_through(runs, rule)));
         for id in fair_commands(&rules) {
-            if takes_record(runs.setting.system, id) && !commands_in(&examples).contains(&id) {
+            if takes_record(runs.setting.declared_system, id) && !commands_in(&examples).contains(&id) {
                 examples.extend(run_to_effect(runs, id));
             }
         }
 
-        let mut domains = Domains::new(runs.setting.system, &rules);
+        let mut domains = Domains::new(runs.setting.declared_system, &rules);
         let mut worlds = Vec::new();
         for run in &examples {
             worlds.extend(add_values(runs, run, &mut domains));
@@ -90,7 +90,7 @@ impl<'a> Samples<'a> {
 
 /// Derives a bound for all liveness rules, and one with second rows; none if their values cannot be written.
 pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
-    let bodies = runs.setting.system.rules.iter().map(|rule| &rule.body);
+    let bodies = runs.setting.declared_system.rules.iter().map(|rule| &rule.body);
     let rules = bodies.filter_map(|body| if let RuleBody::Run(body) = body { Some(body) } else { None });
 
     let mut samples = Samples::new(runs, rules.collect());
@@ -102,7 +102,7 @@ pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
 }
 
 pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBody) -> RuleBounds {
-    let system = runs.setting.system;
+    let system = runs.setting.declared_system;
     let mut samples = Samples::new(runs, vec![rule]);
 
     let needed = &sent_for_certain(system) | &commands_in(&samples.examples);
@@ -188,7 +188,7 @@ fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut 
 /// Adds the keys of the rows that the commands of the bound create or send messages to. It finds them by random steps
 /// from some point of each example. A step is a command of the bound, a delivery, or the wait for a timer.
 fn add_reached_keys(runs: &RandomRuns<'_, '_>, examples: &[Run], domains: &mut Domains<'_>) {
-    let system = runs.setting.system;
+    let system = runs.setting.declared_system;
     let mut random = Rng::with_seed(0);
     for run in examples.iter().cycle().take(RUNS_FOR_KEYS) {
         let steps = run.steps[..random.usize(..=run.steps.len())].to_vec();

@@ -14,7 +14,7 @@ const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so
 /// Takes what a search has reached. Each run of a derived bound is a run of the system, so its paths count. What the
 /// search has not reached says nothing.
 pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
-    let system = evidence.setting.system;
+    let system = evidence.setting.declared_system;
     // A report has one start of the clock for all its paths.
     if derived.declaration.system.clock_start != system.clock_start {
         return;
@@ -48,7 +48,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
 /// A real violation of such a rule lies in the run of one row (`is_about_any_row`). The bound has that run too
 /// (`has_every_run`), provided that its clock starts at the same instant. So a complete search would have found it.
 pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
-    let system = evidence.setting.system;
+    let system = evidence.setting.declared_system;
     let searched = &derived.declaration.system;
     if report.incomplete.is_some() || searched.clock_start != system.clock_start || !derived.has_every_run() {
         return;

@@ -56,7 +56,7 @@ impl Evidence<'_> {
         }
 
         for rule in self.rules_of_runs() {
-            if self.accepts_path(rule) && executed.decides(self.setting.system, rule) {
+            if self.accepts_path(rule) && executed.decides(self.setting.declared_system, rule) {
                 self.record_shortened(rule, run.clone());
                 self.rules[rule.0].path_origin = Some(origin);
             }
@@ -70,13 +70,13 @@ impl Evidence<'_> {
         self.add_coverage(&executed);
 
         let mut rules = self.rules_of_runs();
-        rules.retain(|rule| self.accepts_path(*rule) && executed.decides(self.setting.system, *rule));
+        rules.retain(|rule| self.accepts_path(*rule) && executed.decides(self.setting.declared_system, *rule));
         rules
     }
 
     /// Lists the rules that a finite run can decide.
     pub(super) fn rules_of_runs(&self) -> Vec<RuleId> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
         let declared = searched.map(|(index, _)| RuleId::declared(index));
         let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
@@ -90,7 +90,7 @@ impl Evidence<'_> {
 
     /// Loads the rows of a simulation, and executes those of some steps that are possible there.
     fn execute_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Option<ExecutedPath> {
-        self.execute(&start.world, simulate(start, steps, self.setting.system.clock_start))
+        self.execute(&start.world, simulate(start, steps, self.setting.declared_system.clock_start))
     }
 
     /// Executes a path up to the first step that fails; `None` if the system under check cannot be started.

@@ -23,7 +23,7 @@ impl Evidence<'_> {
         let provisional = self.provisional_report().rules;
 
         let mut rules = Vec::new();
-        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+        for (index, info) in rules_of(self.setting.declared_system).iter().enumerate() {
             let judgement = self.judge(RuleId(index), &info.name, &provisional);
             if self.needs_bound(RuleId(index), &judgement) {
                 rules.push(RuleId(index));
@@ -68,7 +68,7 @@ impl Evidence<'_> {
                 && self.is_left_open_by_bound(rule)
                 && self.form(RuleId::declared(index)) == RuleForm::Reachability
         };
-        let is_needed = self.setting.system.rules.iter().enumerate().any(lacks_own_example);
+        let is_needed = self.setting.declared_system.rules.iter().enumerate().any(lacks_own_example);
         if is_needed { Some(self.setting.bound?.name.text.clone()) } else { None }
     }
 
@@ -108,7 +108,7 @@ impl Evidence<'_> {
         if self.rules[id.0].is_skipped || has_path_already {
             return false;
         }
-        if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
+        if TimerRule::of(self.setting.declared_system, id) == Some(TimerRule::TimePasses) {
             // Only a delay of 0 can keep time from passing.
             return self.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
         }

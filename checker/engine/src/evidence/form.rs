@@ -43,12 +43,13 @@ impl Evidence<'_> {
     }
 
     pub(crate) fn has_open_rule(&self) -> bool {
-        (0..self.setting.system.rules.len()).chain(self.timer_rule()).any(|rule| self.is_open(rule))
+        (0..self.setting.declared_system.rules.len()).chain(self.timer_rule()).any(|rule| self.is_open(rule))
     }
 
     /// Lists those of the built-in and declared safety rules whose names pass a test.
     pub(super) fn safety_rules(&self, is_listed: &dyn Fn(&str) -> bool) -> Vec<RuleId> {
-        let rules = rules_of(self.setting.system).into_iter().enumerate().filter(|(_, rule)| is_listed(&rule.name));
+        let rules =
+            rules_of(self.setting.declared_system).into_iter().enumerate().filter(|(_, rule)| is_listed(&rule.name));
         rules.map(|(index, _)| RuleId(index)).filter(|rule| self.is_safety_rule(*rule)).collect()
     }
 
@@ -56,7 +57,7 @@ impl Evidence<'_> {
     ///
     /// Only a full report has a verdict on that built-in rule. A caller who uses the induction alone does not ask for it.
     pub(crate) fn timer_rule(&self) -> Option<usize> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         (self.has_report && system.has_timers()).then_some(system.rules.len() + TimerRule::TimersAdvance as usize)
     }
 
@@ -65,7 +66,7 @@ impl Evidence<'_> {
         if let Some(declared) = self.setting.declared_rule(id) {
             return self.form_of_declared(id, declared);
         }
-        if TimerRule::of(self.setting.system, id) == Some(TimerRule::TimePasses) {
+        if TimerRule::of(self.setting.declared_system, id) == Some(TimerRule::TimePasses) {
             return RuleForm::Bounded("only a bound limits the delays");
         }
 

@@ -130,7 +130,7 @@ impl<'a> Evidence<'a> {
         }
 
         let mut goals = Vec::new();
-        for command in (0..self.setting.system.commands.len()).map(CommandId) {
+        for command in (0..self.setting.declared_system.commands.len()).map(CommandId) {
             let cells = self.missing_cells(command);
             goals.extend(cells.iter().copied().map(PathGoal::Cell));
 
@@ -151,8 +151,8 @@ impl<'a> Evidence<'a> {
     }
 
     fn missing_cells(&self, id: CommandId) -> Vec<Cell> {
-        let command = self.setting.system.command(id);
-        let states_or_absent = self.setting.system.entity(command.entity).state_ids().map(Some).chain([None]);
+        let command = self.setting.declared_system.command(id);
+        let states_or_absent = self.setting.declared_system.entity(command.entity).state_ids().map(Some).chain([None]);
 
         let mut cells = Vec::new();
         for state in states_or_absent {
@@ -163,14 +163,14 @@ impl<'a> Evidence<'a> {
     }
 
     fn missing_outcomes(&self, id: CommandId) -> Vec<OutcomeId> {
-        let outcomes = self.setting.system.command(id).outcome_ids();
+        let outcomes = self.setting.declared_system.command(id).outcome_ids();
         outcomes.filter(|it| !self.is_reached((id, *it)) && self.setting.demands.requires_outcome(id, *it)).collect()
     }
 
     /// Lists the moves that an `also` of a command takes, and that no path has.
     fn missing_moves_of_other_rows(&self, id: CommandId) -> Vec<PathGoal> {
         let mut goals = Vec::new();
-        for also in self.setting.system.command(id).outcomes.iter().flat_map(|outcome| &outcome.also) {
+        for also in self.setting.declared_system.command(id).outcomes.iter().flat_map(|outcome| &outcome.also) {
             if let Effect::Move(taken) = also.effect
                 && !self.found.moves.contains(&(also.entity().0, taken))
                 && self.setting.demands.requires_move(also.entity(), taken)
@@ -184,7 +184,7 @@ impl<'a> Evidence<'a> {
     /// Lists the paths that the declared rules lack.
     pub(crate) fn rule_goals(&self) -> Vec<PathGoal> {
         let seeks_examples = self.seeks_examples();
-        let rules = self.setting.system.rules.iter().enumerate();
+        let rules = self.setting.declared_system.rules.iter().enumerate();
         let mut goals: Vec<_> = rules.filter_map(|(index, rule)| self.goal_of(index, rule, seeks_examples)).collect();
         if seeks_examples {
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
@@ -221,7 +221,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns true for a liveness rule that is neither proved nor refuted.
     pub(crate) fn is_open_liveness(&self, index: usize) -> bool {
-        let rule = &self.setting.system.rules[index];
+        let rule = &self.setting.declared_system.rules[index];
         let id = RuleId::declared(index);
         // A proof of liveness leaves a `rank`. It counts only once a path has reached the premise.
         let is_proved = self.rules[id.0].rank.is_some() && self.found.rulings[id.0].exercised > 0;
@@ -230,11 +230,11 @@ impl<'a> Evidence<'a> {
 
     /// Lists the open liveness rules that are about one row.
     pub(crate) fn open_row_liveness(&self) -> Vec<RowLiveness<'a>> {
-        let open = (0..self.setting.system.rules.len()).filter(|index| self.is_open_liveness(*index));
-        open.filter_map(|index| RowLiveness::of(self.setting.system, index)).collect()
+        let open = (0..self.setting.declared_system.rules.len()).filter(|index| self.is_open_liveness(*index));
+        open.filter_map(|index| RowLiveness::of(self.setting.declared_system, index)).collect()
     }
 
     pub(crate) fn has_open_liveness(&self) -> bool {
-        (0..self.setting.system.rules.len()).any(|index| self.is_open_liveness(index))
+        (0..self.setting.declared_system.rules.len()).any(|index| self.is_open_liveness(index))
     }
 }

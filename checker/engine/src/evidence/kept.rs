@@ -87,7 +87,7 @@ impl Evidence<'_> {
         });
 
         if !file.claims.is_empty() {
-            let parse = lemma_parser(self.setting.declaration, self.setting.places.system);
+            let parse = lemma_parser(self.setting.declaration, self.setting.system_with_logs);
             for (line, text) in &file.claims {
                 match self.read_claim(*line, text, &parse) {
                     // An inferred invariant that repeats an earlier claim adds nothing.
@@ -150,14 +150,14 @@ impl Evidence<'_> {
         let expected = "expected `rank name: state, measure, ...;`";
         let (name, measures) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
         let is_named = |rule: &Rule| rule.name.text == name.trim() && rule.kind == RuleKind::Eventually;
-        let rule = self.setting.system.rules.iter().position(is_named);
+        let rule = self.setting.declared_system.rules.iter().position(is_named);
         let rule = rule.ok_or_else(|| format!("no `eventually` rule is called `{}`", name.trim()))?;
         Ok((rule, measures.split(',').map(str::trim).filter(|it| *it != "state").map(str::to_owned).collect()))
     }
 
     /// Adds a line of a path to its run: `from 1`, `wait 5` or `Pay {"id":1}`.
     fn read_step(&self, text: &str, run: &mut Run) -> Result<(), String> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let (word, rest) = text.split_once([' ', '\t']).unwrap_or((text, ""));
         if run.steps.len() >= MAX_STEPS {
             return Err(format!("a path has at most {MAX_STEPS} steps"));
@@ -187,7 +187,7 @@ impl Evidence<'_> {
         loop {
             self.kept.last_number += 1;
             let name = format!("inferred_{}", self.kept.last_number);
-            if self.setting.places.system.rules.iter().all(|rule| rule.name.text != name) {
+            if self.setting.system_with_logs.rules.iter().all(|rule| rule.name.text != name) {
                 return name;
             }
         }

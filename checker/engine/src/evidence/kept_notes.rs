@@ -87,8 +87,7 @@ impl Evidence<'_> {
     }
 
     fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
-        // Claims are about the system of the proofs. Unlike `setting.system`, that has the logs of the messages.
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let first = self.setting.first.iter().map(|world| (world, system.clock_start));
         let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
         worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))

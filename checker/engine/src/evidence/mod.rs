@@ -144,8 +144,8 @@ pub(crate) fn with_evidence<T>(
 
 impl<'a> Evidence<'a> {
     fn empty(setting: &'a Setting<'a>) -> Self {
-        let rules = rules_of(setting.system).len();
-        let searches_arrangements = !setting.uses_time && setting.system.command_with_sender().is_none();
+        let rules = rules_of(setting.declared_system).len();
+        let searches_arrangements = !setting.uses_time && setting.declared_system.command_with_sender().is_none();
         let reason_for_runs =
             if searches_arrangements { setting.uses_elements.then_some(ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
         Self {

@@ -26,7 +26,7 @@ impl Evidence<'_> {
     }
 
     fn reached_by(&self, executed: &ExecutedPath) -> BTreeSet<PathGoal> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let mut goals: BTreeSet<_> = executed.path.cells.iter().map(|cell| PathGoal::Cell(*cell)).collect();
         goals.extend(executed.graph.moves.iter().map(|(entity, taken)| PathGoal::Move(EntityId(*entity), *taken)));
 
@@ -53,7 +53,7 @@ impl Evidence<'_> {
             entries = old.written;
         }
         entries.extend(self.kept.inferred.iter().map(|condition| format!("inferred: {condition};")));
-        for (index, rule) in self.setting.system.rules.iter().enumerate() {
+        for (index, rule) in self.setting.declared_system.rules.iter().enumerate() {
             if let Some(rank) = &self.rules[RuleId::declared(index).0].rank {
                 let measures: String = rank.iter().map(|measure| format!(", {measure}")).collect();
                 entries.push(format!("rank {}: state{measures};", rule.name));
@@ -100,7 +100,7 @@ impl Evidence<'_> {
 
     /// Writes a run under a title that names one of its goals, such as `path: to Pay.paid`.
     fn path_entry(&self, run: &Run, goal: PathGoal) -> String {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let mut lines = vec![match goal {
             PathGoal::Outcome(id, outcome) | PathGoal::Cell((id, _, outcome)) => {
                 format!("path: to {}.{}", system.command(id).name, system.command(id).outcome(outcome).name)

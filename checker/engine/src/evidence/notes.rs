@@ -26,7 +26,7 @@ impl Evidence<'_> {
             notes.push(format!("The proofs assume {limits}, so that sums fit into 64 bits."));
         }
 
-        let rules = rules_of(self.setting.system);
+        let rules = rules_of(self.setting.declared_system);
         let cut = (0..rules.len()).filter(|it| self.rules[*it].is_inference_cut && !self.has_path(RuleId(*it)));
         let names: Vec<_> = cut.map(|index| rules[index].name.as_str()).collect();
         if !names.is_empty() {
@@ -57,13 +57,13 @@ impl Evidence<'_> {
 
     /// Names the rules whose evidence passes a test.
     pub(super) fn rules_with(&self, is_listed: fn(&RuleEvidence) -> bool) -> Vec<String> {
-        let rules = rules_of(self.setting.system).into_iter().zip(&self.rules);
+        let rules = rules_of(self.setting.declared_system).into_iter().zip(&self.rules);
         rules.filter(|(_, evidence)| is_listed(evidence)).map(|(rule, _)| rule.name).collect()
     }
 
     pub(crate) fn row_limits_in_words(&self) -> Option<String> {
         let words = |(entity, rows): (&EntityId, &u128)| {
-            format!("{} rows of `{}`", grouped(*rows), self.setting.places.system.entity(*entity).name)
+            format!("{} rows of `{}`", grouped(*rows), self.setting.system_with_logs.entity(*entity).name)
         };
         let limits: Vec<_> = self.row_limits.iter().map(words).collect();
         if limits.is_empty() { None } else { Some(format!("at most {}", limits.join(" and "))) }

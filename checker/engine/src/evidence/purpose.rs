@@ -111,7 +111,7 @@ impl<'a> Evidence<'a> {
                 self.rules[rule.index()].add_obstacle("views lagged by only one command");
             }
         }
-        if self.setting.system.has_more_events() {
+        if self.setting.declared_system.has_more_events() {
             for rule in [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows] {
                 self.rules[rule.index()]
                     .add_obstacle("the arrangements do not distinguish the values in `more_events`");
@@ -122,7 +122,7 @@ impl<'a> Evidence<'a> {
 
     /// Skips the rules that are not selected.
     fn select(&mut self, is_selected: RuleSet<'_>) {
-        let rules = rules_of(self.setting.system);
+        let rules = rules_of(self.setting.declared_system);
         for (rule, evidence) in rules.iter().zip(&mut self.rules) {
             evidence.is_skipped |= !is_selected(&rule.name);
         }

@@ -23,7 +23,7 @@ impl Evidence<'_> {
     /// Records a path as that of a rule, and returns true, if it decides the rule.
     pub(super) fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
         let witnesses = executed.graph.record(rule);
-        let steps_to = |witness| executed.steps_to(self.setting.system, rule, witness);
+        let steps_to = |witness| executed.steps_to(self.setting.declared_system, rule, witness);
         let path_to_decision = witnesses.decided.and_then(steps_to);
         let path_to_error = witnesses.meaningless.and_then(steps_to);
         if path_to_decision.is_none() && path_to_error.is_none() {
@@ -98,7 +98,7 @@ impl Evidence<'_> {
         self.found.states.extend(&graph.states);
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
         for rule in self.rules_of_runs() {
-            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(self.setting.system, rule));
+            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(self.setting.declared_system, rule));
         }
         self.keep_worlds(executed);
     }

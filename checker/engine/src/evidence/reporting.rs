@@ -36,7 +36,7 @@ impl Evidence<'_> {
         let mut unbounded = self.report.clone();
         let provisional = std::mem::take(&mut report.rules);
 
-        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+        for (index, info) in rules_of(self.setting.declared_system).iter().enumerate() {
             let id = RuleId(index);
             let Some((rule, scope)) = self.final_result(id, info, &provisional) else {
                 report.not_applicable.push(info.name.clone());
@@ -97,7 +97,7 @@ impl Evidence<'_> {
     /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`. It only
     /// copies, so it can be called again.
     pub(super) fn complete_evidence(&mut self) {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
             for rule in Builtin::ALL {
                 self.rules[rule.index()].grounds = vec![format!("tried {}", plural(self.run_count, "random run"))];
@@ -118,7 +118,7 @@ impl Evidence<'_> {
 
     /// Reports on each rule as if the methods had visited every world.
     pub(super) fn provisional_report(&self) -> Report {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         // A report is built for a bound, so an empty one stands in.
         let bound = &Bound {
             name: Name { text: String::new(), at: system.name.at },
@@ -147,7 +147,7 @@ impl Evidence<'_> {
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
 
         Report {
-            declaration: self.setting.lowered.clone(),
+            declaration: self.setting.with_message_rows.clone(),
             bound: NO_BOUND.to_owned(),
             method: method.to_owned(),
             factors: Vec::new(),
@@ -165,8 +165,8 @@ impl Evidence<'_> {
             return scope;
         }
 
-        if let Some(entity) = fixed_entity(self.setting.places.system, self.setting.declared_rule(id)) {
-            let entity = &self.setting.places.system.entity(entity).name;
+        if let Some(entity) = fixed_entity(self.setting.system_with_logs, self.setting.declared_rule(id)) {
+            let entity = &self.setting.system_with_logs.entity(entity).name;
             scope.extent = Extent::Bound;
             scope.bound = Some(bound.name.text.clone());
             scope.reason = format!(

@@ -4,9 +4,9 @@
 //!
 //! | field | messages are | for |
 //! |---|---|---|
-//! | `system`, `declaration` | as the user has declared them | runs, and the system under check |
-//! | `places.system` | entries of logs, which are added entities | proofs |
-//! | `lowered` | hidden rows | searches within a bound, and the report |
+//! | `declared_system`, `declaration` | as the user has declared them | runs, and the system under check |
+//! | `system_with_logs`, `places` | entries of logs, which are added entities | proofs |
+//! | `with_message_rows` | hidden rows | searches within a bound, and the report |
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
@@ -39,17 +39,18 @@ pub fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Res
 /// The inputs of all methods. None of them changes it.
 pub(crate) struct Setting<'a> {
     /// The declaration for a check within a bound, in which messages are rows.
-    pub(crate) lowered: &'a Declaration,
+    pub(crate) with_message_rows: &'a Declaration,
     /// The declaration as written.
     pub(crate) declaration: &'a Declaration,
     /// Its system.
-    pub(crate) system: &'a System,
+    pub(crate) declared_system: &'a System,
+    /// The system about which proofs reason. Its further entities, after the declared ones, log the messages.
+    pub(crate) system_with_logs: &'a System,
     pub(crate) options: &'a Options,
     pub(crate) make: MakeSubject<'a>,
     /// The bound whose first rows, delays and skews the check assumes.
     pub(crate) bound: Option<&'a Bound>,
-    /// The keys, fields and inputs of the system about which proofs reason: the declared one with the logs of its
-    /// messages.
+    /// The keys, fields and inputs of `system_with_logs`.
     pub(crate) places: &'a ValuePlaces<'a>,
     pub(crate) logs: &'a MessageLogs,
     /// The worlds in which runs start.
@@ -94,9 +95,10 @@ pub(super) fn with_setting<T>(
     let first: &Vec<_> = &first.iter().map(|world| World::merge(with_logs, [world])).collect();
 
     Ok(work(&Setting {
-        lowered,
+        with_message_rows: lowered,
         declaration,
-        system,
+        declared_system: system,
+        system_with_logs: with_logs,
         options,
         make,
         bound,
@@ -114,7 +116,7 @@ impl<'a> Setting<'a> {
     pub(crate) fn declared_rule(&self, id: RuleId) -> Option<&'a Rule> {
         match id.rule() {
             RuleRef::Builtin(_) => None,
-            RuleRef::Declared(index) => self.system.rules.get(index),
+            RuleRef::Declared(index) => self.declared_system.rules.get(index),
         }
     }
 
@@ -123,7 +125,7 @@ impl<'a> Setting<'a> {
         let mut simulation = self.simulation(run.first);
         let mut open = stages;
         for length in 0..=run.steps.len() {
-            let scope = Scope::world(self.system, &simulation.world).at(simulation.now);
+            let scope = Scope::world(self.declared_system, &simulation.world).at(simulation.now);
             if scope.holds(&open[0]).unwrap_or(false) {
                 open = &open[1..];
             }
@@ -138,7 +140,9 @@ impl<'a> Setting<'a> {
     /// Returns a rule if it is about the liveness of one row.
     pub(crate) fn row_liveness(&self, id: RuleId) -> Option<RowLiveness<'a>> {
         match id.rule() {
-            RuleRef::Declared(index) if index < self.system.rules.len() => RowLiveness::of(self.system, index),
+            RuleRef::Declared(index) if index < self.declared_system.rules.len() => {
+                RowLiveness::of(self.declared_system, index)
+            }
             RuleRef::Declared(_) | RuleRef::Builtin(_) => None,
         }
     }
@@ -150,7 +154,7 @@ impl<'a> Setting<'a> {
 
     /// Returns true if each command and each rule concerns one row, and all rows begin alike.
     pub(crate) fn needs_one_row(&self) -> bool {
-        let system = self.system;
+        let system = self.declared_system;
         let mut conditions = system.rules.iter().flat_map(rule_conditions);
         system.tenant().is_none()
             && self.first.iter().all(|world| world.all_rows().next().is_none())
@@ -163,14 +167,14 @@ impl<'a> Setting<'a> {
 
     /// Returns true if the `within` of a rule names the bound of this check.
     pub(crate) fn has_bound_named_by(&self, rule: &Rule) -> bool {
-        let mut named = rule.within.iter().map(|index| &self.system.bounds[*index]);
+        let mut named = rule.within.iter().map(|index| &self.declared_system.bounds[*index]);
         self.bound.is_some_and(|own| named.any(|bound| bound.name.text == own.name.text))
     }
 
     /// Starts a simulation in the first world with this index.
     pub(crate) fn simulation(&self, first: usize) -> Simulation<'a> {
         let delays = self.bound.map_or(&[][..], |bound| &bound.delay);
-        Simulation::new(self.system, self.logs, delays, self.first[first].clone())
+        Simulation::new(self.declared_system, self.logs, delays, self.first[first].clone())
     }
 
     pub(crate) fn end_of(&self, run: &Run) -> Simulation<'a> {

@@ -18,7 +18,7 @@ const SIZE_PER_STEP: usize = 8;
 impl Evidence<'_> {
     /// Records a run that decides a rule, without the steps that it does not need.
     pub(super) fn record_shortened(&mut self, rule: RuleId, run: Run) {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         // This is only a guess, which `is_enough` has to confirm.
         let direct = self.without_detours(rule, run.clone());
         let mut is_enough = |shorter: &Run| {
@@ -51,7 +51,7 @@ impl Evidence<'_> {
                 return false;
             }
             let end = self.setting.end_of(shorter);
-            let value = Scope::world(self.setting.system, &end.world).at(end.now).holds(condition);
+            let value = Scope::world(self.setting.declared_system, &end.world).at(end.now).holds(condition);
             value.ok() == Some(deciding_value)
         })
     }

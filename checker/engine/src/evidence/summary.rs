@@ -1,7 +1,4 @@
 //! The sentences of a report about the whole check: how many rules are proved, and why it is incomplete.
-//!
-//! `setting.system` is the system as declared. `setting.places.system` is the one about which proofs reason: the same,
-//! with logs of its messages. `setting.bound` is the bound whose first rows the check assumes.
 
 use super::Evidence;
 use crate::checklist::Finding;
@@ -55,7 +52,7 @@ impl Evidence<'_> {
             return Some(Stop::Violation.reason().to_owned());
         }
 
-        for (info, evidence) in rules_of(self.setting.places.system).iter().zip(&self.rules) {
+        for (info, evidence) in rules_of(self.setting.system_with_logs).iter().zip(&self.rules) {
             let is_stopped = open.iter().any(|rule| rule.name == info.name && rule.verdict == Verdict::Incomplete);
             if is_stopped && evidence.stop.is_some() {
                 return evidence.stop.clone();
@@ -80,7 +77,7 @@ impl Evidence<'_> {
 
         let start = match self.setting.bound {
             Some(bound) if !bound.start.is_empty() => format!(", from the first rows of the bound `{}`", bound.name),
-            _ if self.setting.system.bounds.iter().any(|bound| !bound.start.is_empty()) => {
+            _ if self.setting.declared_system.bounds.iter().any(|bound| !bound.start.is_empty()) => {
                 ", from an empty store".to_owned()
             }
             _ => String::new(),
@@ -92,7 +89,7 @@ impl Evidence<'_> {
     fn proved_shares(&self, report: &Report) -> (ProvedShare, ProvedShare) {
         let mut declared = ProvedShare::default();
         let mut builtin = ProvedShare::default();
-        for (index, info) in rules_of(self.setting.places.system).iter().enumerate() {
+        for (index, info) in rules_of(self.setting.system_with_logs).iter().enumerate() {
             let rule = report.rules.iter().find(|rule| rule.name == info.name);
             let is_proved = rule.is_some_and(|rule| rule.verdict == Verdict::Holds)
                 && report.scope(&info.name).is_some_and(|scope| scope.extent == Extent::Unbounded);

@@ -25,7 +25,7 @@ impl Evidence<'_> {
             self.found.states.extend(&reached.states);
         }
 
-        for (index, info) in rules_of(self.setting.system).iter().enumerate() {
+        for (index, info) in rules_of(self.setting.declared_system).iter().enumerate() {
             if !self.can_add_to(known, RuleId(index), info) {
                 self.rules[index].is_skipped = true;
             }

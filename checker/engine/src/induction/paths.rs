@@ -6,8 +6,8 @@
 //! *pattern* lists the outcomes in a likely order: `Open, Apply, Accept`. A path is a few *passes* through the pattern,
 //! in which each step is optional. A *loop* repeats steps without encoding each repeat; those steps are *skipped*.
 //!
-//! A path is encoded for `setting.places.system`, here called `with_logs`: the declared system, with further entities
-//! that log its messages. `setting.system`, here called `declared`, lacks these. It serves where only the user's own
+//! A path is encoded for `setting.system_with_logs`, here called `with_logs`: the declared system, with further entities
+//! that log its messages. `setting.declared_system`, here called `declared`, lacks these. It serves where only the user's own
 //! entities and rules count.
 
 use super::Prover;
@@ -62,8 +62,8 @@ struct OpenGoal {
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
     pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
-        let declared = self.setting.system;
-        let with_logs = self.setting.places.system;
+        let declared = self.setting.declared_system;
+        let with_logs = self.setting.system_with_logs;
 
         let mut work = TOTAL_WORK;
         let pattern = pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes());
@@ -88,8 +88,8 @@ impl<'a> Prover<'_, 'a> {
 
     /// Returns the path without steps for some rows; `None` if these do not suit the declaration.
     fn empty_path(&self, rows: PathRows, sought: &[&Expr]) -> Option<SymbolicPath<'a>> {
-        let with_logs = self.setting.places.system;
-        let counts = rows.counts(with_logs, self.setting.system)?;
+        let with_logs = self.setting.system_with_logs;
+        let counts = rows.counts(with_logs, self.setting.declared_system)?;
 
         let most = counts.iter().copied().max().unwrap_or(0);
         let has_needless_rows = most > 1 && self.setting.needs_one_row();
@@ -130,7 +130,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Looks for a short path with one row of each entity to a world that satisfies a condition.
     pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, String> {
-        let with_logs = self.setting.places.system;
+        let with_logs = self.setting.system_with_logs;
         let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
         path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
         let formula = path.script.condition(condition, true, &TermScope::world(Moment::Before));

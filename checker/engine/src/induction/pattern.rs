@@ -58,7 +58,7 @@ impl<'a> SymbolicPath<'a> {
         let flow = ValueFlow::new(setting.places);
         let mut script = SmtScript::small(setting.places, rows, worlds, &|place| flow.is_opaque(place));
         if setting.needs_one_row() {
-            script.ignored = without_influence(setting.system, sought);
+            script.ignored = without_influence(setting.declared_system, sought);
         }
         let start = script.start_in(worlds);
         Self { script, start, rounds: Vec::new(), skipped: Vec::new() }

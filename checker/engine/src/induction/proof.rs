@@ -205,7 +205,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Says which timing and which deliveries a proof covers.
     fn generality(&self) -> String {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let has_skew = system.bounds.iter().flat_map(|bound| &bound.skew).any(|skew| *skew > 0);
         let parts = [
             (self.setting.uses_time, "every instant up to the year 4000"),
@@ -277,7 +277,7 @@ impl<'a> Prover<'_, 'a> {
 
     pub(super) fn step_name(&self, step: StepId) -> String {
         let (command, outcome) = step;
-        let command = self.setting.places.system.command(command);
+        let command = self.setting.system_with_logs.command(command);
         format!("{}.{}", command.name, command.outcome(outcome).name)
     }
 }

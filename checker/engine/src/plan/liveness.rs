@@ -108,7 +108,7 @@ impl PlanRun<'_> {
         let mut report = joint.report.clone();
         let mut notes_on_own_bounds = Vec::new();
 
-        for (index, rule) in runs.setting.system.rules.iter().enumerate() {
+        for (index, rule) in runs.setting.declared_system.rules.iter().enumerate() {
             let Some(result) = report.rules.iter_mut().find(|it| it.name == rule.name.text) else { continue };
             if !runs.evidence.is_open_liveness(index) {
                 continue;

@@ -44,10 +44,10 @@ impl RandomRuns<'_, '_> {
         }
 
         if inputs.one_in(3) {
-            let of_other_tenant = self.setting.system.tenant().is_some() && inputs.random.bool();
+            let of_other_tenant = self.setting.declared_system.tenant().is_some() && inputs.random.bool();
             let difference = if of_other_tenant { TwinDifference::Tenant } else { TwinDifference::Texts };
             let order = if inputs.random.bool() { TwinOrder::TwinFirst } else { TwinOrder::OriginalFirst };
-            run = with_twins(self.setting.system, run, difference, order);
+            run = with_twins(self.setting.declared_system, run, difference, order);
         }
         Some(run)
     }

@@ -137,7 +137,7 @@ pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
             ends.push(simulation.world);
         }
 
-        add_examples_for_all_rows(runs.setting.system, &ends, &mut examples);
+        add_examples_for_all_rows(runs.setting.declared_system, &ends, &mut examples);
         examples.into_iter().collect()
     };
     with_runs(&declaration, &Options::default(), &interpreter, Purpose::violation_of(&|_| false), collect)
@@ -175,7 +175,7 @@ impl RandomRuns<'_, '_> {
             let mut at_this_step = Vec::new();
             if let RunStep::Command(id, input) = step {
                 let result = |system| step_at(system, &simulation.world, *id, input, simulation.now).ok();
-                let declared = std::cell::LazyCell::new(|| result(self.setting.system));
+                let declared = std::cell::LazyCell::new(|| result(self.setting.declared_system));
                 let concerned = open.keys().copied().filter(|mutant| mutants[*mutant].commands.contains(id));
                 at_this_step.extend(concerned.filter(|mutant| result(mutants[*mutant].system) != *declared));
             }

@@ -97,7 +97,7 @@ impl RandomRuns<'_, '_> {
 
     /// Lists the variants of a run in which an input of the step at a position lies at an edge.
     fn variants_at_edges(&self, run: &Run, position: usize, work: &mut usize) -> Vec<Run> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let (beginning, steps) = run.steps.split_at(position);
         let RunStep::Command(id, values) = &steps[0] else { return Vec::new() };
         let command = system.command(*id);

@@ -80,7 +80,7 @@ fn timed(setting: &Setting<'_>, run: &Run) -> TimedRun {
 
 /// Turns the instants of a run into waits between its commands.
 fn with_waits(setting: &Setting<'_>, run: &TimedRun) -> Run {
-    let mut now = setting.system.clock_start;
+    let mut now = setting.declared_system.clock_start;
     let mut steps = Vec::new();
     for command in &run.commands {
         if command.at > now {

@@ -198,7 +198,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Creates a source of commands. Its seed changes with each random run and each guided search.
     pub(crate) fn random_inputs(&self) -> RandomInputs<'a> {
         let seed = self.evidence.run_count + self.corpus.searches;
-        RandomInputs::new(self.setting.system, constants_of(self.setting.system), seed as u64)
+        RandomInputs::new(self.setting.declared_system, constants_of(self.setting.declared_system), seed as u64)
     }
 
     /// Adds random steps to a run, and executes it on the system under check.
@@ -298,8 +298,8 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 /// Returns the given world and some to which random steps lead from it, each with its time. They need not be reachable.
 #[cfg(feature = "solver")]
 pub(crate) fn worlds_from(setting: &Setting<'_>, world: World, now: i64, seed: u64) -> Vec<(Arc<World>, i64)> {
-    let mut inputs = RandomInputs::new(setting.system, constants_of(setting.system), seed);
-    let mut start = Simulation::new(setting.system, setting.logs, &[], world);
+    let mut inputs = RandomInputs::new(setting.declared_system, constants_of(setting.declared_system), seed);
+    let mut start = Simulation::new(setting.declared_system, setting.logs, &[], world);
     start.now = now;
 
     let mut worlds = vec![(Arc::new(start.world.clone()), now)];

@@ -31,7 +31,7 @@ impl RandomRuns<'_, '_> {
             let mut run = self.shortened_before(run, &last);
             run.steps.push(last);
 
-            let small = with_small_numbers(self.setting.system, run.clone());
+            let small = with_small_numbers(self.setting.declared_system, run.clone());
             if self.last_cells(&small) == self.last_cells(&run) {
                 short.push(small);
             }

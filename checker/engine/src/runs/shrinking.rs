@@ -17,13 +17,13 @@ impl RandomRuns<'_, '_> {
     /// Lists runs in which one input is lowered to a number in the guards of its command.
     pub(crate) fn with_lower_numbers(&self, run: &Run) -> Vec<Run> {
         let run = self.without_idle_steps(run.clone());
-        let regular = with_largest_strides(self.setting.system, run.clone());
+        let regular = with_largest_strides(self.setting.declared_system, run.clone());
         [run, regular].iter().flat_map(|run| self.lowered(run)).collect()
     }
 
     /// Lists the variants in which one number of one step is lowered, in that step and in all that equal it.
     fn lowered(&self, run: &Run) -> Vec<Run> {
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let constants = numbers_in_guards(system);
         let mut seen = BTreeSet::new();
 

@@ -50,7 +50,7 @@ impl RandomRuns<'_, '_> {
             return None;
         }
 
-        let command = self.setting.system.command(id);
+        let command = self.setting.declared_system.command(id);
         let keys: Vec<_> = match body.command {
             Some(_) => input.0[command.key_input].iter().collect(),
             None => before.rows(body.entity).chain(after.world.rows(body.entity)).map(|row| &row.key).collect(),
@@ -66,7 +66,7 @@ impl RandomRuns<'_, '_> {
                 continue;
             }
 
-            let scope = Scope::step(self.setting.system, &after.world, body.entity, old, new)
+            let scope = Scope::step(self.setting.declared_system, &after.world, body.entity, old, new)
                 .with_command(command, input)
                 .at(after.now);
             if scope.holds(&body.condition).ok() == Some(violating_value) {
@@ -89,7 +89,7 @@ fn reads(body: &StepBody, side: &Root) -> bool {
 /// `after`.
 pub(crate) fn one_sided_rules<'a>(evidence: &Evidence<'a>) -> Vec<(&'a Rule, &'a StepBody)> {
     let mut rules = Vec::new();
-    for (index, rule) in evidence.setting.system.rules.iter().enumerate() {
+    for (index, rule) in evidence.setting.declared_system.rules.iter().enumerate() {
         if let RuleBody::Step(body) = &rule.body
             && evidence.is_unbroken(index)
             && !body.reads_basis()

@@ -30,8 +30,7 @@ impl<'a> Prover<'_, 'a> {
         }
         let state = &mut self.induce()?;
 
-        // `places.system` is the one that proofs reason about: the declared `setting.system` with logs of its messages.
-        let rules = &self.setting.places.system.rules;
+        let rules = &self.setting.system_with_logs.rules;
         let is_goal = &|rule: usize| (task.is_goal)(&rules[rule]);
         let may_guess = matches!(task.inference, Inference::Plain | Inference::Wide);
         if may_guess && state.failures.iter().filter_map(|it| it.claim.rule()).any(is_goal) {
@@ -45,7 +44,7 @@ impl<'a> Prover<'_, 'a> {
             }
         }
 
-        if self.setting.system.has_timers() {
+        if self.setting.declared_system.has_timers() {
             let claims = [&state.proved[..], &[InductiveClaim::timers_advance()]].concat();
             self.state.timers_advance = self.prove_all(&mut state.solver, claims)?.failures.is_empty();
         }

@@ -175,7 +175,7 @@ fn with_prover<T>(
 /// Carries out a task, and collects its results.
 fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
     let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
-    let system = prover.setting.places.system;
+    let system = prover.setting.system_with_logs;
     let failing = prover.prove_alone(task)?;
     let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(&prover, rule, &failing)).collect();
 

@@ -3,7 +3,7 @@
 //! Besides the rules, these are statements that hold in most systems, such as "each reference leads to a row". The
 //! induction takes none of them on trust. It proves each like a rule, or drops it.
 //!
-//! The claims are about `setting.places.system`: the declared system with the logs of its messages.
+//! The claims are about `setting.system_with_logs`: the declared system with the logs of its messages.
 
 use super::{ClaimBody, ClaimRole, InductiveClaim};
 use crate::induction::Prover;
@@ -15,7 +15,7 @@ impl<'a> Prover<'_, 'a> {
     /// Lists the claims of the declaration: the types, the claims about single fields, the rules that no path has
     /// broken, `timers_advance`, and the facts of the static analysis.
     pub(in crate::induction) fn claims(&self) -> Vec<InductiveClaim<'a>> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let entities = || (0..system.entities.len()).map(EntityId);
 
         let mut claims = Vec::new();
@@ -40,7 +40,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Claims that the instants of an entity are whole milliseconds, and that its references lead to rows.
     fn claims_about_fields(&self, id: EntityId) -> Vec<InductiveClaim<'a>> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let entity = system.entity(id);
 
         let mut claims = Vec::new();
@@ -64,7 +64,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Returns the claim of the declared safety rule with an index.
     fn claim_of_rule(&self, index: usize) -> InductiveClaim<'a> {
-        let rule = &self.setting.places.system.rules[index];
+        let rule = &self.setting.system_with_logs.rules[index];
         let body = match &rule.body {
             RuleBody::World(condition) => {
                 ClaimBody::World { condition: condition.clone(), value: rule.kind == RuleKind::Always }

@@ -206,7 +206,7 @@ impl<'a> InductiveClaim<'a> {
 
     /// Tests the base case of the induction.
     pub(super) fn holds_at_first(&self, setting: &Setting<'_>) -> bool {
-        let system = setting.places.system;
+        let system = setting.system_with_logs;
         setting.first.iter().all(|world| self.holds_at(system, world, system.clock_start))
     }
 

@@ -4,7 +4,7 @@
 //! solver's step may then be impossible, and showing it would mislead. So it is shown only if the interpreter confirms
 //! it.
 //!
-//! `setting.system` is the system as declared, which the interpreter executes. `setting.places.system` adds hidden
+//! `setting.declared_system` is the system as declared, which the interpreter executes. `setting.system_with_logs` adds hidden
 //! entities that log its messages. Claims and the solver's worlds are about that one.
 
 use super::ShownStep;
@@ -64,8 +64,8 @@ impl Prover<'_, '_> {
         let input = model.input(command, 0)?;
         let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
 
-        let mixes_tenants = has_several_tenants(self.setting.system, command, &input)
-            || world.all_rows().any(|(entity, row)| mixes_tenants(self.setting.places.system, entity, row));
+        let mixes_tenants = has_several_tenants(self.setting.declared_system, command, &input)
+            || world.all_rows().any(|(entity, row)| mixes_tenants(self.setting.system_with_logs, entity, row));
         let advice = if mixes_tenants {
             "That mixes tenants, which a server never does, but a direct call can"
         } else {
@@ -90,7 +90,9 @@ impl Prover<'_, '_> {
         let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
 
         // An approximated guard may have let the wrong outcome answer.
-        let Ok(result) = interpret::step_at(self.setting.system, world, command, input, read) else { return false };
+        let Ok(result) = interpret::step_at(self.setting.declared_system, world, command, input, read) else {
+            return false;
+        };
         if result.outcome != outcome {
             return false;
         }
@@ -126,7 +128,7 @@ impl Prover<'_, '_> {
     }
 
     fn describe_row(&self, id: EntityId, row: &Row) -> String {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let entity = system.entity(id);
         let mut row = wire::encode_row(system, id, row);
         if let Some(columns) = row.as_object_mut() {

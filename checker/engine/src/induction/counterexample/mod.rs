@@ -87,7 +87,7 @@ impl<'a> Prover<'_, 'a> {
 
         // The failed step is sought in ever larger worlds. Invariants that were proved after the failure may exclude
         // it, so the other steps follow, each with one spare row.
-        let other_steps = claim.steps(self.setting.places.system).into_iter().filter(|step| *step != failed_step);
+        let other_steps = claim.steps(self.setting.system_with_logs).into_iter().filter(|step| *step != failed_step);
         let tries = (0..=MAX_SPARE).map(|spare| (failed_step, spare)).chain(other_steps.map(|step| (step, 1)));
         let mut gave_up = false;
         for (step, spare) in tries {

@@ -59,7 +59,7 @@ impl<'a> Prover<'_, 'a> {
     /// Lists the proved goals, the types and the facts, and then the `free` invariants, which are not costly. All count
     /// as unproved, since their proofs may have used a costly invariant.
     fn claims_to_prove_again(&self, is_goal: &dyn Fn(&Rule) -> bool, free: Vec<Expr>) -> Vec<InductiveClaim<'a>> {
-        let rules = &self.setting.places.system.rules;
+        let rules = &self.setting.system_with_logs.rules;
         let mut claims = self.claims();
         claims.retain(|claim| {
             if let Some(rule) = claim.rule() {
@@ -89,7 +89,7 @@ impl<'a> Prover<'_, 'a> {
         self.runs().explore();
         self.runs().run_at_least_once();
         let mut candidates = Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain).all();
-        candidates.retain(|candidate| is_wanted(&candidate.invariant(self.setting.places.system)));
+        candidates.retain(|candidate| is_wanted(&candidate.invariant(self.setting.system_with_logs)));
         // Those with a premise go last, so they are the first to be cut off.
         candidates.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
         candidates.truncate(MAX_CANDIDATES);

@@ -24,7 +24,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Adds an invariant to the report, to the certificate, and to those that the proof file may keep.
     pub(super) fn report_invariant(&mut self, claim: &InductiveClaim<'a>) {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let Some(condition) = claim.condition() else { return };
         let text = Printer::new(system).expr(&with_written_limits(&folded(system, &condition)));
 

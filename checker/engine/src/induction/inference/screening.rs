@@ -60,7 +60,7 @@ impl<'a> Prover<'_, 'a> {
         claims: Vec<InductiveClaim<'a>>,
         candidates: &[Candidate],
     ) -> Result<Vec<InductiveClaim<'a>>, String> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let claim_count = claims.len();
         let mut all = claims;
         all.extend(candidates.iter().map(|candidate| InductiveClaim::guess(candidate.invariant(system))));
@@ -76,7 +76,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Asks about each outcome in turn, until none breaks a claim.
     fn drop_claims(&self, session: &mut SmtSession<'_>, screening: &mut Screening<'_, 'a>) -> Result<(), String> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let changes_rows = |&(command, outcome): &StepId| system.command(command).outcome(outcome).changes_rows();
         let mut waiting: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
         let mut settled = Vec::new();
@@ -116,7 +116,7 @@ impl<'s, 'a> Screening<'s, 'a> {
     fn new(setting: &Setting<'a>, claims: &'s [InductiveClaim<'a>]) -> (Self, String) {
         let mut is_alive: Vec<_> = claims.iter().map(|claim| claim.holds_at_first(setting)).collect();
 
-        let rows = vec![ROWS; setting.places.system.entities.len()];
+        let rows = vec![ROWS; setting.system_with_logs.entities.len()];
         let is_opaque = |_| false;
         let mut world = SmtScript::small(setting.places, &rows, &setting.first[..1], &is_opaque);
         for (index, claim) in claims.iter().enumerate() {

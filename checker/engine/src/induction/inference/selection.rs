@@ -83,7 +83,7 @@ impl<'f, 'a> Selection<'f, 'a> {
         self.counterexamples = 0;
         while !self.is_exhausted(session) && !goals.iter().any(|goal| self.failed.contains(goal)) {
             let needed = self.needed(goals);
-            match self.next_task(evidence.setting.places.system, &needed) {
+            match self.next_task(evidence.setting.system_with_logs, &needed) {
                 NextTask::Test(claim) => self.test(evidence, claim),
                 NextTask::ProveStep(claim, step) => self.prove_step(evidence, session, claim, step, &needed)?,
                 NextTask::Finish => return self.minimise(session, goals).map(Some),

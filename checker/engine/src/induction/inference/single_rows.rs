@@ -50,7 +50,7 @@ impl<'a> Prover<'_, 'a> {
             if !self.is_open_goal(&claim, is_goal) {
                 continue;
             }
-            let Some(problem) = RowProblem::of(self.setting.places.system, &claim) else { continue };
+            let Some(problem) = RowProblem::of(self.setting.system_with_logs, &claim) else { continue };
 
             match self.conditions_for(&problem, &state.proved, &proved_at_start) {
                 Some(conditions) => {
@@ -94,7 +94,7 @@ impl<'a> Prover<'_, 'a> {
     fn conditions_with_element_limits(&self, problem: &RowProblem<'a>, mut known: RowFacts) -> Option<Vec<Expr>> {
         let RowProblem { entity, tuple, goal } = problem;
         let seen_rows: Vec<_> = self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(*entity)).collect();
-        let constants = constants_of(self.setting.places.system).iter().filter_map(number).collect();
+        let constants = constants_of(self.setting.system_with_logs).iter().filter_map(number).collect();
 
         // Each guessed limit needs an invariant of its own. The limit is assumed while that is sought, as the induction
         // hypothesis, and stays only if the search succeeds.

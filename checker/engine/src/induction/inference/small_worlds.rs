@@ -102,7 +102,7 @@ impl<'a> Selection<'_, 'a> {
 
             let seed = self.count_counterexample() as u64;
             let mut model = SolverModel::new(&mut session.solver, &mut posed.script);
-            let now = model.instant(NOW).unwrap_or(evidence.setting.system.clock_start);
+            let now = model.instant(NOW).unwrap_or(evidence.setting.declared_system.clock_start);
             let Some(world) = model.world(Moment::Before) else { return Ok(SmallWorlds::Unknown) };
             let before = (Arc::new(world), now);
 

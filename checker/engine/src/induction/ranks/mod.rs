@@ -77,7 +77,9 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<(), String> {
         // If a message changes the row within a transaction, the row may satisfy the goal only where no rule sees it. A
         // rank would count that as the end of the wait.
-        if is_changed_by_message(self.setting.system, rule.entity) && has_transactions(&self.setting.lowered.system) {
+        if is_changed_by_message(self.setting.declared_system, rule.entity)
+            && has_transactions(&self.setting.with_message_rows.system)
+        {
             return Ok(());
         }
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
@@ -162,7 +164,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn guess_facts(&self, rule: RowLiveness<'a>) -> Vec<Expr> {
-        let system = self.setting.places.system;
+        let system = self.setting.system_with_logs;
         let world = &World::empty(system);
         let scopes = |rows: Vec<_>| {
             rows.into_iter().map(|row| Scope::world(system, world).with_bound_row(rule.entity, row)).collect()

@@ -21,7 +21,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Changes each number of the last steps by the distance of each comparison in its guards, and takes the rest
     /// again.
     pub(super) fn try_boundaries(&mut self, run: &ListedPath) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         for (position, step) in run.steps.iter().enumerate().rev().take(LAST_STEPS) {
             let RunStep::Command(id, input) = step else { continue };
             let command = system.command(*id);
@@ -48,7 +48,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Lists the inputs in which one number has moved so far that the sides of a comparison may be equal.
     pub(super) fn inputs_at_boundaries(&self, before: &Path<'a>, id: CommandId, input: &Input) -> BTreeSet<Input> {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         let command = system.command(id);
         let mut in_guards = Vec::new();
         self.observer.observe_command(&before.end, id, input, &mut in_guards);

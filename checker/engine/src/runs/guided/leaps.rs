@@ -94,7 +94,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     fn longest_leap_from(&self, path: &Path<'a>) -> Option<Leap<'a>> {
         let mut leaps = Vec::new();
         for round in self.possible_rounds(path) {
-            if let Some(alike) = accelerate(self.runs.setting.system, &path.end, &round, u64::MAX) {
+            if let Some(alike) = accelerate(self.runs.setting.declared_system, &path.end, &round, u64::MAX) {
                 // The leap stops one round early, since the rules see a world only after a step that changes it.
                 leaps.push(Leap::new(path, round, &alike, alike.count - 1));
             }
@@ -146,7 +146,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     fn longest_period_of_a_command(&self, steps: &[RunStep]) -> Option<usize> {
-        let commands = (0..self.runs.setting.system.commands.len()).map(CommandId);
+        let commands = (0..self.runs.setting.declared_system.commands.len()).map(CommandId);
         let periods = commands.filter_map(|id| last_period(steps, |step| step.command() == Some(id)));
         periods.filter(is_length_of_outer_round).max()
     }

@@ -139,9 +139,9 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         let inputs = self.random_inputs();
         self.corpus.searches += 1;
         let observer = Observer::new(self.evidence, &inputs.constants);
-        let budget = WorkBudget::new(self.setting.system, max_work);
+        let budget = WorkBudget::new(self.setting.declared_system, max_work);
         let mut search = GuidedSearch {
-            guard_numbers: numbers_in_guards(self.setting.system),
+            guard_numbers: numbers_in_guards(self.setting.declared_system),
             is_one_row_enough: self.setting.needs_one_row(),
             runs: self,
             inputs,

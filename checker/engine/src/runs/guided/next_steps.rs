@@ -29,7 +29,7 @@ pub(super) enum NextStepRepeats {
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn try_next_steps(&mut self, kept: &Path<'a>, repeats: NextStepRepeats) {
-        for id in (0..self.runs.setting.system.commands.len()).map(CommandId) {
+        for id in (0..self.runs.setting.declared_system.commands.len()).map(CommandId) {
             self.try_command(kept, id, repeats);
         }
         self.let_pending_happen(&mut kept.clone());
@@ -38,7 +38,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Tries a command with several random inputs, or deliveries of messages in its place. The first step that
     /// addresses an existing row is also tried with its numbers at the boundaries of the guards.
     fn try_command(&mut self, kept: &Path<'a>, id: CommandId, repeats: NextStepRepeats) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         // The style needs no undoing, because each random variation begins by drawing a new one.
         self.inputs.change_style_to_only([id].into_iter());
 
@@ -75,7 +75,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Repeats a step that counts towards a limit until it has passed the limit. This carries the row's other numbers
     /// into its next state.
     fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
-        let accelerated = accelerate(self.runs.setting.system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
+        let accelerated =
+            accelerate(self.runs.setting.declared_system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
         if let Some(rounds @ 2..=MAX_RUN_OUT) = accelerated.map(|alike| alike.count) {
             // After the equal rounds, one step may only meet the limit, and the next passes it.
             for _ in 0..rounds + 2 {
@@ -99,7 +100,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     fn next_timer(&self, simulation: &Simulation<'_>) -> Option<RunStep> {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         let (id, due) = simulation.timers().min_by_key(|(_, due)| *due)?;
         let command = system.command(id);
         let row = simulation.world.rows(command.entity).find(|row| due_at(system, id, row).ok() == Some(Some(due)))?;

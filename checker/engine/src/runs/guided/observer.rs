@@ -44,7 +44,7 @@ pub(super) struct Observer<'a> {
 
 impl<'a> Observer<'a> {
     pub(super) fn new(evidence: &Evidence<'a>, constants: &[Value]) -> Self {
-        let system = evidence.setting.system;
+        let system = evidence.setting.declared_system;
         let targets = evidence.rule_goals().into_iter().filter_map(|goal| RuleTarget::new(system, goal)).collect();
         let mut observer = Self {
             system,

@@ -63,7 +63,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Makes a stretch of the steps between two simulations.
     fn random_stretch(&mut self, before: &Simulation<'_>, steps: &[RunStep], after: &Simulation<'_>) -> Stretch<'a> {
-        let mut stretch = Stretch::new(self.runs.setting.system, before, steps);
+        let mut stretch = Stretch::new(self.runs.setting.declared_system, before, steps);
         // In half of the stretches, an input that matched a stored number, such as a sequence number, follows that
         // number.
         if self.inputs.random.bool() {

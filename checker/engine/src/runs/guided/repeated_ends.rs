@@ -47,7 +47,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Repeats the last `steps` of a path in up to three ways, each on a copy. `before` is the simulation before them.
     fn repeat_end(&mut self, kept: &Path<'a>, before: &Simulation<'_>, steps: &[RunStep]) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
 
         // First, inputs follow the stored numbers that they matched, as in `Ack(4), Ack(5)`, and rows get new keys.
         let mut stretch = Stretch::new(system, before, steps).with_echoes(before);
@@ -72,7 +72,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Repeats a path once from each step that creates a row, with new keys. `run` lists the steps of `kept`.
     pub(super) fn try_second_rows(&mut self, run: &ListedPath, kept: &Path<'a>) {
         for Creation { position, before } in self.creations(run) {
-            let stretch = Stretch::new(self.runs.setting.system, &before, &run.steps[position..]);
+            let stretch = Stretch::new(self.runs.setting.declared_system, &before, &run.steps[position..]);
             let mut stretch = stretch.with_fresh_keys(&before.world, &kept.end.world);
             self.take_round(&mut kept.clone(), &mut stretch);
 

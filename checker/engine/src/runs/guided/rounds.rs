@@ -55,7 +55,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Sends a client's command to the row that a path has addressed last, if that is of its entity.
     pub(super) fn address_last_row(&self, step: &mut RunStep, path: &Path<'a>) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         if let RunStep::Command(id, input) = step
             && let [RunStep::Command(last_id, last_input)] = &self.pool.last_steps(path, 1)[..]
             && let [command, last] = [*id, *last_id].map(|id| system.command(id))

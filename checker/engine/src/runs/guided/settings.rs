@@ -33,7 +33,7 @@ impl GuidedSearch<'_, '_, '_> {
     /// Tries larger limits for a path, and for a copy in which each enum has its next variant. All change at once, so
     /// inputs that were equal stay equal.
     pub(super) fn try_other_settings(&mut self, run: &ListedPath) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         self.try_larger_limits(run);
         let steps: Vec<_> = run.steps.iter().map(|step| with_next_variants(system, step.clone())).collect();
         if steps != run.steps {
@@ -44,7 +44,7 @@ impl GuidedSearch<'_, '_, '_> {
     /// Splits a path before each of its last steps that create a row. Raises the numbers in the first part, and repeats
     /// the second part for further rows.
     fn try_larger_limits(&mut self, run: &ListedPath) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         for Creation { position, before } in self.creations(run).into_iter().rev().take(LAST_ROWS) {
             let (setup, repeated) = run.steps.split_at(position);
             let raised: Vec<_> = setup.iter().map(|step| with_large_numbers(system, step.clone())).collect();

@@ -86,7 +86,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
 
         let taken = self.take_and_offer(path, step);
-        let is_delivery = self.runs.setting.system.command(id).from.is_some();
+        let is_delivery = self.runs.setting.declared_system.command(id).from.is_some();
         if !is_delivery || taken.is_some_and(|taken| taken.has_effect) {
             return taken;
         }
@@ -97,7 +97,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     fn wait_for_timer(&self, simulation: &Simulation<'_>, step: &RunStep) -> Option<RunStep> {
         let RunStep::Command(id, input) = step else { return None };
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         let row = addressed_row(system.command(*id), input, &simulation.world)?;
         let due = due_at(system, *id, row).ok()??;
         if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }

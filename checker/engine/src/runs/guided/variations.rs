@@ -104,7 +104,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     pub(super) fn next_command(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
         let mut step = self.inputs.command(simulation)?;
         if let RunStep::Command(id, input) = &mut step {
-            let command = self.runs.setting.system.command(*id);
+            let command = self.runs.setting.declared_system.command(*id);
             if self.is_one_row_enough
                 && let Some(row) = simulation.world.rows(command.entity).next()
             {
@@ -121,7 +121,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Puts one numeric input at or next to a number of the guards or of the addressed row, however large that is.
     fn take_boundary_number(&mut self, id: CommandId, input: &mut Input, world: &World) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         let command = system.command(id);
         let Some((index, _)) = self.inputs.random.choice(number_inputs(command, input).collect::<Vec<_>>()) else {
             return;
@@ -136,7 +136,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Sometimes replaces an input by an element of a list in the addressed row. Queues and stacks ask for one of its ends.
     fn take_stored_elements(&mut self, command: &Command, input: &mut Input, world: &World) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         for index in (0..input.0.len()).filter(|index| *index != command.key_input) {
             if let Some(list) = self.inputs.random.choice(own_lists(system, command, input, index, world))
                 && self.inputs.one_in(3)
@@ -196,7 +196,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
     /// Picks an input, and adds `shift` to it if it is a number or an instant. Keys and tenants stay.
     fn shift_random_input(&mut self, id: CommandId, input: &mut Input, shift: i64) {
-        let system = self.runs.setting.system;
+        let system = self.runs.setting.declared_system;
         let command = system.command(id);
         let index = self.inputs.random.usize(..input.0.len());
         if index == command.key_input || system.contains_tenant(&command.inputs[index].ty) {

@@ -46,7 +46,7 @@ impl RandomRuns<'_, '_> {
         }
 
         // As a goal, the premise adds the boundaries of the rule to the margins.
-        let program = &RowProgram::new(self.setting.system, rule.entity, &[PathGoal::Premise(rule.index)]);
+        let program = &RowProgram::new(self.setting.declared_system, rule.entity, &[PathGoal::Premise(rule.index)]);
         let margins = &Margins::of(program);
         let purpose = SwarmPurpose::FillArchive { max_steps: MAX_STEPS_TO_START };
         let mut swarm = Swarm::new(self, program, margins, purpose, WORK);

@@ -179,7 +179,7 @@ impl RandomRuns<'_, '_> {
         }
         self.corpus.searches += 1;
 
-        let system = self.setting.system;
+        let system = self.setting.declared_system;
         let goals = self.evidence.path_goals();
         let mut programs: Vec<_> =
             (0..system.entities.len()).map(|it| RowProgram::new(system, EntityId(it), &goals)).collect();
