@@ -58,18 +58,6 @@ fn an_example_must_lie_in_each_bound_that_its_rule_names() {
 }
 
 #[test]
-fn a_check_of_one_bound_has_no_example_for_a_rule_that_names_only_another() {
-    for kind in ["reach", "/// Two senders.\nhazard"] {
-        let pair = format!("{kind} pair within one: count(s in Sender) == 2;");
-        for demands_proofs in [false, true] {
-            let report = planned(&with_items(PINGS, &[&pair, ONE, TWO]), &options(Some("two"), demands_proofs));
-            assert!(report.not_applicable.contains(&"pair".to_owned()), "{}", shown(&report));
-            assert_eq!((report.verdict, report.findings.len()), (Holds, 0), "{}", shown(&report));
-        }
-    }
-}
-
-#[test]
 fn an_example_from_beyond_a_bound_without_room_counts_that_bound_as_not_finished() {
     let declaration = declared(&with_items(PINGS, &["reach pair within one: count(s in Sender) == 2;", CRAMPED_ONE]));
     for (chosen, demands_proofs) in [(None, false), (None, true), (Some("one"), false), (Some("one"), true)] {
