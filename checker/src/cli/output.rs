@@ -81,9 +81,12 @@ pub(super) fn complain(text: &str) {
 /// followed. A file that exists keeps its mode and its owner.
 pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
     let refuse = |error: io::Error| CommandError::usage(format!("cannot write `{}`: {error}", path.display()));
+    // This follows symbolic links. It fails if the file, or the target of a link, does not exist yet.
     let file = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    // A link remains only if its target is missing, so there is no old text that a failure could damage.
-    if file.is_symlink() || (file.exists() && !file.is_file()) {
+    // Neither of these has an old text that a failure could damage.
+    let is_dangling_link = file.is_symlink();
+    let is_special = file.exists() && !file.is_file();
+    if is_dangling_link || is_special {
         return fs::write(&file, text).map_err(refuse);
     }
 

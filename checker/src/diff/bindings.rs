@@ -11,7 +11,8 @@ use selvedge_spec::ir::{Command, Entity, Field, System, View};
 use selvedge_spec::storage::record_fields;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The supplied value that a field must equal for a caller to read its row, apart from the tenant.
+/// The supplied value that a field must equal for a caller to read its row. That is never the *tenant*, the value that
+/// `isolates`: a caller reaches only the rows whose keys contain its tenant.
 pub(crate) fn owner_in<'s>(system: &'s System, field: &Field) -> Option<&'s str> {
     let values = system.supplied.iter().filter(|value| !value.isolates);
     values.map(|value| value.field.name.as_str()).find(|name| *name == field.name.text)

@@ -51,16 +51,21 @@ impl<'a> Evidence<'a> {
 
     /// Executes a hang on the system under check, and records it for a rule if no step fails.
     pub(crate) fn record_hang(&mut self, id: RuleId, hang: &Hang) {
+        // Like any run, it adds to the coverage and may decide other rules.
         self.follow(hang.run.clone(), FOUND_BY_SEARCH);
+
+        // `follow` may cut the run short and returns no steps, so the counterexample needs an execution of its own.
+        // Nothing is recorded if the system cannot be started, a step fails, or the rule is not about one row.
         let Some(executed) = self.execute_run(&hang.run) else { return };
         let Some(steps) = executed.all_steps() else { return };
         let Some(rule) = self.setting.row_liveness(id) else { return };
 
+        let start_of_exact_cycle = if matches!(hang.end, HangEnd::Cycle) { Some(hang.stem) } else { None };
         let ruling = Ruling {
             exercised: 1,
             decided: Some(steps),
             first: executed.graph.rows(0),
-            again: matches!(hang.end, HangEnd::Cycle).then_some(hang.stem),
+            again: start_of_exact_cycle,
             meaningless: None,
             detail: describe(rule, hang),
         };

@@ -32,7 +32,8 @@ impl Session {
             && Lockstep::new(&self.task).assumptions_allow(world, act)
     }
 
-    /// Lists the timed steps to offer in a world: waits, and then each command with its greatest skews.
+    /// Lists the timed steps to offer in a world: waits, and then each command with its greatest skews. There are none
+    /// if the rows of the world cannot be read.
     pub(super) fn timed_steps(&self, world: &SystemState, steps_taken: usize) -> Vec<Action> {
         if !self.task.system.uses_time() || self.must_choose_first_world(steps_taken) {
             return Vec::new();
@@ -48,6 +49,7 @@ impl Session {
             }
         }
 
+        // This drops the waits beyond the deadline, and the skews of 0.
         steps.retain(|act| lockstep.assumptions_allow(world, *act));
         steps
     }
@@ -71,13 +73,14 @@ impl Session {
 
         let only_rule = RuleId::declared(0);
         let ruling = &explored.rulings[only_rule.0];
-        // A ruling keeps one world in which the condition has no value, and does not count the others.
+        // `meaningless` counts the worlds in which the condition has no value. A ruling keeps only one of them.
         let meaningless = if ruling.meaningless.is_some() { Some((1, ruling.detail.clone())) } else { None };
         SearchResult {
             path: self.path_to_example(ruling),
             looked_at: usize::try_from(explored.worlds).unwrap_or(usize::MAX),
             is_complete: explored.stop.is_none(),
             meaningless,
+            // The worlds whose rows cannot be read are not counted here.
             unread: 0,
         }
     }
@@ -90,6 +93,7 @@ impl Session {
 
         Task {
             system: Arc::new(system),
+            // A search with time is slow, so the session's limit of worlds is capped.
             limits: self.limits(MAX_SLOW_WORLDS),
             started: Instant::now(),
             ..self.task.clone()

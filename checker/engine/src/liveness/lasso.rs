@@ -99,6 +99,8 @@ impl Lasso {
         obligations: &Obligations,
         constraints: &FairnessConstraints<'_>,
     ) -> Result<Option<Self>, String> {
+        // A rule that no single world can fulfil puts further demands on the cycle, which are treated like fairness.
+        // Each *recurrence* has the form "if it visits one of these worlds, it also visits one of those".
         let constraints = &constraints.with_recurrences(&obligations.recurrences);
         // The commands enabled in an unexpanded world are unknown, so no run through it can be proved fair.
         let is_known = |world: u32| !constraints.concern_commands() || graph.is_expanded(world);
@@ -140,11 +142,12 @@ impl Lasso {
                     break;
                 }
 
-                let max_cycle = length_to_beat - depth;
+                // Both searches return only cycles that are shorter than this, so each result is an improvement.
+                let cycle_to_beat = length_to_beat - depth;
                 let found = match search {
-                    CycleSearch::Greedy => cycle::greedy(graph, component, cycle_start, constraints, max_cycle),
+                    CycleSearch::Greedy => cycle::greedy(graph, component, cycle_start, constraints, cycle_to_beat),
                     CycleSearch::Exact => {
-                        cycle::shortest(graph, component, cycle_start, constraints, max_cycle, &mut steps_left)
+                        cycle::shortest(graph, component, cycle_start, constraints, cycle_to_beat, &mut steps_left)
                     }
                 };
                 if let Some(cycle) = found {

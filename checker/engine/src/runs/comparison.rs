@@ -36,19 +36,18 @@ pub(crate) struct Comparison {
 /// # Errors
 /// If the declaration is too large.
 pub(crate) fn compare(declaration: &Declaration, make: MakeSubject<'_>) -> Result<Comparison, CommandError> {
-    // The coverage is recorded for `unexecuted`, but only a fault of the code ends the runs early.
+    // The `selected` rules get a verdict, and `unexecuted` needs the coverage among them. The first violation of a
+    // `sought` rule ends the runs.
     let selected = &|name: &str| concerns_code(name) || name == Builtin::EveryOutcomeReached.name();
     let purpose = Purpose::Comparison { selected, sought: &concerns_code };
 
     let report = with_runs(declaration, &Options::default(), make, purpose, |mut runs| {
         runs.corpus.idle_share = Some(IDLE_SHARE);
 
-        // In turn: the paths of the proof file, random runs, paths to each value of each part of a guard, and
-        // variations of short runs.
-        runs.follow_kept_paths();
-        runs.run_up_to(RUNS);
-        runs.cover_guards();
-        runs.run_at_edges();
+        runs.follow_kept_paths(); // The paths of the proof file.
+        runs.run_up_to(RUNS); // Random runs.
+        runs.cover_guards(); // A path to each value of each part of a guard.
+        runs.run_at_edges(); // Variations of short runs.
         runs.evidence.report()
     })?;
 

@@ -50,6 +50,7 @@ impl<E: Engine> Engine for InGroups<E> {
         let mut parts: Vec<Explored> = Vec::new();
         for group in &groups {
             let part = self.explore_group(task, group)?;
+            // `Undecided` is no limit: a search over time has left a question open, and the other groups can go on.
             let has_reached_limit = !matches!(part.stop, None | Some(Stop::Undecided));
             parts.push(part);
             if has_reached_limit {
@@ -75,6 +76,7 @@ impl<E: Engine> InGroups<E> {
                     let in_task = CommandIndex::new(group.commands[action.command_index().get()]);
                     *action = Action::send(in_task, action.way);
                 }
+                // These steps have no command.
                 Delivery::Start | Delivery::Projected | Delivery::Wait(_) => {}
             }
         }

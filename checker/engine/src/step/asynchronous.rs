@@ -9,7 +9,6 @@
 use crate::rules::Builtin;
 use crate::state_graph::{Action, ActionExt, Delivery, Edge, InFlightCommand, SystemState, Witness, WorldId};
 use crate::step::lockstep::{Lockstep, Successor, record_fault};
-use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, RowChange, Value, World};
 use selvedge_spec::ir::{Effect, EntityId};
@@ -25,7 +24,8 @@ pub(super) struct InFlightAfter {
 }
 
 impl Lockstep {
-    /// Issues a command, which is then in flight. No outcome answers yet, so there is nothing to evaluate.
+    /// Issues a command, which is then in flight. No outcome answers yet, so there is nothing to evaluate. Returns
+    /// `None` if the rows of the world could not be read.
     pub(super) fn issue(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
         self.with_progress(|progress| {
             let graph = &mut progress.graph;
@@ -45,7 +45,7 @@ impl Lockstep {
         })
     }
 
-    /// Takes an executed command out of those in flight.
+    /// Takes an executed command out of those in flight. `rows` are those before the step, if they could be read.
     ///
     /// If the step deletes the basis of a command in flight, that command is marked. It will find no row, or a new row
     /// with the same key.
@@ -78,7 +78,7 @@ impl Lockstep {
     }
 
     /// Returns the rows that a step deletes: the addressed row according to the reply, other rows according to the
-    /// interpreter.
+    /// interpreter. Those are left out if `rows` are missing, or if the interpreter fails on them.
     fn deleted_rows(
         &self,
         rows: Option<&World>,
@@ -88,11 +88,10 @@ impl Lockstep {
     ) -> BTreeSet<(EntityId, Value)> {
         let outcome = self.system.command(reply.command).outcome(reply.outcome);
         let (entity, key) = self.addressed_row(action.command as usize);
-        let addressed = match (&outcome.effect, key) {
-            (Effect::Delete, Some(key)) => Some((entity, key.clone())),
-            _ => None,
-        };
-        let mut deleted: BTreeSet<_> = inserted(addressed);
+        let mut deleted = BTreeSet::new();
+        if let (Effect::Delete, Some(key)) = (&outcome.effect, key) {
+            deleted.insert((entity, key.clone()));
+        }
 
         let may_delete_others = outcome.also.iter().any(|also| matches!(also.effect, Effect::Delete));
         let (id, input) = &self.commands[action.command as usize];
@@ -107,9 +106,11 @@ impl Lockstep {
     }
 
     /// Updates a view that lags, by one step of its projection. The world after the step is evaluated like any other;
-    /// the step itself must not change a row.
+    /// the step itself must not change a row. Returns `None` if the view is up to date, or if the code fails.
     pub(super) fn update_view(&self, from: WorldId, world: &SystemState, action: Action) -> Option<Successor> {
-        let result = self.subject.project(&world.store, action.command as usize).transpose()?;
+        // In this kind of action, `command` is the index of a view.
+        let view = action.command as usize;
+        let result = self.subject.project(&world.store, view).transpose()?;
         self.with_progress(|progress| {
             let graph = &mut progress.graph;
             graph.steps += 1;

@@ -151,6 +151,7 @@ impl Lockstep {
             Delivery::Wait(time) => Some(self.wait(from, world, action, time)),
             Delivery::Issued => self.issue(from, world, action),
             Delivery::Projected => self.update_view(from, world, action),
+            // This is the choice of a first world in an interactive session, and no step from a world.
             Delivery::Start => None,
         }
     }
@@ -207,9 +208,8 @@ impl Lockstep {
         // Fairness counts only steps that change a row, not those that only change the commands in flight.
         let answer = if graph.rows(from) == graph.rows(to) { None } else { successor.answer };
         // Fairness applies to each row, so steps that address different rows are different edges.
-        graph.add_distinct_edge(from, Edge { to, act: action, answer }, |known| {
-            answer.is_none() || self.address_same_row(known, action)
-        });
+        let is_same_edge = |known: Action| answer.is_none() || self.address_same_row(known, action);
+        graph.add_distinct_edge(from, Edge { to, act: action, answer }, is_same_edge);
     }
 
     /// Records that an interruption left some steps from this world unexecuted.
@@ -231,6 +231,7 @@ impl Lockstep {
         let observed = self.subject.observe_settled(&self.system, &world.store, now);
         let id = graph.insert(world, parent);
         self.watch.found(1, graph.depth_of(id));
+        // Reading the rows has put this rule to the test, so the world counts among those that exercise it.
         graph.exercise(Builtin::WireAsDeclared, id);
         match observed {
             Ok((rows, views)) => self.evaluator(graph, now).world(id, rows, &views),

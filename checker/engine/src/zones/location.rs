@@ -108,7 +108,8 @@ fn delay_limits(input: &ModelInput<'_>, shapes: &Shapes, shape: &Shape) -> Vec<C
     limits.collect()
 }
 
-/// Returns true if the `until` of the bound holds, whatever values the slots have.
+/// Returns true if the `until` of the bound holds, whatever values the slots have. It is false if there are too many
+/// cases to tell, or if the condition has no value in one of them.
 pub(super) fn has_ended(input: &ModelInput<'_>, shape: &Shape) -> bool {
     let Some(end) = &input.rules.end_of_runs else { return false };
     let at = &Surroundings::world(&input.task.system, &shape.rows);

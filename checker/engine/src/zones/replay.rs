@@ -39,6 +39,8 @@ impl Confirmed {
     /// Everything else that these runs show is recorded too.
     pub(super) fn confirm(&mut self, model: &TimedModel<'_>, route: &Route, observation: Observation) -> bool {
         let is_builtin = observation.rule().is_some_and(|rule| matches!(rule.rule(), RuleRef::Builtin(_)));
+        // A built-in rule is broken by faulty code, which may fail at some instants only, and may end the run early.
+        // Anything else needs the whole route, and several schedules only if the route has an approximated step.
         let (goal, attempts) = if is_builtin {
             (ReplayGoal::FaultOfCode, MAX_ATTEMPTS)
         } else {
@@ -55,12 +57,15 @@ impl Confirmed {
         let mut shown: BTreeSet<Observation> = Observation::coverage_of(graph).collect();
         for rule in (0..graph.rules()).map(RuleId) {
             let record = graph.record(rule);
+            // The premise of the rule has held.
             if record.exercised > 0 {
                 shown.insert(Observation::Exercises(rule));
             }
+            // The rule is violated, or its example is found.
             if record.decided.is_some() {
                 shown.insert(Observation::Decides(rule));
             }
+            // The rule could not be evaluated.
             if record.meaningless.is_some() {
                 shown.insert(Observation::Fails(rule));
             }
@@ -76,6 +81,7 @@ impl Confirmed {
             self.offer(rule, ruling);
         }
 
+        // In a standstill, the steps `start..end` lead back to the same world and instant, and so can repeat forever.
         if let Some(Range { start, end }) = run.standstill(input) {
             let rule = TimerRule::TimePasses.id(&input.task.system);
             let detail = "timers without a delay stay due forever at one instant".to_owned();

@@ -82,10 +82,13 @@ impl SmtScript<'_> {
         let function = self.list_function(elements, scope);
         let result = function.applied_to(&self.value_at(&elements.list, scope));
 
-        // The lists before the step have their laws already. This one may be an input, or the result of the step.
-        let is_list = self.places.of_path(&elements.list, &scope.roots).is_some_and(|place| self.is_list(place));
-        // An assertion of its own cannot mention a variable.
-        if is_list && !self.has_bound_variable() && !self.is_finite {
+        // The lists before the step have their laws already. This one may be an input, or the result of the step, so
+        // it needs its own. A finite script does without that law.
+        let place = self.places.of_path(&elements.list, &scope.roots);
+        let are_contents_encoded = place.is_some_and(|place| self.is_list(place));
+        // Under a quantifier the law may mention its variable, which an assertion of its own cannot.
+        let can_assert = !self.has_bound_variable();
+        if are_contents_encoded && can_assert && !self.is_finite {
             let list = self.list_at(&elements.list, scope);
             let law = self.law_of_contents(function, &list, &result);
             self.assert(&law);

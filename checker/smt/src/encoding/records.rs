@@ -64,7 +64,8 @@ fn if_absent(places: &ValuePlaces<'_>, component: Component) -> String {
 impl SmtScript<'_> {
     /// Returns the key of an entity at the end of a path.
     pub(crate) fn key_at(&mut self, entity: EntityId, path: &Path, scope: &TermScope) -> String {
-        // The element of a list is one number, whatever its type.
+        // The element of a list is one number, whatever its type, so it cannot be a key with several components.
+        // `refuse` returns a dummy term, and marks the script so that it proves nothing.
         if self.places.is_record(self.places.key(entity)) && self.record_at(path, scope).is_none() {
             return self.refuse("lists of keys that are records");
         }
@@ -136,11 +137,12 @@ impl SmtScript<'_> {
         self.key_from(entity, &terms)
     }
 
-    /// States that the values at the ends of two paths are equal, or that they differ. They can be records.
-    pub(crate) fn are_equal(&mut self, paths: [(&Path, &TermScope); 2], value: bool) -> String {
+    /// States that the values at the ends of two paths are equal, or that they differ if `expected` is false. They can
+    /// be records.
+    pub(crate) fn are_equal(&mut self, paths: [(&Path, &TermScope); 2], expected: bool) -> String {
         let [left, right] = paths.map(|(path, scope)| self.components_at(path, scope));
         let equations: Vec<_> = left.iter().zip(&right).map(|(left, right)| format!("(= {left} {right})")).collect();
-        has_value(and(&equations), value)
+        has_value(and(&equations), expected)
     }
 
     /// Returns the place at which a path ends, if it has a record.

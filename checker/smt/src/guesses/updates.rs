@@ -19,7 +19,7 @@ pub(super) struct CounterCopy {
 }
 
 impl<'s> Vocabulary<'s> {
-    /// Lists the assignments that outcomes make to a row of the entity.
+    /// Lists the assignments that outcomes make to a row of the entity that this vocabulary describes.
     pub(super) fn updates(&self) -> Vec<&'s Assignment> {
         let mut updates = Vec::new();
         for command in &self.row.system.commands {
@@ -46,7 +46,8 @@ impl<'s> Vocabulary<'s> {
         self.numbers().find(|term| forms.contains(&term.expr)).map(|term| self.as_int(&term.expr))
     }
 
-    /// Returns the field of this entity that a value in a command reads.
+    /// Returns the field of this entity that a value in a command reads, in any row: `tail` for `self.tail`, and also
+    /// for `Queue[input.other].tail`.
     fn field_in(&self, value: &Path) -> Option<FieldId> {
         let Path { root, steps } = value;
         let [Step::Slot(Slot::Field(field))] = steps[..] else { return None };

@@ -18,23 +18,23 @@ pub fn promoted(declaration: &Declaration, saved: &SavedPath, replayed: &Replaye
     let steps: String = commands.iter().map(TimedCommand::line_of_step).collect();
     let rows = last_rows(system, replayed);
 
-    let first = first_rows(&service, saved);
-    let start = if first.is_empty() { String::new() } else { start(&first) };
-    let load = if first.is_empty() { "" } else { LOAD };
+    let start_rows = first_rows(&service, saved);
+    let start_constant = if start_rows.is_empty() { String::new() } else { constant_of_start(&start_rows) };
+    let load_start = if start_rows.is_empty() { "" } else { LOAD };
 
-    let instants = if service.reads_clock() { clock(&commands) } else { String::new() };
-    let each_step = if service.reads_clock() { EACH_TIMED_STEP } else { EACH_STEP };
+    let instants_constant = if service.reads_clock() { constant_of_instants(&commands) } else { String::new() };
+    let loop_head = if service.reads_clock() { EACH_TIMED_STEP } else { EACH_STEP };
     format!(
         r#"//! `{system_name}`: {leads_to}. Written by `selvedge replay --promote`.
 
 use selvedge::{{Store, wire}};
 use {store};
-{start}
+{start_constant}
 /// Each command as JSON, and the outcome that answers it.
 #[rustfmt::skip]
 const STEPS: &[(&str, &str)] = &[
 {steps}];
-{instants}
+{instants_constant}
 /// The rows afterwards: the entity, and the row on the wire.
 #[rustfmt::skip]
 const ROWS: &[(&str, &str)] = &[
@@ -43,7 +43,7 @@ const ROWS: &[(&str, &str)] = &[
 #[test]
 fn {name}() {{
     let mut store = {type_name}::default();
-{load}{each_step}        let command = wire::from_str(command).expect("the command is still declared");
+{load_start}{loop_head}        let command = wire::from_str(command).expect("the command is still declared");
         let reply = wire::to_value(&store.execute(command)).expect("a reply can be encoded");
         assert_eq!(reply["outcome"], *outcome, "{{reply}}");
     }}
@@ -74,8 +74,9 @@ impl TimedCommand<'_> {
 fn commands_of<'r>(service: &System, saved: &SavedPath, replayed: &'r Replayed) -> Vec<TimedCommand<'r>> {
     let mut commands = Vec::new();
     let mut now = saved.clock_start;
+    let reports = replayed.steps.iter().map(|step| &step.told);
     // A command in flight changes nothing before its delivery.
-    for step in replayed.steps.iter().map(|step| &step.told).filter(|step| step.late != Some(Late::Issued)) {
+    for step in reports.filter(|step| step.late != Some(Late::Issued)) {
         if let Some(time) = step.passes_ms {
             now += time;
         } else if has_entity(service, &step.entity) {
@@ -108,7 +109,7 @@ fn has_entity(service: &System, name: &str) -> bool {
 }
 
 /// The constant with the first rows.
-fn start(rows: &str) -> String {
+fn constant_of_start(rows: &str) -> String {
     format!(
         "
 /// The rows at the start: the entity, and the row as JSON.
@@ -120,7 +121,7 @@ const START: &[(&str, &str)] = &[
 }
 
 /// The constant with the instants of the commands.
-fn clock(commands: &[TimedCommand<'_>]) -> String {
+fn constant_of_instants(commands: &[TimedCommand<'_>]) -> String {
     let instants: String =
         commands.iter().map(|command| format!("    {:?},\n", instant_text(command.instant))).collect();
     format!(

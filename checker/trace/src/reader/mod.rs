@@ -95,15 +95,17 @@ pub(crate) fn trace_live(
 ) -> io::Result<Traced> {
     let claims = Claims::new(system);
     let tools = Tools::new(system);
-    // `for_tied_rows` is present if rows are related. With it, the search orders a tie row by row if it is too large.
+    // Lines with one instant are a *tie*, and may have happened in any order. If a tie of related rows has too many
+    // orders, the search falls back on `for_tied_rows`, which tries the orders of each row alone.
     let Setups { main, for_rules, for_tied_rows } = tools.setups(options);
     let search = Search::new(&main, for_tied_rows.as_ref());
 
-    // If the lines of one row can say something about another, all lines must be in one order of time.
     let timeline = Timeline::new(system, options, mapping.tolerance.unwrap_or(0));
-    let are_rows_related =
-        search.relates_rows() || timeline.relates_rows() || system.commands.iter().any(has_own_event);
+    let sends_messages = system.commands.iter().any(has_own_event);
+    // If the lines of one row can say something about another, all lines must be in one order of time.
+    let are_rows_related = search.relates_rows() || timeline.relates_rows() || sends_messages;
 
+    let has_all_steps_from_start = options.is_complete() && !options.midway;
     let reading = Reading::new(system, mapping);
     let mut reader = LogReader {
         setup: &main,
@@ -115,7 +117,7 @@ pub(crate) fn trace_live(
         sample: Sample::default(),
         chronology: Chronology::new(system, are_rows_related, options.reordered),
         timeline,
-        messages: Messages::new(system, options.is_complete() && !options.midway),
+        messages: Messages::new(system, has_all_steps_from_start),
         coverage: LogCoverage::default(),
         counter: Counter::new(system, keeps_findings),
         absences: VecDeque::new(),

@@ -21,7 +21,7 @@ struct TraceDocument<'a> {
     lines: u64,
     /// The number of valid lines.
     read: u64,
-    /// The number of lines without a record.
+    /// The number of lines that are neither a command nor a row, such as other output of the program.
     ordinary: u64,
     /// The number of lines that only missing lines explain.
     gaps: u64,
@@ -34,8 +34,10 @@ struct TraceDocument<'a> {
     unreadable: Vec<Unreadable<'a>>,
     /// The number of lines that `unreadable` has no room for.
     further_unreadable: u64,
+    /// The declared rules that the log violates and the hazards that occur, each with its first line.
     #[serde(skip_serializing_if = "<[Broken]>::is_empty")]
     broken: &'a [Broken],
+    /// True if rules that relate several rows were not evaluated at each line. It is left out if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     skipped_world_rules: bool,
     /// The deviations from the wire format in valid lines, such as unknown keys.

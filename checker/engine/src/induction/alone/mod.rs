@@ -144,7 +144,8 @@ pub fn prove_with_invariants(
         .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.system.rules.len(), refusal.message)))
 }
 
-/// Returns the wanted rules and plain guesses that induction proves, whether or not a rule needs them.
+/// Returns the wanted conditions that induction proves, whether or not a rule needs them. The candidates are the rules
+/// about worlds, and the guesses about one row ([`Inference::Plain`]).
 ///
 /// # Errors
 /// As [`prove_by_induction`], and if the induction refuses the declaration.
@@ -175,6 +176,7 @@ fn with_prover<T>(
 /// Carries out a task, and collects its results.
 fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
     let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
+    // Proofs reason about the declared entities and about further ones, which log the messages.
     let system = prover.setting.system_with_logs;
     let failing = prover.prove_alone(task)?;
     let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(&prover, rule, &failing)).collect();

@@ -54,6 +54,7 @@ pub(super) struct EndlessWait<'p, 'a> {
     pub(super) waiting: &'p Regions<'a>,
     /// A formula that is true of every reachable row.
     pub(super) reachable: &'p str,
+    /// The assumptions of fairness, each about some commands.
     pub(super) assumptions: &'p [Assumption],
 }
 
@@ -162,6 +163,13 @@ impl<'p, 'a> Elimination<'p, 'a> {
         self.questions.is_possible(&[remainder.step.clone(), formula])
     }
 
+    /// Seeks a step that is left and satisfies one of some formulas. Returns the value of each in that step, 1 for true
+    /// and 0 for false; `None` if there is no such step. If the question is too hard, the solver still offers a step,
+    /// which may satisfy none.
+    fn step_with_any(&mut self, remainder: &Remainder, formulas: &[String]) -> Result<Option<Vec<i128>>, Abort> {
+        self.questions.example(&[remainder.step.clone(), or(formulas)], formulas)
+    }
+
     /// Returns a further measure that is constant from some world on: some step lowers it, and none raises it.
     fn apply_rank(&mut self, remainder: &Remainder, known: &Eventually) -> Result<Option<&'p Measure>, Abort> {
         for group in self.measures {
@@ -185,11 +193,12 @@ impl<'p, 'a> Elimination<'p, 'a> {
         let mut lowered = None;
         while !measures.is_empty() {
             let lowers: Vec<_> = measures.iter().map(|measure| self.compared("<", measure)).collect();
-            let Some(values) = self.questions.example(&[remainder.step.clone(), or(&lowers)], &lowers)? else { break };
+            let Some(values) = self.step_with_any(remainder, &lowers)? else { break };
 
             // If the question was too hard, any measure will do: none is raised.
             let index = values.iter().position(|is_lowered| *is_lowered == 1).unwrap_or(0);
             lowered = Some(measures[index]);
+            // Another step may lower an earlier one.
             measures = &measures[..index];
         }
         Ok(lowered)
@@ -206,9 +215,7 @@ impl<'p, 'a> Elimination<'p, 'a> {
         let mut left: Vec<_> = measures.iter().collect();
         while !left.is_empty() {
             let faults: Vec<_> = left.iter().map(|measure| self.spoils(measure)).collect();
-            let Some(has_fault) = self.questions.example(&[remainder.step.clone(), or(&faults)], &faults)? else {
-                break;
-            };
+            let Some(has_fault) = self.step_with_any(remainder, &faults)? else { break };
 
             // An example without a fault does not satisfy the question, which was too hard. So no measure is safe.
             if !has_fault.contains(&1) {

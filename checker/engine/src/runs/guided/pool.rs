@@ -4,6 +4,10 @@
 //! *sighting* of it with the *distance* 4, which is one more than the difference of the sides. A path with a count of 8
 //! is closer to making the comparison false, and replaces the kept one. That is an *approach* by 1.
 //!
+//! The comparison is a feature of the kind `Goal` in a guard of a command with an unreached outcome, `Guard` in any
+//! other guard, and `Rule` in an open rule. A `Cell` is an outcome that answers in a state. `Rows` and `Number`
+//! describe the world, such as the number of rows in a state, or a positive field.
+//!
 //! A *leap* skips many equal rounds of steps, and new paths begin at its end.
 //! The pool only steers the guided search, so no verdict depends on what it drops.
 
@@ -224,8 +228,10 @@ impl<'a> Pool<'a> {
     }
 
     /// Lists the paths that have brought a comparison closest to the value that it has not had yet, in an open rule or
-    /// in a command with an unreached outcome. `seeks_decision` means that a path is sought to decide a rule, which may
-    /// break at any limit and wherever a counter wraps around. It adds the paths of the other guards and all outcomes.
+    /// in a command with an unreached outcome.
+    ///
+    /// `seeks_decision` is true if the search is to decide a rule. A rule may break at any limit, so the comparisons in
+    /// all other guards count too. It may also break where a counter wraps around, so paths to outcomes are added.
     pub(super) fn paths_to_leap_from(&self, seeks_decision: bool) -> Vec<Rc<Path<'a>>> {
         let mut paths: Vec<Rc<Path<'a>>> = Vec::new();
         for feature in self.by_kind.iter().flatten() {

@@ -29,6 +29,10 @@ const SIGNS: usize = 3;
 /// The maximum number of rows that a niche keeps for their patterns.
 const MAX_PATTERNS: usize = 32;
 
+/// A niche counts as unused again when its row comes nearer, but only below this distance. Otherwise a counter that
+/// creeps towards the end of its type would get all rollouts.
+const REACH: u64 = u16::MAX as u64;
+
 /// A row that has been reached, and the way there.
 pub(super) struct ArchivedRow {
     pub(super) timed: TimedRow,
@@ -57,15 +61,13 @@ struct Niche {
     distance: u64,
     /// Rows that were the first with their pattern, the oldest first.
     of_patterns: Vec<Rc<ArchivedRow>>,
-    /// The rollouts that have started here since the row came nearer.
+    /// The rollouts that have started here since the row came nearer. Niches with fewer are preferred.
     uses: usize,
 }
 
 impl Niche {
     fn replace_nearest(&mut self, row: Rc<ArchivedRow>, distance: u64) {
-        // A counter that creeps towards the end of its type must not get all rollouts.
-        let is_in_reach = distance < u16::MAX.into();
-        if distance < self.distance && is_in_reach {
+        if distance < self.distance && distance < REACH {
             self.uses = 0;
         }
         self.nearest = row;

@@ -46,7 +46,7 @@ pub(super) struct Expander<'s> {
     reducer: Option<Reducer<'s>>,
     /// `None` if no step is dropped for having the target of an earlier one.
     recent: Option<RecentTargets>,
-    /// The world that is being expanded.
+    /// A buffer for the world that is being expanded.
     world: Unpacked,
     /// The steps whose targets are yet to be sought.
     steps: Vec<FoundStep>,
@@ -118,9 +118,11 @@ impl<'s> Expander<'s> {
         let first_step = steps.len();
         let first_target = targets.len();
 
-        let tally = cache.look_up(world, self.scope, |LeafTransition { first_word, transition }| {
+        // The cache calls the closure for each step. `first_flipped` is a copy of the first word of the flipped bits,
+        // so that a world of one word need not read `transitions`.
+        let tally = cache.look_up(world, self.scope, |LeafTransition { first_word: first_flipped, transition }| {
             steps.push(FoundStep::new(from, transition));
-            targets.push(words[0] ^ first_word);
+            targets.push(words[0] ^ first_flipped);
             if words.len() > 1 {
                 let flipped = &transitions[transition].flipped;
                 targets.extend((1..words.len()).map(|index| words[index] ^ flipped.word(index)));
@@ -169,6 +171,7 @@ impl<'s> Expander<'s> {
     #[inline]
     fn guess_targets(&mut self) {
         let worlds = self.worlds;
+        // This only loads the slots of the hash table into the processor's cache. `black_box` keeps the unused reads.
         black_box(self.hashed.iter().fold(0, |read, step| read ^ worlds.prefetch(step.hash)));
         for HashedStep { hash, index } in &self.hashed {
             self.steps[*index as usize].to = worlds.guess(*hash).unwrap_or(FoundStep::NEW);

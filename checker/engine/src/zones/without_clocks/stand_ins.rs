@@ -25,6 +25,7 @@ pub(super) fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows
             }
         }
 
+        // Each of these placeholders now gets the slot of its position in the row.
         let row = shapes.with_own_slots(entity, &row, |slot, _| shape.slots.push(slot));
         shape.rows.put(entity, row);
     }
@@ -33,7 +34,7 @@ pub(super) fn with_any_values(shapes: &mut Shapes, untimed: &WithoutClocks, rows
     shapes.number_shape(shape)
 }
 
-/// Replaces each number and each instant by a placeholder without a slot.
+/// Replaces each number and each instant by a placeholder that has no slot yet, which is `Referent::Forgotten`.
 fn with_placeholders(value: &Value) -> Value {
     let placeholder = |is_instant| Placeholder { referent: Referent::Forgotten, is_instant }.value();
     match value {

@@ -71,7 +71,8 @@ struct Index {
     groups: Groups,
     /// The placement of each row. Rows that are outside and have read nothing are left out.
     places: BTreeMap<Value, Placement>,
-    /// The sources in `places`, looked up the other way round.
+    /// For each source in `places`, the rows that have read it. Its methods `take_...` remove such rows, which then
+    /// belong in `stale`.
     readers: Readers,
     /// The keys of the rows whose place has to be computed again.
     stale: BTreeSet<Value>,
@@ -148,7 +149,8 @@ impl<'a> Indexes<'a> {
         }
     }
 
-    /// Notes that rows with any key may have been created.
+    /// Notes that rows with any key may have been created. Each row whose place depends on anything besides the
+    /// row itself becomes stale.
     pub(crate) fn change_all(&mut self) {
         for index in &mut self.all {
             index.stale.extend(index.readers.take_all());
@@ -175,17 +177,18 @@ impl<'a> Indexes<'a> {
         index.stale.remove(key);
 
         // With `Summary::Keys`, a reader goes on to read the rows of the group. So it has to notice even a change that
-        // leaves the row in its place.
-        let changed_groups = if old_place != place || matches!(summary, Summary::Keys) {
+        // leaves the row in its place. `leave` and `enter` each return their group if its readers can notice.
+        let noticed_groups = if old_place != place || matches!(summary, Summary::Keys) {
             [index.groups.leave(summary, key, &old_place), index.groups.enter(summary, key, &place)]
         } else {
             [None, None]
         };
+        // The overall facts concern the readers of every group: some place is unknown, or a `unique` is broken.
         let is_overall_changed = old_overall != index.groups.overall(summary);
 
         let later = later.iter_mut().zip(&self.plans.all[position + 1..]);
         for (outer, _) in later.filter(|(_, plan)| plan.inner.contains(&position)) {
-            for group in changed_groups.into_iter().flatten() {
+            for group in noticed_groups.into_iter().flatten() {
                 outer.readers.take_of_source(&IndexSource::Group(position, group.clone()), &mut outer.stale);
             }
             if is_overall_changed {

@@ -66,14 +66,19 @@ impl ReachableRows {
         self.first_with_each_value(terms, tracked)
     }
 
+    /// Returns the key of a command. It has the whole addressed row, even if the step changes nothing.
     fn key(&self, system: &System, terms: &mut Terms, command: usize) -> GroundTerm {
         let settings = KeySettings { task: &self.task, rules: &self.rules, stuttering: StutteringKey::WholeRow };
         Grounder::new(system, &self.identities, terms).command_key(settings, command)
     }
 
-    /// Goes through the complete levels, and lists a step wherever the term of a tracked command has a new value.
+    /// Goes through the worlds, and lists a step wherever the term of a tracked command has a new value.
     fn first_with_each_value(&self, mut terms: Terms, mut tracked: Vec<SeenValues>) -> impl Iterator<Item = StepAt> {
-        let end = if tracked.is_empty() { 0 } else { self.levels.last().map_or(0, |level| level.end) };
+        // A level has all worlds at one depth. If a limit ended the search, the worlds of a partial one are left out.
+        let end_of_levels = self.levels.last().map_or(0, |level| level.end);
+        let end = if tracked.is_empty() { 0 } else { end_of_levels };
+
+        // This is a buffer, into which each world is unpacked.
         let mut world = self.identities.unpack(&[]);
         (0..end).flat_map(move |id| {
             self.identities.unpack_into(self.worlds.get(id), &mut world);

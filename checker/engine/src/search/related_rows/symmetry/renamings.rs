@@ -48,13 +48,15 @@ impl Renamings {
     /// Finds the blocks of a task. The error says why nothing can be renamed.
     pub(super) fn new(task: &Task) -> Result<Self, String> {
         let system = &*task.system;
-        let uses = ValueUses::new(system, !task.subject.interprets(system));
+        let checks_code = !task.subject.interprets(system);
+        let uses = ValueUses::new(system, checks_code);
         if let Some(expression) = uses.unknown {
             return Err(format!("{expression} may tell keys apart"));
         }
 
         let rows: Vec<_> = uses.rows.iter().map(|shape| uses.sorts.resolved(shape)).collect();
         let inputs: Vec<_> = uses.inputs.iter().map(|shape| uses.sorts.resolved(shape)).collect();
+        // The items of a bound are its commands and its first worlds. A renaming must map them to each other.
         let items = items_of(task).ok_or("a first world cannot be read")?;
         let bound = BoundItems::new(system, &items, &rows, &inputs);
         if bound.has_duplicate() {
@@ -62,11 +64,12 @@ impl Renamings {
         }
 
         let sorts = sorts_with_keys_first(system, &bound, &rows);
-        let limits = uses.sorts.limits();
+        // For each sort, this has the expressions that tell its values apart, such as a comparison with a constant.
+        let distinctions = uses.sorts.limits();
         let mut renamings =
             Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };
         for SortInBound { sort, values, key_owners } in sorts.iter().filter(|sort| sort.values.len() > 1) {
-            let Partition { blocks, obstacle } = bound.partition(*sort, values, &limits[*sort]);
+            let Partition { blocks, obstacle } = bound.partition(*sort, values, &distinctions[*sort]);
             blocks.iter().for_each(|block| renamings.add_block(*sort, block));
             if let Some(obstacle) = obstacle
                 && let Some(owners) = key_owners

@@ -101,18 +101,20 @@ impl Tracker<'_> {
         certainty: Certainty,
     ) -> Vec<Possibility> {
         let system = self.setup.system;
-        let all = self.knowledge.possibilities(system, entity, key);
+        let old_contents = self.knowledge.possibilities(system, entity, key);
         let key = Term::from(key);
-        let mut after = if certainty.keeps_old_contents() { all.to_vec() } else { Vec::new() };
+        // Unless the command was certainly executed as declared, the row may also be as it was.
+        let mut after = if certainty.keeps_old_contents() { old_contents.to_vec() } else { Vec::new() };
         for execution in executions {
-            for before in all.iter() {
+            for before in old_contents.iter() {
                 let step = self.evaluator(input, execution.before.foreign());
+                // Each possibility has a condition. That of `untouched` comes to say that no clause selects the row.
                 let mut untouched = before.clone();
                 for also in execution.outcome.also.iter().filter(|also| also.entity() == entity) {
-                    let Selection { is_selected, in_clause } = step.select(also, &key, before.row());
+                    let Selection { is_selected, in_clause: clause_evaluator } = step.select(also, &key, before.row());
                     untouched.condition = untouched.condition.and(|| is_selected.clone().negated());
                     let condition = before.condition.clone().and(|| is_selected);
-                    after.extend(in_clause.apply(also.change(), &key, before.row(), condition));
+                    after.extend(clause_evaluator.apply(also.change(), &key, before.row(), condition));
                 }
                 after.push(untouched);
             }

@@ -14,11 +14,12 @@ struct InterpretedRow<'e> {
     entity: EntityId,
     key: Value,
     before: Option<Row>,
+    /// `None` for a row of an `also`, which the command does not address.
     command: Option<AnsweredCommand<'e>>,
 }
 
 impl Tracker<'_> {
-    /// Executes a command on known rows at a known instant. Returns false if it gives another reply.
+    /// Executes a command on known rows at a known instant. Returns false if its answer contradicts the line.
     pub(super) fn interpret(&mut self, exchange: &Exchange) -> bool {
         let Ok(step) = self.setup.explainer.interpret(&self.knowledge, exchange, self.window) else {
             // The row contradicts the facts of its state, and an earlier line was reported for it.
@@ -28,9 +29,11 @@ impl Tracker<'_> {
         if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
             return false;
         }
+        // A line without a reply may be known to have succeeded. That excludes a rejection and a timer's `not_due`.
         if exchange.has_succeeded && is_refusal(self.setup.system.command(exchange.command), step.outcome) {
             return false;
         }
+        // If the line has no reply, the report counts this rejection among its assumptions.
         if step.error.is_some() {
             self.note_rejection(exchange);
         }
@@ -49,6 +52,7 @@ impl Tracker<'_> {
             self.setup.judge.step(self.line, &self.knowledge, judged, &mut failures);
             return self.record(failures, LineKind::Command);
         }
+        // The old content of a row may have broken a rule that reads `now` while it waited for this command.
         for related in &step.others {
             self.judge_idle_row(related.entity, &related.key);
         }
