@@ -55,6 +55,7 @@ fn from_runs(service: &System, kept: &mut VectorSet) {
 fn explore_bound(service: &System, bound: &Bound, max_steps: usize, kept: &mut VectorSet) {
     let whole = service.as_declared();
     let has_time = whole.reads_clock();
+    // Each command takes a step in each world, so no more than `max_steps` of them can be tried.
     let mut commands = CommandPool::new(whole, bound, max_steps);
     let mut frontier = WorldFrontier::new(whole, bound);
 
@@ -161,19 +162,14 @@ fn rows_of(service: &System, world: &World) -> World {
 /// completely, which this search does not need.
 fn widened(system: &System, bound: &Bound) -> Bound {
     let mut wide = bound.clone();
-    let all_inputs =
-        || system.commands.iter().zip(&bound.inputs).flat_map(|(command, values)| command.inputs.iter().zip(values));
     for (command, inputs) in system.commands.iter().zip(&mut wide.inputs) {
         for (index, (field, values)) in command.inputs.iter().zip(inputs).enumerate() {
-            let more: Vec<Option<Literal>> = match &field.ty {
-                _ if index == command.key_input => bound.keys[command.entity.0].iter().cloned().map(Some).collect(),
-                Type::Ref(entity) => bound.keys[entity.0].iter().cloned().map(Some).collect(),
-                ty => {
-                    all_inputs().filter(|(other, _)| other.ty == *ty).flat_map(|(_, values)| values.clone()).collect()
-                }
+            let more = match &field.ty {
+                _ if index == command.key_input => bound.keys[command.entity.0].clone(),
+                Type::Ref(entity) => bound.keys[entity.0].clone(),
+                ty => input_values_of_type(system, bound, ty),
             };
-            // The absent value is left out, because this input may be required.
-            for value in more.into_iter().flatten().map(Some) {
+            for value in more.into_iter().map(Some) {
                 if !values.contains(&value) {
                     values.push(value);
                 }
@@ -181,4 +177,17 @@ fn widened(system: &System, bound: &Bound) -> Bound {
         }
     }
     wide
+}
+
+/// The values that a bound gives to any input of a type. The absent value is left out, as an input may be required.
+fn input_values_of_type(system: &System, bound: &Bound, ty: &Type) -> Vec<Literal> {
+    let mut found = Vec::new();
+    for (command, inputs) in system.commands.iter().zip(&bound.inputs) {
+        for (field, values) in command.inputs.iter().zip(inputs) {
+            if field.ty == *ty {
+                found.extend(values.iter().flatten().cloned());
+            }
+        }
+    }
+    found
 }

@@ -5,8 +5,8 @@ use super::draw::half_the_time;
 use super::observe::Worlds;
 use fastrand::Rng;
 use selvedge_instant::millis::clamped;
-use selvedge_spec::interpret::{self, Row, Value};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::interpret::{self, Row, Value, World};
+use selvedge_spec::ir::{CommandId, EntityId, System};
 
 impl Versions<'_> {
     pub(super) fn read_clock(self) -> bool {
@@ -19,8 +19,9 @@ impl Versions<'_> {
 pub(super) fn next_instant(versions: Versions<'_>, worlds: &Worlds, numbers: &[Value], random: &mut Rng) -> i64 {
     let (system, world) = if random.bool() { (versions.old, &worlds.old) } else { (versions.new, &worlds.new) };
     let mut instants = vec![worlds.now];
+    // `millis` gives the milliseconds of an instant, and takes any integer for a number of milliseconds.
     let mut offsets: Vec<i64> = numbers.iter().filter_map(Value::millis).collect();
-    if let Some((entity, row)) = world.all_rows().nth(random.usize(..world.all_rows().count().max(1))) {
+    if let Some((entity, row)) = draw_row(world, random) {
         let commands = (0..system.commands.len()).map(CommandId).filter(|id| system.command(*id).entity == entity);
         instants.extend(commands.filter_map(|id| due(system, id, row)));
         for value in row.fields.iter().flatten() {
@@ -32,13 +33,25 @@ pub(super) fn next_instant(versions: Versions<'_>, worlds: &Worlds, numbers: &[V
     }
 
     let base = random.choice(instants).unwrap_or(worlds.now);
+    // Half of the offsets are such numbers. The others give the base itself, or the millisecond before or after it.
     let known_offset = half_the_time(random.choice(offsets), random);
     let small_offset = random.i64(-1..=1);
     let offset = known_offset.unwrap_or(small_offset);
-    let sign = if random.u8(..4) == 0 { -1 } else { 1 };
+    let is_subtracted = random.u8(..4) == 0;
+    let sign = if is_subtracted { -1 } else { 1 };
+
+    // The clock never goes back.
     clamped(i128::from(base) + sign * i128::from(offset)).max(worlds.now)
 }
 
+/// Draws a row; `None` if the world has none.
+fn draw_row<'w>(world: &'w World, random: &mut Rng) -> Option<(EntityId, &'w Row)> {
+    // Drawing from an empty range would panic.
+    let index = random.usize(..world.all_rows().count().max(1));
+    world.all_rows().nth(index)
+}
+
+/// The instant from which a timer is due for a row; `None` if the row has no such timer, or it reads an absent value.
 fn due(system: &System, command: CommandId, row: &Row) -> Option<i64> {
     interpret::due_at(system, command, row).ok()?
 }

@@ -47,6 +47,7 @@ impl WebSession {
             system: Arc::clone(&declaration.system),
             commands: interpret::commands(&declaration.system, chosen).collect(),
             late: chosen.late.as_slice().into(),
+            // An empty list stands for the one world without rows.
             first: if chosen.start.is_empty() { [].into() } else { first.into() },
             bound: Some(index),
         };
@@ -66,7 +67,8 @@ impl WebSession {
     /// Searches for the nearest world that satisfies a condition. The name of a state stands for "some row is in it".
     pub(super) fn search(&self, condition: &str) -> Result<SearchResult, Vec<Diagnostic>> {
         let text = &self.declaration.text;
-        // A Rust file has the declaration in its `lifecycle!`; any other text is the declaration itself.
+        // A Rust file has the declaration in its `lifecycle!`; any other text is the declaration itself. The text
+        // was parsed before, so an error in splitting it into tokens needs no report.
         let in_macro = source::lifecycles(text).ok().and_then(|mut found| found.pop());
         let tokens = in_macro.or_else(|| source::tokens(text).ok()).unwrap_or_default();
 

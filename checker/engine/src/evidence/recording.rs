@@ -32,6 +32,7 @@ impl Evidence<'_> {
 
         let first_world = executed.graph.rows(0);
         let ruling = Ruling {
+            // A rule that a path decides counts as exercised.
             exercised: self.found.rulings[rule.0].exercised.max(1),
             decided: path_to_decision,
             meaningless: path_to_error,
@@ -54,7 +55,7 @@ impl Evidence<'_> {
 
         for step in ruling.decided.iter_mut().chain(&mut ruling.meaningless).flatten() {
             let command = CommandIndex::new(offset + step.act.command_index().get());
-            // The step keeps its `way`, so a wait stays a wait. Its index is shifted too, but means nothing.
+            // `way` is the kind of the step, so a wait stays a wait. Its index is shifted too, but means nothing.
             step.act = Action::send(command, step.act.way);
         }
         self.found.rulings[rule.0] = ruling;
@@ -83,8 +84,9 @@ impl Evidence<'_> {
     pub(super) fn add_coverage(&mut self, executed: &ExecutedPath) {
         let graph = &executed.graph;
         self.found.steps += u128::from(graph.steps);
-        // The report counts the worlds of runs only if these take the place of the searches.
-        if self.reason_for_runs.is_some() {
+
+        let runs_replace_searches = self.reason_for_runs.is_some();
+        if runs_replace_searches {
             self.found.worlds += graph.worlds() as u64;
             self.found.depth = self.found.depth.max(graph.depth());
         }
@@ -114,7 +116,8 @@ impl Evidence<'_> {
 
     /// Keeps a world that a run has reached at an instant.
     pub(crate) fn keep_world(&mut self, world: Arc<World>, now: i64) {
-        // The induction lets a world last for any time, so every fourth one gets the last instant.
+        // The induction lets any time pass without a step, so it cannot prove a guess that holds only while the clock
+        // is early. To refute such guesses, every fourth world is kept with the last instant instead of its own.
         let is_late = self.setting.uses_time && self.seen_worlds.len() % 4 == 3;
         self.seen_worlds.push((world, if is_late { CLOCK_END } else { now }));
     }

@@ -98,15 +98,19 @@ impl Evidence<'_> {
     /// copies, so it can be called again.
     pub(super) fn complete_evidence(&mut self) {
         let system = self.setting.declared_system;
-        if self.reason_for_runs.is_some() && (self.run_count > 0 || self.runs_stop.is_some()) {
+        let runs_replace_searches = self.reason_for_runs.is_some();
+        if runs_replace_searches && (self.run_count > 0 || self.runs_stop.is_some()) {
             for rule in Builtin::ALL {
                 self.rules[rule.index()].grounds = vec![format!("tried {}", plural(self.run_count, "random run"))];
                 self.rules[rule.index()].stop = self.runs_stop.map(|stop| stop.reason().to_owned());
             }
         }
 
+        // `rows_come_back` applies only to `resettable` entities. A built-in rule that nothing has exercised is listed
+        // as not applicable.
         let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
         self.found.rulings[Builtin::RowsComeBack.index()].exercised = is_resettable.into();
+
         for (index, rule) in system.rules.iter().enumerate() {
             if matches!(rule.body, RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState) {
                 let coverage = self.rules[Builtin::EveryOutcomeReached.index()].clone();
@@ -147,6 +151,7 @@ impl Evidence<'_> {
         let run = CheckRun { declaration, bound, commands: &self.commands, engine, subject, symmetry: false, took };
 
         Report {
+            // This is the form of the declaration that a check within a bound has too: messages are rows in it.
             declaration: self.setting.with_message_rows.clone(),
             bound: NO_BOUND.to_owned(),
             method: method.to_owned(),
@@ -165,8 +170,10 @@ impl Evidence<'_> {
             return scope;
         }
 
-        if let Some(entity) = fixed_entity(self.setting.system_with_logs, self.setting.declared_rule(id)) {
-            let entity = &self.setting.system_with_logs.entity(entity).name;
+        // Proofs reason about the declared system with further entities that log its messages.
+        let system = self.setting.system_with_logs;
+        if let Some(entity) = fixed_entity(system, self.setting.declared_rule(id)) {
+            let entity = &system.entity(entity).name;
             scope.extent = Extent::Bound;
             scope.bound = Some(bound.name.text.clone());
             scope.reason = format!(

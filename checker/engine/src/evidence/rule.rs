@@ -1,8 +1,8 @@
 //! The evidence for one rule.
 //!
 //! A method that supports a rule adds a sentence on what it did to `grounds`. That is a proof unless something speaks
-//! against it: an entry in `obstacles`, a `stop`, or `too_few_values`. For example, a search that a limit has ended
-//! sets `stop`, and the rule stays unproved even if another search has left grounds.
+//! against it: an entry in `obstacles`, a `stop`, or `too_few_values`. For example, a search that gives up halfway
+//! leaves both grounds and an obstacle. The rule then stays unproved, even if another search adds grounds.
 
 use crate::report::RuleReport;
 
@@ -10,14 +10,14 @@ use crate::report::RuleReport;
 #[derive(Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the rule")]
 pub(crate) struct RuleEvidence {
-    /// The descriptions of the searches, or of the induction. A search that was cut has an obstacle too.
+    /// The descriptions of the searches, or of the induction.
     pub(crate) grounds: Vec<String>,
     /// The reasons why the grounds are no proof.
     pub(crate) obstacles: Vec<String>,
     /// The reason why they are no proof if a search had too few values of a type. Unlike an obstacle, it lets the rule
     /// pass for the values tried, unless the user demands proofs.
     pub(crate) too_few_values: Option<String>,
-    /// The reason why not even the smallest search was complete.
+    /// The reason why not even the smallest search was complete, or why the random runs ended early.
     pub(crate) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
     pub(crate) is_inductive: bool,
@@ -26,13 +26,14 @@ pub(crate) struct RuleEvidence {
     pub(crate) rank: Option<Vec<String>>,
     /// The reason why induction did not prove the rule.
     pub(crate) failed_induction: Option<String>,
-    /// True if the step in that reason, or a row before it, has several tenants.
+    /// True if `failed_induction` shows a step whose input, or a row before it, mixes several tenants. A server never
+    /// mixes them, but a direct call can.
     pub(crate) fails_with_mixed_tenants: bool,
     /// True if the search for invariants that would prove the rule has reached a budget.
     pub(crate) is_inference_cut: bool,
     /// The length of the shortest run that would decide the rule, but is too long to be executed.
     pub(crate) overlong_run: Option<u128>,
-    /// The origin of the rule's path, unless a search found it.
+    /// The remark on a path that may not be the shortest, such as "Z3 found the path; a shorter one may exist".
     pub(crate) path_origin: Option<&'static str>,
     /// The verdict with a path that a search within a derived bound has found.
     pub(crate) from_derived_bound: Option<RuleReport>,

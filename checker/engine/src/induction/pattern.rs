@@ -18,7 +18,7 @@ use selvedge_smt::encoding::paths::SymbolicStep;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::internal::{entered_state, influencing_fields};
-use selvedge_spec::ir::{EntityId, Expr, FieldId, Path, Root, System};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, Path, Root, System};
 use std::collections::BTreeSet;
 
 /// The maximum number of first worlds from which a path can start.
@@ -56,6 +56,7 @@ impl<'a> SymbolicPath<'a> {
     pub(super) fn new(setting: &Setting<'a>, rows: &[usize], sought: &[&Expr]) -> Self {
         let worlds = &setting.first[..setting.first.len().min(MAX_FIRST_WORLDS)];
         let flow = ValueFlow::new(setting.places);
+        // A key, field or input is *opaque* if the declaration only copies its values and tests them for equality.
         let mut script = SmtScript::small(setting.places, rows, worlds, &|place| flow.is_opaque(place));
         if setting.needs_one_row() {
             script.ignored = without_influence(setting.declared_system, sought);
@@ -67,9 +68,14 @@ impl<'a> SymbolicPath<'a> {
     /// Estimates the size of one pass. Each outcome has a step for each key of its entity, and each step counts once
     /// for each key, or for each list element of the script if those are more.
     pub(super) fn cost_of_pass(&self, pattern: &[StepId]) -> usize {
-        let system = self.script.places.system;
-        let keys = pattern.iter().map(|(command, _)| self.script.named[system.command(*command).entity.0].len());
-        keys.map(|keys| keys * keys.max(self.script.elements.len())).sum()
+        let key_counts = pattern.iter().map(|(command, _)| self.keys_for(*command).len());
+        key_counts.map(|keys| keys * keys.max(self.script.elements.len())).sum()
+    }
+
+    /// Returns the terms for the keys of the rows that a command can address in this path.
+    fn keys_for(&self, command: CommandId) -> &[String] {
+        let entity = self.script.places.system.command(command).entity;
+        &self.script.named[entity.0]
     }
 
     /// Returns true if a pattern has such loops, or none are wanted.
@@ -87,8 +93,8 @@ impl<'a> SymbolicPath<'a> {
         let system = self.script.places.system;
         let command = system.command(id);
         let entered = entered_state(system.entity(command.entity), &command.outcome(outcome).effect);
-        self.script.advances_counter(id, outcome)
-            && entered.is_none_or(|state| command.answers.at(Some(state)).contains(&outcome))
+        let is_possible_in = |state| command.answers.at(Some(state)).contains(&outcome);
+        self.script.advances_counter(id, outcome) && entered.is_none_or(is_possible_in)
     }
 
     /// Encodes some passes through a pattern, in which the parts that `loops` names can be repeated.
@@ -113,7 +119,8 @@ impl<'a> SymbolicPath<'a> {
     fn optional_steps(&mut self, outcomes: &[StepId]) -> Vec<SymbolicStep> {
         let mut steps = Vec::new();
         for &(command, outcome) in outcomes {
-            for key in self.script.named[self.script.places.system.command(command).entity.0].clone() {
+            let keys = self.keys_for(command).to_vec();
+            for key in keys {
                 steps.push(self.script.optional_step(command, outcome, &key));
             }
         }
@@ -171,6 +178,7 @@ impl RunReader<'_, '_, '_> {
     fn read_round(&mut self, round: &Round) -> Option<()> {
         let mut commands = Vec::new();
         for step in &round.steps {
+            // The model gives a true formula as 1.
             let taken = step.answers.iter().find(|answer| self.model.index(&answer.is_taken) == Some(1));
             let Some(answer) = taken else { continue };
 
@@ -204,7 +212,8 @@ impl RunReader<'_, '_, '_> {
 /// Collects the fields that influence neither a guard nor the `conditions`, assuming that rows are independent. A path
 /// leaves them out, since even a counter that nothing reads makes the solver seek integer solutions.
 fn without_influence(system: &System, conditions: &[&Expr]) -> BTreeSet<(EntityId, FieldId)> {
-    // Each path counts as a read of the one row, whatever its root is.
+    // `influencing_fields` finds only reads of a condition's first variable, `Root::Bound(0)`: the `row` of
+    // `all row in Order: ...`. There is only one row, so every path gets that root.
     let mut read = Vec::new();
     for condition in conditions {
         condition.visit_paths(&mut |path| read.push(Expr::Path(Path { root: Root::Bound(0), ..path.clone() })));

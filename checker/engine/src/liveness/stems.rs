@@ -2,6 +2,8 @@
 //!
 //! For `P leads to Q`, an *obligation* starts in a world with `P`, and is *pending* until a world has `Q`. The search
 //! visits each world at most twice: on a path that has not taken on an obligation yet, and on one that has.
+//!
+//! The graph has a *budget*: once a limit such as that of time is reached, `graph.steps` yields no more steps.
 
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Obligations;
@@ -113,7 +115,7 @@ impl StemSearch {
                 return Some(GraphPath { start: node.world(), steps });
             }
 
-            // Setting the flag takes no step.
+            // Setting the flag takes no step. The graph lists only steps to other worlds, so none is skipped here.
             if parent.world() != node.world() {
                 steps.push(graph.steps(parent.world()).find(|step| step.to == node.world())?);
             }

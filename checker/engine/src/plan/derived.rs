@@ -83,7 +83,8 @@ impl PlanRun<'_> {
         Some(options)
     }
 
-    /// Searches a derived bound, and withdraws the verdicts on liveness that may be due to its choice.
+    /// Searches a derived bound, and withdraws the verdicts on liveness that may be due to its choice. Returns `None`
+    /// if the search fails with an error: the user has not asked for this bound, so it just adds no evidence.
     pub(super) fn search_derived(&self, derived: &DerivedBound, mut options: Options) -> Option<Report> {
         // With time, `fail_fast` would repeat the search at several depths, each with the whole budget.
         options.limits.fail_fast = false;
@@ -91,6 +92,7 @@ impl PlanRun<'_> {
 
         for rule in report.rules.iter_mut().filter(|rule| rule.kind == Kind::Eventually) {
             let detail = match rule.verdict {
+                // The endless run counts only if it stays fair with the inputs that the bound lacks.
                 Verdict::Violated if !derived.is_fair_beyond(rule) => MAY_LACK_INPUT.to_owned(),
                 Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),
                 Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
@@ -110,6 +112,7 @@ pub(super) fn limited_engine(system: &System) -> EngineChoice {
 
 /// Returns true if an `also` creates a row whose key is no input.
 fn creates_numbered_rows(system: &System) -> bool {
-    let mut changes = system.commands.iter().flat_map(|command| &command.outcomes).flat_map(|outcome| &outcome.also);
-    changes.any(|also| also.effect.creates() && matches!(&also.target, Target::One(row) if row.key.root != Root::Input))
+    let has_computed_key = |target: &Target| matches!(target, Target::One(row) if row.key.root != Root::Input);
+    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
+    outcomes.flat_map(|outcome| &outcome.also).any(|also| also.effect.creates() && has_computed_key(&also.target))
 }

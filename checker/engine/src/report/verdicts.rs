@@ -82,17 +82,23 @@ impl SearchedRule<'_> {
 
     fn answer(&self) -> SearchAnswer<'_> {
         let has_path = self.ruling().decided.is_some();
+        let has_path_to_error = self.ruling().meaningless.is_some();
         if let Some(missing) = self.missing_coverage() {
             if missing.is_empty() { SearchAnswer::FullCoverage } else { SearchAnswer::MissingCoverage(missing) }
-        } else if self.ruling().meaningless.is_some() {
+        } else if has_path_to_error {
             SearchAnswer::CannotBeEvaluated
-        } else if self.info.kind.is_search() {
+        } else if self.seeks_example() {
             if has_path { SearchAnswer::Example } else { SearchAnswer::NoExample }
         } else if has_path {
             SearchAnswer::Counterexample
         } else {
             SearchAnswer::NoCounterexample
         }
+    }
+
+    /// Returns true for a `reach` or a `hazard`, which a path satisfies instead of breaking it.
+    fn seeks_example(&self) -> bool {
+        self.info.kind.is_search()
     }
 
     /// Names the items that the rule wants reached, and that were not; `None` if it is not about coverage.
@@ -116,6 +122,7 @@ impl SearchedRule<'_> {
     /// Returns false if the bound has no instance of a built-in rule, or a declared rule names other bounds.
     fn applies(&self, worlds_exercised: u64) -> bool {
         let system = self.system();
+        // The built-in rules about timers are numbered behind the declared ones, so they are `RuleRef::Declared` too.
         let is_about_timers = TimerRule::of(system, self.id).is_some();
         if let RuleRef::Declared(index) = self.id.rule()
             && !is_about_timers
@@ -130,6 +137,7 @@ impl SearchedRule<'_> {
 
     /// Says why an answer does not count, if zones (the search with clocks) or messages were too coarse for it.
     fn doubt_about(&self, answer: SearchAnswer<'_>) -> Option<String> {
+        // `open_coverage` and `open` have the reasons why zones could not decide the coverage, or a rule.
         let of_zones = zones_of(self.explored).and_then(|zones| match answer {
             SearchAnswer::FullCoverage => None,
             SearchAnswer::MissingCoverage(_) => zones.open_coverage.as_ref(),
@@ -180,6 +188,7 @@ impl SearchedRule<'_> {
 
     /// Returns true for an `eventually` rule whose whole condition is `a implies b`, for all rows or for the world.
     fn awaits_implication(&self) -> bool {
+        // In the system of the search, messages have become rows. The advice is about the rule as the user wrote it.
         let as_written = self.declared_in(self.system().as_declared());
         let Some(RuleBody::Run(body)) = as_written.map(|rule| &rule.body) else { return false };
 
@@ -212,7 +221,7 @@ impl SearchedRule<'_> {
     /// The path that supports a verdict. One to where the rule cannot be evaluated goes first.
     fn shown_path(&self, verdict: Verdict) -> ShownPath<'_> {
         let ruling = self.ruling();
-        let has_example = self.info.kind.is_search() && verdict == Verdict::Holds;
+        let has_example = self.seeks_example() && verdict == Verdict::Holds;
         if verdict != Verdict::Violated && !has_example {
             ShownPath { steps: None, cycle_start: None }
         } else if let Some(steps) = &ruling.meaningless {

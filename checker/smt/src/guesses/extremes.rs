@@ -25,16 +25,17 @@ const MAX_CASES: usize = 12;
 
 /// A number of the row, or each element of one of its lists.
 #[derive(Clone, Copy)]
-struct Subject<'t> {
+struct RowQuantity<'t> {
     /// The expression that reads the number or the element.
     number: &'t Expr,
     /// The list, if the number is an element.
     list: Option<&'t Path>,
 }
 
-/// A subject times 1 or -1, with its observed values. Only upper limits are sought: one of `-y` is a lower limit of `y`.
+/// A quantity times 1 or -1, with its observed values. Only upper limits are sought: one of `-y` is a lower
+/// limit of `y`.
 struct SignedTerm<'t> {
-    subject: Subject<'t>,
+    quantity: RowQuantity<'t>,
     sign: i64,
     /// The greatest value in each observed row; `None` for an absent number or an empty list.
     values: Vec<Option<i64>>,
@@ -46,31 +47,32 @@ impl Vocabulary<'_> {
         let system = self.row.system;
         let plain = self.numbers().filter(|term| !term.ty.as_ref().is_some_and(|ty| system.is_duration(ty)));
         let numbers: Vec<_> = plain.take(MAX_PAIRED).map(|term| self.as_int(&term.expr)).collect();
+        // This reads the `x` of `all x in list: ...`, whichever the list is.
         let each_element = self.as_int(&Expr::Path(element(0)));
         let lists = lists_of_numbers(self);
 
-        let mut subjects: Vec<_> = numbers.iter().map(|number| Subject { number, list: None }).collect();
-        subjects.extend(lists.iter().map(|list| Subject { number: &each_element, list: Some(list) }));
+        let mut quantities: Vec<_> = numbers.iter().map(|number| RowQuantity { number, list: None }).collect();
+        quantities.extend(lists.iter().map(|list| RowQuantity { number: &each_element, list: Some(list) }));
 
         let mut guesses = Guesses::default();
         for rows in states {
-            self.guess_extremes_in_state(&subjects, rows, &mut guesses);
+            self.guess_extremes_in_state(&quantities, rows, &mut guesses);
         }
         guesses.list
     }
 
     /// Guesses limits of each term `y`: a constant, and some that depend on another number `x`.
-    fn guess_extremes_in_state(&self, subjects: &[Subject<'_>], rows: &[Scope<'_>], guesses: &mut Guesses) {
+    fn guess_extremes_in_state(&self, quantities: &[RowQuantity<'_>], rows: &[Scope<'_>], guesses: &mut Guesses) {
         let mut terms = Vec::new();
-        for subject in subjects {
-            terms.extend([1, -1].map(|sign| SignedTerm::observed(*subject, sign, rows)));
+        for quantity in quantities {
+            terms.extend([1, -1].map(|sign| SignedTerm::observed(*quantity, sign, rows)));
         }
 
         for y in &terms {
             guesses.add(y.below_constant());
-            for x in terms.iter().filter(|x| x.is_plain_number() && x.subject.number != y.subject.number) {
+            for x in terms.iter().filter(|x| x.is_unnegated_scalar() && x.quantity.number != y.quantity.number) {
                 guesses.add(y.below_lines(x));
-                if self.is_in_rule(y.subject.number) {
+                if self.is_in_rule(y.quantity.number) {
                     guesses.add(y.limits_by_case(x));
                     guesses.add(y.divisors_by_case(x));
                 }
@@ -78,13 +80,14 @@ impl Vocabulary<'_> {
         }
     }
 
+    /// Returns true if some rule mentions a number. The conversion that `as_int` may have put around it is ignored.
     fn is_in_rule(&self, number: &Expr) -> bool {
         let number = if let Expr::Convert(_, inner) = number { inner } else { number };
         self.restated.of_rules.iter().any(|condition| condition.contains(|part| part == number))
     }
 }
 
-impl Subject<'_> {
+impl RowQuantity<'_> {
     /// Returns the greatest value of `sign * number` in a row.
     fn greatest_in(self, row: &Scope<'_>, sign: i64) -> Option<i64> {
         let Some(list) = self.list else { return row.number(self.number).ok()?.checked_mul(sign) };
@@ -95,12 +98,13 @@ impl Subject<'_> {
 }
 
 impl<'t> SignedTerm<'t> {
-    fn observed(subject: Subject<'t>, sign: i64, rows: &[Scope<'_>]) -> Self {
-        Self { subject, sign, values: rows.iter().map(|row| subject.greatest_in(row, sign)).collect() }
+    fn observed(quantity: RowQuantity<'t>, sign: i64, rows: &[Scope<'_>]) -> Self {
+        Self { quantity, sign, values: rows.iter().map(|row| quantity.greatest_in(row, sign)).collect() }
     }
 
-    fn is_plain_number(&self) -> bool {
-        self.sign > 0 && self.subject.list.is_none()
+    /// Returns true if the term is a number of the row as it stands: neither negated nor an element of a list.
+    fn is_unnegated_scalar(&self) -> bool {
+        self.sign > 0 && self.quantity.list.is_none()
     }
 
     /// Combines the values of this term for each value of another.
@@ -113,11 +117,11 @@ impl<'t> SignedTerm<'t> {
         groups
     }
 
-    /// States `term <= limit`, for each element if the subject is a list.
+    /// States `term <= limit`, for each element if the quantity is a list.
     fn at_most(&self, limit: &Linear) -> Option<Expr> {
-        let own = Linear { factors: [(self.subject.number.clone(), self.sign)].into(), constant: 0 };
+        let own = Linear { factors: [(self.quantity.number.clone(), self.sign)].into(), constant: 0 };
         let condition = own.plus(-1, limit)?.compared_with_zero(Comparison::Le);
-        Some(match self.subject.list {
+        Some(match self.quantity.list {
             Some(list) => over(ListQuery::All, list, condition),
             None => condition,
         })
@@ -133,7 +137,7 @@ impl<'t> SignedTerm<'t> {
     fn below_lines(&self, x: &Self) -> Vec<Expr> {
         let edges = upper_edges(&self.grouped_by(x, i64::max)).into_iter().filter(|edge| edge.slope != 0);
         let lines = edges
-            .map(|edge| Linear { factors: [(x.subject.number.clone(), edge.slope)].into(), constant: edge.offset });
+            .map(|edge| Linear { factors: [(x.quantity.number.clone(), edge.slope)].into(), constant: edge.offset });
         lines.filter_map(|line| self.at_most(&line)).collect()
     }
 
@@ -153,11 +157,11 @@ impl<'t> SignedTerm<'t> {
         let mut divisors = self.grouped_by(x, common_divisor);
         divisors.retain(|_, divisor| (2..=MAX_FACTOR).contains(divisor));
         let each_divides_next = divisors.values().is_sorted_by(|a, b| a < b && **b % **a == 0);
-        if self.subject.list.is_some() || !each_divides_next {
+        if self.quantity.list.is_some() || !each_divides_next {
             return None;
         }
 
-        let remainder = |divisor| compute(Arithmetic::Rem, self.subject.number.clone(), int(divisor));
+        let remainder = |divisor| compute(Arithmetic::Rem, self.quantity.number.clone(), int(divisor));
         x.by_case(&divisors, &|divisor| Some(compare(Comparison::Eq, &remainder(divisor), &int(0))))
     }
 
@@ -168,7 +172,7 @@ impl<'t> SignedTerm<'t> {
         }
         let mut cases = Vec::new();
         for (value, constant) in constants {
-            cases.push(implies(compare(Comparison::Eq, self.subject.number, &int(*value)), condition(*constant)?));
+            cases.push(implies(compare(Comparison::Eq, self.quantity.number, &int(*value)), condition(*constant)?));
         }
         Some(Expr::All(cases))
     }

@@ -73,12 +73,14 @@ pub(super) fn guess_time<'a>(log: &Log<'a>, layout: &Layout<'a>, hints: &mut Hin
 
 fn choose<'a>(log: &Log<'a>, layout: &Layout<'a>) -> TimeChoice<'a> {
     if log.reading.mapping.column("at").is_some() {
+        // The list is empty after `--column at=`, or if the log lacks the column. Of `at=a+b`, the last one counts.
         return log.named_by_user("at").pop().map_or(TimeChoice::Absent, TimeChoice::ReadAlready);
     }
     if let Some(column) = layout.unassigned.iter().find(|column| column.is_called("at")) {
         return TimeChoice::ReadAlready(column);
     }
 
+    // A column such as `old_updated_at` has a value from before the change.
     let with_instants: Vec<_> =
         layout.unassigned.iter().filter(|column| !column.has_word(&EARLIER) && column.mostly(may_be_instant)).collect();
     let likely = likely_times(log, &with_instants, &layout.pairs);
@@ -119,11 +121,12 @@ fn likely_times<'a>(log: &Log, with_instants: &[&'a LogColumn], pairs: &[LinePai
     let mut likely: Vec<_> = with_instants.iter().copied().filter(|column| suggests_line_time(column)).collect();
     if likely.iter().any(|column| varies(column, pairs)) {
         likely.retain(|column| varies(column, pairs));
+    } else if with_instants.iter().any(|column| varies(column, pairs)) {
+        // Time passes between the lines of a row, but no likely column shows it.
+        likely.clear();
     } else {
-        // No likely column changes within a row. One named like `changed_at` can still be right, if all changes of each
-        // row had one instant. Any other column whose instants do change rules that out.
-        likely
-            .retain(|column| column.has_word(&CHANGE_WORDS) && !with_instants.iter().any(|other| varies(other, pairs)));
+        // Perhaps all changes of each row had one instant. So a column named like `changed_at` can still be right.
+        likely.retain(|column| column.has_word(&CHANGE_WORDS));
     }
 
     // A date would leave open an order that a time settles.
@@ -135,11 +138,10 @@ fn likely_times<'a>(log: &Log, with_instants: &[&'a LogColumn], pairs: &[LinePai
 
 /// A date such as `03/04/2026` has two readings, so it adds nothing to a trend. It may go back all the same.
 fn doubt_ambiguous_dates(log: &Log, time: &LogColumn, pairs: &[LinePair], hints: &mut Hints) {
-    if Trend::of_instants(log, time, pairs) == Trend::default()
-        && log.reading.mapping.date_order.is_none()
-        && goes_back_in_some_date_order(time, pairs)
-        && log.all_lines_parse
-    {
+    let neither_rises_nor_falls = Trend::of_instants(log, time, pairs) == Trend::default();
+    let is_ambiguous = neither_rises_nor_falls && log.reading.mapping.date_order.is_none();
+    if is_ambiguous && goes_back_in_some_date_order(time, pairs) && log.all_lines_parse {
+        // Lines in the wrong order could also be the cause of unexplained ones.
         hints.doubt_unexplained_lines(format!("the dates in `{}` {}", time.name.escape_debug(), dates::AMBIGUOUS));
     }
 }
@@ -199,7 +201,9 @@ fn is_neutral(word: &str) -> bool {
 fn is_unclear_date(text: &str) -> bool {
     let parts: Vec<_> = text.split(' ').take(1).flat_map(|date| date.split(['-', '/', '.'])).collect();
     match parts[..] {
+        // In `03/04/26`, neither end is a year of four digits.
         [first, _, last] => first.parse::<u8>().is_ok() && last.parse::<u8>().is_ok(),
+        // `46053`, or `46053.5` with a fraction of the day.
         [days] | [days, _] => days.parse::<u32>().is_ok_and(|days| SPREADSHEET_DAYS.contains(&days)),
         _ => false,
     }

@@ -1,6 +1,4 @@
 //! The finding for the first entry of the checklist, which says that every line is explained.
-//!
-//! `whole` permits establishing it, or has the finding for all entries that no line has refuted.
 
 use super::Traced;
 use super::coverage::LogCoverage;
@@ -9,24 +7,45 @@ use crate::read::flaw::Cause;
 use selvedge_engine::checklist::Finding;
 
 /// The finding for the entry about the lines.
+///
+/// `whole` judges the log as a whole. It is `Ok` if the log can establish anything, `NotExamined` if it was not read to
+/// its end or may have been misunderstood, and `Vacuous` if it has no valid line or only rejected commands.
 pub(super) fn finding_for_lines(traced: &Traced, coverage: &LogCoverage, whole: &Result<WholeLog, Finding>) -> Finding {
     if let Some((line, _)) = &traced.unexplained {
         return Finding::Refuted { example: format!("line {line} is unexplained") };
     }
+    if let Err(not_examined @ Finding::NotExamined { .. }) = whole {
+        return not_examined.clone();
+    }
+    // This says more exactly what is wrong than a `Vacuous` in `whole` does.
+    if let Some(finding) = finding_for_lack_of_valid_lines(traced, coverage) {
+        return finding;
+    }
 
+    let valid_lines = traced.read;
+    let has_one_line_per_row = traced.summary.rows == valid_lines;
+    // A line with a state before its change shows a second step of its row.
+    let shows_earlier_states = coverage.changes > 0;
     match whole {
-        Err(finding @ Finding::NotExamined { .. }) => finding.clone(),
-        // Any other error of `whole` calls the log vacuous. The next three cases say more exactly what is wrong.
-        _ if traced.lines == 0 => Finding::Vacuous { cause: "the log is empty".to_owned() },
-        _ if traced.read == 0 => Finding::NotExamined { cause: why_no_line_is_valid(traced, coverage) },
-        _ if !traced.unreadable.is_empty() => {
-            Finding::NotExamined { cause: "some lines could not be checked, and the others are explained".to_owned() }
-        }
-        Err(finding) => finding.clone(),
-        Ok(log) if traced.summary.rows == traced.read && coverage.changes == 0 => {
+        Err(vacuous) => vacuous.clone(),
+        Ok(log) if has_one_line_per_row && !shows_earlier_states => {
             log.establishes("every line is explained, but no row has two steps")
         }
         Ok(log) => log.establishes("every line is explained"),
+    }
+}
+
+/// Returns `None` if the log has valid lines, and no unreadable ones.
+fn finding_for_lack_of_valid_lines(traced: &Traced, coverage: &LogCoverage) -> Option<Finding> {
+    let valid_lines = traced.read;
+    if traced.lines == 0 {
+        Some(Finding::Vacuous { cause: "the log is empty".to_owned() })
+    } else if valid_lines == 0 {
+        Some(Finding::NotExamined { cause: why_no_line_is_valid(traced, coverage) })
+    } else if !traced.unreadable.is_empty() {
+        Some(Finding::NotExamined { cause: "some lines could not be checked, and the others are explained".to_owned() })
+    } else {
+        None
     }
 }
 

@@ -76,6 +76,7 @@ pub(crate) struct Search<'a> {
     ties: TieSearch<'a>,
     /// With `--reordered`, the lines that `settle` has not reached.
     waiting: VecDeque<WaitingLine>,
+    /// The totals of the dropped partitions, each from the explanation that followed the log most closely.
     dropped: PartitionTotals,
     /// The findings since the reader last emptied this list. The reader adds its own too.
     pub(crate) findings: Vec<LogFinding>,
@@ -107,7 +108,7 @@ impl<'a> Search<'a> {
         }
 
         let Some(partition) = self.partition_of(line) else {
-            // From here on, a broken rule is only reported as in doubt.
+            // The line may have changed any row. So from here on, a broken rule is only reported as in doubt.
             setup.has_lost_line.set(true);
             return;
         };
@@ -157,6 +158,7 @@ impl<'a> Search<'a> {
         matches!(self.ties, TieSearch::Together { .. })
     }
 
+    /// Lets each setup know of a line with a command, because it keeps the number of the first such line.
     fn note_command(&self, line: &LogLine) {
         if matches!(line.record, LogRecord::Command(_)) {
             self.setup.note_command(line.number);
@@ -169,6 +171,7 @@ impl<'a> Search<'a> {
     /// Explains the waiting lines up to this number.
     pub(crate) fn settle(&mut self, last: u64) {
         while let Some(WaitingLine { number, partition }) = self.waiting.pop_front_if(|line| line.number <= last) {
+            // A partition is dropped only when none of its lines is left to explain.
             let Some(histories) = self.histories.get_mut(&partition) else { continue };
             histories.explain(number, &mut self.findings);
 
@@ -205,6 +208,8 @@ impl<'a> Search<'a> {
     /// Evaluates the rules over several rows on the last contents that a search of each row has found. This is the
     /// fallback for a search that had too many orders to try: the last contents do not depend on how the lines of
     /// different rows interleave, so it works for any number of rows.
+    ///
+    /// `self` is the search that keeps all rows together (`ForRules`), and `of_each_row` the other one (`EachRow`).
     ///
     /// A broken rule is no finding of this search. It is marked in `standings`, the results of the rules, which all
     /// searches share and the reader reports.

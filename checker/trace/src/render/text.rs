@@ -62,7 +62,8 @@ fn line_counts(out: &mut String, traced: &Traced) {
         let _ = write!(out, ", {}", plural(traced.gaps, "gap"));
     }
     if traced.further > 0 {
-        let _ = write!(out, ", {} unexplained", grouped(traced.further + 1));
+        let first_and_further = 1 + traced.further;
+        let _ = write!(out, ", {} unexplained", grouped(first_and_further));
     }
     out.push('\n');
 }
@@ -173,9 +174,10 @@ fn last_states(out: &mut String, summary: &LogSummary) {
     }
 }
 
-/// Lists the entries besides the lines that are neither established nor refuted. Those with one cause share a line.
+/// Lists the entries that were not examined or were left out. Those with one cause share a line.
 fn open_entries(out: &mut String, list: &Checklist) {
     let mut groups: Vec<(&Finding, Vec<&str>)> = Vec::new();
+    // The first entry of the checklist is the one about the lines. The others are about rules, delays and the like.
     for entry in list.entries().iter().skip(1) {
         match groups.iter_mut().find(|(finding, _)| **finding == entry.finding) {
             Some((_, subjects)) => subjects.push(&entry.subject),

@@ -21,12 +21,14 @@ impl Swarm<'_, '_, '_> {
     pub(super) fn keep_worlds(&mut self, effort: SwarmEffort) {
         // After the `Usual` effort comes the costly attempt to guess invariants, which uses the whole archive and the
         // ends of paths too. After any other effort, the rows that are nearest to the boundaries are enough.
-        let archived = if effort == SwarmEffort::Usual { self.archive.rows() } else { self.archive.nearest_rows() };
+        let wants_all_samples = effort == SwarmEffort::Usual;
+        let archived = if wants_all_samples { self.archive.rows() } else { self.archive.nearest_rows() };
         let mut rows: Vec<_> = archived.iter().map(|row| row.timed.clone()).collect();
-        if effort == SwarmEffort::Usual {
+        if wants_all_samples {
             rows.extend(self.rows_on_ways_to_goals());
         }
 
+        // The evidence keeps whole worlds, so each row is put into a copy of the first world in which runs start.
         for timed in rows.into_iter().filter(|timed| timed.exists) {
             let mut world = World::clone(&self.runs.setting.first[0]);
             world.put(self.program.entity, timed.row);
@@ -34,12 +36,15 @@ impl Swarm<'_, '_, '_> {
         }
     }
 
-    /// Lists the last rows before those that are nearest to breaking a rule. They lie on the edge of its invariant.
+    /// Lists the last rows on the paths that come nearest to a *goal*: a path that the report still lacks, such as one
+    /// that breaks a rule. If the rule is true, these rows show how far its invariant has to reach.
     fn rows_on_ways_to_goals(&self) -> Vec<TimedRow> {
         let mut rows = Vec::new();
         for end in self.archive.rows_nearest_to_goals().iter().filter(|end| end.length <= MAX_TRAILED_LENGTH) {
             self.retrace(end.address(), &mut |step| {
-                if step.length + TRAIL > end.length {
+                // Both lengths count the commands since the first world.
+                let is_among_last_steps = step.length + TRAIL > end.length;
+                if is_among_last_steps {
                     rows.push(step.after.clone());
                 }
             });

@@ -1,7 +1,8 @@
 //! Visits a *batch*: consecutive worlds of one level.
 //!
-//! Steps come from a cache of *answers*. A *chunk* is the part of a batch that one thread expands, and a *shard* is a
-//! part of the hash table of visited worlds. The *target* of a step is the world after it.
+//! A *query* is a command, a rule or a view's filter, and a cache has its *answer* in a world. For a command, that is
+//! a step, whose *target* is the world after it. A *chunk* is the part of a batch that one thread expands, and a
+//! *shard* is a part of the hash table of visited worlds.
 //!
 //! | phase | threads | job |
 //! |---|---|---|
@@ -86,6 +87,7 @@ impl RelatedRows<'_> {
         self.fill(chunks.iter().flat_map(|chunk| &chunk.pending).copied())?;
 
         // New rows may need another word in each packed world, and then the targets found so far have the wrong width.
+        // In that case all worlds are looked up again, and otherwise only those that are still pending.
         let width = self.cache.identities().width();
         if width > self.worlds.width() {
             self.worlds.widen(width);
@@ -96,7 +98,7 @@ impl RelatedRows<'_> {
         Ok(())
     }
 
-    /// Phase 1, for the pending worlds.
+    /// Phase 1: expands the `pending` worlds of each chunk. Those for which the cache lacks something stay pending.
     fn look_up(&self, chunks: &mut [Chunk]) {
         let pending = chunks.iter().map(|chunk| chunk.pending.len()).sum();
         let threads = self.threads_for(pending);
@@ -117,6 +119,7 @@ impl RelatedRows<'_> {
         for id in ids {
             self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
             match &mut self.reduction {
+                // With symmetry reduction, the world stands for a class, and threads need renamings of its rows too.
                 Some(reduction) => reduction.fill_class(&mut self.cache, &self.worlds, id, &world, scope)?,
                 None => self.cache.fill(id, &world, scope)?,
             }
@@ -151,7 +154,7 @@ impl RelatedRows<'_> {
     }
 }
 
-/// Divides the worlds of a batch among chunks, which forget their earlier results.
+/// Divides the worlds of a batch among chunks, which forget their earlier results. Every world is then pending.
 fn distribute(batch: &Range<WorldId>, chunks: &mut [Chunk]) {
     for (chunk, start) in chunks.iter_mut().zip(batch.clone().step_by(CHUNK)) {
         chunk.reset((start..batch.end).take(CHUNK));

@@ -110,6 +110,9 @@ struct TermData {
     columns: Columns,
     /// The identity that an evaluation from left to right reads first.
     first: Option<Identity>,
+    /// True if the term is [`GroundTerm::ERROR`], or has an operator that can fail although its operands do not. For
+    /// example, `Present` fails for an absent value, and `Field` for an absent record. Arithmetic, which has 128 bits,
+    /// does not count as such an operator.
     may_fail: bool,
 }
 

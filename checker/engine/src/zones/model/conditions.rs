@@ -2,6 +2,9 @@
 //!
 //! A *shape* is a world's rows with a variable for each value that depends on the clock. A condition can have several
 //! *cases* there: `now <= expires` has one for the values at which it holds, and one for the others.
+//!
+//! `all_cases` gets the number of variables, and calls a closure once for each case.
+//! A comparison that does not change the result of the closure separates no cases.
 
 use super::Cases;
 use crate::rules::{Builtin, RuleId};
@@ -46,10 +49,12 @@ fn rows_and_views(input: &ModelInput<'_>, shape: &Shape, symbolic: &mut Symbolic
         for row in shape.rows.rows(view.entity) {
             let at = Surroundings::new(Scope::row(system, &shape.rows, view.entity, row), &shape.rows);
             match symbolic.holds(filter, &at) {
+                // The value is recorded only so that the results differ where the view does.
                 Ok(is_shown) => result.conditions.push(is_shown),
                 Err(error) => {
                     let filter = Printer::new(system).on(view.entity).expr(filter);
                     let text = format!("zones cannot decide `{filter}`: {}", error.reason());
+                    // The search goes on. Only the built-in rule that views show the right rows stays undecided.
                     result.declined.push((DeclinedItem::Rule(Builtin::ReadYourWrites.into()), text));
                 }
             }

@@ -1,7 +1,7 @@
 //! Makes sure that the key of a row does not depend on the clock.
 //!
-//! A value that does is a *placeholder* for a variable. The interpreter would take it for a constant, and so look up
-//! the wrong row. For example, `Slot[self.placed]` is declined if `placed` was set to `now`.
+//! If `placed` was set to `now`, the row does not store an instant there, but a *placeholder* for a variable. The
+//! interpreter would take that for a constant, so `Slot[self.placed]` would be the wrong row. Such a key is declined.
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::NoValue;
@@ -21,7 +21,7 @@ impl Symbolic<'_, '_> {
     }
 
     /// Makes sure that a constant, computed or built key does not depend on the clock.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all others end in the full match of `holds`")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "any other key is evaluated as a number")]
     pub(super) fn check_key(&mut self, key: &Expr, at: &Surroundings<'_>) -> Result<(), NoValue> {
         match key {
             Expr::Literal(_) => Ok(()),
@@ -39,6 +39,7 @@ impl Symbolic<'_, '_> {
 
     /// Evaluates a number, and returns true if that reads the clock or a placeholder.
     fn depends_on_clock(&mut self, number: &Expr, at: &Surroundings<'_>) -> Result<bool, NoValue> {
+        // The evaluation adds to `timed_reads` at each such read.
         let reads_before = self.timed_reads;
         self.number(number, at)?;
         Ok(self.timed_reads != reads_before)

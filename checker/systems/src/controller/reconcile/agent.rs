@@ -55,7 +55,8 @@ impl Controller for Agent {
         let checked = self.planner.policy.check_plan(wanted, &actual, &plan);
         let mut engine = Recorder::new(self.free_ids(&actual, &plan));
         let steps = plan.steps.iter().map(|step| self.step(wanted, step, &mut engine)).collect();
-        Decision { steps, memory, breaks: checked.err().map(|broken| broken.to_string()) }
+        let broken_rule_of_policy = checked.err().map(|broken| broken.to_string());
+        Decision { steps, memory, breaks: broken_rule_of_policy }
     }
 
     /// Returns whether the engine certainly issues this command in the end. A starting container does become healthy,
@@ -109,6 +110,8 @@ impl Agent {
         // A start without a free id gets no command.
         let _no_room = self.planner.policy.apply(&alone, wanted, engine);
         let done = Step::new(step.to_string(), engine.take_commands());
+
+        // The check also needs to know which row the step concerns, and whether the step ends that row.
         match &step.container {
             Some(id) if step.action.ends() => done.on(id.as_str()).ending(),
             Some(id) => done.on(id.as_str()),

@@ -16,7 +16,8 @@ use crate::read::csv::Header;
 use std::collections::VecDeque;
 use std::io::{self, BufRead};
 
-/// Calls `each` with every record, and with an empty one for each further line of a record.
+/// Calls `each` with every record, and with an empty one for each further line of a record. So there is one call for
+/// each line, by which the caller can number them.
 pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut lines = Lines { log, ahead: VecDeque::new() };
     let mut record = Vec::new();
@@ -38,6 +39,7 @@ pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMu
 
 /// Counts the lines over which quoted cells continue the `first` one. That is 0 unless they make one whole record.
 fn count_further_lines(lines: &mut Lines<impl BufRead>, header: &Header, first: &[u8]) -> io::Result<usize> {
+    // `Open` has the index of the cell whose quote is not closed, which is the number of cells before it.
     let Err(Misquoted::Open(mut closed_cells)) = header.count_cells(&String::from_utf8_lossy(first)) else {
         return Ok(0);
     };
@@ -48,6 +50,7 @@ fn count_further_lines(lines: &mut Lines<impl BufRead>, header: &Header, first: 
         let line = String::from_utf8_lossy(lines.peek(further)?);
         length += line.len();
         further += 1;
+        // If the log ends, or a line is a record by itself, the open quote was a stray one.
         if line.is_empty() || length > LONGEST || header.is_whole_record(&line) {
             break;
         }

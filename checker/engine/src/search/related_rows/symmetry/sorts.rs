@@ -13,8 +13,8 @@ use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{Fact, Field, Known, System, Type, TypeKind};
 use std::sync::Arc;
 
-/// The maximum number of places. Nested records can double their number with each level; further ones are
-/// [`ValueShape::Fixed`].
+/// The maximum number of places. Nested records can double their number with each level; further values get no place,
+/// and are [`ValueShape::Fixed`]: no renaming changes them.
 const MAX_PLACES: usize = 100_000;
 
 /// The type of a place, and the uses that restrict its renaming.
@@ -64,7 +64,7 @@ impl Sorts {
         if place >= MAX_PLACES || self.enclosing_types.contains(ty) {
             return ValueShape::Fixed;
         }
-        // A record or a Boolean takes a place too, so that it counts for the limit.
+        // A record or a Boolean takes a place too, so that it counts towards `MAX_PLACES`.
         let data = PlaceData { earlier: place, ty: ty.clone(), facts: vec![], fixed_by: None, constants: vec![] };
         self.places.push(data);
 
@@ -81,7 +81,7 @@ impl Sorts {
         shape
     }
 
-    /// Returns the sort of a place.
+    /// Returns the sort of a place, as the number of its first place.
     pub(super) fn sort(&self, mut place: PlaceNumber) -> PlaceNumber {
         while self.places[place].earlier != place {
             place = self.places[place].earlier;
@@ -147,7 +147,7 @@ impl Sorts {
         }
     }
 
-    /// Returns the limits of each sort, by its number.
+    /// Collects what tells the values of each sort apart. The index is [`Self::sort`]; other entries are empty.
     pub(super) fn limits(&self) -> Vec<SortLimits<'_>> {
         let mut limits: Vec<_> = self.places.iter().map(|_| SortLimits { places: Vec::new() }).collect();
         self.places.iter().enumerate().for_each(|(place, data)| limits[self.sort(place)].places.push(data));

@@ -46,16 +46,19 @@ use std::cmp::Ordering;
 
 /// The result for the atoms that the loop has passed.
 ///
-/// Each of them that is in the orbit of `chosen` is united with it. If such an atom is skipped, it is united with an
-/// earlier one of that orbit. Otherwise its child shows the image of `least` by (2), and (1) unites it. When `chosen`
-/// changes, its image is smaller than all before, so by (2) no earlier atom is in its orbit.
+/// Invariant: each passed atom in the orbit of `chosen` is *united* with it, that is, in the same set of `orbits`. The
+/// numbers refer to "The count is exact" above. The next atom keeps the invariant in each case:
+///
+/// - It is in that orbit, and is skipped. Then it is united with an earlier atom of the orbit, and so with `chosen`.
+/// - It is in that orbit, and is not skipped. Its child has the image of `least` by (2), so (1) unites the two.
+/// - It becomes `chosen`. Its image is smaller than all before, so by (2) no earlier atom is in its orbit.
 struct PassedChildren {
     /// An atom whose child has the least image of all passed ones.
     chosen: Atom,
     /// That image, with the count of automorphisms of that child.
     least: CanonicalImage,
-    /// It unites only atoms of one orbit. That holds for the orbits from any child too, because an automorphism of a
-    /// child is one of the node.
+    /// The sets of atoms that are known to share an orbit. They may include the sets found in any child, because an
+    /// automorphism of a child is one of the node.
     orbits: AtomOrbits,
 }
 
