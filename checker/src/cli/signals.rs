@@ -21,11 +21,15 @@ impl CaughtSignals {
         Ok(signals)
     }
 
-    /// A signal runs its handlers in this order, so the first Ctrl-C finds the flag not yet set. A second SIGTERM ends
-    /// nothing: `timeout` sends one to its child, and another to its whole process group.
+    /// Registers the handlers. A signal runs them in the order of their registration.
     fn register(&self) -> std::io::Result<()> {
         let code = Exit::Interrupted as i32;
+
+        // A second Ctrl-C ends the process. The first passes this handler before a later one sets `interrupted`.
+        // SIGTERM has no such handler: `timeout` sends one to its child, and another to its whole process group.
         register_conditional_shutdown(SIGINT, code, Arc::clone(&self.interrupted))?;
+
+        // Either signal ends the process if `dropped` is set, and otherwise sets `interrupted`.
         for signal in [SIGINT, SIGTERM] {
             register_conditional_shutdown(signal, code, Arc::clone(&self.dropped))?;
             register(signal, Arc::clone(&self.interrupted))?;

@@ -5,7 +5,7 @@
 //! counts 4, 5 and 6 have different classes, and those with 20 and 30 the same. The search is a heuristic: the caller
 //! reports each outcome that has no vector in some state.
 
-use super::instants::steps;
+use super::instants;
 use super::vectors::VectorSet;
 use crate::inputs::{CandidateValues, InputSearch, sample};
 use selvedge_spec::interpret::{self, Input, Row, Value, World};
@@ -18,6 +18,7 @@ const MAX_ROW_CLASSES: usize = 5_000;
 /// Searches for the steps of one row at a time.
 pub(super) struct SingleRowSearch<'a> {
     system: &'a System,
+    /// The test vectors so far. The set keeps only a few of each class.
     kept: &'a mut VectorSet,
     /// Commands with too many inputs to try.
     oversized: BTreeSet<CommandId>,
@@ -55,12 +56,14 @@ impl<'a> SingleRowSearch<'a> {
             }
 
             for (id, search) in &searches {
-                let Some(inputs) = search.inputs(&key, &candidates.with_neighbours(1)) else {
+                let at_and_next_to_candidates = candidates.with_neighbours(1);
+                let Some(inputs) = search.inputs(&key, &at_and_next_to_candidates) else {
                     self.oversized.insert(*id);
                     continue;
                 };
                 for input in inputs {
-                    for timed in steps(system, self.kept.has_time, &world, *id, &input) {
+                    // This executes the command at each instant that is worth a vector.
+                    for timed in instants::steps(system, self.kept.has_time, &world, *id, &input) {
                         let mut after = world.clone();
                         interpret::apply(&mut after, &timed.step);
                         if rows.seen.len() < MAX_ROW_CLASSES {
@@ -120,7 +123,8 @@ fn search_with_views<'a>(system: &'a System, command: &'a Command) -> InputSearc
 fn row_class(searches: &[(CommandId, InputSearch)], constants: &CandidateValues, row: Option<&Row>) -> Vec<i64> {
     let Some(row) = row else { return Vec::new() };
 
-    let mut class: Vec<_> = constants.relative_position(&Value::Variant(row.state.0)).into_iter().collect();
+    // The position of a variant is just its index, so each state has classes of its own.
+    let mut class = constants.relative_position(&Value::Variant(row.state.0));
     class.extend(row.fields.iter().map(|field| i64::from(field.is_some())));
     for path in searches.iter().flat_map(|(_, search)| search.row_paths()) {
         if let Some((Step::Slot(Slot::Field(id)), rest)) = path.split_first() {

@@ -50,6 +50,7 @@ impl OwnRules {
             match is_found {
                 Some(true) => tally.found.push(mutant.id),
                 Some(false) => tally.missed.push(mutant.id),
+                // An interruption has left this mutant unchecked.
                 None => return Ok(None),
             }
         }
@@ -61,7 +62,9 @@ impl OwnRules {
 fn killed_changes(declaration: &Declaration, survey: &Survey) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for (mutant, case) in mutants_of(&declaration.system).into_iter().zip(&survey.cases) {
-        if matches!(mutant.seed, FaultKind::Declaration(_)) && matches!(case.fate, MutantResult::Killed { .. }) {
+        // The other mutants have their fault in the interpreter.
+        let changes_declaration = matches!(mutant.seed, FaultKind::Declaration(_));
+        if changes_declaration && matches!(case.fate, MutantResult::Killed { .. }) {
             mutants.push(mutant);
         }
     }

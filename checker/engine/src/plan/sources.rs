@@ -1,10 +1,12 @@
 //! The reports of the methods of a plan. Methods only add to these, and the verdict follows from them.
 //!
 //! An *attempt* is one pass of all methods without a bound. It may prove some rules and fail on others. It assumes the
-//! first rows, delays and skews of one bound, so there is an attempt for each set of these that some bound has.
+//! first rows, delays and skews of one bound, so a check makes either a single attempt for the chosen bound, or a
+//! *series*: an attempt for each set of these that some bound has.
 //!
 //! For example, the bounds `a` and `b` begin without rows, and `c` begins with an administrator. Then `a` and `b` have
-//! one *start*, and `c` has another. A rule counts as proved only if it is proved from both.
+//! one *start*, and `c` has another. If `a` and `b` differ in a delay, their start gets two attempts. A rule counts as
+//! proved only if, for each start, some attempt proves it.
 
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::Kind;
@@ -16,7 +18,7 @@ pub(super) struct Start(pub(super) usize);
 
 /// One pass of the methods without a bound.
 pub(super) struct ProofAttempt {
-    /// `None` unless the attempt belongs to a series for the starts of all bounds.
+    /// The start that an attempt of a series assumes; `None` for a single attempt.
     pub(super) start: Option<Start>,
     pub(super) report: Report,
 }

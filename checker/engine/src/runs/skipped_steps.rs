@@ -16,13 +16,15 @@ impl RandomRuns<'_, '_> {
     pub(crate) fn try_skipped_steps(&mut self) {
         let rules = one_sided_rules(self.evidence);
         let mut inputs = self.random_inputs();
-        for first in (0..self.setting.first.len()).cycle().take(RUNS) {
+        let first_worlds = 0..self.setting.first.len();
+        for first in first_worlds.cycle().take(RUNS) {
             if self.evidence.stop().is_some() {
                 break;
             }
 
             let mut simulation = self.setting.simulation(first);
-            for step in self.extended(Run { first, steps: Vec::new() }, &mut inputs).steps {
+            let random_run = self.extended(Run { first, steps: Vec::new() }, &mut inputs);
+            for step in random_run.steps {
                 let before = simulation.world.clone();
                 let Some(taken) = simulation.take(&step) else { continue };
                 for (rule, body) in &rules {
@@ -43,14 +45,16 @@ impl RandomRuns<'_, '_> {
         taken: &TakenStep,
         after: &Simulation<'_>,
     ) -> Option<String> {
-        // The worlds between the commands of one transaction are not at hand.
-        let [(id, _, outcome)] = taken.cells[..] else { return None };
+        // `cells` has an entry for each command that has answered. A step with several is passed over, because the
+        // worlds between the commands of one transaction are not at hand.
+        let [(id, _state, outcome)] = taken.cells[..] else { return None };
         let (_, input) = taken.commands.first()?;
         if body.command.is_some_and(|only| only != id) || body.outcome.is_some_and(|only| only != outcome) {
             return None;
         }
 
         let command = self.setting.declared_system.command(id);
+        // A rule that names a command is about the row which that addresses. Any other is tried on all rows.
         let keys: Vec<_> = match body.command {
             Some(_) => input.0[command.key_input].iter().collect(),
             None => before.rows(body.entity).chain(after.world.rows(body.entity)).map(|row| &row.key).collect(),
@@ -86,7 +90,7 @@ fn reads(body: &StepBody, side: &Root) -> bool {
 }
 
 /// Lists the unbroken safety rules over steps that skip absent rows, although they do not read both `before` and
-/// `after`.
+/// `after`. It leaves out those that read `basis`, the row as it was when the command was sent.
 pub(crate) fn one_sided_rules<'a>(evidence: &Evidence<'a>) -> Vec<(&'a Rule, &'a StepBody)> {
     let mut rules = Vec::new();
     for (index, rule) in evidence.setting.declared_system.rules.iter().enumerate() {

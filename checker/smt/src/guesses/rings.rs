@@ -26,6 +26,7 @@ struct Ring {
 
 /// The guesses about the rings of one entity, in the making.
 struct RingGuesses<'g> {
+    /// The values and conditions of the entity from which guesses are built.
     own: &'g Vocabulary<'g>,
     /// The observed rows of each state.
     states: &'g [Vec<Scope<'g>>],
@@ -47,7 +48,8 @@ pub fn guess(own: &Vocabulary<'_>, states: &[Vec<Scope<'_>>]) -> Vec<Expr> {
     found.guesses.list
 }
 
-/// Lists the rings among some numbers of a row. A counter into which an outcome copies an index is an index too.
+/// Lists the rings among some numbers of a row. A *counter* is the number in a field, or the length of its list.
+/// One into which an outcome copies an index is an index too.
 fn rings_of(own: &Vocabulary<'_>, numbers: &[Expr]) -> Vec<Ring> {
     let mut rings = Vec::new();
     for (modulus, fields) in wrapping_fields(own) {
@@ -98,14 +100,15 @@ impl RingGuesses<'_> {
             let distances: Vec<_> = ends.map(|end| remainder(&difference(end, start), ring.modulus)).collect();
             for distance in &distances {
                 self.guess_limits(distance);
-                let greater = distances.iter().chain(&outside).filter(|other| *other != distance);
-                self.guesses.add(greater.map(|other| compare(Comparison::Le, distance, other)));
+                let upper_bounds = distances.iter().chain(&outside).filter(|other| *other != distance);
+                self.guesses.add(upper_bounds.map(|other| compare(Comparison::Le, distance, other)));
                 self.guesses.add(outside.iter().map(|other| compare(Comparison::Le, other, distance)));
             }
             columns.extend(distances);
         }
 
-        if ring.indices.len() > 1 {
+        let has_distances = ring.indices.len() > 1;
+        if has_distances {
             self.guesses.add(equations_of(self.own, columns, self.states));
         }
     }
@@ -162,11 +165,12 @@ impl RingGuesses<'_> {
         ranges
     }
 
-    /// Guesses that a sum keeps the one remainder that it has in some state.
+    /// Guesses that a sum keeps the one remainder that it has in some state. An index alone counts as no sum.
     fn guess_remainder(&mut self, sum: &Linear, modulus: i64) {
+        let has_several_terms = sum.factors.len() > 1;
         let number = remainder(sum, modulus);
         for (least, greatest) in self.observed_ranges(&number) {
-            if least == greatest && sum.factors.len() > 1 {
+            if least == greatest && has_several_terms {
                 self.guesses.add([compare(Comparison::Eq, &number, &int(least))]);
             }
         }

@@ -18,8 +18,9 @@ pub(super) struct DifferenceWitness<'a> {
 }
 
 impl DifferenceWitness<'_> {
-    /// Removes commands from the run as long as `subject` shows the same difference for `input` (delta debugging).
-    pub(super) fn shortened(mut self, subject: ComparedItem<'_>, input: &Input, deadline: DiffDeadline<'_>) -> Self {
+    /// Removes commands from the run as long as `item` shows the same difference for `input` (delta debugging).
+    /// Two differences are the same if they have the same description, `what`.
+    pub(super) fn shortened(mut self, item: ComparedItem<'_>, input: &Input, deadline: DiffDeadline<'_>) -> Self {
         let versions = self.run.versions;
 
         // A pass tries to remove one stretch of `width` commands after another. If none can go, the width is halved.
@@ -35,7 +36,7 @@ impl DifferenceWitness<'_> {
                 spent += shorter.commands.len();
 
                 if let Some(worlds) = shorter.replay()
-                    && let Some(seen) = subject.observe(versions, &worlds, input)
+                    && let Some(seen) = item.observe(versions, &worlds, input)
                     && seen.what == self.seen.what
                 {
                     self = Self { run: shorter, seen };
@@ -53,7 +54,7 @@ impl DifferenceWitness<'_> {
     pub(super) fn add_to(self, notes: &mut Notes) {
         let Self { run, seen: ObservedResult { breaking, what, witness: mut json } } = self;
 
-        // The example has the addressed row already, so the rows are listed only if there are others.
+        // The example has the addressed row already, if there is one. So the rows are listed only if there are others.
         let shown_rows = usize::from(!json["row"].is_null());
         if let Some(Worlds { old, .. }) = run.replay()
             && old.all_rows().count() > shown_rows
@@ -67,9 +68,11 @@ impl DifferenceWitness<'_> {
             json["path_at"] = run.commands.iter().map(|command| instant_json(command.at)).collect();
             json["at"] = instant_json(run.now);
         }
-        if run.first.all_rows().next().is_some() {
+        let starts_with_rows = run.first.all_rows().next().is_some();
+        if starts_with_rows {
             json["first_rows"] = rows_json(run.system(), &run.first);
         }
+        // The leader is the declaration whose commands make up the path. The JSON names it unless it is the old one.
         if run.leader == Leader::New {
             json["path_in"] = "new".into();
         }

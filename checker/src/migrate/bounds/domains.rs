@@ -1,7 +1,8 @@
 //! The *domains* of a bound across a migration: the values that a search tries for each input of a command.
 //!
-//! A command is given by its index in the union of both versions, and each domain has the ids of that union. A bound
-//! of the old version has other ids, so its values are translated as they are read.
+//! The *union* is one system with the types, entities and commands of both versions. A command is given by its index
+//! there, and each domain has the ids of the union. A bound of the old version has other ids, so its values are
+//! translated as they are read.
 //!
 //! A *declared* bound is written in the new version, and is paired with a bound of the old version. The *own bound* of
 //! a command is the one of its version. A *small* bound is made up: it has no own bounds, and its inputs get samples.
@@ -108,7 +109,8 @@ impl<'a> BoundBuilder<'a> {
     /// The declared bound of a command's own version. `None` in a small bound, and if the old version has none.
     fn own_bound(&self, command: usize) -> Option<&'a Bound> {
         let new_bound = self.choice.new_bound(self.union)?;
-        match self.union.locate(command).0 {
+        let (version, _) = self.union.locate(command);
+        match version {
             CodeVersion::New => Some(new_bound),
             CodeVersion::Old => self.choice.old_bound(self.union),
         }
@@ -119,16 +121,23 @@ impl<'a> BoundBuilder<'a> {
         let (_, id) = self.union.locate(command);
         let ty = &self.union.declared_command(command).inputs[position].ty;
         let values = &self.own_bound(command)?.inputs[id.0][position];
-        Some(values.iter().map(|value| Some(self.in_union(command, ty, value.as_ref()?))).collect())
+        let translate = |value: &Literal| self.in_union(command, ty, value);
+        Some(values.iter().map(|value| value.as_ref().map(translate)).collect())
     }
 
     /// The values that the new bound gives an input with the name of this old one, if they fit it.
     fn borrowed_values(&self, field: &Field) -> Option<&'a Domain> {
-        let new = self.union.new;
         let bound = self.choice.new_bound(self.union)?;
-        let inputs = new.commands.iter().zip(&bound.inputs).flat_map(|(it, domains)| it.inputs.iter().zip(domains));
-        let mut of_namesakes = inputs.filter(|(input, _)| input.name.text == field.name.text).map(|(_, values)| values);
-        of_namesakes.find(|values| values.iter().all(|value| can_borrow(self.union.old, field, value.as_ref())))
+        for (command, domains) in self.union.new.commands.iter().zip(&bound.inputs) {
+            for (input, values) in command.inputs.iter().zip(domains) {
+                if input.name.text == field.name.text
+                    && values.iter().all(|value| can_borrow(self.union.old, field, value.as_ref()))
+                {
+                    return Some(values);
+                }
+            }
+        }
+        None
     }
 
     /// Returns true if the own bound of a command gives an input only some of the keys of an entity.

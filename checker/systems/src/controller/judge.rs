@@ -68,7 +68,7 @@ pub(super) struct NextRound<S> {
 }
 
 impl<C: Controller> Explorer<'_, C> {
-    /// Evaluates every rule in this world.
+    /// Evaluates every rule in this world. It has a `position` in the controller's plan only during a round.
     ///
     /// # Errors
     /// If the generated code deviates from the declaration.
@@ -126,19 +126,22 @@ impl<C: Controller> Explorer<'_, C> {
         }
     }
 
+    /// Evaluates a claim on the next round: once that has made its plan, or once it has finished the plan undisturbed.
     fn claim(&mut self, claim_index: usize, round: &NextRound<C::Store>) -> Result<RuleResult, String> {
         let claim = &self.config.claims[claim_index];
+        let condition = claim.weigh;
         match claim.moment {
             // `judge_step` evaluates these claims in the middle of a round.
             Moment::Begins | Moment::BeginsAsListed => Ok(RuleResult::NotApplicable),
             Moment::Plans => {
                 let seen = self.seen(round.idle.wanted, &round.listed, round.plan, None);
-                Ok(RuleResult::of((claim.weigh)(&seen), || vec![LoopStep::List]))
+                Ok(RuleResult::of(condition(&seen), || vec![LoopStep::List]))
             }
             Moment::Ends => {
                 let after = self.after_round(round.idle)?;
                 let listed = self.rows.listed_store(&after.rows)?;
-                Ok(match (claim.weigh)(&self.seen(after.wanted, &listed, round.plan, None)) {
+                // `RuleResult::of` does not fit here, because `acts_of_round` can fail.
+                Ok(match condition(&self.seen(after.wanted, &listed, round.plan, None)) {
                     None => RuleResult::NotApplicable,
                     Some(false) => RuleResult::Passed,
                     Some(true) => RuleResult::BadCase(self.acts_of_round(round.idle)?),
@@ -147,7 +150,8 @@ impl<C: Controller> Explorer<'_, C> {
         }
     }
 
-    /// Builds the observation that the condition of a claim reads. `begins` is the step that is about to execute.
+    /// Builds the observation that the condition of a claim reads. `begins` is the step that is about to execute, or
+    /// `None` before and after the plan.
     ///
     /// The result has no `planned_on`. `judge_step` adds that, for a plan that is based on a stale listing.
     pub(super) fn seen<'s>(

@@ -14,8 +14,9 @@ impl LogReader<'_> {
     /// Adds a valid line to the totals, and checks that its timestamp does not go back.
     pub(super) fn count_line(&mut self, line: &LogLine) {
         self.traced.read += 1;
-        self.coverage.changes +=
-            u64::from(matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_))));
+        let shows_state_before = matches!(line.before, Some(ClaimedBefore::State(_) | ClaimedBefore::Row(_)));
+        self.coverage.changes += u64::from(shows_state_before);
+
         let problem = self.chronology.add(line);
         self.search.findings.extend(problem.map(|problem| LogFinding::unchecked(line.number, problem)));
 
@@ -34,7 +35,8 @@ impl LogReader<'_> {
             return;
         }
 
-        self.coverage.has_steps_without_command |= self.setup.max_steps(line.number) > 0;
+        let may_stand_for_steps = self.setup.max_steps(line.number) > 0;
+        self.coverage.has_steps_without_command |= may_stand_for_steps;
         if self.coverage.has_steps_without_command {
             self.messages.lose_track(line.number);
         }
@@ -44,13 +46,12 @@ impl LogReader<'_> {
     /// grow with deleted rows. That has to wait until the findings of its line are counted.
     pub(super) fn count_row(&mut self, line: &LogLine) {
         let Some((entity, key)) = line.record.row(self.setup.system) else { return };
-        let is_absent = match &line.record {
-            LogRecord::Row(seen) => seen.row.is_none(),
+        let is_absent = if let LogRecord::Row(seen) = &line.record {
+            seen.row.is_none()
+        } else {
             // Only the search knows what a command has left. With `--reordered`, it has not explained the line yet.
-            _ => {
-                self.setup.options.reordered == 0
-                    && self.search.certain().is_some_and(|rows| rows.is_absent(entity, key))
-            }
+            let is_explained = self.setup.options.reordered == 0;
+            is_explained && self.search.certain().is_some_and(|rows| rows.is_absent(entity, key))
         };
 
         if is_absent {
@@ -65,8 +66,9 @@ impl LogReader<'_> {
         while let Some(Absence { row, .. }) = self.absences.pop_front_if(|absence| absence.line <= last) {
             self.counter.forget(&row);
 
-            // Lines wait in a tie if the log is an export, which may be unsorted: the deletion of a row at 10:05 may be
-            // followed by its line of 10:00. To notice that, the row's last instant is kept for good.
+            // `tie` holds back the last lines if they have one instant and may have happened in any order. The log is
+            // then an export, which may be unsorted: the deletion of a row at 10:05 may be followed by its line of
+            // 10:00. To notice that, the row's last instant is kept for good.
             let may_be_unsorted = !self.tie.is_empty();
             if !may_be_unsorted {
                 self.chronology.forget(row);

@@ -1,8 +1,9 @@
 //! The features of one condition: the value of each part, and how far each comparison is from its other value.
 //!
 //! For `is_open && count < 10` with a count of 7, it records that both parts are true, and that the sides of the
-//! comparison are 3 apart. The guided search keeps the paths that show a new value or a smaller difference. A part is
-//! identified by its address.
+//! comparison are 3 apart. "`count < 10` is true" is a *feature*, and its record with the difference is a *sighting*.
+//! The guided search keeps the paths that show a new feature or a smaller difference. A part is identified by its
+//! address in memory.
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
 use crate::support::fast_map::hash;
@@ -120,7 +121,10 @@ impl<'w> ConditionRecorder<'w> {
                     let value = self.evaluate_in(self.context, condition, &scope.clone().with_bound_row(*entity, row));
                     count += usize::from(value == Some(true));
                 }
-                self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, bucket(count))));
+
+                // Each rounded count is a feature of its own, without a distance.
+                let rounded_count = bucket(count);
+                self.sightings.push(plain(self.kind, (std::ptr::from_ref(operand), self.context, rounded_count)));
             }
             Expr::Arithmetic(_, left, right) => {
                 self.record_aggregates(left, scope);
@@ -133,11 +137,13 @@ impl<'w> ConditionRecorder<'w> {
 
     /// Adds the sighting of a condition that has a value.
     fn record(&mut self, condition: &Expr, value: bool, distance: u128) {
-        let subject = hash((std::ptr::from_ref(condition), self.context));
-        self.sightings.push(Sighting { feature: Feature { kind: self.kind, subject, value }, distance });
+        let part_in_context = hash((std::ptr::from_ref(condition), self.context));
+        let feature = Feature { kind: self.kind, subject: part_in_context, value };
+        self.sightings.push(Sighting { feature, distance });
 
-        // If the command has a missing outcome, the values so far join the context of its later conditions. So each way
-        // through the guards keeps its own closest path: the closest of all may be stuck at a limit that another avoids.
+        // A `Goal` is a guard of a command with an outcome that no path has reached. There, the values so far join the
+        // context of the later conditions. So each way through the guards keeps its own closest path: the closest of
+        // all may be stuck at a limit that another avoids.
         if matches!(self.kind, FeatureKind::Goal(_)) {
             self.context = ContextHash(hash((self.context, value)));
         }

@@ -71,7 +71,7 @@ impl<'a> Stretch<'a> {
     }
 
     /// Raises each number of a client's command by one in each round. That fills a list which takes no number twice.
-    /// Returns `None` if the steps have no such number.
+    /// Returns `None` if no command among the steps has a numeric input other than its key.
     pub(super) fn counting_up(self) -> Option<Self> {
         let has_number = |step: &RunStep| match step {
             RunStep::Command(id, input) => number_inputs(self.system.command(*id), input).next().is_some(),
@@ -118,6 +118,7 @@ impl<'a> Stretch<'a> {
     }
 }
 
+/// Raises the numeric inputs of a step, except its key. A command with `from` delivers a message, and stays as it is.
 fn raise_numbers(system: &System, step: &mut RunStep, amount: i64) {
     if let RunStep::Command(id, input) = step
         && let command = system.command(*id)

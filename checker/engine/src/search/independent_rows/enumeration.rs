@@ -50,7 +50,7 @@ impl ProductSearch<'_> {
     }
 
     fn enumerate_combinations(&self) -> Enumeration {
-        // If views lag, all rows were explored together, and the product has a single factor.
+        // If a view may lag behind the rows, all rows were explored together, and the product has a single factor.
         let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
         let visit = |depth, number, local_worlds: &[u32]| {
             self.evaluate_rules(CombinationRank { depth, number }, 1, local_worlds);
@@ -95,8 +95,9 @@ impl ProductSearch<'_> {
     }
 
     fn wants_symmetry(&self) -> bool {
-        // Unless a rule relates rows, no combination is evaluated, so only the option makes the reduction worthwhile.
-        self.task.wants_symmetry(if self.cross_row_rules.is_empty() { 0 } else { self.product.size() })
+        // A task wants the reduction if an option asks for it, and by default if there is much to evaluate.
+        let combinations_to_evaluate = if self.cross_row_rules.is_empty() { 0 } else { self.product.size() };
+        self.task.wants_symmetry(combinations_to_evaluate)
     }
 
     /// Names the rules that exclude symmetry reduction, if the search wants it.
@@ -105,8 +106,10 @@ impl ProductSearch<'_> {
             return Vec::new();
         }
 
+        let no_bound_rows = &[];
+        let tells_keys_apart = |condition| distinguishes_keys(condition, no_bound_rows);
         let rules = self.cross_row_rules.iter();
-        let rules = rules.filter(|rule| distinguishes_keys(rule.body, &[]) || distinguishes_keys(rule.premise, &[]));
+        let rules = rules.filter(|rule| tells_keys_apart(rule.body) || tells_keys_apart(rule.premise));
         let printer = Printer::new(&self.task.system);
         rules.map(|rule| format!("`{}` may tell keys apart", printer.expr(rule.body))).collect()
     }

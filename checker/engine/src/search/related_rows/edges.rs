@@ -30,7 +30,8 @@ impl EdgeLists {
         &self.edges[start..*end]
     }
 
-    /// Appends the lists of the next worlds, up to the one before `end`. The chunks have their steps in order.
+    /// Appends the lists of a *batch*: the next expanded worlds, up to the one before `end`. Each chunk has the steps
+    /// from some consecutive worlds of the batch, in order.
     pub(super) fn add_batch(
         &mut self,
         end: WorldId,
@@ -38,25 +39,28 @@ impl EdgeLists {
         new_worlds: &[NewWorlds],
         numbering: &Numbering,
     ) {
-        let start = self.edges.len();
+        let batch_start = self.edges.len();
         for step in chunks.iter().flat_map(|chunk| &chunk.steps) {
             self.end_lists_before(step.from);
             self.edges.push(PackedEdge { to: step.to, transition: step.transition });
         }
         self.end_lists_before(end);
 
-        // The steps to new worlds still have the target `FoundStep::NEW`.
+        // A step to a new world still has the placeholder `FoundStep::NEW` as its target. The number of that world
+        // follows from the `first` step that leads to it. Both `step` and `first` are positions within the batch.
+        let batch = &mut self.edges[batch_start..];
         for StepToNewWorld { step, first } in new_worlds.iter().flat_map(NewWorlds::steps) {
-            self.edges[start + *step as usize].to = numbering.target_of(*first);
+            batch[*step as usize].to = numbering.target_of(*first);
         }
     }
 
+    /// Ends the current list, and gives an empty one to each further world before this one.
     #[inline]
     fn end_lists_before(&mut self, world: WorldId) {
         self.ends.resize(world as usize, self.edges.len());
     }
 
-    /// Estimates the memory of the lists, in bytes.
+    /// Estimates the memory of the lists, in bytes. A growing vector may reserve twice its length.
     pub(super) fn bytes(&self) -> usize {
         2 * (size_of_val(&*self.edges) + size_of_val(&*self.ends))
     }

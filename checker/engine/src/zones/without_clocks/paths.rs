@@ -31,6 +31,7 @@ pub(super) struct PathFinder<'a, 'c> {
     pub(super) check: &'a mut ZoneCheck<'c>,
     pub(super) task: &'a UntimedTask,
     pub(super) model: TimedModel<'a>,
+    /// The worlds in which runs begin.
     first: &'a [World],
     /// The number of calls of `search_near` that have found no real run.
     failures: usize,
@@ -67,7 +68,8 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     pub(super) fn confirm_obligation(&mut self, rule: RuleId, start: &Ruling) -> Result<(), String> {
         let Some(path) = self.path_of(start) else { return Ok(()) };
 
-        // The same outcomes lead to the same rows, apart from the values that the rule does not read.
+        // A real run with the outcomes of the path has the obligation too: the same outcomes lead to the same rows,
+        // apart from values that the rule does not read.
         let outcomes: Vec<_> = path.steps.iter().filter_map(|step| step.outcome).collect();
         let routes = routes_along(&mut self.model, &path);
         let is_real = routes.iter().any(|followed| {
@@ -131,8 +133,11 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         Ok(())
     }
 
+    /// Returns the path to where a rule cannot be evaluated (`meaningless`), or else the path that decides the rule.
     fn path_of(&self, ruling: &Ruling) -> Option<UntimedPath> {
-        self.task.path(ruling.first.as_ref()?, ruling.meaningless.as_ref().or(ruling.decided.as_ref())?)
+        let first_world = ruling.first.as_ref()?;
+        let steps = ruling.meaningless.as_ref().or(ruling.decided.as_ref())?;
+        self.task.path(first_world, steps)
     }
 
     fn path_to(&self, search: &mut ExampleSearch<'_>, world: &ExampleWorld) -> Option<UntimedPath> {
@@ -144,7 +149,10 @@ impl<'a, 'c> PathFinder<'a, 'c> {
 /// Lists the commands of a path, the timers, and the deliveries with an assumed delay.
 fn commands_near(input: &ModelInput<'_>, path: &UntimedPath) -> BTreeSet<usize> {
     let mut commands: BTreeSet<usize> = path.steps.iter().map(|step| step.action.command as usize).collect();
-    commands.extend(input.commands.iter().filter(|index| input.command(**index).due.is_some()));
-    commands.extend(input.timers.iter().map(|timer| timer.index));
+    let timers = input.commands.iter().filter(|index| input.command(**index).due.is_some());
+    commands.extend(timers);
+
+    // Despite its name, `input.timers` has every command with an assumed delay, and so the deliveries too.
+    commands.extend(input.timers.iter().map(|delayed| delayed.index));
     commands
 }

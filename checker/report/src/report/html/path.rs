@@ -45,10 +45,7 @@ fn step(out: &mut String, number: usize, step: &StepReport) {
         let mut table =
             HtmlTable::new("changes", &format!("Fields changed by step {number}"), ["Field", "Before", "After"]);
         for change in &changes {
-            let sides = [&change.before, &change.after].map(|value| value.as_deref());
-            let cells = sides.map(|value| {
-                if value.is_some() { code(value_or_absent(value)) } else { value_or_absent(value).to_owned() }
-            });
+            let cells = [value_html(change.before.as_deref()), value_html(change.after.as_deref())];
             table.row(&code(&change.field), cells.map(plain));
         }
         out.push_str(&table.finish());
@@ -57,4 +54,10 @@ fn step(out: &mut String, number: usize, step: &StepReport) {
         let _ = writeln!(out, "<p class=\"line\">decided by {}: {}</p>", code(&step.line), code(&step.source));
     }
     out.push_str("</li>\n");
+}
+
+/// A value as `<code>`, or the ordinary word for an absent one.
+fn value_html(value: Option<&str>) -> String {
+    let shown = value_or_absent(value);
+    if value.is_some() { code(shown) } else { shown.to_owned() }
 }

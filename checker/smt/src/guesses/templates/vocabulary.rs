@@ -15,6 +15,7 @@ use std::collections::BTreeSet;
 
 /// The values, rows and conditions from which the guesses about one entity are built.
 pub struct Vocabulary<'s> {
+    /// The row `a`, which the outermost quantifier of a guess binds.
     pub row: BoundRow<'s>,
     /// The values of the row that conditions can compare.
     pub(crate) terms: Vec<RowValue>,
@@ -46,7 +47,7 @@ impl<'s> Vocabulary<'s> {
         restate(system).into_iter().enumerate().map(vocabulary).collect()
     }
 
-    /// Returns true if the rows are emitted messages.
+    /// Returns true if the entity is a log of emitted messages: a hidden one, which the checker has added.
     pub(crate) fn is_log(&self) -> bool {
         self.row.system.is_hidden(self.row.entity)
     }
@@ -87,21 +88,21 @@ impl<'s> Vocabulary<'s> {
             Expr::Arithmetic(..) => number.map_children(|part, _| self.as_int(part)),
             // `Money(a.cents)` becomes `Int(a.cents)`.
             Expr::Convert(Some(_), inner) => self.as_int(inner),
-            _ if self.needs_conversion(number) => Expr::Convert(None, number.clone().into()),
-            _ => number.clone(),
+            _ if self.is_usable_as_int(number) => number.clone(),
+            _ => Expr::Convert(None, number.clone().into()),
         }
     }
 
-    /// Returns true unless a single operand is known to be usable as an `Int`.
-    fn needs_conversion(&self, operand: &Expr) -> bool {
+    /// Returns true if a single operand needs no conversion to `Int`.
+    fn is_usable_as_int(&self, operand: &Expr) -> bool {
         match operand {
-            Expr::Literal(_) | Expr::Count(_) | Expr::Convert(None, _) => false,
+            Expr::Literal(_) | Expr::Count(_) | Expr::Convert(None, _) => true,
             // A length or a count fits every type, but the sum of a list has the type of its elements.
             Expr::Elements(_) => {
                 let has_other_type = |sum: &RowValue| sum.ty.as_ref().is_some_and(|ty| *ty != Type::Int);
-                self.list_sums.iter().any(|sum| sum.expr == *operand && has_other_type(sum))
+                !self.list_sums.iter().any(|sum| sum.expr == *operand && has_other_type(sum))
             }
-            _ => !self.terms.iter().any(|term| term.expr == *operand && term.ty == Some(Type::Int)),
+            _ => self.terms.iter().any(|term| term.expr == *operand && term.ty == Some(Type::Int)),
         }
     }
 }

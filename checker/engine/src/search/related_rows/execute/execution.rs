@@ -43,6 +43,7 @@ impl Execution {
     pub(super) fn run(lockstep: &Lockstep, origin: SystemState, command: usize) -> Self {
         lockstep.start_at(&origin);
         let actions = lockstep.actions(&origin, &[command]).into_iter();
+        // A step has no successor if, for example, the code under check fails in it. The graph records that fault.
         let steps = actions.filter_map(|action| Some((action, lockstep.step_from(ORIGIN, &origin, action)?))).collect();
         let (graph, _) = lockstep.finish();
         Self { graph, origin, steps }
@@ -59,7 +60,8 @@ impl Execution {
         changing.map(|(action, after)| (self.local(*action), after))
     }
 
-    /// Returns the part of the origin's tally that holds in all worlds which share this answer.
+    /// Returns the number of steps, and the rules that they exercise. The search caches this for all worlds that agree
+    /// with the origin on the rows that the command reads.
     pub(super) fn tally(&self) -> QueryTally {
         let mut exercised = self.graph.exercised_in(ORIGIN).clone();
         // The other rows of a world decide whether it exercises these rules, so `AnswerCache::look_up` adds them for
@@ -78,7 +80,9 @@ impl Execution {
     ) {
         for rule in (0..self.graph.rules()).map(RuleId) {
             let record = self.graph.record(rule);
-            for (kind, witness) in [(FindingKind::Decision, record.decided), (FindingKind::Error, record.meaningless)] {
+            let decision = (FindingKind::Decision, record.decided);
+            let failed_evaluation = (FindingKind::Error, record.meaningless);
+            for (kind, witness) in [decision, failed_evaluation] {
                 let Some(witness) = witness else { continue };
                 let witness = self.seen_from_origin(witness, successors);
                 found(FindingKey { rule, kind }, RuleFinding { world: origin, witness, detail: record.detail.clone() });
