@@ -1,8 +1,9 @@
 //! Test vectors: for every cell and every boundary of a guard, a command with the rows before it and the expected
 //! result. A *cell* is an outcome of a command in one state of its row, or without a row.
 //!
-//! There are two vectors for each equivalence class of steps: one with the fewest fields and one with the most. The
-//! second detects an implementation that changes fields which the outcome must preserve.
+//! Steps of one cell are in the same *class* if their guards were evaluated alike. There are two vectors for each
+//! class: one with the fewest fields and one with the most. The second detects an implementation that changes fields
+//! which the outcome must preserve.
 
 use super::instants::TimedStep;
 use super::related_rows;
@@ -154,7 +155,8 @@ struct StepClass {
     /// The state of the addressed row; `None` if there is no row.
     place: Option<StateId>,
     outcome: OutcomeId,
-    /// Numbers that tell the steps of one cell apart: how the guards were evaluated, and then the class of the instant.
+    /// Numbers that tell the steps of one cell apart: how the guards were evaluated, and then the class of the instant,
+    /// such as one millisecond before a comparison with `now` changes its value.
     case: Vec<i64>,
 }
 

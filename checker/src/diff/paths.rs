@@ -21,8 +21,9 @@ pub(crate) struct KnownPaths {
 
 impl KnownPaths {
     pub(crate) fn new(declaration: &Declaration) -> Self {
-        let whole = System { declared: None, ..declaration.system.as_declared().clone() };
-        Self { declaration: with_system(declaration, whole), to_outcomes: OnceCell::new() }
+        // The checker's system may have hidden rows for messages, and then links to the written one by `declared`.
+        let as_written = System { declared: None, ..declaration.system.as_declared().clone() };
+        Self { declaration: with_system(declaration, as_written), to_outcomes: OnceCell::new() }
     }
 
     /// Returns a path to each outcome that is reached.
@@ -35,6 +36,7 @@ impl KnownPaths {
     pub(super) fn to_condition(&self, id: CommandId, condition: &Expr, options: &Options) -> Vec<TimedRun> {
         let mut system = System::clone(&self.declaration.system);
         let command = &mut system.commands[id.0];
+        // This is a single outcome, which has the condition as its guard and changes nothing.
         let sought = command.with_only_guard(condition.clone()).outcomes;
         command.outcomes.splice(..0, sought);
 

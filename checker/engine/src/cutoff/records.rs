@@ -58,7 +58,9 @@ impl SearchRecords {
     /// Adds the results of a search to the evidence of its rules.
     pub(super) fn add(&mut self, record: SearchRecord, evidence: &mut [RuleEvidence]) {
         for rule in record.plan.rules_in_check() {
-            evidence[rule.0].grounds.extend(record.end.clone());
+            if let Ok(description) = &record.end {
+                evidence[rule.0].grounds.push(description.clone());
+            }
             record.add_gaps_to(&mut evidence[rule.0]);
         }
         self.0.push(record);

@@ -160,6 +160,7 @@ impl Session {
             limits: search::LIMITS,
             bound,
             late,
+            // Symmetry reduction is not requested, and a large search may not choose it by itself either.
             symmetry: false,
             no_symmetry: true,
             slicing: Slicing::Never,
@@ -192,10 +193,16 @@ impl Session {
         StateView { lights: self.unevaluated_statuses(RuleScope::World), ..view }
     }
 
-    /// The status of each rule where nothing is evaluated: not exercised if it has this scope, and otherwise elsewhere.
+    /// The status of each rule where nothing is evaluated: [`RuleStatus::NotExercised`] for the rules of this scope,
+    /// and [`RuleStatus::Elsewhere`] for the others.
     fn unevaluated_statuses(&self, scope: RuleScope) -> Vec<RuleStatus> {
-        let (empty_graph, _) = Lockstep::new(&self.task).finish();
-        rule_statuses(&self.task.system, &empty_graph, scope)
+        self.statuses_from(&Lockstep::new(&self.task), scope)
+    }
+
+    /// The status of each rule, from the world or the step that `lockstep` has evaluated.
+    fn statuses_from(&self, lockstep: &Lockstep, scope: RuleScope) -> Vec<RuleStatus> {
+        let (graph, _stop) = lockstep.finish();
+        rule_statuses(&self.task.system, &graph, scope)
     }
 
     /// Executes the step that chooses a first world. No rule applies to that step.
@@ -214,7 +221,7 @@ impl Session {
         lockstep.start_at(world);
         let rows = self.task.subject.observe_at(&world.store, world.now());
         let rows = rows.map(|observed| Arc::new(observed.rows)).map_err(fault_text);
-        let lights = rule_statuses(&self.task.system, &lockstep.finish().0, RuleScope::World);
+        let lights = self.statuses_from(&lockstep, RuleScope::World);
         StateView { rows, flights: world.flights.clone(), now: world.now(), lights }
     }
 
@@ -226,7 +233,7 @@ impl Session {
         let lockstep = Lockstep::new(&self.task);
         lockstep.start_at(world);
         let after = lockstep.step(world, act);
-        let lights = rule_statuses(&self.task.system, &lockstep.finish().0, RuleScope::Step);
+        let lights = self.statuses_from(&lockstep, RuleScope::Step);
 
         // `Lockstep` does not return the reply, so the subject executes the command once more.
         let reply = match act.way {
@@ -247,7 +254,9 @@ impl Session {
         ExecutedStep { after, preview: StepPreview { act, answered, lights } }
     }
 
-    /// The steps that are possible in the world after `steps_taken` steps.
+    /// The steps that are possible in the world after `steps_taken` steps, except the *timed* ones: waits, and commands
+    /// that read a skewed clock. Those can have many durations, so `is_timed_step` tests one, and `timed_steps` offers
+    /// a selection.
     fn possible_steps(&self, world: &SystemState, steps_taken: usize) -> Vec<Action> {
         if self.must_choose_first_world(steps_taken) {
             return (0..world_id(self.task.first.len())).map(Action::start_in).collect();

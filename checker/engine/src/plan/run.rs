@@ -101,7 +101,8 @@ impl PlanRun<'_> {
 
     /// Returns the new text of the proof file, given the final report.
     fn into_proof_file(mut self, report: &Report) -> Result<String, CommandError> {
-        // The plain check will demand a listed proof from the first rows of every bound.
+        // An entry `proved` makes later checks demand that proof, from the first rows (the *start*) of every bound. A
+        // check of one bound has tried only its own start, which is enough if all bounds have the same.
         let has_tried_every_start =
             self.mode.uses_all_methods() || has_one_start(self.declaration.system.as_declared());
         if has_tried_every_start {
@@ -109,7 +110,8 @@ impl PlanRun<'_> {
         }
 
         // A check that has left work undone does not know which of the old entries are needless.
-        let has_skipped_work = self.stop().is_some() || !self.plan.rules.is_empty() || self.reports.attempts.is_empty();
+        let selects_rules = !self.plan.rules.is_empty();
+        let has_skipped_work = self.stop().is_some() || selects_rules || self.reports.attempts.is_empty();
         let is_partial = has_skipped_work || !has_tried_every_start;
 
         let old = ProofFile::of(self.declaration).map_err(CommandError::usage)?;
@@ -146,7 +148,8 @@ impl PlanRun<'_> {
     }
 }
 
-/// Returns `None` if a method finds the declaration too large. The report shows the gap that this leaves.
+/// Passes on only an internal error. Any other, as when a method finds the declaration too large, is a *refusal* and
+/// becomes `None`. The report shows the gap that this leaves.
 pub(super) fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, CommandError> {
     match result {
         Err(error) if error.exit == Exit::Internal => Err(error),

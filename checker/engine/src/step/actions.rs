@@ -11,13 +11,20 @@ use selvedge_spec::interpret::{self, World};
 impl Lockstep {
     /// Lists the steps that are possible in a world, given the indices of the commands to use, in ascending order.
     ///
-    /// Each command can be executed at once, if its row has the inputs that it `reads`. It can be issued if the bound
-    /// allows one more command in flight to its row. Commands in flight can be executed, and views that lag can be
-    /// updated. After the `until` of the bound, only the commands that a liveness rule relies on remain.
+    /// The steps come in this order:
+    ///
+    /// 1. commands that are executed at once;
+    /// 2. updates of views that lag;
+    /// 3. commands that are issued, if the bound allows one more in flight to their row;
+    /// 4. executions of commands in flight.
+    ///
+    /// With `reads`, the sender copies inputs from the addressed row, so it sends the command only with the values that
+    /// the row has. After the `until` of the bound, only the commands that a liveness rule relies on remain.
     #[must_use]
     pub fn actions(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
         let has_reads = self.system.commands.iter().any(|command| !command.reads.is_empty());
         let needs_rows = has_reads || self.rules.end_of_runs.is_some();
+        // If the rows cannot be read, neither `reads` nor `until` removes a step.
         let observed = if needs_rows { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
         let rows = observed.as_ref().map(|observed| &observed.rows);
         let mut actions = self.command_actions(rows, &world.flights, commands);
@@ -26,8 +33,8 @@ impl Lockstep {
             actions.retain(|action| self.rules.goes_on(self.commands[action.command as usize].0));
         }
         if self.subject.lags() {
-            let at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);
-            actions.splice(at_once..at_once, eventual_views(&self.system).map(Action::project));
+            let end_of_at_once = actions.partition_point(|action| action.way == Delivery::AtOnce);
+            actions.splice(end_of_at_once..end_of_at_once, eventual_views(&self.system).map(Action::project));
         }
         actions
     }
@@ -71,7 +78,7 @@ impl Lockstep {
         actions
     }
 
-    /// Returns false if the command with this index `reads` inputs that its row does not have.
+    /// Returns false if the command with this index `reads` an input whose value differs from that in its row.
     fn can_be_sent(&self, index: usize, rows: Option<&World>) -> bool {
         let (id, input) = &self.commands[index];
         let command = self.system.command(*id);

@@ -31,22 +31,28 @@ pub(super) fn sorter(input: &ModelInput<'_>) -> Result<RowSorter, String> {
 /// Lets a step arrive in its sorted shape.
 pub(super) fn sort(sorter: &RowSorter, input: &ModelInput<'_>, shapes: &mut Shapes, arrival: &mut Arrival) {
     let unsorted = std::rc::Rc::clone(shapes.get(arrival.shape));
-    // The number of a slot depends on the key of its row, so it must not influence the order.
-    let blurred = unsorted.rows.all_rows().map(|(entity, row)| (entity, Placeholder::forget_all(row)));
-    let Some(renaming) = sorter.sort(blurred) else { return };
+    // In a row, a *placeholder* with the number of a slot stands for a value that depends on the clock. That number
+    // depends on the key of the row, so it must not influence the order.
+    let without_slot_numbers = unsorted.rows.all_rows().map(|(entity, row)| (entity, Placeholder::forget_all(row)));
+    let Some(renaming) = sorter.sort(without_slot_numbers) else { return };
     let former_commands = renaming.former_commands();
 
     let mut slots = Vec::new();
     let mut rows = World::empty(&input.task.system);
     for (entity, row) in unsorted.rows.all_rows() {
-        let row = shapes.with_own_slots(entity, &renaming.row(entity, row), |slot, former| {
-            slots.extend(unsorted.variable_of(former).map(|former_variable| RenamedSlot { slot, former_variable }));
+        // The renamed row still has the placeholders of its former key. They are replaced by those of its new key.
+        let renamed = renaming.row(entity, row);
+        let row = shapes.with_own_slots(entity, &renamed, |slot, former_placeholder| {
+            if let Some(former_variable) = unsorted.variable_of(former_placeholder) {
+                slots.push(RenamedSlot { slot, former_variable });
+            }
         });
         rows.put(entity, row);
     }
     add_timer_slots(&mut slots, input, shapes, &unsorted, &former_commands);
     slots.sort_unstable();
 
+    // `values` is indexed by the variables of the shape: `ZERO`, `NOW`, and one for each slot in ascending order.
     let former_variables = [ZERO, NOW].into_iter().chain(slots.iter().map(|it| it.former_variable));
     arrival.values = former_variables.map(|variable| arrival.values[variable]).collect();
     arrival.shape = shapes.number_shape(Shape::new(rows, slots.iter().map(|it| it.slot).collect()));
@@ -69,12 +75,13 @@ fn add_timer_slots(
     unsorted: &Shape,
     former_commands: &[usize],
 ) {
-    for (number, timer) in input.timers.iter().enumerate() {
+    // `DueSince` has a position in `input.timers`, whereas `timer.index` is that of the timer's command in the bound.
+    for (position, timer) in input.timers.iter().enumerate() {
         let former = input.timers.iter().position(|other| other.index == former_commands[timer.index]);
         if let Some(former) = former
             && let Some(former_variable) = unsorted.variable(shapes.number_slot(TimeSlot::DueSince(former)))
         {
-            slots.push(RenamedSlot { slot: shapes.number_slot(TimeSlot::DueSince(number)), former_variable });
+            slots.push(RenamedSlot { slot: shapes.number_slot(TimeSlot::DueSince(position)), former_variable });
         }
     }
 }

@@ -126,6 +126,7 @@ impl SmtScript<'_> {
         if !has_contents {
             return None;
         }
+        // Elements are compared as integers, so a record needs an identifier, which not every record can get.
         let are_comparable = self.element_sort(place) == ValueSort::Int
             || edits.iter().all(|(_, element)| self.record_id(place, element, scope).is_some());
         if !are_comparable {

@@ -14,6 +14,9 @@ use std::borrow::Cow;
 
 static UTC: TimeZone = TimeZone::UTC;
 
+/// The number of characters of a wrong time that a message quotes.
+const LONGEST_QUOTE: usize = 60;
+
 /// The knowledge with which values are read.
 #[derive(Clone, Copy)]
 pub(crate) struct Reading<'a> {
@@ -42,13 +45,17 @@ impl<'a> Reading<'a> {
     /// Reads the `at` of a line. A date without a time stands for any instant of that day.
     pub(crate) fn moment(self, text: &str) -> Result<LineTime, Flaw> {
         let order = self.mapping.date_order;
-        let shown = || abridged(&Json::from(text).to_string(), 60);
+        let shown = || abridged(&Json::from(text).to_string(), LONGEST_QUOTE);
         let problem = |words: &str| Flaw::from(format!("{} {words}", shown()));
-        let Some(date) = dates::date(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))? else {
-            return instants::instant(text, self.zone, order).map(|last| LineTime { last, span: 0 });
+
+        let date_without_time = dates::date(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))?;
+        let Some(date) = date_without_time else {
+            // A `LineTime` is an interval, which here has a single instant.
+            let instant = instants::instant(text, self.zone, order)?;
+            return Ok(LineTime { last: instant, span: 0 });
         };
 
-        // The order of days is the same in every time zone.
+        // If the declaration does not read `now`, UTC will do, because the order of days is the same in every zone.
         if self.zone.is_none() && self.reads_clock {
             return Err(problem("has no time zone: name it with `--time-zone`"));
         }

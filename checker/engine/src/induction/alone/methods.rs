@@ -17,9 +17,11 @@ use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::explanations::FailingNumbers;
 use crate::induction::stages::InductionState;
-use crate::induction::strategy::PLAIN;
+use crate::induction::strategy::PLAIN as OVER_ONE_OR_TWO_ROWS;
 use crate::runs::SwarmEffort;
 use selvedge_smt::guesses::candidates::Breadth;
+
+const OVER_ONE_ROW: [Breadth; 1] = [Breadth::Plain];
 
 impl<'a> Prover<'_, 'a> {
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
@@ -44,6 +46,7 @@ impl<'a> Prover<'_, 'a> {
             }
         }
 
+        // The caller also learns whether the proved claims suffice for the built-in rule `timers_advance`.
         if self.setting.declared_system.has_timers() {
             let claims = [&state.proved[..], &[InductiveClaim::timers_advance()]].concat();
             self.state.timers_advance = self.prove_all(&mut state.solver, claims)?.failures.is_empty();
@@ -64,7 +67,7 @@ impl<'a> Prover<'_, 'a> {
         match method {
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::RandomRuns => self.runs().explore(),
-            ProofMethod::PlainInference => self.infer_invariants(&[Breadth::Plain], state, is_goal)?,
+            ProofMethod::PlainInference => self.infer_invariants(&OVER_ONE_ROW, state, is_goal)?,
             ProofMethod::PolyhedralInference => self.infer_for_single_rows(state, is_goal)?,
             _ => {}
         }
@@ -84,7 +87,7 @@ impl<'a> Prover<'_, 'a> {
             // At this point a check asks the solver for paths to rare outcomes. Here the guided search seeks them.
             ProofMethod::PathsToOutcomes => self.runs().search_guided(),
             ProofMethod::Swarm => self.runs().search_by_swarm(SwarmEffort::Usual),
-            ProofMethod::PlainInference => self.infer_invariants(&PLAIN, state, is_goal)?,
+            ProofMethod::PlainInference => self.infer_invariants(&OVER_ONE_OR_TWO_ROWS, state, is_goal)?,
             ProofMethod::PolyhedralInference => self.infer_for_single_rows(state, is_goal)?,
             ProofMethod::WideInference => self.infer_widely(state, is_goal)?,
             _ => {}

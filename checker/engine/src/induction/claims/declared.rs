@@ -25,6 +25,8 @@ impl<'a> Prover<'_, 'a> {
         }
         claims.extend(entities().flat_map(|entity| self.claims_about_fields(entity)));
 
+        // These are the safety rules without a counterexample, even if they are proved or skipped. An *open* rule is
+        // neither. `timer_rule` is the index of the built-in `timers_advance`, if the check needs a verdict on it.
         let unbroken_rules = (0..system.rules.len()).filter(|index| self.evidence.is_unbroken(*index));
         claims.extend(unbroken_rules.map(|index| self.claim_of_rule(index)));
         if let Some(index) = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index)) {
@@ -45,8 +47,8 @@ impl<'a> Prover<'_, 'a> {
 
         let mut claims = Vec::new();
         for (index, field) in entity.fields.iter().enumerate() {
-            // `has_report` is false if the induction runs outside a check, as for a migration. That omits this claim,
-            // because it would have to test it on the stored rows.
+            // `has_report` is false if the induction runs outside a check, as for a migration. A migration would have
+            // to test the precision of the stored rows, so it does without this claim.
             if self.evidence.has_report
                 && let Some(is_whole) = whole_millisecond(system, id, FieldId(index))
             {
@@ -67,6 +69,7 @@ impl<'a> Prover<'_, 'a> {
         let rule = &self.setting.system_with_logs.rules[index];
         let body = match &rule.body {
             RuleBody::World(condition) => {
+                // The condition of an `always` must be true in every world, and that of a `never` false.
                 ClaimBody::World { condition: condition.clone(), value: rule.kind == RuleKind::Always }
             }
             _ => ClaimBody::Step(rule),
@@ -81,7 +84,8 @@ impl<'a> Prover<'_, 'a> {
 
 /// States that in each row of an entity, a reference is absent or is the key of a row of `target`.
 fn leads_to_row(entity: EntityId, reference: FieldId, target: EntityId) -> Expr {
-    let key = Path { root: Root::Bound(0), steps: vec![Step::Slot(Slot::Field(reference))] };
+    let quantified_row = Root::Bound(0);
+    let key = Path { root: quantified_row, steps: vec![Step::Slot(Slot::Field(reference))] };
     let is_none = Expr::Is(key.clone(), false);
     let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
     Expr::Quantified { all: true, entity, body: Box::new(Expr::Any(vec![is_none, exists])) }

@@ -13,7 +13,7 @@ use super::{ClaimBody, InductiveClaim, StepId, steps_of};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::internal::places::ValuePlaces;
-use selvedge_spec::ir::{Expr, OutcomeId, System};
+use selvedge_spec::ir::{EntityId, Expr, OutcomeId, System};
 
 impl InductiveClaim<'_> {
     /// Lists the steps that may break the claim: those that change an entity which it reads.
@@ -57,7 +57,7 @@ impl InductiveClaim<'_> {
                 if_affected(script, |script| loses_value(script, condition, *value))
             }
             ClaimBody::Types(entity) => if_affected(script, |script| script.breaks_types(*entity)),
-            ClaimBody::Facts(entity) => if_affected(script, |script| script.facts(*entity, false, Moment::After)),
+            ClaimBody::Facts(entity) => if_affected(script, |script| breaks_facts(script, *entity)),
             ClaimBody::Step(rule) => script.breaks(rule, outcome, scope),
             ClaimBody::TimersAdvance => script.stays_due(outcome, scope),
         }
@@ -99,6 +99,11 @@ fn if_affected<'s>(script: &mut SmtScript<'s>, encode: impl FnOnce(&mut SmtScrip
     // A construct without an encoding may read anything.
     let is_affected = script.reads_changes || script.unsupported.is_some();
     is_affected.then_some(formula)
+}
+
+/// States that after the step some row of an entity lacks a fact that the static analysis gives its state.
+fn breaks_facts(script: &mut SmtScript<'_>, entity: EntityId) -> String {
+    script.facts(entity, false, Moment::After)
 }
 
 /// States that a condition, which has `value` before the step, has the opposite value after it.

@@ -1,8 +1,8 @@
-//! The values on which it depends whether a step keeps a claim. A guess that reads them is likelier to help.
+//! Finds the places that decide whether a step keeps a claim. A guessed invariant that reads them is likelier to help.
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. For the claim `paid <= total`
-//! and an outcome that has the guard `input.amount <= self.limit` and sets `paid = input.amount`, these are `paid`,
-//! `total`, `amount` and `limit`.
+//! A *place* is a key, a field or an input, with records taken apart into their fields. Take the claim `paid <= total`,
+//! and an outcome that has the guard `input.amount <= self.limit` and sets `paid = input.amount`. The deciding places
+//! are `paid`, `total`, `amount` and `limit`.
 
 use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
@@ -11,11 +11,13 @@ use selvedge_spec::internal::{PathRoots, searched_condition};
 use selvedge_spec::ir::{Assignment, EntityId, Expr, ValueExpr};
 use std::collections::BTreeSet;
 
-/// Collects the places on which it depends whether a step keeps a claim.
+/// Collects the places that the claim reads, the sources of the values that the step assigns to them, and the places
+/// in the guards.
 pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, step: StepId) -> BTreeSet<PlaceId> {
     let (command_id, outcome_id) = step;
     let command = flow.places.system.command(command_id);
     let outcome = command.outcome(outcome_id);
+    // `PathRoots` says to which entity `self` belongs, to which command `input`, and to which entity each bound row.
     let roots = PathRoots::new(Some(command.entity), Some(command_id));
     let of_claim = read_by(flow, claim);
 
@@ -46,9 +48,13 @@ pub(super) fn read_by_step(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>, ste
 fn read_by(flow: &ValueFlow<'_>, claim: &InductiveClaim<'_>) -> BTreeSet<PlaceId> {
     let mut read = BTreeSet::new();
     if let Some(condition) = claim.condition() {
-        flow.collect_reads(&condition, &roots_within(&[]), &mut read);
+        let outside_quantifiers = roots_within(&[]);
+        flow.collect_reads(&condition, &outside_quantifiers, &mut read);
     } else if let Some(rule) = claim.rule().and_then(|rule| flow.places.system.rules.get(rule)) {
-        searched_condition(rule).into_iter().for_each(|it| flow.collect_reads(it, &roots_of(rule), &mut read));
+        // The claim has no condition on worlds, so it is about steps. Its rule has the condition on these.
+        if let Some(condition) = searched_condition(rule) {
+            flow.collect_reads(condition, &roots_of(rule), &mut read);
+        }
     }
     read
 }

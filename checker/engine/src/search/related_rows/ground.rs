@@ -108,6 +108,9 @@ impl<'a> Grounder<'a> {
     }
 
     /// Grounds a condition or an operand.
+    ///
+    /// There are two ways to ground a path: the term from `path` may have an absent value, and that from `present`
+    /// fails in this case.
     pub(super) fn expr(&mut self, expr: &Expr) -> GroundTerm {
         match expr {
             Expr::Literal(literal) => self.terms.value(Some(literal.into())),
@@ -238,6 +241,7 @@ impl<'a> Grounder<'a> {
     }
 
     /// Binds each identity of an entity in turn. `ground` receives it with the condition that its row exists.
+    /// Within [`Self::with_writes`], that means after the changes.
     pub(super) fn each_row<T>(
         &mut self,
         entity: EntityId,

@@ -39,6 +39,7 @@ impl UntimedOutline {
     }
 
     fn rule_count(&self) -> usize {
+        // This list has a counter for every rule, exercised or not.
         self.exercised.len()
     }
 
@@ -57,7 +58,8 @@ impl UntimedOutline {
             return self.has_enough_real_runs(check, |observation| observation.rule() == Some(rule));
         };
 
-        // Only the violation of a declared safety rule needs a shortest path.
+        // Only the violation of a safety rule that the user has written needs a shortest path. Any path settles a
+        // built-in rule, including those about timers.
         let Some(declared) = written_rule(&check.task.system, rule) else { return true };
         let is_example = Kind::from(declared.kind).is_search();
         let is_endless_run = ruling.again.is_some();
@@ -80,10 +82,10 @@ impl UntimedOutline {
         self.settled(check).len() == self.rule_count()
     }
 
-    /// Tests that the search has foreseen each path and all coverage that zones have found.
+    /// Tests that the outline lists each path and all coverage that real runs have shown.
     ///
     /// # Errors
-    /// If it has not, although the system under check follows the declaration.
+    /// If it lacks one, although the system under check follows the declaration.
     pub(super) fn verify(&self, check: &ZoneCheck<'_>, input: &ModelInput<'_>) -> Result<(), String> {
         match check.confirmed.observations.difference(&self.possible).find(|real| must_be_foreseen(input, **real)) {
             Some(missed) if input.task.subject.interprets(&input.task.system) => {
@@ -97,6 +99,7 @@ impl UntimedOutline {
 /// Returns true if a complete outline must list this observation whenever a real run shows it.
 fn must_be_foreseen(input: &ModelInput<'_>, observation: Observation) -> bool {
     match observation {
+        // The two rules about timers are numbered after the declared ones, so this arm comes before the next.
         Observation::Decides(rule) if TimerRule::of(&input.task.system, rule).is_some() => true,
         Observation::Decides(rule) => match rule.rule() {
             // A declared rule has a kind only if it applies to the bound.
@@ -104,7 +107,8 @@ fn must_be_foreseen(input: &ModelInput<'_>, observation: Observation) -> bool {
             // These are tested at some instants, so zones may find a fault that the outline has missed.
             RuleRef::Builtin(_) => false,
         },
-        // The outline lists a rule that fails to evaluate under `Decides`, and no premise of a rule that it leaves out.
+        // The outline lists a rule that cannot be evaluated as `Decides`, not as `Fails`.
+        // It has `Exercises` only for the rules that the search without clocks has checked.
         Observation::Fails(_) | Observation::Exercises(_) => false,
         Observation::Cell(_) | Observation::Move(..) | Observation::State(..) => true,
     }

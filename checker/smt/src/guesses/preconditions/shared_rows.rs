@@ -81,6 +81,7 @@ impl SharedRows {
     /// Lists the atoms of a condition inside some quantifiers. `bound` has the shared row for the variable of each.
     pub(super) fn atoms_within(&mut self, condition: &Expr, polarity: Polarity, bound: &[Root]) -> Vec<Expr> {
         match condition {
+            // A comparison of two records is stored field by field. This arm keeps it as one atom, so it comes first.
             _ if let Some((order, [left, right])) = condition.as_comparison() => {
                 vec![out_of_quantifiers(&compare(order, &left, &right), bound)]
             }
@@ -100,7 +101,8 @@ impl SharedRows {
         }
     }
 
-    /// Returns the space over the shared rows with some indices, with the atoms that read only these.
+    /// Returns the space over the shared rows with some indices, with the atoms that read only these; `None` if there
+    /// is no such atom, or there are too many rows.
     pub(super) fn space(&self, atoms: &[Expr], rows: &BTreeSet<usize>) -> Option<ClauseSpace> {
         let mut premises = Vec::new();
         for atom in atoms {
@@ -118,6 +120,8 @@ impl SharedRows {
         }
 
         let entities = rows.iter().map(|index| self.0[*index]).collect();
+        // `NO_ROWS` is `false`: a clause with this conclusion says that no rows satisfy its premises.
+        // No budget limits the conclusions here, so the space is not cut.
         let conclusions = [&premises[..], &[NO_ROWS]].concat();
         Some(ClauseSpace { entities, premises, conclusions, max_premises: MAX_PREMISES, is_cut: false })
     }

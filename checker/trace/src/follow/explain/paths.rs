@@ -7,7 +7,7 @@
 //! Each step has a *cause*: an outcome with one of its changes, of the addressed row or of one that an `also` selects.
 
 use super::{ChangeCause, Explainer};
-use crate::follow::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};
+use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};
 use crate::line::{ObservedRow, Window};
 use selvedge_engine::support::fast_map::Set;
 use selvedge_spec::interpret::Value;
@@ -70,7 +70,8 @@ impl Explainer<'_> {
         best
     }
 
-    /// Decides whether the step at this depth leads from one of the rows of `frontier` to the observation.
+    /// Decides whether the step at this depth leads from one of the rows of `frontier` to the observation. It tries
+    /// only the causes that can lead from the state of such a row to the observed state.
     fn as_last_step(
         &self,
         stepper: &mut Stepper,
@@ -117,6 +118,19 @@ impl<'a> Stepper<'a> {
         Self { system, key, window, variables: Variables::new(system) }
     }
 
+    /// An input that addresses the row with this key. No observed row fixes its other values, so they are variables.
+    fn any_input(&mut self, cause: &ChangeCause, addressed_key: Term) -> Vec<Term> {
+        cause.input(&mut self.variables, addressed_key, None)
+    }
+
+    /// An evaluator for a command on this row, to which all other rows are unknown.
+    fn evaluator<'e>(&self, input: &'e [Term], row: RowRef<'e>) -> TermEvaluator<'e>
+    where
+        'a: 'e,
+    {
+        TermEvaluator::new(self.system, None, input, row)
+    }
+
     /// The rows that a cause can leave, with any input. `depth` gives each step of a path its own `now`.
     fn successors(&mut self, cause: &ChangeCause, depth: u32, before: &Possibility) -> Vec<Possibility> {
         if let Some(also) = cause.via_also {
@@ -124,8 +138,8 @@ impl<'a> Stepper<'a> {
         }
 
         let key = Term::from(self.key);
-        let input = cause.input(&mut self.variables, key.clone(), None);
-        let step = TermEvaluator::new(self.system, None, &input, before.row()).as_step(depth, self.window);
+        let input = self.any_input(cause, key.clone());
+        let step = self.evaluator(&input, before.row()).as_step(depth, self.window);
         let condition = step.answers(cause.command, cause.outcome_id).and(|| before.condition.clone());
         step.apply(cause.change, &key, before.row(), condition).into_iter().collect()
     }
@@ -146,12 +160,12 @@ impl<'a> Stepper<'a> {
         let row = before.row();
         let addressed_entity = self.system.entity(cause.command.entity);
         let addressed_key = self.variables.field(&addressed_entity.key);
-        let input = cause.input(&mut self.variables, addressed_key.clone(), None);
+        let input = self.any_input(cause, addressed_key.clone());
 
         let mut successors = Vec::new();
         for addressed in &self.variables.any_row(addressed_entity, &addressed_key) {
             // A guard may look up the row that the clause changes. `with_target` lets it find ours there.
-            let step = TermEvaluator::new(self.system, None, &input, addressed.row()).with_target(also, row);
+            let step = self.evaluator(&input, addressed.row()).with_target(also, row);
             let step = step.as_step(depth, self.window);
             let Selection { is_selected, in_clause } = step.select(also, &key, row);
             let answers = step.answers(cause.command, cause.outcome_id);

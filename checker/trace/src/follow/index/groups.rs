@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Default)]
 pub(crate) struct IndexGroup {
     pub(crate) count: i64,
+    /// The sum of the amounts that the rows have in their [`IndexPlace::In`].
     pub(crate) sum: i128,
     /// Only for [`Summary::Keys`].
     pub(crate) keys: BTreeSet<Value>,
@@ -98,6 +99,7 @@ impl Groups {
 /// Returns true if the readers of a group can notice that one row enters or leaves it.
 fn is_noticed(summary: Summary, has_other_rows: bool) -> bool {
     match summary {
+        // Its readers ask only whether the group has a row.
         Summary::Any => !has_other_rows,
         // Its readers depend on no single group, but on the `OverallFacts`.
         Summary::Unique(_) => false,

@@ -67,7 +67,7 @@ struct Fixpoint<'s, 'a> {
     reached: Vec<Reached<'a>>,
     positions: BTreeMap<RowCell, Position>,
     open: BTreeSet<RegionTask>,
-    /// For each back edge, the number of expansions in which it has enlarged the region of its target.
+    /// For each back edge, the number of tasks in which it has enlarged the region of its target.
     growths: BTreeMap<BackEdge, usize>,
 }
 
@@ -88,7 +88,8 @@ pub(super) fn reachable(steps: &Steps<'_>) -> Result<CellRegions, Failure> {
     fixpoint.add_all(None, steps.first_rows()?)?;
     while let Some(RegionTask { resets, source }) = fixpoint.open.pop_first() {
         if let Reached { cell, rows: Some(rows), .. } = &fixpoint.reached[source] {
-            let successors = steps.successors(&steps.changing[&resets], cell, rows)?;
+            let clauses_of_task = &steps.changing[&resets];
+            let successors = steps.successors(clauses_of_task, cell, rows)?;
             fixpoint.add_all(Some(source), successors)?;
         }
     }

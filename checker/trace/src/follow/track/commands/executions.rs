@@ -46,7 +46,8 @@ pub(super) struct Executions<'p> {
 
 impl<'a> Tracker<'a> {
     pub(super) fn evaluator<'e>(&'e self, input: &'e [Term], row: RowRef<'e>) -> TermEvaluator<'e> {
-        TermEvaluator::new(self.setup.system, self.others(), input, row).during(self.window)
+        let rows_for_guards = self.others();
+        TermEvaluator::new(self.setup.system, rows_for_guards, input, row).during(self.window)
     }
 
     /// The ways in which a command gives the reply on these contents of its row. Without a reply, any outcome may.
@@ -72,6 +73,7 @@ impl<'a> Tracker<'a> {
             let step = self.evaluator(&input, row);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
+                // The user can say that a command without a reply was not rejected.
                 if exchange.has_succeeded && is_refusal(command, id) {
                     continue;
                 }
@@ -110,10 +112,12 @@ impl<'a> Tracker<'a> {
         }
         self.note_if_undecided(executions.answer);
 
-        let others = self.store_results(exchange, executions, certainty);
+        let changed_by_also = self.store_results(exchange, executions, certainty);
         match certainty {
-            Certainty::Executed => self.judge_results(exchange, executions, &others, LineKind::Command),
-            Certainty::MaybeExecuted => self.judge_results(exchange, executions, &others, LineKind::UncertainCommand),
+            Certainty::Executed => self.judge_results(exchange, executions, &changed_by_also, LineKind::Command),
+            Certainty::MaybeExecuted => {
+                self.judge_results(exchange, executions, &changed_by_also, LineKind::UncertainCommand);
+            }
             Certainty::Unexplained => {}
         }
         true
@@ -124,25 +128,25 @@ impl<'a> Tracker<'a> {
         let system = self.setup.system;
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
 
-        let others = self.change_others(&input, &executions.all, certainty);
+        let changed_by_also = self.change_others(&input, &executions.all, certainty);
 
         let unchanged = if certainty.keeps_old_contents() { executions.before } else { &[] };
         let after = unchanged.iter().chain(executions.all.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
-        others
+        changed_by_also
     }
 
-    /// Records the failures of the rules. `knowledge` has the new rows by now; `executions` and `others` have the old.
+    /// Records the failures of the rules. `knowledge` has the new rows by now, and the arguments have the old.
     fn judge_results(
         &mut self,
         exchange: &Exchange,
         executions: &Executions,
-        others: &[OtherRow],
+        changed_by_also: &[OtherRow],
         kind_if_executed: LineKind,
     ) {
         // These failures are found in the stored rows, which cover a command that was not executed too.
         let mut in_any_case = self.world_failures();
-        for other in others {
+        for other in changed_by_also {
             self.add_failures_of_other_row(other, &mut in_any_case);
         }
         // These are found in the executions, so they prove nothing if none took place.
