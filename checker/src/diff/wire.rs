@@ -9,6 +9,9 @@
 //!
 //! The samples are chosen so that a decoder which refuses some value of a type refuses one of them; `samples` has the
 //! argument. `meaning_mismatch` finds the changes that samples cannot show, and these leave the comparison undecided.
+//!
+//! The results go into [`Notes`]: `breaks` adds an incompatible change and `fits` a compatible one, each with an
+//! optional example. If nothing breaks or is undecided, the report gives `notes.grounds` as the reason.
 
 use super::meaning::meaning_mismatch;
 use super::notes::{Grounds, Notes};
@@ -20,6 +23,7 @@ use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Payload, System};
 use serde_json::{Value as Json, json};
 
+/// Compares what concerns the whole declaration: its name, and the keys that a reply can have.
 pub(super) fn context(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     if old.name.text != new.name.text {
         notes.breaks(format!("the context `{}` is renamed to `{}`", old.name, new.name), None);
@@ -77,6 +81,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
     }
 }
 
+/// Compares an event or an error, as `noun` says. The new system writes it, and old clients read it.
 pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Paired<'_, Payload>, notes: &mut Notes) {
     let Payload { name, fields, is_internal, is_unordered, docs: _ } = item.item();
     let subject = format!("the {noun} `{name}`");
@@ -101,6 +106,7 @@ pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Pa
     }
 }
 
+/// Compares the rows of an entity in both directions: the new system reads stored rows, and old clients read new ones.
 pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Entity>, notes: &mut Notes) {
     let name = &entity.item().name;
     let (before, after) = match entity {
@@ -213,8 +219,9 @@ fn note_wider_reader(
 
 /// Lists the samples of a written field that a reader refuses, each with the error.
 fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Field)) -> Vec<(Json, String)> {
-    let limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
-    let samples = samples(writer, &limits, &written.ty, written.optional);
+    // The samples must include texts that are just too short or too long for the reader.
+    let length_limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
+    let samples = samples(writer, &length_limits, &written.ty, written.optional);
     let mut refused = Vec::new();
     for value in &samples {
         let json = wire::encode_value(writer, &written.ty, value);
@@ -224,7 +231,7 @@ fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Fiel
     }
 
     // Texts of several lengths can fail on the same limit. One of them is enough as an example.
-    refused.dedup_by(|(_, later), (_, first)| !limits.is_empty() && later == first);
+    refused.dedup_by(|(_, later), (_, first)| !length_limits.is_empty() && later == first);
     refused
 }
 

@@ -1,4 +1,6 @@
 //! Faults in the reply of an outcome: its event, its error, and whether it is a rejection.
+//!
+//! A mutant is named by its *operator*, which is the kind of fault, and its *place*, as in `event-dropped:Pay.paid`.
 
 use super::fault::InterpreterFault;
 use super::sources::{Destination, filled_payload, wrong_values};
@@ -22,6 +24,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
+/// The faults of an outcome whose first event is `emission`. Its further events, `more_emits`, are only dropped.
 fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emission) -> Vec<Mutant> {
     let name = outcome_ref.name();
     let mut mutants = vec![outcome_ref.mutant("event-dropped", &name, |outcome| outcome.emits = None)];
@@ -32,6 +35,7 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
             outcome.more_emits.remove(index);
         }));
     }
+    // This fault is planted in the interpreter, whereas the others change the declaration.
     mutants.push(Mutant::planted("event-repeated", &name, InterpreterFault::EventRepeated(outcome_ref.id)));
 
     let fields = &system.events[emission.event.0].fields;

@@ -10,7 +10,8 @@
 //!
 //! A rule is *exercised* where its premise holds.
 //!
-//! An `index` is that of an arrangement in [`ArrangementSearch::reached`].
+//! An `index` is that of an arrangement in [`ArrangementSearch::reached`]. A search has only some of the rules, so a
+//! rule has two ids: `in_search` for a graph, and `in_check` for the evidence.
 
 use super::concrete::ConcretePath;
 use super::plan::PlannedRule;
@@ -94,6 +95,7 @@ impl<'s> ArrangementSearch<'s, '_> {
         // A world or a step in which the rule cannot be evaluated counts as a violation, and goes first.
         let Some(witness) = record.meaningless.or(record.decided) else { return Ok(()) };
         let depth = self.reached[index].depth as usize;
+        // The graph starts at the arrangement, so the path to the witness is empty or has a single step.
         let (decider, length) = match graph.path(witness).pop() {
             None => (Decider::World, depth),
             Some((_, action)) => {
@@ -112,10 +114,11 @@ impl<'s> ArrangementSearch<'s, '_> {
     /// Replays the path to an arrangement with real values, followed by the deciding step if there is one.
     fn replay(&mut self, index: usize, decider: Decider<'_>, rule: RuleId) -> Result<(), SearchBreak> {
         let SearchedPath { first_world, mut path, issued_after } = self.path_to(index)?;
-        let mut only_last = Vec::new();
+        let mut deciding_step = Vec::new();
         if let Decider::Step { command: (command, input), .. } = decider {
             path.push(*command, input);
-            only_last.push(self.classes.nested(*command, input));
+            let for_interpreter = self.classes.nested(*command, input);
+            deciding_step.push(for_interpreter);
         }
 
         let uses_flight = matches!(decider, Decider::Step { was_in_flight: true, .. });
@@ -125,9 +128,10 @@ impl<'s> ArrangementSearch<'s, '_> {
             return Ok(());
         }
 
-        // Faulty code can depend on the very numbers of the representative. The path then starts with its rows.
+        // Faulty code can depend on the very numbers of the representative. So for a built-in rule, try
+        // again from the rows of the representative, with only the deciding step.
         let world = self.classes.world(&self.reached[index].rows);
-        if matches!(rule.rule(), RuleRef::Builtin(_)) && self.evidence.replay(rule, &world, &only_last, None) {
+        if matches!(rule.rule(), RuleRef::Builtin(_)) && self.evidence.replay(rule, &world, &deciding_step, None) {
             return Ok(());
         }
         Err(SearchStop::Failed("a path of the search could not be replayed".to_owned()).into())
@@ -156,9 +160,11 @@ impl<'s> ArrangementSearch<'s, '_> {
         for arrangement in backwards.into_iter().rev() {
             match &arrangement.reached_by {
                 ReachedBy::Command { command: (command, input), .. } => path.push(*command, input),
+                // The depth counts the steps from the start, of which the last is the issue itself.
                 ReachedBy::Issue { .. } => issued_after = Some(arrangement.depth as usize - 1),
                 ReachedBy::Start { .. } => unreachable!("the loop above has ended at the start"),
             }
+            // The next command has the values of the representative, so the path must follow the replacement.
             path.rename(&arrangement.renamed);
         }
         path.check_room().map_err(SearchBreak::Narrow)?;

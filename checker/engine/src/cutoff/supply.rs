@@ -32,7 +32,7 @@ impl ValueSupply {
     /// Makes a pool that has at least the `needed` number of values, if the type of the class allows.
     pub(super) fn pool_for(class: &ValueClass, places: &ValuePlaces<'_>, needed: usize) -> Self {
         let ty = &places.all[class.members[0]].ty;
-        // Each constant may be among the values that are made.
+        // The constants may be among the values that are made, so ask for more. Only the others are *symbolic*.
         let made = different(places.system, ty, class.constants.len() + needed);
         let values: Vec<_> = made.values.into_iter().filter(|value| class.is_symbolic(value)).collect();
         Self::Pool { has_run_out: made.has_run_out && values.len() < needed, values }
@@ -62,7 +62,9 @@ impl ValueSupply {
 }
 
 fn inputs_with_too_many_values(class: &ValueClass, places: &ValuePlaces<'_>, plan: &SearchPlan) -> Vec<PlaceId> {
-    let max_values = if plan.has_cutoff && plan.inputs == ComputedInputs::All { PROOF_RANGE } else { TRIAL_RANGE };
+    // With a cutoff, the rows of the search are enough for any number of rows.
+    let aims_at_proof = plan.has_cutoff && plan.inputs == ComputedInputs::All;
+    let max_values = if aims_at_proof { PROOF_RANGE } else { TRIAL_RANGE };
     let mut inputs = Vec::new();
     for &member in &class.members {
         let (low, high) = places.all[member].range;

@@ -77,6 +77,9 @@ enum Line<'t> {
 
 impl<'t> Line<'t> {
     /// Classifies a line. `code` is its text without the comment.
+    ///
+    /// The order of the tests matters. The header is a comment, so it would pass as blank. A step can have a command
+    /// that is called `never`. And a lemma that lacks its `;` must not swallow the entries that follow it.
     fn of(line: &str, code: &'t str, open: OpenEntry) -> Self {
         let word = code.split([' ', '\t', ':']).next().unwrap_or_default();
         let after_word = &code[word.len()..];
@@ -219,7 +222,8 @@ impl ProofFile {
     }
 }
 
-/// The same declaration with only the paths of its proof file, for a check that needs no invariants.
+/// The same declaration with only the paths of its proof file, for a check that needs no invariants. A file that
+/// cannot be read gives no paths.
 #[must_use]
 pub fn with_kept_paths_only(declaration: Declaration) -> Declaration {
     let mut entries = ProofFile::of(&declaration).unwrap_or_default().written;
@@ -227,9 +231,9 @@ pub fn with_kept_paths_only(declaration: Declaration) -> Declaration {
     with_proof_text(declaration, &entries.join("\n"))
 }
 
-/// Returns true for `wait 5`, `from 1` and `Pay {...}`.
+/// Returns true for `wait 5`, `Pay {...}` and `from 1`, which chooses the first world of the path.
 fn is_step(word: &str, rest: &str) -> bool {
-    matches!(word, "wait" | "from") && rest.parse::<i64>().is_ok() || rest.starts_with('{')
+    (matches!(word, "wait" | "from") && rest.parse::<i64>().is_ok()) || rest.starts_with('{')
 }
 
 /// Cuts a line at the first `//` that is not within a literal.
@@ -238,7 +242,9 @@ fn without_comment(line: &str) -> &str {
     while let Some(letter) = rest.chars().next()
         && !rest.starts_with("//")
     {
-        rest = rest.get(selvedge_spec::source::opaque_length(rest).max(letter.len_utf8())..).unwrap_or_default();
+        // Skip a whole string or block comment if one starts here, and else one letter.
+        let skipped = selvedge_spec::source::opaque_length(rest).max(letter.len_utf8());
+        rest = rest.get(skipped..).unwrap_or_default();
     }
     &line[..line.len() - rest.len()]
 }

@@ -12,9 +12,11 @@ pub(crate) fn constants_of(system: &System) -> Vec<Value> {
     let rules = system.rules.iter().filter_map(searched_condition);
     let conditions: Vec<_> = outcomes().flat_map(outcome_conditions).chain(rules).collect();
     let values: Vec<_> = outcomes().filter(|outcome| !outcome.is_rejection()).flat_map(Outcome::sources).collect();
-    let bounded = system.bounds.iter().flat_map(|bound| bound.inputs.iter().flatten().flatten().flatten());
+    // A bound has a list of values for each input of each command. `None` in that list stands for an absent input.
+    let value_lists = system.bounds.iter().flat_map(|bound| &bound.inputs).flatten();
+    let of_bounds = value_lists.flatten().filter_map(Option::as_ref);
 
-    let constants: BTreeSet<_> = constants_in(&conditions, &values).iter().chain(bounded).map(Value::from).collect();
+    let constants: BTreeSet<_> = constants_in(&conditions, &values).iter().chain(of_bounds).map(Value::from).collect();
     constants.into_iter().collect()
 }
 
@@ -48,8 +50,8 @@ pub(super) fn number_inputs<'i>(command: &Command, input: &'i Input) -> impl Ite
     others.filter_map(|(index, value)| if let Some(Value::Int(number)) = value { Some((index, *number)) } else { None })
 }
 
-/// Stores a number in an input, or else the nearest that its type has. A tenant stays, since the server gives all inputs of
-/// a command the same.
+/// Stores a number in an integer input, clamped to the range of its type. An input with a tenant is left unchanged,
+/// because the server puts the same tenant into all inputs of a command.
 pub(super) fn set_number(system: &System, command: &Command, input: &mut Input, index: usize, number: i128) {
     if let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty)
         && !system.contains_tenant(&command.inputs[index].ty)

@@ -18,6 +18,12 @@ use selvedge_tests::schedules::on_many;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
+/// The largest number of scheduler turns before an interruption. No search of these tests takes longer.
+const MAX_DELAY: usize = 20_000;
+
+/// Each schedule interrupts this many turns later than the one before it.
+const DELAY_STEP: usize = 97;
+
 /// A system with a bound, from which each search creates its task.
 #[derive(Clone)]
 pub(super) struct SearchFixture {
@@ -104,7 +110,7 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
     on_many(schedules, move || {
         let expected = expected.get_or_init(|| search(1, &Arc::default()));
         let watch = Arc::<Watch>::default();
-        let delay = next_delay.fetch_add(97, Ordering::Relaxed) % MAX_DELAY;
+        let delay = next_delay.fetch_add(DELAY_STEP, Ordering::Relaxed) % MAX_DELAY;
         let interrupting = Arc::clone(&watch);
         thread::spawn(move || {
             (0..delay).for_each(|_| thread::yield_now());
@@ -132,10 +138,9 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
     assert!(complete > 0 && interrupted > 0, "{complete} searches were complete, {interrupted} interrupted");
 }
 
-/// The largest number of scheduler turns before an interruption. No search of these tests takes longer.
-const MAX_DELAY: usize = 20_000;
-
 /// Three doors with two rules that relate rows. One holds; the other is violated in several worlds of the same depth.
+///
+/// A door alone has 7 worlds, which gives 7³ = 343. If the order of the doors is ignored, 84 *orbits* remain.
 fn doors() -> SearchFixture {
     let rules = "never two_bricked: some one in Door: some other in Door:
             one.number != other.number && one in Bricked && other in Bricked;
@@ -196,7 +201,8 @@ fn related_rows() {
     });
 }
 
-/// Each thread drops other steps as repeated.
+/// If no rule needs the edges, a thread drops the steps to worlds that it has seen recently. Which steps these are
+/// depends on the schedule, but the result must not.
 #[test]
 fn related_rows_without_edges() {
     let seats = seats(2);

@@ -14,8 +14,9 @@ enum Ending {
 }
 
 impl Declaration {
-    /// Returns the text from a span to the end of the file.
+    /// Returns the text from a span to the end of the file. A span without a position gives the whole text.
     pub(super) fn text_from(&self, at: SpanId) -> &str {
+        // Lines count from 1. Columns count characters, from 0.
         let (line, column) = self.positions.get(at.0 as usize).copied().unwrap_or((1, 0));
         let line_start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
         let from_line = &self.text[line_start..];
@@ -25,8 +26,8 @@ impl Declaration {
     /// Returns the text from a span to the end of its statement, on one line and without comments.
     pub(crate) fn statement(&self, at: SpanId) -> String {
         let text = self.text_from(at);
-        // The implicit outcomes point to a `due` clause or to the name of a machine. These have no semicolon of their
-        // own.
+        // An outcome that the user has not written, such as a timer's `not_due`, has the span of a `due` clause or of
+        // the name of a machine. These have no semicolon of their own.
         let is_heading = text.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
         let length = statement_length(text, if is_heading { Ending::BeforeBody } else { Ending::Semicolon });
 

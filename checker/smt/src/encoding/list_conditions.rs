@@ -78,6 +78,7 @@ impl SmtScript<'_> {
     /// States that `all`, `some` or `first` has a value, in terms of the values that occur in the list.
     fn over_occurrences(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
         let list = self.list_at(&elements.list, scope);
+        // `some e: e == sought` is `sought in list`, and needs no quantifier.
         if let Some(sought) = sought_value(elements, scope)
             && elements.query == ListQuery::Some
         {
@@ -106,6 +107,7 @@ impl SmtScript<'_> {
             let instances: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
             quantifier.over_instances(&instances)
         } else if self.can_name_witness(quantifier) {
+            // The witness of a `some` outside all variables depends on nothing, so a new constant can stand for it.
             let witness = self.constant();
             instance(self, &witness)
         } else {
@@ -153,14 +155,18 @@ impl SmtScript<'_> {
     pub(crate) fn count_or_sum_of_elements(&mut self, elements: &Elements, scope: &TermScope) -> String {
         if elements.query == ListQuery::Count && !reads_inside_elements(elements) {
             let place = self.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
-            if self.places.element_type(place).is_none() {
+            // The length of a text is a count too, but a text has no type of elements.
+            let is_text = self.places.element_type(place).is_none();
+            if is_text {
                 return self.length_of_text(elements, place, scope);
             }
 
             let list = self.list_at(&elements.list, scope);
-            if elements.condition == Expr::All(Vec::new()) {
+            let counts_every_element = elements.condition == Expr::All(Vec::new());
+            if counts_every_element {
                 return list.length;
             }
+            // With the condition `e == sought`, the count is the number of occurrences of that value.
             if let Some(sought) = sought_value(elements, scope) {
                 return list.count(&self.operand(sought, scope));
             }

@@ -1,4 +1,5 @@
-//! The *step* of a migration, which converts the stored rows, as changes of rows in the [`Union`].
+//! The *step* of a migration, which converts the stored rows, as changes of rows in the [`Union`], the
+//! system with the items of both versions.
 //!
 //! A *split* sends the rows of an old state that satisfy a condition to another new state.
 //!
@@ -14,8 +15,6 @@
 //!
 //! The changes have the ids of the union. A [`RowConversion`] has ids of both versions: its new ids are valid in the
 //! union as they are, and its old ones are translated.
-//! Its `sources` give for each new field the old field whose data it keeps, if any. Its `states` give for each old
-//! state the new one, which applies unless a split does.
 
 mod stored_value;
 mod sum_fields;
@@ -56,7 +55,7 @@ impl ConversionCase {
 /// The step under construction.
 struct StepBuilder<'a> {
     union: &'a Union<'a>,
-    /// The phased system, to which the builder adds the moves and the extra fields that the changes need.
+    /// The union with the phases of the migration. The builder adds the moves and the fields that the changes need.
     phased: &'a mut System,
     rows: ConvertedRows,
     pass: ConversionPass,
@@ -76,6 +75,7 @@ impl ConvertedRows {
     /// The root by which an expression reads the converted row.
     fn root(self) -> Root {
         match self {
+            // This is the row of the outermost quantifier, which here is the `also each`.
             Self::All(_) => Root::Bound(0),
             Self::Addressed => Root::Row,
         }
@@ -94,7 +94,7 @@ pub(super) enum ConversionPass {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum SumEncoding {
     Inline,
-    /// Through one of the [`SumFields`], for an induction.
+    /// For an induction: through an extra field that holds its value, one of the [`SumFields`].
     ExtraField,
 }
 
@@ -150,8 +150,8 @@ impl StepBuilder<'_> {
                 changes.extend(self.convert(conversion, selected, [from, split.to])?);
                 unsplit.push(not(condition));
             }
-            // A row whose state is removed stays in it. The union has that state, but the row is illegal in the new
-            // version.
+            // The other rows go to the new state for their old one. If there is none, they stay: the union has the
+            // removed state, but such a row is illegal in the new version.
             let to = conversion.states[old_state.0].unwrap_or(from);
             changes.extend(self.convert(conversion, unsplit, [from, to])?);
         }
@@ -167,7 +167,8 @@ impl StepBuilder<'_> {
         [from, to]: [StateId; 2],
     ) -> Result<Vec<RelatedChange>, String> {
         let mut cases = vec![ConversionCase { conditions, sets: Vec::new() }];
-        for index in 0..conversion.sources.len() {
+        let new_field_count = conversion.sources.len();
+        for index in 0..new_field_count {
             let of_field = self.field_cases(conversion, FieldId(index), to);
             if cases.len() * of_field.len() > MAX_CASES {
                 return Err("the defaults divide the rows into too many cases".to_owned());

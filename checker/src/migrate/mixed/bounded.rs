@@ -13,16 +13,16 @@ use crate::migrate::union::Union;
 use selvedge_spec::ir::{Bound, Rule, SpanId, Start, System};
 
 impl MixedSystem<'_> {
-    /// The system for an induction. That lets each command get a message any number of times, or never, so it does not
-    /// matter which version takes one.
+    /// The system for an induction. An induction lets each command receive a message any number of times, or never. So
+    /// it does not matter whether the old or the new version of a command receives it.
     pub(in crate::migrate) fn for_induction(&self, rules: Vec<Rule>) -> Result<System, String> {
         // Somebody enters such rows by hand. This system has no command for that, so a proof would overlook them.
         if let Some(entity) = self.union.entered_by_hand().next() {
             return Err(format!("no command creates the rows of `{}`", self.system.entity(entity).name));
         }
 
-        // The invariants must hold in a new database. The first rows of the first bound only help the prover's runs to
-        // get far.
+        // The invariants must hold in a new database, so one start has no rows. The starts of the first declared bound
+        // are added only to help the prover's runs get far.
         let mut start = vec![Start { at: SpanId::default(), rows: Vec::new() }];
         if !self.union.new.bounds.is_empty() {
             let of_first_bound = first_worlds(self.union, &self.union.system, BoundChoice::Declared(0), Purpose::Runs);
@@ -56,13 +56,14 @@ impl MixedSystem<'_> {
         bound: usize,
         cone: &Cone<'_>,
     ) -> Result<System, String> {
-        // `Self::new` accepts filled fields for the sake of an induction, which allows each value in them. A search
-        // would have only the values that this system writes, and so miss those that the step fills in.
+        // This system omits the step, so no default is ever written into a field. An induction allows every value there
+        // anyway, but a search would miss the rows with those defaults.
         if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {
             return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
         }
-        let mut changed = self.changed.iter().map(|index| self.union.declared_command(*index));
-        if let Some(command) = changed.find(|command| has_sender(command)) {
+
+        let mut differing_commands = self.changed.iter().map(|index| self.union.declared_command(*index));
+        if let Some(command) = differing_commands.find(|command| has_sender(command)) {
             return Err(format!("the versions differ in `{}`, which has `from` or `reads`", command.name));
         }
         Ok(System { rules, bounds: vec![self.bound(bound, cone)], ..self.system.clone() }.with_messages())
@@ -79,6 +80,7 @@ impl MixedSystem<'_> {
         keys.remove(phase_entity(union).0);
 
         let mut inputs = Vec::new();
+        // This visits the commands of this system by their indices in the union. A new one has the same in `declared`.
         for command in self.union_indices.iter().copied() {
             // The builder gives no values to a command with `from` or `reads`, so that takes the declared ones. It is a
             // new command, because `for_search` refuses a changed old one.

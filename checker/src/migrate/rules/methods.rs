@@ -58,7 +58,8 @@ impl RuleClaims<'_> {
         // The search must precede `keep_unaffected`. A rule that the old version breaks on a short path would otherwise
         // inherit a verdict that it never had.
         self.search_briefly(engine);
-        // If the outside items of the versions cannot be merged, they cannot be compared, and no claim inherits.
+        // `with_outside` has both versions with their outside items. If those cannot be merged, they cannot be
+        // compared, and no claim inherits.
         if let Some(with_outside) = engine.with_outside {
             self.keep_unaffected(with_outside);
         }
@@ -96,7 +97,8 @@ impl RuleClaims<'_> {
 
     /// Applies the costly methods to the claims that need messages and are still open.
     fn decide_with_messages(&mut self, engine: &MigrationEngine<'_>) -> TimersProof {
-        // The claims about outside items are left to the mixed system, because the phased one lacks those items.
+        // A claim needs messages if it depends on a command with `from` or `reads` (`has_sender`), or is about outside
+        // items. The latter are left to the mixed system, because the phased one lacks those items.
         if !self.is_migration_refused() {
             self.prove_in_phases(engine, RuleClaim::has_sender);
         }
@@ -143,6 +145,8 @@ impl RuleClaims<'_> {
                 ClaimSubject::Rule(rule) => {
                     obstacle_to_judging(union, rule).map(|cause| Conclusion::NotExamined { cause })
                 }
+                // This claim says that the triggers of a backfill leave the writes of new code as they are. It is
+                // established at once if they would change no legal row of the new version.
                 ClaimSubject::Settled => ClaimEvidence::of_idle_triggers(union).map(Conclusion::Established),
                 ClaimSubject::Resettable | ClaimSubject::LegalRows => None,
             };

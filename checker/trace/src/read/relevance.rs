@@ -3,10 +3,14 @@
 //! The *general reader*, in `parse`, finds the parts of each line by their names. The *short cut*, in `columns`, takes
 //! the key, the state, the fields and `at` from fixed positions.
 //!
-//! Two tests follow the names that the general reader knows. [`is_relevant`] must accept every column that it may read
-//! in any line, or the cell is skipped. [`needs_general_reader`] must accept those of them that it heeds in a row, or
-//! the short cut ignores the cell. A new name that does not depend on the declaration goes into [`Reserved::of`], which
-//! both use; any other goes into both tests.
+//! Two tests repeat the names that the general reader knows, and must be kept in step with it:
+//!
+//! - [`is_relevant`] must accept each column that the general reader may read in any line. Other cells are skipped.
+//! - [`needs_general_reader`] must accept each column that the general reader heeds in a line that is a row. Otherwise
+//!   the short cut takes that line, and ignores the cell.
+//!
+//! A new name goes into both tests. If it does not depend on the declaration, put it into [`Reserved::of`], which both
+//! use.
 
 use super::envelope::WRAPPERS;
 use super::line_key::is_line_key;
@@ -55,14 +59,15 @@ fn is_stored_state(entity: &Entity, column: &str) -> bool {
 
 /// Returns true if a column is named after a field or a part of it: as declared, misspelt, or as its table stores it.
 fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
+    // For the column `address.city`, this tries the names `address` and `address.city`.
     first_key_and_whole(column).any(|name| is_field(name, field))
         || is_slip(column, &field.wire)
         || table::column(field).is_some_and(|name| is_same_name(name, column))
         || table::stored_parts(system, field).iter().any(|name| is_same_name(name, column))
 }
 
-/// Returns true if the general reader may give a meaning to a column for which the short cut has no position, or
-/// object to it. These columns are `left_over`.
+/// Returns true if the general reader may use or object to one of the `left_over` columns, which are those for which
+/// the short cut has no position.
 pub(super) fn needs_general_reader(system: &System, entity: &Entity, left_over: &Members) -> bool {
     let is_heeded = |column: &str| {
         Reserved::of(column) == Some(Reserved::EvenInRows)

@@ -88,6 +88,7 @@ impl<'a> Prover<'_, 'a> {
                 break;
             }
 
+            // `kept` has the entries of the proof file.
             let lemmas = failed.filter(|claim| self.evidence.kept.lemma(&claim.name).is_some());
             let goals: Vec<_> = lemmas.chain(rules).cloned().collect();
             self.infer_for(&goals, *breadth, &flow, state)?;
@@ -108,26 +109,30 @@ impl<'a> Prover<'_, 'a> {
         flow: &ValueFlow<'a>,
         state: &mut InductionState<'a>,
     ) -> Result<(), String> {
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, 0)?;
+        // The solver gets its budget for each goal, below.
+        let first_budget = 0;
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, first_budget)?;
         // A guess that has failed for one goal fails for the next, so all goals share one selection.
         let mut selection = Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth));
 
         for goal in goals {
             // The proof of an earlier goal may have proved this one too.
             let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
-            session.renew(RULE_WORK.min(ROUND_WORK.saturating_sub(session.spent())));
+            let work_left_in_round = ROUND_WORK.saturating_sub(session.spent());
+            session.renew(RULE_WORK.min(work_left_in_round));
 
             let goal_index = selection.claims.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
                 self.confirm_selected(state, &mut selection, needed, goal)?;
             } else if let Some((step, guesses)) = selection.obstacle(goal_index) {
+                // To explain the failure, keep the step at which the search got stuck, and the guesses tried for it.
                 state.failures[failure].step = Some(step);
                 state.failures[failure].guesses = guesses;
             }
 
             if let Some(rule) = goal.rule().filter(|rule| self.evidence.is_open(*rule)) {
-                let is_cut = selection.is_exhausted(&session) || selection.candidates.is_cut();
-                self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= is_cut;
+                let has_reached_budget = selection.is_exhausted(&session) || selection.candidates.is_cut();
+                self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= has_reached_budget;
             }
         }
         Ok(())
@@ -178,6 +183,7 @@ impl<'a> Prover<'_, 'a> {
         let mut names = Vec::new();
         for claim in claims.iter_mut().filter(|claim| claim.is_guess()) {
             let condition = claim.condition().expect("a guess is about worlds");
+            // This keeps the meaning, and makes sure that a duration is compared only with durations.
             let condition = units::with_units(self.setting.places, &condition, &PathRoots::new(None, None));
             *claim = InductiveClaim::invariant(self.evidence.name_for_invariant(), condition);
             names.push(claim.name.clone());

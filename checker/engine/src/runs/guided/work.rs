@@ -3,6 +3,9 @@
 //!
 //! A step on a small world costs one unit. With 16 rows and a guard that has two nested quantifiers, it costs
 //! `1 + 16 / 8 + 16 * 16 / 64 = 7` units.
+//!
+//! The search steers by *features* such as "`count < 10` in this guard is true". Observing a step gives *sightings* of
+//! features, which cost work too.
 
 use crate::entity_reads::quantifier_depth;
 use crate::runs::stored::stored_elements;
@@ -19,7 +22,7 @@ const ELEMENTS_PER_WORK: usize = 48;
 /// Nested quantifiers cost another for this many combinations of rows.
 const EVALUATIONS_PER_WORK: usize = 64;
 
-/// A step costs another for this many features. A rule about pairs of rows has them for each pair.
+/// A step costs another for this many sightings. A rule about pairs of rows has them for each pair.
 const SIGHTINGS_PER_WORK: usize = 32;
 
 /// The number of replayed steps that cost one unit of work, because nothing observes them.
@@ -71,7 +74,7 @@ impl WorkBudget {
         self.spent += 1;
     }
 
-    /// Charges an observed step from a simulation, apart from its features.
+    /// Charges an observed step from a simulation, apart from its sightings.
     pub(super) fn charge_step(&mut self, before: &Simulation<'_>) {
         self.spent += 1 + before.size() / SIZE_PER_WORK + stored_elements(&before.world) / ELEMENTS_PER_WORK;
         self.charge_nested_quantifiers(before);
@@ -88,12 +91,15 @@ impl WorkBudget {
 
     /// Charges the nested quantifiers of one step. Each level multiplies their work by the number of rows.
     pub(super) fn charge_nested_quantifiers(&mut self, before: &Simulation<'_>) {
+        // A single level grows only with the number of rows, and gets no charge of its own.
         let evaluations = if self.nesting < 2 { 0 } else { before.size().saturating_pow(self.nesting) };
+        // The power can be huge. A charge of `limit` already ends the search, and leaves room for further additions.
         self.spent += (evaluations / EVALUATIONS_PER_WORK).min(self.limit);
     }
 }
 
-/// Returns the deepest nesting of quantifiers in a step. One level of a rule is paid for by its features.
+/// Returns the deepest nesting of quantifiers in a step. The outermost level of a rule does not count, because its
+/// sightings are charged.
 fn nesting_of(system: &System) -> u32 {
     let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
     let rules = system.rules.iter().filter_map(searched_condition).map(|it| depth_with_keys(it).saturating_sub(1));

@@ -22,7 +22,7 @@ use selvedge_spec::ir::{Assignment, CommandId, Fairness, ListEdit, Outcome, Path
 /// The maximum number of rows of a cycle about which the solver is asked.
 const MAX_ASKED_ROWS: usize = 8;
 
-/// Rows of which the first and the last have the same cone, and the answers between them.
+/// Rows of which the first and the last have the same cone, and the steps between them.
 #[derive(Clone, Copy)]
 pub(super) struct Cycle<'c> {
     pub(super) rows: &'c [Row],
@@ -151,7 +151,8 @@ impl HangSearch<'_, '_, '_> {
         world.put(self.rule.entity, row.clone());
 
         let mut result = Enabledness::Disabled;
-        for (id, fair_outcome) in fair.commands() {
+        // An assumption can be about a single outcome of a command.
+        for (id, only_outcome) in fair.commands() {
             let command = system.command(id);
             if command.entity != self.rule.entity || !cone.is_affected_by(command, row.state) {
                 continue;
@@ -174,7 +175,8 @@ impl HangSearch<'_, '_, '_> {
                 interpret::apply(&mut after, &step);
                 let keeps_cone =
                     after.row(command.entity, &row.key).is_some_and(|new| cone.part_of(new) == cone.part_of(row));
-                if !keeps_cone && fair_outcome.is_none_or(|only| only == step.outcome) {
+                let is_fair_outcome = only_outcome.is_none_or(|only| only == step.outcome);
+                if !keeps_cone && is_fair_outcome {
                     return Enabledness::EnabledBy(RunStep::Command(id, input));
                 }
             }

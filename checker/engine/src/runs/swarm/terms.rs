@@ -108,7 +108,7 @@ impl<'v> RowScope<'v> {
         self.number(&comparison.left).wrapping_sub(self.number(&comparison.right))
     }
 
-    /// Evaluates a number. Most are constants and integer fields, which need no call.
+    /// Evaluates a number. Most are constants and integer fields, so these two cases are inlined.
     #[inline]
     pub(super) fn number(&self, number: &RowNumber) -> i128 {
         match number {
@@ -206,7 +206,7 @@ impl RowCondition {
         }
     }
 
-    /// Returns the depth of the loops over elements.
+    /// Returns the depth of the loops over elements. A sum counts as one, and a test of the first element as none.
     pub(super) fn nesting(&self) -> u32 {
         match self {
             Self::All(parts) | Self::Any(parts) => parts.iter().map(Self::nesting).max().unwrap_or(0),
@@ -240,7 +240,7 @@ impl RowNumber {
         self.parts().iter().any(|part| matches!(part, Self::Sum(_)))
     }
 
-    /// Lists the fields of the row that the number reads.
+    /// Lists the fields of the row that the number reads. Of a sum, it lists only the field with the list.
     pub(super) fn fields(&self) -> Vec<usize> {
         match self {
             Self::Constant(_) | Self::Now => Vec::new(),

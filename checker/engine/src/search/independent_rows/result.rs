@@ -20,7 +20,7 @@ use crate::search::independent_rows::row_state_space::RowStateSpace;
 use crate::state_graph::{PathStep, StateGraph, Witness};
 use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{EntityId, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -43,6 +43,8 @@ impl Totals {
 }
 
 impl ProductSearch<'_> {
+    /// Assembles the result. `stop` is the limit that any stage has reached: the search of a row, the sweep, or the
+    /// check of liveness. `swept.stop` is only that of the sweep.
     pub(super) fn result(
         &self,
         swept: &SweepResult,
@@ -58,7 +60,6 @@ impl ProductSearch<'_> {
         let Totals { worlds, steps, depth } = totals;
 
         let rule_count = self.rows.first().map_or(0, |row| row.graph.rules());
-        let entity = |command: usize| self.task.system.command(self.task.commands[command].0).entity;
         Explored {
             worlds,
             steps,
@@ -70,13 +71,20 @@ impl ProductSearch<'_> {
             rulings: (0..rule_count).map(|rule| self.ruling(RuleId(rule), worlds, liveness)).collect(),
             stop,
             method,
-            contents: self.rows.iter().filter_map(|row| Some((entity(*row.commands.first()?), row.len()))).collect(),
+            contents: self.rows.iter().filter_map(|row| Some((self.entity_of(row)?, row.len()))).collect(),
             symmetry_obstacles: self.symmetry_obstacles(),
             sliced: None,
         }
     }
 
+    /// Returns the entity of a row, which is that of its commands; `None` if it has no command.
+    fn entity_of(&self, row: &RowStateSpace) -> Option<EntityId> {
+        let (command, _) = &self.task.commands[*row.commands.first()?];
+        Some(self.task.system.command(*command).entity)
+    }
+
     fn totals_of_sweep(&self, swept: &SweepResult) -> Totals {
+        // `levels` has the number of combinations at each depth, from 0 on.
         let worlds = sum(&swept.levels);
         let depth = u32::try_from(swept.levels.len() - 1).unwrap_or(u32::MAX);
         Totals { worlds, steps: self.count_steps(swept, worlds), depth }

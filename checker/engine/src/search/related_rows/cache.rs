@@ -32,7 +32,8 @@ use std::collections::BTreeMap;
 /// The largest number of queries in a group.
 const MAX_GROUP: usize = 32;
 
-/// A group's diagram may have this many nodes and leaves, and one more for every [`WORLDS_PER_NODE`] worlds.
+/// A group's diagram may have this many nodes and leaves, and one more for every [`WORLDS_PER_NODE`] worlds. Unit
+/// tests have a low limit, so that their small systems split groups too.
 const MAX_NODES: usize = if cfg!(test) { 8 } else { 8192 };
 const WORLDS_PER_NODE: usize = 256;
 
@@ -131,14 +132,16 @@ impl<'a> AnswerCache<'a> {
             for transition in &answer.transitions {
                 found(*transition);
             }
+            // `touched` has the identities that every command of the group may change. So some command must leave a row
+            // outside it as it is.
             if has_rows && !has_untouched_row {
                 has_untouched_row =
                     answer.touched.as_ref().is_some_and(|touched| identities.has_row_outside(world, touched));
             }
         }
 
-        // Rows outside the key of a command decide whether these rules are exercised, so no cached tally of a command
-        // has them.
+        // Whether these two rules are exercised depends on rows that a command does not read, so no cached tally of a
+        // command has them.
         if has_rows {
             tally.exercised.insert(Builtin::FactsHold);
         }
@@ -159,7 +162,8 @@ impl<'a> AnswerCache<'a> {
         Ok(())
     }
 
-    /// Returns the contents of a world with which each outcome has to be tested.
+    /// Returns the contents of a world with which each outcome of the code under check has to be tested. There are none
+    /// if that code is the interpreter itself.
     #[inline]
     fn contents_to_test(&self, world: &Unpacked) -> ContentSet {
         if self.answers.checks_code { self.identities().content_set(world) } else { ContentSet::default() }
@@ -175,6 +179,7 @@ impl<'a> AnswerCache<'a> {
         let add = |LeafTransition { transition, .. }| {
             steps.push(CachedStep { target: packed.xor(&transitions[transition].flipped), transition });
         };
+        // An answer that is missing after `fill` breaks an assumption of the cache, so the engine must do without it.
         self.look_up(world, QueryScope::All, add).ok_or(Unfit::System)?;
         Ok(steps)
     }

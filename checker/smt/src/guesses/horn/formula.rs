@@ -65,10 +65,13 @@ impl HornClause {
         self.head.iter().flatten().enumerate().filter(|(variable, value)| **value != Number::Variable(*variable))
     }
 
-    /// Renumbers the inputs, so that `count` unused variables lie between the `width` variables of the row and them.
+    /// Inserts `count` unused variables after the `width` variables of the row. With a width of 2 and a count of 3, the
+    /// first input `v2` becomes `v5`.
     pub(super) fn with_gap_after_row(&self, width: usize, count: usize) -> Self {
         let variable_count = self.variable_count + count;
-        let renumbered: Vec<_> = (0..width).chain(width + count..variable_count).map(Number::Variable).collect();
+        let of_row = 0..width;
+        let after_gap = width + count..variable_count;
+        let renumbered: Vec<_> = of_row.chain(after_gap).map(Number::Variable).collect();
         Self { variable_count, ..self.mapped(&|number| number.substituted(&renumbered)) }
     }
 
@@ -89,6 +92,7 @@ impl Formula {
         if value { Self::All(Vec::new()) } else { Self::Any(Vec::new()) }
     }
 
+    /// Returns the formula for `true`, and its negation for `false`.
     pub(super) fn has_value(self, value: bool) -> Self {
         if value { self } else { Self::Not(self.into()) }
     }
@@ -107,6 +111,7 @@ impl Formula {
         }
     }
 
+    /// Replaces each variable `i` by `values[i]`.
     pub(super) fn substituted(&self, values: &[Number]) -> Self {
         self.mapped(&|side| side.substituted(values))
     }
@@ -143,7 +148,7 @@ impl Number {
         Formula::All(vec![self.clone().compared(Comparison::Ge, low), self.compared(Comparison::Le, high)])
     }
 
-    /// Replaces the numbers of which this one consists.
+    /// Replaces the numbers directly within this one. A constant or a variable has none, and stays.
     pub(super) fn mapped(&self, map: &impl Fn(&Self) -> Self) -> Self {
         match self {
             Self::Constant(_) | Self::Variable(_) => self.clone(),
@@ -152,7 +157,7 @@ impl Number {
         }
     }
 
-    /// Replaces each variable by a number.
+    /// Replaces each variable `i` by `values[i]`.
     pub(super) fn substituted(&self, values: &[Self]) -> Self {
         if let Self::Variable(index) = self {
             values[*index].clone()

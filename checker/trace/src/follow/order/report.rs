@@ -24,19 +24,22 @@ impl Histories<'_> {
         self.all.truncate(1);
 
         let tracker = self.first_mut();
+        // The log of a machine may omit its creation, and a missing row would then be the wrong reason.
         tracker.start_machine(line);
-        let why = tracker.why(line);
+        // This is `None` for a line that could not be read, which says nothing against the system.
+        let deviation = tracker.why(line);
         // The histories that were dropped may have kept these rules.
         for breach in tracker.breaches.values_mut() {
             breach.doubt.get_or_insert(Doubt::OneOfSeveral);
         }
 
+        // With `--gaps`, lines that are missing from the log may explain this one.
         if tracker.accept(line) == Acceptance::Gap {
             findings.push(LogFinding::Gap);
             return;
         }
         findings.extend(match doubt {
-            None => why.map(|why| LogFinding::Unexplained(line.number, Box::new(why))),
+            None => deviation.map(|deviation| LogFinding::Unexplained(line.number, Box::new(deviation))),
             Some(doubt) => Some(LogFinding::unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
         });
     }
@@ -75,6 +78,7 @@ impl Histories<'_> {
             }
 
             judge.standings.mark_broken(rule.id, line);
+            // For a rule about single rows, the report also counts the rows that break it.
             if rule.is_counted() {
                 let rule = self.setup.system.rules[rule.id].name.text.clone();
                 findings.push(LogFinding::OffendingRows { line, rule, rows: rows.into_iter().collect() });
@@ -96,6 +100,7 @@ impl Histories<'_> {
 
     /// The reason why a history that keeps the rule may have been lost.
     fn doubt_of_search(&self, rule: &Watched) -> Option<Doubt> {
+        // A hazard is a danger that the declaration permits, and its breach is an occurrence of that danger.
         // In a log without commands, a hazard about one row can be seen in a single line, whatever the others say.
         let is_hazard_of_one_row = rule.is_hazard && matches!(rule.subject, RuleSubject::Row(..));
         let is_seen_in_one_line = is_hazard_of_one_row && !self.setup.has_commands();

@@ -33,9 +33,11 @@ impl Term {
             (Self::Absent, Self::Absent) => Self::Bool(comparison == Eq),
             (Self::Absent, _) | (_, Self::Absent) => Self::Bool(comparison == Ne),
 
-            (Self::Node(Operator::Time(TimeOperator::Instant), number), _) => {
-                Self::compare_converted(&number[0], comparison, other)
+            // A timestamp that is made from a number of milliseconds is compared by that number.
+            (Self::Node(Operator::Time(TimeOperator::Instant), millis), _) => {
+                Self::compare_converted(&millis[0], comparison, other)
             }
+            // The rewrites expect a constant on the right.
             _ if self.is_constant() && !other.is_constant() => other.compare(comparison.mirrored(), self),
             _ => self.compare_present(comparison, other),
         }

@@ -36,6 +36,8 @@ impl<'a> Key<'a> {
 }
 
 impl PassedOver {
+    /// Converts an object that may have the `known` keys, and notes what it has respelled or removed. Fails if a key is
+    /// ambiguous, occurs with two values, or looks like a misspelt optional one.
     pub(super) fn convert_keys<'a>(
         &mut self,
         object: &mut Map<String, Json>,
@@ -47,7 +49,8 @@ impl PassedOver {
         for found in undeclared {
             let value = object.remove(&found).unwrap_or_default();
             if let Some(wire) = declared_spelling(&found, object, known.clone())? {
-                if *object.entry(wire).or_insert_with(|| value.clone()) != value {
+                let stored = object.entry(wire).or_insert_with(|| value.clone());
+                if *stored != value {
                     return Err(format!("the key `{wire}` occurs again as `{found}`, with another value").into());
                 }
                 self.note_spelling(&found, wire);

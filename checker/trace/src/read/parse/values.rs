@@ -24,6 +24,7 @@ impl Decoder<'_> {
         text: &str,
         decode: impl FnOnce(&mut JsonText) -> Result<T, WireError>,
     ) -> Option<T> {
+        // Only the lenient way applies the options that rename fields or values.
         if !self.reading.mapping.keeps_wire_format() {
             return None;
         }
@@ -69,16 +70,22 @@ impl Decoder<'_> {
         let system = self.reading.system;
         let mut candidates = members.0.iter().filter(|(name, _)| is_field(name, key));
 
-        let json = match (table::take_record(system, key, &mut members.clone()), candidates.next(), candidates.next()) {
+        let json = if let Ok(Some(record)) = table::take_record(system, key, &mut members.clone()) {
             // The key is a record, with a column for each of its fields.
-            (Ok(Some(record)), ..) => record,
-            (_, Some((_, member)), None) => member.json(system, Some(key)).ok()?,
-            _ => return None,
+            record
+        } else {
+            let (_, member) = candidates.next()?;
+            let occurs_again = candidates.next().is_some();
+            if occurs_again {
+                return None;
+            }
+            member.json(system, Some(key)).ok()?
         };
         Some((entity, self.field_value(key, json).ok()?))
     }
 
-    /// Adds the unknown keys to a flaw, because one of them may be misspelt.
+    /// Adds the unknown keys to a flaw, because one of them may be misspelt. That cannot be the reason for a state that
+    /// is not declared, so such a flaw stays as it is.
     pub(super) fn with_unknown_keys(&self, flaw: Flaw) -> Flaw {
         if self.passed_over.keys.is_empty() || flaw.has_undeclared_state {
             return flaw;

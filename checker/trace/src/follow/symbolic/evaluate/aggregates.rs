@@ -32,6 +32,7 @@ impl<'a> TermEvaluator<'a> {
     pub(super) fn aggregate(&self, expr: &Expr) -> Term {
         let Some(aggregate) = Aggregate::of(expr) else { return Term::Unknown };
         let Some(others) = self.others else {
+            // Nothing is known about any other row.
             return if matches!(expr, Expr::Count(_)) { Term::AtLeast(0) } else { Term::Unknown };
         };
 
@@ -39,6 +40,7 @@ impl<'a> TermEvaluator<'a> {
         if let Some(lookup) = self.find(expr, entity) {
             return self.answer_from_index(expr, aggregate, others, &lookup);
         }
+        // Note what the result depends on: here all rows, and in `find` only one group.
         self.record(|| IndexSource::AllRows(entity));
         self.scan(expr, aggregate, others.listed(entity), &mut others.rows(entity))
     }
@@ -59,13 +61,14 @@ impl<'a> TermEvaluator<'a> {
         };
 
         match summary {
-            // The group has the witnesses of `some`, or the counterexamples of `all`.
+            // The group has the witnesses of `some` (`wanted` is true), or the counterexamples of `all` (it is false).
             Summary::Any if count > 0 => Term::Bool(aggregate.wanted),
             Summary::Any => unless_open(!aggregate.wanted),
             Summary::Unique(_) if has_duplicates => Term::Bool(false),
             Summary::Unique(_) => unless_open(true),
             Summary::Count => with_unknown_rows(count.into()),
             Summary::Sum(_) => with_unknown_rows(group.map_or(0, |group| group.sum)),
+            // A part of the condition is neither filter nor join, so it has to be evaluated on the rows of the group.
             Summary::Keys => {
                 let keys = group.into_iter().flat_map(|group| &group.keys);
                 let known_rows = keys.map(|key| others.row(aggregate.entity, key));
@@ -97,6 +100,7 @@ impl<'a> TermEvaluator<'a> {
     fn place_in_group(&self, plan: &IndexPlan) -> Option<IndexPlace> {
         let amount = match plan.summary {
             Summary::Unique(path) => {
+                // The rows are grouped by the value that must be unique, and add nothing to a sum.
                 let value = self.path(path).value()?;
                 return Some(IndexPlace::In(Some(value), 0));
             }
@@ -162,6 +166,7 @@ impl<'a> TermEvaluator<'a> {
     /// The least value that the type of a summand allows, if it has a range.
     fn least(&self, entity: EntityId, path: &Path) -> Option<i64> {
         let entity = match &path.root {
+            // This is the row over which the sum ranges.
             Root::Bound(depth) if *depth == self.depth() => entity,
             Root::Other(lookup) => lookup.entity,
             _ => return None,

@@ -8,6 +8,7 @@ impl TermEvaluator<'_> {
     /// Evaluates a query over the elements of a list. The length of a text is such a query too.
     pub(super) fn over_elements(&self, over: &Elements) -> Term {
         let list = self.path(&over.list);
+        // A variable for a text has a second variable for its length.
         if let Term::Variable(text) = list
             && let Some(length) = text.length()
         {
@@ -32,10 +33,16 @@ impl TermEvaluator<'_> {
         }
     }
 
+    /// Applies edits to a list. The result is unknown unless the list and all elements are constants.
     pub(super) fn edited(&self, list: &ValueExpr, edits: &[(ListEdit, ValueExpr)]) -> Term {
-        let edits: Option<Vec<_>> =
-            edits.iter().map(|(edit, element)| Some((*edit, self.value_of(element).value()?))).collect();
-        edits.and_then(|edits| self.value_of(list).value()?.edited(edits)).map_or(Term::Unknown, Term::Constant)
+        let mut known_edits = Vec::new();
+        for (edit, element) in edits {
+            let Some(element) = self.value_of(element).value() else { return Term::Unknown };
+            known_edits.push((*edit, element));
+        }
+
+        let Some(list) = self.value_of(list).value() else { return Term::Unknown };
+        list.edited(known_edits).map_or(Term::Unknown, Term::Constant)
     }
 
     /// The condition on the element under which one edit of a known list gives the observed result.
@@ -50,7 +57,8 @@ impl TermEvaluator<'_> {
         let Value::List(before) = &list else { return Term::Unknown };
         let Value::List(after) = result else { return Term::Unknown };
 
-        let is_member = || Term::any(before.iter().map(|item| self.when_gives(element, Some(item))));
+        let element_equals = |item: &Value| self.when_gives(element, Some(item));
+        let is_member = || Term::any(before.iter().map(element_equals));
         let longer = match edit {
             ListEdit::Insert if before == after => return is_member(),
             ListEdit::Remove if before == after => return is_member().negated(),
@@ -62,6 +70,6 @@ impl TermEvaluator<'_> {
         let common_length = before.iter().zip(after.iter()).take_while(|(old, new)| old == new).count();
         let Some(candidate) = longer.get(common_length) else { return Term::Bool(false) };
         let gives_result = list.edited([(edit, candidate.clone())]).as_ref() == Some(result);
-        if gives_result { self.when_gives(element, Some(candidate)) } else { Term::Bool(false) }
+        if gives_result { element_equals(candidate) } else { Term::Bool(false) }
     }
 }
