@@ -2,6 +2,9 @@
 //!
 //! A *supplied* value is filled in by the server and not sent by the client. The one that *isolates* is the tenant.
 //! A command *runs unasked* if a timer or a message sends it, so that it has no request.
+//!
+//! A change *breaks* if it is incompatible with the old version. Its note can have an example, for which all notes here
+//! pass `None`.
 
 use super::notes::Notes;
 use super::promises::ActorChange;
@@ -60,6 +63,7 @@ struct SuppliedPlace {
 }
 
 fn supplied_places(system: &System, input: &Field) -> BTreeSet<SuppliedPlace> {
+    // The analysis has refused any input that the server cannot fill.
     let parts = system.supplied_parts(std::slice::from_ref(input)).unwrap_or_default();
     parts
         .iter()
@@ -72,7 +76,8 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
     let view = format!("the view `{}`", before.name);
     if let Some(actors) = ActorChange::of(versions, before.actor, after.actor) {
         let what = format!("{view} was read by {} and is now read by {}", actors.before, actors.after);
-        notes.add(actors.excludes, what, None);
+        let is_breaking = actors.excludes;
+        notes.add(is_breaking, what, None);
     }
     let (old_query, new_query) = match (&before.query, &after.query) {
         (None, None) => return,
@@ -94,7 +99,10 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
         let name = &parameter.item().wire;
         match parameter {
             Paired::Removed(_) => notes.breaks(format!("{view} no longer has the parameter `{name}`"), None),
-            Paired::Added(added) => notes.add(!added.optional, format!("{view} has the new parameter `{name}`"), None),
+            Paired::Added(added) => {
+                let is_breaking = !added.optional;
+                notes.add(is_breaking, format!("{view} has the new parameter `{name}`"), None);
+            }
             Paired::Both(was, is) if old_form.selectors(was) != new_form.selectors(is) => {
                 notes.breaks(format!("the parameter `{name}` selects other rows of {view}"), None);
             }
@@ -102,7 +110,8 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
             Paired::Both(was, is) if was.optional == is.optional => {}
             Paired::Both(_, is) => {
                 let what = if is.optional { "optional" } else { "required" };
-                notes.add(!is.optional, format!("the parameter `{name}` of {view} is now {what}"), None);
+                let is_breaking = !is.optional;
+                notes.add(is_breaking, format!("the parameter `{name}` of {view} is now {what}"), None);
             }
         }
     }

@@ -23,12 +23,14 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
         "/search" => return search(session, &request.query),
         _ => {}
     }
-    if let Some(named) = request.path.strip_prefix("/w/") {
-        respond_at(session, named, |position| {
-            Response::page("200 OK", page::world(session, position, "", &Html::default()))
+    if let Some(link) = request.path.strip_prefix("/w/") {
+        respond_at(session, link, |position| {
+            let no_search_text = "";
+            let no_notice = Html::default();
+            Response::page("200 OK", page::world(session, position, no_search_text, &no_notice))
         })
-    } else if let Some(named) = request.path.strip_prefix("/saved/") {
-        respond_at(session, named, |position| {
+    } else if let Some(link) = request.path.strip_prefix("/saved/") {
+        respond_at(session, link, |position| {
             let (start, steps) = position.start_and_steps(session.system());
             Response::file("path.json", saved_from(&session.declaration, &session.bound, &start, steps))
         })
@@ -37,9 +39,10 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
     }
 }
 
-fn respond_at(session: &WebSession, named: &str, shown: impl FnOnce(&PathPosition) -> Response) -> Response {
-    match session.parse_path(named).and_then(|path| session.position(path)) {
-        Ok(position) => shown(&position),
+/// Follows the steps that a link lists, and responds for the world at their end, or with the reason why there is none.
+fn respond_at(session: &WebSession, link: &str, respond: impl FnOnce(&PathPosition) -> Response) -> Response {
+    match session.parse_path(link).and_then(|path| session.position(path)) {
+        Ok(position) => respond(&position),
         Err(LinkError::Stale(steps)) => Response::page("410 Gone", page::stale(session, &steps)),
         Err(LinkError::NoPath(why)) => Response::page("404 Not Found", page::no_path(session, &why)),
     }
@@ -47,8 +50,8 @@ fn respond_at(session: &WebSession, named: &str, shown: impl FnOnce(&PathPositio
 
 /// Answers `/search`. The query names a violated `rule`, a `hazard`, or a condition `q`.
 fn search(session: &WebSession, query: &str) -> Response {
-    // The page of a search links back to the world in which it started.
-    let from = field(query, "at").and_then(|named| session.parse_path(&named).ok()).unwrap_or_default();
+    // The page of a search links back to the world in which it started. Without a valid `at`, that is the initial one.
+    let from = field(query, "at").and_then(|link| session.parse_path(&link).ok()).unwrap_or_default();
     if let Some(name) = field(query, "rule") {
         return reported_page(session, &name).unwrap_or_else(|| {
             Response::page("404 Not Found", page::no_path(session, "The check has no path for this rule."))

@@ -3,9 +3,11 @@
 //! `selvedge-sql-schema` writes the steps and proves that each row stays legal. This module adds the rules. It builds one
 //! system that executes the old commands, the step and the new commands, and gives it to the engine.
 //!
-//! *The step* is the SQL that converts the stored rows. Suppose that the new version adds `Order.paid`, and the rule
-//! that every shipped order is paid. With `--default Order.paid=false`, this run refutes the rule, although no run in a
-//! new database need do so:
+//! The *first* step runs before the new code starts. Unless the migration is offline, a *second* one runs after the old
+//! code has stopped. In a run, *the step* is the conversion of the stored rows.
+//!
+//! Suppose that the new version adds `Order.paid`, and the rule that every shipped order is paid. With
+//! `--default Order.paid=false`, this run refutes the rule, although no run in a new database need do so:
 //!
 //! ```text
 //! old Place, old Ship, the step (paid = false)
@@ -73,6 +75,7 @@ use selvedge_engine::verdict::Verdict;
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, plan_migration};
 use step_findings::{StepEntries, StepFindings};
 
+// The names of the entries of the checklist, other than the rules.
 const DATA: &str = "the steps keep all data";
 const ROWS: &str = "old rows are legal in the new version";
 const OVERLAP: &str = "old and new code can run at once";
@@ -163,16 +166,15 @@ pub(crate) fn judge_observed(
     let mut checklist = Checklist::default();
     let entries = StepEntries::add_to(&mut checklist, options);
     let mut claims = RuleClaims::list(new, options, &mut checklist)?;
+    // A backfill has triggers that convert what old code writes. They fire for new code too, and must then do nothing.
     if steps.conversions.iter().any(|conversion| conversion.is_backfilled) {
         claims.add_settled(checklist.add(SETTLED));
     }
 
     StepFindings::new([old, new], &steps, options).record(entries, &mut checklist, &mut claims);
-    let RuleFindings { is_bounded, is_new_version_faulty, premises } = if checklist.verdict() == Verdict::Violated {
-        RuleFindings::default()
-    } else {
-        claims.examine(old, &steps, &mut checklist, observer)
-    };
+    let are_steps_refuted = checklist.verdict() == Verdict::Violated;
+    let RuleFindings { is_bounded, is_new_version_faulty, premises } =
+        if are_steps_refuted { RuleFindings::default() } else { claims.examine(old, &steps, &mut checklist, observer) };
 
     let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = premises;
     if !obstacles.is_empty() {

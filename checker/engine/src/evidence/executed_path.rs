@@ -84,6 +84,7 @@ impl ExecutedPath {
             return false;
         }
 
+        // The premise has held in some world. That is enough if all are settled, or the rule needs no settled one.
         let Settled::Only(settled) = &self.path.settled else { return true };
         let world_count = self.path.actions.len() + 1;
         if settled.len() == world_count {
@@ -111,6 +112,7 @@ impl ExecutedPath {
         let indices = (0..length).filter(|index| has_messages || is_deciding_step(*index) || !is_idle(*index));
         let steps = indices.map_while(|index| {
             let before = self.graph.rows(self.worlds[index])?;
+            // A path whose witness is a step ends with that step, and has no world after it.
             let after = if is_deciding_step(index) { None } else { self.graph.rows(self.worlds[index + 1]) };
             Some(PathStep { before, act: self.path.actions[index], after })
         });
@@ -149,6 +151,7 @@ impl ExecutedPath {
 
         let mut later = settled.range(first_visit..self.worlds.len());
         let deciding = later.find(|(_, world)| match world.value_of(system, condition) {
+            // `always` is decided where its condition is false, and the other kinds where it is true.
             Some(value) if declared.kind == RuleKind::Always => !value,
             Some(value) => value,
             // A rule that cannot be evaluated counts as violated.

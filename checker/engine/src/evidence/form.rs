@@ -86,22 +86,36 @@ impl Evidence<'_> {
 
     fn form_of_declared(&self, id: RuleId, declared: &Rule) -> RuleForm {
         let names_bounds = !declared.within.is_empty();
-        // One path is no example for a `reach` about coverage, which has no condition to search for.
-        let has_example = searched_condition(declared).is_some() && self.has_path(id);
-        // Take a `reach` with `within small`. A path that was found without a bound may leave `small`, so a check of
-        // `small` needs its search all the same. A check of another bound reports the path, and the plan judges the
-        // rule by the search of `small`. If that search does not finish, the path stands and the headline says so.
-        let awaits_this_bound = self.setting.has_bound_named_by(declared) && !self.is_left_open_by_bound(declared);
-        let needs_search = !has_example || awaits_this_bound;
         match declared.kind {
+            // A liveness rule is left to a bound until a ranking function or a counterexample has been found.
             RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
             RuleKind::Eventually => {
                 RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer")
             }
             RuleKind::Always | RuleKind::Never if names_bounds => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
-            RuleKind::Reach | RuleKind::Hazard if names_bounds && needs_search => RuleForm::Bounded(NAMES_BOUNDS),
+            RuleKind::Reach | RuleKind::Hazard if names_bounds && self.needs_search_of_bound(id, declared) => {
+                RuleForm::Bounded(NAMES_BOUNDS)
+            }
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,
         }
+    }
+
+    /// Returns true if a `reach` or a hazard with `within` is left to the search of a bound. Take `within small`, and a
+    /// path that was found without a bound, and so may leave `small`.
+    fn needs_search_of_bound(&self, id: RuleId, declared: &Rule) -> bool {
+        // One path is no example for a `reach` about coverage, which has no condition to search for.
+        let has_example = searched_condition(declared).is_some() && self.has_path(id);
+        if !has_example {
+            return true;
+        }
+
+        // A check of another bound reports the path, and the plan judges the rule by the search of `small`.
+        if !self.setting.has_bound_named_by(declared) {
+            return false;
+        }
+
+        // A check of `small` needs its own search. Only if that ends before it decides the rule does the path stand.
+        !self.is_left_open_by_bound(declared)
     }
 }

@@ -54,17 +54,19 @@ impl PlanRun<'_> {
 
             let mut options = self.remaining_options(Some(bound.name.as_str()));
             let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
-            let worlds = options.limits.worlds.get_or_insert(budget.worlds_in(system, bound));
-            if effort == Effort::Short {
-                *worlds = SHORT.worlds_in(system, bound).clamp(1, (*worlds).max(1));
-            }
+            let long_limit = options.limits.worlds.unwrap_or(budget.worlds_in(system, bound));
+            options.limits.worlds = Some(match effort {
+                Effort::Long => long_limit,
+                Effort::Short => SHORT.worlds_in(system, bound).min(long_limit).max(1),
+            });
             let report = unless_refused(self.search(self.declaration, &options))?;
             self.reports.set_other(bound.name.as_str(), report);
         }
         Ok(())
     }
 
-    /// Returns true if the check is vacuous so far, and a further bound could change that.
+    /// Returns true if the check is vacuous so far, and a further bound could change that. It is vacuous if the
+    /// chosen bound has left something unreached, and so has the joint report of all methods.
     fn needs_coverage(&self) -> bool {
         self.reports.chosen.as_ref().is_some_and(lacks_coverage)
             && !self.reports.other_reports().any(has_final_violation)

@@ -57,6 +57,7 @@ impl PlanRun<'_> {
             Mode::BoundsThenProofs | Mode::OneBound => {
                 let chosen = self.reports.chosen.as_ref()?;
                 // A successful attempt takes the place of a search that had too few slots for its messages.
+                // Otherwise the search's report also gets the coverage that other bounds and methods have reached.
                 self.reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen))
             }
             Mode::ProofsThenBounds | Mode::OnlyProofs => self.reports.attempts.first()?.report.clone(),
@@ -66,15 +67,16 @@ impl PlanRun<'_> {
         Some(report)
     }
 
+    /// Makes the additions of the table above. `with_answers` gives each rule its deciding result among all methods.
     fn with_additions(&self, mut main: Report) -> Report {
         match self.mode {
             Mode::BoundsThenProofs => {
-                let is_on_attempt = Source::of_main(&main) == Source::MainAttempt;
+                let main_is_attempt = Source::of_main(&main) == Source::MainAttempt;
                 let mut report = self.with_answers(main);
-                if is_on_attempt {
-                    name_proofs_of_one_start(&mut report, |rule| {
-                        !matches!(self.reports.proof_status(rule), ProofStatus::Proved(_))
-                    });
+                if main_is_attempt {
+                    let lacks_proof_from_some_bound =
+                        |rule: &RuleReport| !matches!(self.reports.proof_status(rule), ProofStatus::Proved(_));
+                    name_proofs_of_one_start(&mut report, lacks_proof_from_some_bound);
                 }
                 report
             }
@@ -86,9 +88,9 @@ impl PlanRun<'_> {
                 let mut report = self.with_answers(main);
                 if let Recheck::Done(recheck) = &self.reports.recheck {
                     take_coverage_of(recheck, &mut report);
-                    name_proofs_of_one_start(&mut report, |rule| {
-                        find(recheck, &rule.name).is_some() && !is_proved(recheck, &rule.name)
-                    });
+                    let is_rechecked_without_proof =
+                        |rule: &RuleReport| find(recheck, &rule.name).is_some() && !is_proved(recheck, &rule.name);
+                    name_proofs_of_one_start(&mut report, is_rechecked_without_proof);
                 }
                 report
             }

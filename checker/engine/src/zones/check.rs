@@ -22,7 +22,8 @@ use selvedge_spec::interpret::{World, due_at};
 use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of branches that are computed in whole shapes, and executed there, before steps come from the cache.
+/// The size from which a model takes its steps from a cache. It counts branches. A branch is one course that a step
+/// can take, such as that before or that after a deadline.
 const UNCACHED_BRANCHES: usize = 2_000;
 
 /// A check in progress.
@@ -59,14 +60,15 @@ pub(super) enum ZoneProgress {
 impl<'a> ZoneCheck<'a> {
     /// Starts a check of this number of rules, and notes those that zones do not cover.
     pub(super) fn new(task: &'a Task, rule_count: usize, shortcuts: Shortcuts) -> Self {
+        // A `separate_rows` of 1 means that all rows are searched together.
         let mut summary = ZoneSummary { separate_rows: 1, ..ZoneSummary::default() };
-        let mut decline = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
+        let mut leave_open = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
         if task.system.entities.iter().any(|entity| entity.is_resettable) {
-            decline(Builtin::RowsComeBack, "zones do not decide whether a `resettable` row can come back");
+            leave_open(Builtin::RowsComeBack, "zones do not decide whether a `resettable` row can come back");
         }
         if task.subject.lags() {
             for rule in [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone] {
-                decline(rule, "with zones, `eventual` views lag by only one command");
+                leave_open(rule, "with zones, `eventual` views lag by only one command");
             }
         }
 
@@ -92,7 +94,7 @@ impl<'a> ZoneCheck<'a> {
         self.confirmed = old.confirmed;
     }
 
-    /// Searches the zones of all rows together, from the start. The results replace those of earlier searches.
+    /// Searches the zones of all rows together, from the `first` worlds. The results replace those of earlier searches.
     pub(super) fn search(
         &mut self,
         input: &ModelInput<'_>,
@@ -133,7 +135,8 @@ impl<'a> ZoneCheck<'a> {
 
         // Fairness and obligations belong to single rows, so a cycle must not rename them.
         model.stop_sorting();
-        self.check_runs(&mut model, &RunRule::all(self.task), &mut work)?;
+        let rules_about_endless_runs = RunRule::all(self.task);
+        self.check_runs(&mut model, &rules_about_endless_runs, &mut work)?;
         Ok(if work.is_exceeded() { ZoneProgress::OutOfWork } else { ZoneProgress::Ended })
     }
 
@@ -142,6 +145,7 @@ impl<'a> ZoneCheck<'a> {
         let uncached_branches = match self.shortcuts {
             Shortcuts::None => usize::MAX,
             Shortcuts::Usual => UNCACHED_BRANCHES,
+            // This choice uses the cache however small the system is.
             Shortcuts::ClocksLast => 0,
         };
 
@@ -167,6 +171,8 @@ impl<'a> ZoneCheck<'a> {
                 self.summary.declined = Some("the rows of a first world cannot be read".to_owned());
                 return None;
             };
+
+            // Zones cannot start from a row whose timer is set, if the bound never sends that timer to its key.
             for (entity, row) in observed.rows.all_rows() {
                 let is_set = |timer: &CommandId| !matches!(due_at(&task.system, *timer, row), Ok(None));
                 if let Some(timer) = input.unsent_timers(entity, &row.key).into_iter().find(is_set) {

@@ -101,7 +101,7 @@ impl SmtScript<'_> {
         laws
     }
 
-    /// States the sum of a list that has only named elements, and that none of them occurs too often to be added up.
+    /// States the sum of a list in a finite script, and that none of its values occurs too often to be added up.
     fn value_of_finite_sum(&self, list: &ListTerm, sum: &str) -> String {
         let mut parts = Vec::new();
         let mut terms = Vec::new();
@@ -121,6 +121,7 @@ impl SmtScript<'_> {
     /// because the Rust type of an element has no other values.
     pub(super) fn sign_of_sum(&self, function: ListFunctionId, place: PlaceId, sum: &str) -> Option<String> {
         let ListQuery::Sum(summand) = &self.list_functions.get(function).query else { return None };
+        // The summand `e.size` has the steps `[Element, Field]`.
         let [_element, Step::Field(index)] = summand.steps[..] else { return None };
         let summed_field = &self.flat_record(place)?.fields[index];
         let (_, (least, _)) = sort_of(self.places.system, &summed_field.ty);

@@ -20,21 +20,25 @@ pub(super) struct SearchReports {
 enum PunctualSearch {
     /// No timer has a `delay`, or the first search has found no violation.
     Needless,
-    /// The claims are about runs, for which there is no such search.
+    /// The claims are about whole runs, as liveness is. Only safety has a punctual search.
     Unavailable,
     Done(Box<Result<Report, String>>),
 }
 
 impl SearchReports {
-    /// Runs the searches for claims with the same purpose.
+    /// Runs the searches for some claims, which are all about safety or all about whole runs, as `purpose` says.
     pub(super) fn run(
         engine: &MigrationEngine<'_>,
         extent: SearchExtent<'_>,
         purpose: Purpose,
         claims: &[&RuleClaim<'_>],
     ) -> Self {
+        // The union is the one system that has the rows and commands of both versions.
         let union = engine.union;
         engine.announce(&extent.bound.describe(union.new), claims.iter().map(|claim| claim.name()));
+
+        // The cone has the columns and inputs on which the claims depend. `Phases` orders the events of the migration:
+        // first only old code runs, then the rows are converted, and then new code runs.
         let cone = cone_of(union, claims);
         let search = |phases: Phases<'_>| {
             if let Some(stop) = engine.stop() {

@@ -114,9 +114,8 @@ struct Follower<'a> {
     declaration: &'a Declaration,
     input: &'a SessionInput,
     pending: Pending<'a>,
+    /// The steps that have been followed.
     steps: Vec<ReplayedStep>,
-    /// The number of the steps that have been followed.
-    count: usize,
     /// The instant after them.
     now: i64,
     /// The rows after them; `None` if they cannot be read.
@@ -126,20 +125,12 @@ struct Follower<'a> {
 impl<'a> Follower<'a> {
     fn new(declaration: &'a Declaration, input: &'a SessionInput, first: &'a StateView) -> Self {
         let pending = Pending::new(&declaration.system);
-        Self {
-            declaration,
-            input,
-            pending,
-            steps: Vec::new(),
-            count: 0,
-            now: first.now,
-            rows: first.rows.as_ref().ok(),
-        }
+        Self { declaration, input, pending, steps: Vec::new(), now: first.now, rows: first.rows.as_ref().ok() }
     }
 
     /// Adds the next step, or returns the reason why the path ends before it.
     fn follow(&mut self, preview: &'a StepPreview, command: Option<&Request>, saved: &SavedStep) -> Result<(), String> {
-        let number = self.count + 1;
+        let number = self.steps.len() + 1;
         let rows = self.rows.ok_or_else(|| format!("the rows before step {number} cannot be read"))?;
         let until = preview.act.time_after(self.now);
 
@@ -148,11 +139,11 @@ impl<'a> Follower<'a> {
         self.pending.advance(&step).map_err(|refusal| format!("step {number} {refusal}"))?;
 
         let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
+        // A path of one step has one description.
         for current in describe_path_from(self.declaration, &self.input.commands, &[path_step], self.now) {
             self.steps.push(compare_step(&self.declaration.system, current, preview, saved));
         }
 
-        self.count = number;
         self.now = until;
         self.rows = preview.rows_after();
         Ok(())
@@ -188,7 +179,7 @@ struct DecodedPath {
     undecodable: Option<String>,
 }
 
-/// The world in which the path starts; none if it has no rows.
+/// Lists the one world in which the path starts. The list is empty if that world has no rows.
 fn first_world(system: &System, saved: &SavedPath) -> Result<Arc<[World]>, String> {
     if saved.start.is_empty() {
         return Ok([].into());
@@ -224,6 +215,7 @@ fn actions(
             path.extend(step.passes_ms.map(Action::wait));
             continue;
         };
+        // An action names its command by the index in `input.commands`, which has every command of the path.
         let number = input.commands.iter().position(|other| other == command).unwrap_or_default();
         let command = u32::try_from(number).unwrap_or(u32::MAX);
         let act = match step.late {
@@ -240,8 +232,11 @@ fn actions(
 fn decode_commands(system: &System, saved: &SavedPath) -> DecodedPath {
     let mut commands = Vec::new();
     for (index, step) in saved.steps.iter().enumerate() {
+        if step.passes_ms.is_some() {
+            commands.push(None);
+            continue;
+        }
         match wire::decode_command(system, &step.wire) {
-            _ if step.passes_ms.is_some() => commands.push(None),
             Ok(command) => commands.push(Some(command)),
             Err(error) => {
                 let ends = format!(

@@ -26,14 +26,19 @@ impl LogReader<'_> {
         let judge = self.setup.judge;
         for finding in search.findings.drain(..) {
             let LogFinding::Unchecked(line, _) = finding else { continue };
-            judge.relating().for_each(|rule| judge.standings.mark_doubted(rule.id, line, Doubt::TooManyOrders));
+            for rule_over_several_rows in judge.relating() {
+                judge.standings.mark_doubted(rule_over_several_rows.id, line, Doubt::TooManyOrders);
+            }
         }
     }
 
     /// Passes the new findings about lines and rules to `notify`, and adds them to the result.
     fn report_findings(&mut self, notify: &mut dyn FnMut(&LogFinding)) {
-        let judge = self.setup.judge;
-        for mut finding in std::mem::take(&mut self.search.findings).into_iter().chain(judge.standings.take_news()) {
+        let about_lines = std::mem::take(&mut self.search.findings);
+        let about_rules = self.setup.judge.standings.take_news();
+        for mut finding in about_lines.into_iter().chain(about_rules) {
+            // An unexplained line is only undecided if the way in which the log is read may be at fault. For example,
+            // it comes slightly too early, and the user has given no `--tolerance`.
             if let LogFinding::Unexplained(line, deviation) = &finding
                 && let Some(doubt) = self.doubt_about(deviation)
             {

@@ -51,9 +51,10 @@ impl<'a> Selection<'_, 'a> {
         unavailable.extend(chosen.iter().map(|guess| guess.claim));
         let clauses = self.add_excluding_clauses(world, question, unavailable);
 
-        // An equation between counts can exclude all small worlds, only because these lack the rows of some entity.
-        // So a much better clause takes the place of the costly guesses about whole worlds.
-        if clauses.first().is_some_and(|best| best.rank + RANK_RANGE < RANK_OF_WORLD_GUESS) {
+        // A costly guess about whole worlds, such as an equation between counts, can be false in every small
+        // counterexample merely because that has no rows of some entity. So drop those if a clause ranks much better.
+        let has_much_better_clause = clauses.first().is_some_and(|best| best.rank + RANK_RANGE < RANK_OF_WORLD_GUESS);
+        if has_much_better_clause {
             chosen.retain(|guess| guess.rank != RANK_OF_WORLD_GUESS || !self.claims[guess.claim].is_costly());
         }
         chosen.extend(clauses);
@@ -126,8 +127,8 @@ impl<'a> Selection<'_, 'a> {
             claim = self.claims.add(self.candidates.invariant_for_own_states(clause));
         }
 
-        // A generation counts the weakest preconditions that lead from a given claim to the clause. It limits how many
-        // more are taken from it.
+        // A clause can be derived from the weakest precondition of a given claim (generation 1), another from that of
+        // this clause (generation 2), and so on. The claim keeps that number, because such a chain has a limit.
         if let Some(generation) = clause.generation {
             self.claims.note_generation(claim, generation);
         }

@@ -34,10 +34,13 @@ impl Milestone {
         let is_comparison_of_numbers = sighting.distance != Sighting::NO_DISTANCE;
 
         let (progress, is_reached) = match sighting.feature.kind {
+            // A cell is an outcome together with the state in which it answers, or with the outcome before it.
             FeatureKind::Cell => (Progress::NewOutcome, is_new_effect),
             FeatureKind::Number => (Progress::NewNumber, is_new_effect),
+            // A part of a guard is a `Goal` while its command has an unreached outcome, and otherwise only a `Guard`.
             FeatureKind::Goal(_) => (Progress::CloserToOutcome, gain.is_new_or_closer()),
             FeatureKind::Rule => (Progress::CloserInRule, gain.is_new_or_closer() && is_comparison_of_numbers),
+            // The pool keeps the paths to these features too, but they get no turn.
             FeatureKind::Guard | FeatureKind::Rows => return None,
         };
         if is_reached { Some(Self { feature: sighting.feature, progress }) } else { None }

@@ -12,7 +12,9 @@ use selvedge_spec::print::Printer;
 /// The mark of a hazard that was found. Its verdict is *holds*, but a green tick would read as "no danger".
 const PERMITTED: &str = "<span class=\"v v-hazard\"><span aria-hidden=\"true\">⚠</span> can happen</span>";
 
-/// Every rule, those that do not hold first, the built-in ones last, and the grounds of their scopes.
+/// The table of all rules: those that do not hold first, and the built-in ones last within each verdict.
+///
+/// The *scope* of a verdict says how far it reaches. Its *ground*, such as the method of a proof, is a footnote.
 pub(super) fn table(report: &Report) -> String {
     let head = ["Rule", "Verdict", "Kind", NumberedGrounds::column(report), "Description"];
     let mut table = HtmlTable::new("rules stacked", "Every rule", head);
@@ -22,15 +24,12 @@ pub(super) fn table(report: &Report) -> String {
     for rule in rules {
         let word = if rule.is_found_hazard() { PERMITTED.to_owned() } else { verdict(rule.verdict) };
         let scope = text(&grounds.cite_in_cell(report, rule));
-        table.row(
-            &code(&rule.name),
-            [
-                plain(word),
-                ("kind", rule.kind.word().to_owned()),
-                if report.unbounded.is_some() { plain(scope) } else { number(scope) },
-                plain(meaning(report, rule)),
-            ],
-        );
+
+        // A cell is a pair of a CSS class and its HTML.
+        let kind_cell = ("kind", rule.kind.word().to_owned());
+        let scope_is_world_count = report.unbounded.is_none();
+        let scope_cell = if scope_is_world_count { number(scope) } else { plain(scope) };
+        table.row(&code(&rule.name), [plain(word), kind_cell, scope_cell, plain(meaning(report, rule))]);
     }
     for name in &report.not_applicable {
         let reason = text(&report.not_applicable_reason(name));

@@ -3,7 +3,8 @@
 //!
 //! The agent keeps one container in each *slot*, which is one desired replica of a workload. In each *round* it lists
 //! the containers, makes a *plan* of steps, and executes it. Its `Policy` is `Published`, which follows the description
-//! as first published, or `Steady`, which keeps workloads available.
+//! as first published, or `Steady`, which keeps workloads available. `Policy` is the command's option, and
+//! `reconcile::Policy` is the same choice in the agent's own code.
 //!
 //! A claim describes a bad case, such as a plan that stops the only healthy container of a slot. Its function `weigh`
 //! tests for that case at the claim's `moment` of a round, and returns `None` where the claim does not apply. The case
@@ -26,8 +27,11 @@ use selvedge_model::reconcile::{self, Container, DesiredState};
 pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {
     let mut claims = vec![of_plans(), beyond_wanted(policy), stacked(policy)];
     match bound {
+        // One replica, whose container crashes while something that it needs is away.
         "outage" => {}
+        // A workload with two replicas or one.
         "replicas" => claims.extend(availability(policy)),
+        // A workload with a resource that two containers cannot share, such as a port of the host.
         "exclusive" => claims.extend(untouched(policy)),
         _ => {
             claims.extend(defects(policy));
@@ -93,7 +97,7 @@ fn availability(policy: Policy) -> [Claim<Agent>; 2] {
                 "One plan of an update stops two healthy replicas. No successor serves yet.",
                 |seen| leaves_two_down(seen, 2),
             ),
-            // The rule forbids more than the hazard shows.
+            // The hazard needs a plan that stops both of the two replicas. The rule is broken if it stops 1 of them.
             Policy::Steady => claim(
                 "takes_down_two_at_once",
                 "An update stops a healthy replica while another is down or stopping. No successor serves yet.",
@@ -117,7 +121,10 @@ fn untouched(policy: Policy) -> Option<Claim<Agent>> {
     }
 }
 
-/// The defect that shows after a step of a plan has failed.
+/// The defect that shows after a step of a plan has failed to end a container.
+///
+/// Both moments are the beginning of a later step that starts one. With `BeginsAsListed`, the claim also sees the
+/// containers from which the plan was made.
 fn duplicate_start(policy: Policy) -> Claim<Agent> {
     let name = "starts_beside_the_unended";
     let kind = Kind::Never;

@@ -18,6 +18,7 @@ impl<'a> Tracker<'a> {
     /// A tracker that has only this row, as its last line has left it.
     pub(crate) fn of_row(&self, setup: &'a TraceSetup<'a>, row @ (entity, key): &RowId) -> Self {
         let mut row_tracker = Self::new(setup);
+        // The habits are the conventions that the log has shown so far, such as having a line for each creation.
         row_tracker.habits = self.habits;
         row_tracker.knowledge.copy_row(setup.system, &self.knowledge, *entity, key);
 
@@ -43,7 +44,8 @@ impl<'a> Tracker<'a> {
         self.catch_up_with(row_tracker);
         self.focus(*entity, key);
         self.knowledge.copy_row(self.setup.system, &row_tracker.knowledge, *entity, key);
-        // These are sums. The row's tracker began at zero, and this is its end, so they are added exactly once.
+        // The changes of state (`moves`) and the assumptions are counted. The row's tracker began at zero, and this is
+        // its end, so its counts are added exactly once.
         add_moves(&mut self.knowledge.moves, &row_tracker.knowledge.moves);
         self.assumptions.merge(row_tracker.assumptions);
     }
@@ -54,7 +56,8 @@ impl<'a> Tracker<'a> {
         self.habits.merge(row_tracker.habits);
     }
 
-    /// Lets `knowledge` change this row, in a system of which it keeps only one row at hand.
+    /// Prepares `knowledge` for a change of this row. If nothing reads another row than that of a line, `knowledge`
+    /// saves time by keeping only one row in its world, and the others in a hash map.
     fn focus(&mut self, entity: EntityId, key: &Value) {
         if self.setup.reads_one_row {
             self.knowledge.focus(entity, key);

@@ -21,6 +21,9 @@ use super::precision::AnalysisPrecision;
 use selvedge_smt::guesses::horn::{HornClause, Number, RowTuple};
 use std::collections::BTreeSet;
 
+/// The work that is charged for splitting a case, for each variable of the row.
+const SPLIT_WORK_PER_VARIABLE: usize = 4;
+
 /// A class of rows that the analysis keeps apart from all others, such as "in `Open` with `fill < 56`".
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RowCell {
@@ -68,13 +71,20 @@ impl<'w> AppliedClause<'w> {
         Self { clause, start, valuation }
     }
 
-    /// Returns true if no row satisfies both the body and the known facts of the clause.
+    /// Lists polyhedra that together contain all rows and inputs for which the body is true.
+    fn where_body_holds(&self) -> Vec<Polyhedron<'w>> {
+        self.valuation.assume(&self.start, &self.clause.body, true)
+    }
+
+    /// Returns true if no row satisfies both the body and all that is `known`: its ranges and its proved invariants.
     pub(super) fn is_impossible(&self) -> bool {
-        let enabled = self.valuation.assume(&self.start, &self.clause.body, true);
+        let enabled = self.where_body_holds();
         enabled.iter().all(|case| self.valuation.assume_all(case, &self.clause.known, true).is_empty())
     }
 
     /// Lists the cases in which the body holds, split so that each followed number has a linear new value.
+    ///
+    /// A clause without a head states the goal of the proof. It is no step, and so has no cases.
     pub(super) fn linear_cases(
         &self,
         tuple: &RowTuple<'_>,
@@ -82,7 +92,7 @@ impl<'w> AppliedClause<'w> {
     ) -> Result<Vec<StepCase<'w>>, Failure> {
         let Some(head) = &self.clause.head else { return Ok(Vec::new()) };
         let zeros = vec![Affine::constant(0); tuple.variables.len()];
-        let enabled = self.valuation.assume(&self.start, &self.clause.body, true).into_iter();
+        let enabled = self.where_body_holds().into_iter();
         let mut cases =
             enabled.map(|before| StepCase { before, after: zeros.clone(), cell: RowCell::default() }).collect();
 
@@ -121,7 +131,7 @@ impl<'w> AppliedClause<'w> {
         let work = self.start.work;
         let mut parts = Vec::new();
         for case in cases {
-            work.add(4 * case.after.len());
+            work.add(SPLIT_WORK_PER_VARIABLE * case.after.len());
             if work.is_used_up() {
                 return Err(Failure::OutOfWork);
             }

@@ -40,8 +40,9 @@ pub(super) struct QueryGroup {
 pub(super) struct GroupAnswer {
     answers: Box<[AnswerIndex]>,
     pub(super) tally: QueryTally,
-    /// The identities that each one of the commands may change, as an intersection; `None` if none has an answer.
+    /// The rows, such as `Booking[1]`, that every one of the commands may change; `None` if none has an answer.
     pub(super) touched: Option<IdentitySet>,
+    /// The steps to other worlds, of all commands together.
     pub(super) transitions: Box<[LeafTransition]>,
     /// Contents with which all of the answers were tested.
     tested: ContentSet,
@@ -97,7 +98,7 @@ impl QueryGroup {
         self.queries.chunks(self.queries.len().div_ceil(2)).map(|half| Self::new(terms, half, self.kind))
     }
 
-    /// Estimates the memory of the group, in bytes.
+    /// Estimates the memory of the group, in bytes. The boxes of a leaf are not measured; each leaf counts twice.
     pub(super) fn bytes(&self) -> usize {
         self.diagram.bytes() + 2 * size_of_val(&*self.leaves)
     }
@@ -110,6 +111,8 @@ impl GroupAnswer {
         for answer in answers.iter().map(|answer| table.get(*answer)) {
             tally.add(&answer.tally);
             for transition in answer.transitions.indices() {
+                // A step flips some bits of the packed world. With a copy of their first word, the search of a world
+                // of one word need not look the transition up.
                 let first_word = table.executor.transitions[transition].flipped.word(0);
                 transitions.push(LeafTransition { first_word, transition });
             }

@@ -15,8 +15,10 @@ pub(super) enum Lane<'a> {
 }
 
 impl<'a> Lane<'a> {
-    /// The lane from which the command of a step comes. A message gets the lane `elsewhere`, so this is not for one
-    /// that an earlier step of the path has emitted: that comes from the lane of its row.
+    /// The lane from which the command of a step comes.
+    ///
+    /// Do not call this for a message that an earlier step has emitted, which comes from the lane of the emitting row.
+    /// Any other message comes from the lane `elsewhere`.
     pub(super) fn sender(step: &'a StepReport) -> Self {
         let is_outside = step.flow.row.as_ref().is_some_and(|row| row.is_outside);
         match step.flow.sender {
@@ -42,7 +44,8 @@ impl<'a> Lane<'a> {
         match self {
             Self::Actor(_) => 0,
             Self::Timers => 1,
-            Self::Row(row) => 2 + usize::from(row.is_outside),
+            Self::Row(row) if !row.is_outside => 2,
+            Self::Row(_) => 3,
             Self::Outside => 4,
         }
     }
@@ -53,8 +56,10 @@ impl<'a> Lane<'a> {
 pub(super) fn lanes<'a>(path: &'a [StepReport], flights: &'a [Flight]) -> Vec<Lane<'a>> {
     let mut all = Vec::new();
     for (index, step) in path.iter().enumerate() {
+        // A step that is no command, such as a wait, addresses no row.
         let Some(row) = &step.flow.row else { continue };
-        if flights.iter().all(|flight| !flight.deliveries.contains(&index)) {
+        let delivers_emitted_message = flights.iter().any(|flight| flight.deliveries.contains(&index));
+        if !delivers_emitted_message {
             all.push(Lane::sender(step));
         }
         all.push(Lane::Row(row));
