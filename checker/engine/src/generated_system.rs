@@ -95,7 +95,8 @@ impl GeneratedSystem {
         Ok(with_proof_file(declaration, &Path::new(self.root).join(self.path)))
     }
 
-    /// Checks the generated code within one bound, or else without one.
+    /// Checks the generated code either within one bound or without a bound, but not both. It uses no bound if the
+    /// options ask for that, or if none is declared.
     ///
     /// # Errors
     /// If the bound is unknown or too large.
@@ -173,9 +174,11 @@ impl GeneratedSystem {
 
             let asks_for_no_bound = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
             let plan = if asks_for_no_bound {
+                // Begin with the proofs.
                 options.unbounded.enabled = true;
                 CheckPlan::new()
             } else {
+                // Search this bound alone.
                 options.bound = Some(bound.to_owned());
                 CheckPlan::restricted()
             };

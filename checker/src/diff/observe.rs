@@ -37,6 +37,9 @@ pub(super) struct ObservedResult {
 
 impl ComparedItem<'_> {
     /// Compares the results. `input` is that of the old command; a view has none.
+    ///
+    /// `None` means that this example shows no difference. It proves nothing, because the results may also have been
+    /// impossible to compare.
     pub(super) fn observe(self, versions: Versions<'_>, worlds: &Worlds, input: &Input) -> Option<ObservedResult> {
         match self {
             Self::Command(before, after) => observe_step(versions, (before, after), worlds, input),
@@ -74,7 +77,8 @@ impl Visible {
         others.sort_by_cached_key(Json::to_string);
 
         let reply = wire::encode_reply(system, &Reply::from_step(step.command, step));
-        // Decoding sorts the sets of the reply as the old declaration does.
+        // Decoding sorts the sets of the reply as the old declaration does. If that refuses the reply, it stays as it
+        // is.
         let decoded = wire::decode_reply(versions.old, &reply);
         let reply = decoded.map_or(reply, |reply| wire::encode_reply(versions.old, &reply));
         Self {
@@ -95,6 +99,9 @@ fn row_after<'w>(before: &'w World, entity: EntityId, key: &Value, change: &'w R
 }
 
 /// Executes a command under both declarations, and describes the first part in which the results differ.
+///
+/// There is nothing to compare if the new version cannot decode the input, or the old one fails on it. If only the new
+/// one fails, that is a breaking change.
 fn observe_step(
     versions @ Versions { old, new }: Versions<'_>,
     (before, after): (CommandId, CommandId),
@@ -161,7 +168,8 @@ fn first_difference(old: Visible, new: Visible, new_command: &Command) -> Option
     }
 }
 
-/// Compares the rows of a view, in the columns that both declarations show.
+/// Compares the rows of a view, in the columns that both declarations show. There is nothing to compare if either view
+/// cannot be evaluated.
 fn observe_view(
     Versions { old, new }: Versions<'_>,
     (before, after): (&View, &View),
@@ -200,7 +208,8 @@ impl SharedColumns<'_> {
         let mut rows = Vec::new();
         for row in interpret::view_rows_at(system, view, world, now).ok()? {
             let json = wire::encode_view_row(system, view, &row);
-            // Decoding sorts the sets of the row as the old declaration does.
+            // Decoding sorts the sets of the row as the old declaration does. If that refuses the row, it stays as it
+            // is.
             let decoded = wire::decode_view_row(self.old, self.before, &json);
             let mut json = decoded.map_or(json, |row| wire::encode_view_row(self.old, self.before, &row));
             json.as_object_mut()?.retain(|wire, _| self.contains(wire));

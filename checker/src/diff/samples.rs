@@ -11,7 +11,7 @@ use selvedge_spec::ir::{Field, IntRange, Step, System, Type, TypeId, TypeKind};
 use serde_json::json;
 use std::collections::BTreeSet;
 
-/// Sample values of a type. `limits` are the lengths to which the types of the reader restrict texts.
+/// Sample values of a type. `limits` are the ranges of lengths that the texts of the decoding version may have.
 ///
 /// If the decoder of any type refuses some value of this one, it refuses one of the samples:
 ///
@@ -23,7 +23,8 @@ use std::collections::BTreeSet;
 /// - A record that contains itself is varied only at the top. [`meaning_mismatch`](super::meaning_mismatch) makes sure
 ///   that the decoder of the inner one is that of the outer one.
 ///
-/// The samples of a Rust type do not stand for all its values. So no comparison with another type passes.
+/// The samples of a Rust type do not stand for all its values, which only that type knows. So `meaning_mismatch`
+/// objects unless the written and the read type are known to accept each other's values.
 pub(super) fn samples(system: &System, limits: &[IntRange], ty: &Type, optional: bool) -> Vec<Value> {
     Sampler { system, limits, entered: Vec::new() }.of_type(ty, optional)
 }
@@ -45,11 +46,13 @@ impl Sampler<'_> {
             }
             _ if *system.underlying_type(ty) == Type::String => {
                 let allowed = system.text_length(ty).unwrap_or(IntRange::ANY_LENGTH);
+                // For the limit 3..=10, these are texts of 11 and of 2 characters, or the nearest lengths that are
+                // allowed.
                 let lengths = limits.iter().flat_map(|limit| allowed.probes_of(*limit));
                 let texts: BTreeSet<_> = lengths.map(|length| Value::text(&length.fitted(""))).collect();
                 std::iter::once(sample(system, ty, &[])).chain(texts).collect()
             }
-            // The text of an instant is longest with nanoseconds.
+            // The decoder may read an instant as a text of limited length, and that text is longest with nanoseconds.
             Type::Timestamp if !limits.is_empty() => {
                 vec![sample(system, ty, &[]), Value::Timestamp(jiff::Timestamp::constant(0, 1))]
             }

@@ -20,12 +20,15 @@ use std::collections::BTreeSet;
 impl Union<'_> {
     /// The entities of the new version whose rows no command of either version creates.
     pub(super) fn entered_by_hand(&self) -> impl Iterator<Item = EntityId> {
+        // `self.system` has the commands of both versions.
         (0..self.new.entities.len()).map(EntityId).filter(|entity| !self.system.creates_rows(*entity))
     }
 }
 
-/// Returns the commands that enter such rows while `may_enter` holds, and adds their moves to `phased`, the system of
-/// the migration. The ids of the new version are valid there.
+/// Returns the commands that enter such rows while `may_enter` holds, and adds the moves that they take to `phased`.
+///
+/// `union` has the old and the new version. `phased` is the whole migration as one system: the items of both, and a row
+/// that says how far the migration has come. The ids of the new version are valid there.
 ///
 /// `template` is any command whose first input is its key, and whose last outcome changes nothing.
 pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Command, may_enter: &Expr) -> Vec<Command> {
@@ -35,16 +38,18 @@ pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Comman
         let inputs: Vec<_> = std::iter::once(&entity.key).chain(&entity.fields).cloned().collect();
         let blank = Command { entity: id, inputs, ..template.clone() };
 
-        let is_absent = Expr::All(vec![may_enter.clone(), Expr::Exists(Root::Row, false)]);
+        let is_absent = Expr::Exists(Root::Row, false);
+        let may_create = Expr::All(vec![may_enter.clone(), is_absent]);
         let sets = (0..entity.fields.len()).map(copy_from_input).collect();
-        commands.push(entering(&blank, format!("enter {}", entity.name), is_absent, Effect::Create, sets));
+        commands.push(entering(&blank, format!("enter {}", entity.name), may_create, Effect::Create, sets));
 
         // A row is created in the initial state, so one that is entered in another takes a second step.
         for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
             let to_state = add_move(union, phased, id, [entity.initial, state]);
             let name = format!("enter {} in {}", entity.name, entity.state(state).name);
-            let is_initial = Expr::All(vec![may_enter.clone(), Expr::In(Root::Row, [entity.initial].into())]);
-            commands.push(entering(&blank, name, is_initial, Effect::Move(to_state), Vec::new()));
+            let is_initial = Expr::In(Root::Row, [entity.initial].into());
+            let may_move = Expr::All(vec![may_enter.clone(), is_initial]);
+            commands.push(entering(&blank, name, may_move, Effect::Move(to_state), Vec::new()));
         }
     }
     commands

@@ -17,7 +17,7 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-/// The steps in which a mutant without a state of its own may differ from the system.
+/// The steps in which a mutant may differ from the system, if its fault remembers nothing of earlier steps.
 pub(super) enum Suspects<'a> {
     /// Any step, but its result depends only on the data that the command reads in this declaration, the mutant's own.
     AnyCommandOf(&'a System),
@@ -96,7 +96,7 @@ impl MutatedSystem {
         }
     }
 
-    /// Returns the steps in which the mutant may differ; `None` if its fault has a state.
+    /// Returns the steps in which the mutant may differ; `None` if its fault remembers something of earlier steps.
     pub(super) fn suspects(&self) -> Option<Suspects<'_>> {
         use InterpreterFault::{
             AnswerForAnother, DeletionRemembered, EventRepeated, IdentitySkipped, OthersWritten, RejectionDeletes,
@@ -240,6 +240,8 @@ impl Subject for MutatedSystem {
             return Ok((MutantWorld { rows, memory: world.memory.clone() }, reply));
         }
 
+        // The mutant reads the rows before the step, `world.rows`, and adds its changes to those of the environment in
+        // `rows`. If the step delivers a message, the input is that of the stored message.
         let input = interpret::declared_input(self.unchanged.command(*command), &world.rows, input);
         let (step, mut reply) = self.step_and_reply(&world.rows, *command, &input, now)?;
         interpret::apply(&mut rows, &step);
@@ -249,6 +251,7 @@ impl Subject for MutatedSystem {
             FaultlessStep { command: *command, result: &step, rows_before: &world.rows, memory_before: &world.memory };
         fault.corrupt_rows(&executed, &mut rows);
         let memory = fault.memory_after(&executed, &reply, &self.unchanged);
+        // Only the fault `EventRepeated` remembers an event. It puts that into the next reply which has none.
         if reply.event.is_none() {
             reply.event = world.memory.event_to_repeat().cloned();
         }

@@ -24,7 +24,8 @@ pub fn main_bounds(system: &NamedSystem) -> &'static [&'static str] {
     system.main_bounds
 }
 
-/// The engine for a check without a target.
+/// The engine for a check without a target. `loom_agent` is the example of stateright: see
+/// `docs/reference/loom-agent.md`.
 #[must_use]
 pub fn main_engine(system: &NamedSystem) -> EngineChoice {
     if system.is_example && system.name == "loom_agent" { EngineChoice::Stateright } else { EngineChoice::Exact }
@@ -74,6 +75,7 @@ pub fn hazards(system: &NamedSystem, declaration: &Declaration) -> Vec<(String, 
     for &bound in system.main_bounds {
         let mut names = Vec::new();
         if system.is_loop {
+            // The system is checked together with its controller, whose code lists the hazards.
             names = hazards_in(bound);
         } else if let Ok((index, _)) = declaration.bound(Some(bound)) {
             let rules = declaration.system.rules.iter().filter(|rule| rule.is_decided_within(index));

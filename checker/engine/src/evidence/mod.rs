@@ -120,7 +120,8 @@ pub(crate) struct Evidence<'a> {
     pub(crate) runs_stop: Option<Stop>,
     /// The search within a bound that decides the rules which no other method decides.
     fallback: Option<Report>,
-    /// The rules over steps that an outcome which they skip would break, each with that outcome.
+    /// Rules over steps, by name, each with an outcome that would break the rule if it applied there. For example,
+    /// `after.size <= 8` skips an outcome that creates a row, even one of size 9. The report warns of that.
     pub(crate) false_where_skipped: BTreeMap<String, String>,
     /// The maximum number of rows that the proofs assume of some entities, so that sums over them are exact.
     pub(crate) row_limits: BTreeMap<EntityId, u128>,
@@ -143,11 +144,17 @@ pub(crate) fn with_evidence<T>(
 }
 
 impl<'a> Evidence<'a> {
+    /// Returns a record without any evidence. [`Evidence::new`] then fills in the subject and what the caller asks for.
     fn empty(setting: &'a Setting<'a>) -> Self {
         let rules = rules_of(setting.declared_system).len();
         let searches_arrangements = !setting.uses_time && setting.declared_system.command_with_sender().is_none();
-        let reason_for_runs =
-            if searches_arrangements { setting.uses_elements.then_some(ANY_LENGTH) } else { Some(TIME_OR_MESSAGES) };
+        let reason_for_runs = if !searches_arrangements {
+            Some(TIME_OR_MESSAGES)
+        } else if setting.uses_elements {
+            Some(ANY_LENGTH)
+        } else {
+            None
+        };
         Self {
             setting,
             subject: "nothing",
@@ -195,6 +202,7 @@ impl<'a> Evidence<'a> {
     /// Returns true if the check is to end at the first violation, and has one of at most this many steps.
     pub(crate) fn fails_fast_within(&self, steps: usize) -> bool {
         let is_broken = |id: RuleId| {
+            // The path of a `reach` or a `hazard` is an example, not a violation.
             let seeks_example = self.setting.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());
             !seeks_example && self.has_path_within(id, steps)
         };

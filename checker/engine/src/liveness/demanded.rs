@@ -54,17 +54,20 @@ pub(crate) fn find_runs(
 ) -> Result<RunFindings, RunSearchError> {
     let reason_to_end = || task.over();
     let budget = SearchBudget::new(&reason_to_end, USUAL_INTERVAL);
+    // The search for lassos works on a product of graphs, here of one. There is none if it has too many worlds.
     let parts = [graph];
     let Some(graph) = &ProductGraph::new(&parts, &budget) else { return Err(RunSearchError::Stopped(Stop::Memory)) };
 
     let mut found = RunFindings::default();
     let mut lassos = Vec::new();
+    let no_fairness = FairnessConstraints::new(&[], &[]);
+    // A rule about rows is checked for each key, and any other once, with `None`.
     for key in graph.keys_to_check(rule) {
         match Obligations::evaluate(graph, &task.system, rule, key.as_ref()) {
             Ok(mut obligations) => {
                 found.starts.extend(graph.worlds().filter(|world| obligations.starts[*world as usize]));
                 obligations.recurrences.extend_from_slice(demands);
-                lassos.push(Lasso::find(graph, &obligations, &FairnessConstraints::new(&[], &[])));
+                lassos.push(Lasso::find(graph, &obligations, &no_fairness));
             }
             Err(error) => found.error = found.error.or(Some((error.world, error.message))),
         }

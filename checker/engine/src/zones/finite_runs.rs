@@ -55,9 +55,8 @@ impl ZoneCheck<'_> {
         }
         self.adopt(best);
 
-        // The report on a search that was too large needs the number of distinct contents of each row. Zones take turns
-        // with a search without clocks, which may reach a limit and end the check. So count at every stop, even one
-        // that only ends a turn.
+        // If a limit ends the check, the report shows how many distinct contents each row had. They are counted even if
+        // this stop only pauses the zones: another search (`without_clocks`) then goes on, and may reach such a limit.
         if self.stop.is_some() {
             self.contents.extend(model.shapes.contents());
         }
@@ -131,7 +130,8 @@ impl ZoneCheck<'_> {
         ReplayedSearch { search, doubts, may_be_shorter }
     }
 
-    /// Returns true if some doubt is worth a more precise search. `finish` decides what the others leave open.
+    /// Returns true if some doubt is worth a more precise search. Doubts that remain can leave a rule or the coverage
+    /// undecided, in `ZoneCheck::finish`.
     fn has_serious_doubt(&self, replayed: &ReplayedSearch) -> bool {
         // An observation without a rule matters only until real runs have reached all that coverage asks for.
         replayed.doubts.keys().any(|doubt| doubt.rule().is_some() || !self.is_covered())

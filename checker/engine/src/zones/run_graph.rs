@@ -38,7 +38,7 @@ pub(super) struct RunNode {
     pub(super) sides: Vec<Constraint>,
     /// The rows at one point of the zone.
     pub(super) sample_rows: Arc<World>,
-    /// The true time at that point.
+    /// The value of `now` at that point, in milliseconds since 1970.
     pub(super) sample_now: i64,
     /// The index of a first world that lies in the node.
     pub(super) first: Option<usize>,
@@ -98,7 +98,7 @@ impl RunGraph {
         [sides.clone(), Leg::Wait, sides]
     }
 
-    /// Returns the route from a first node along some edges.
+    /// Returns the route along some edges. `start` must be a node in which a first world lies.
     pub(super) fn route(&self, start: usize, edges: &[usize]) -> Route {
         let legs = self.stay(start).into_iter().chain(self.legs(edges)).collect();
         Route { first: self.nodes[start].first.unwrap_or(0), legs }

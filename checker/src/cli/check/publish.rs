@@ -95,6 +95,9 @@ fn write_certificate(path: &Path, reports: &[Report]) -> Result<(), CommandError
 }
 
 /// Reports the targets that give no declaration: to people on stderr, and in each format that was asked for.
+///
+/// `refused` must not be empty. Each has its errors twice: as one text for people (`error`), and one by one for the
+/// other formats (`errors`).
 pub(super) fn publish_errors(
     format: Format,
     files: &[(Format, PathBuf)],
@@ -103,8 +106,8 @@ pub(super) fn publish_errors(
     let exit = refused[0].error.exit;
     refused.iter().for_each(|refused| output::complain(&refused.error.message));
     let errors: Vec<_> = refused.into_iter().flat_map(|refused| refused.errors).collect();
-    let was_check = true;
-    let rendered = |format: Format| format.render_errors(&errors, was_check);
+    let has_prevented_check = true;
+    let rendered = |format: Format| format.render_errors(&errors, has_prevented_check);
 
     // An earlier report must not stay, even after a mistyped name: it would be taken for the result of this check.
     let written = files.iter().try_for_each(|(format, path)| output::write(path, &rendered(*format)));

@@ -23,7 +23,7 @@ pub(super) fn guess_fields<'a>(
     // The columns that the reader finds are taken first, so that none of them is mistaken for the key.
     let known_columns: Vec<_> =
         fields.iter().map(|field| take_known_column(log, field, path, &mut unassigned)).collect();
-    let key = guess_key(log, entity, key, path, &mut unassigned, hints);
+    let row_key = guess_key(log, entity, key, path, &mut unassigned, hints);
 
     let system = log.reading.system;
     let mut instant_fields = Vec::new();
@@ -37,11 +37,15 @@ pub(super) fn guess_fields<'a>(
         }
 
         let column = known.or_else(|| take_similar_column(log, name, field, path, &mut unassigned, hints));
+        // The form of the instants in these columns is guessed later. That leaves out a column which the declaration
+        // maps to an SQL type without a time zone, because its instants are taken as UTC.
         if *system.underlying_type(&field.ty) == Type::Timestamp && !table::is_in_utc(field) {
             instant_fields.extend(column);
         }
     }
-    Layout { pairs: key.pairs(log), key, instant_fields, unassigned }
+
+    let pairs_of_lines_about_one_row = row_key.pairs(log);
+    Layout { pairs: pairs_of_lines_about_one_row, key: row_key, instant_fields, unassigned }
 }
 
 /// Returns true if some outcome sets a field of this name.

@@ -13,13 +13,17 @@ use crate::read::records::{LONGEST, RecordEnd};
 use selvedge_spec::ir::{Effect, System};
 
 impl LogReader<'_> {
-    /// Decodes a record and hands it on, or notes that it is ordinary or unreadable.
+    /// Decodes a record and hands it on, or notes that it is unreadable or *ordinary*: other output of the program,
+    /// such as `server started`.
     pub(super) fn take_record(&mut self, number: u64, bytes: &[u8], end: RecordEnd) {
-        let decoded = match end {
-            RecordEnd::TooLong => Some(Err(format!("it is longer than {LONGEST} bytes").into())),
-            _ => self.decode(number, bytes),
+        let decoded: LineRecord = if end == RecordEnd::TooLong {
+            Err(format!("it is longer than {LONGEST} bytes").into())
+        } else if let Some(decoded) = self.decode(number, bytes) {
+            decoded
+        } else {
+            // A repeated header of a table, for example, does not count as a line.
+            return;
         };
-        let Some(decoded) = decoded else { return };
         self.traced.lines += 1;
 
         match decoded {
@@ -49,7 +53,7 @@ impl LogReader<'_> {
         self.enqueue(self.lines.line(number, LogRecord::Unreadable(row), at));
     }
 
-    /// Decodes a line. Returns `None` for one that only shapes a table, and counts as empty.
+    /// Decodes a line. Returns `None` for one that only lays out a table, or repeats its header.
     fn decode(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
         // The strict conversion is ten times as fast.
         if let Ok(text) = str::from_utf8(bytes) {
@@ -62,6 +66,7 @@ impl LogReader<'_> {
         Some(Err(Problem::about(row_of(self.setup.system, decoded), words.to_owned())))
     }
 
+    /// Decodes a line by itself, or as the cells of a table if the log has a header, as CSV does.
     fn decode_text(&mut self, number: u64, text: &str) -> Option<LineRecord> {
         let Some(header) = &self.header else { return Some(self.lines.read(number, text)) };
         match header.members(text) {
@@ -90,6 +95,7 @@ impl LogReader<'_> {
         self.end_tie();
         let is_deletable =
             system.changes().any(|change| change.entity == entity && matches!(change.effect, Effect::Delete));
+        // Without certain rows, as when the lines so far have several explanations, the line is not refused either.
         if is_deletable || self.search.certain().is_none_or(|rows| rows.is_absent(entity, key)) {
             return Ok(line);
         }

@@ -23,7 +23,7 @@ use std::time::Duration;
 /// The work that Z3 may spend on a question, in its own units. Unlike a time, it gives the same answer on every machine.
 const MAX_WORK: u32 = 1_000_000;
 
-/// The work for a question that uses only triggers.
+/// The work for a question with [`Tactic::Triggers`], which instantiates quantifiers only with terms that occur.
 const TRIGGER_WORK: u32 = 400_000;
 
 /// The limit of work that Z3 takes for no limit.
@@ -150,7 +150,8 @@ impl<'a> SmtSolver<'a> {
         self.setup = if self.options.unbounded.certificate { Setup::Unknown } else { Setup::ReadyForTriggers };
 
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
-        let question = format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit 0)");
+        let question =
+            format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit {UNLIMITED_WORK})");
         self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))
     }
 
@@ -175,7 +176,8 @@ impl<'a> SmtSolver<'a> {
         }
     }
 
-    /// Returns true if more work might answer the last question. Z3 also gives up if it knows no method for one.
+    /// Returns true if more work might answer the last question. Z3 also gives up if it knows no method for one, and
+    /// then its reason has the word `incomplete`.
     pub(super) fn has_used_up_work(&mut self) -> Result<bool, String> {
         Ok(!self.send("(get-info :reason-unknown)")?.concat().contains("incomplete"))
     }

@@ -75,8 +75,8 @@ struct HangSearch<'s, 'e, 'a> {
     commands: BTreeSet<CommandId>,
     values: Values,
     inputs: RandomInputs<'a>,
-    /// The order in which the inputs of a fair command are tried. Random attempts take both in turn: with one byte at a
-    /// time, the rounds would end long before a window of 65,535 is used up.
+    /// The order in which the inputs of a fair command are tried. Random attempts alternate between small numbers first
+    /// and large ones first: a command that always sends 1 byte would need too many rounds to use up 65,535.
     input_order: InputOrder,
     /// The number of steps taken so far.
     work: usize,
@@ -149,8 +149,12 @@ impl<'a> RandomRuns<'_, 'a> {
 }
 
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Tries ever more stems: known runs with other numbers, random variations, runs that use something up, and last those
-    /// of the swarm.
+    /// Tries ever more stems, and returns the first hang:
+    ///
+    /// 1. known runs with other numbers, until half of the budget is spent;
+    /// 2. random variations, until all of it is spent. A brief search ends here;
+    /// 3. runs that exhaust a supply, such as free ids, with further work;
+    /// 4. the few *dead ends*: earlier runs that got stuck when they sent only fair commands.
     fn run(&mut self, suspects: &[Run]) -> Option<Hang> {
         let budget = self.effort.steps();
         let mut stems = self.first_stems(suspects);
@@ -161,13 +165,15 @@ impl<'a> HangSearch<'_, '_, 'a> {
             return self.try_at_random(&mut stems, budget);
         }
 
+        // These are long runs that have tipped a guard, such as one that fills a table.
         stems.extend(self.stems_at_limits());
         self.try_at_random(&mut stems, budget)
             .or_else(|| self.try_exhausted_stems(&stems, budget / 4))
             .or_else(|| self.try_dead_ends())
     }
 
-    /// Spends some further work on runs that use something up after the stems, and as much on their variations.
+    /// Spends `further_work` on repeating a command after each stem until it changes nothing more, and as much on
+    /// random variations of these runs.
     fn try_exhausted_stems(&mut self, stems: &[RowWalk<'a>], further_work: usize) -> Option<Hang> {
         let mut exhausted = self.exhausted_stems(stems, self.work + further_work);
         if exhausted.is_empty() {
@@ -176,7 +182,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         self.try_at_random(&mut exhausted, self.work + further_work)
     }
 
-    fn has_budget(&self, most: usize) -> bool {
-        self.work < most && self.runs.evidence.stop().is_none()
+    /// Returns true if the whole search has taken fewer than `max_work` steps, and the check goes on.
+    fn has_budget(&self, max_work: usize) -> bool {
+        self.work < max_work && self.runs.evidence.stop().is_none()
     }
 }

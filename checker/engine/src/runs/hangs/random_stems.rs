@@ -14,10 +14,10 @@ use std::collections::BTreeSet;
 /// The maximum number of random commands that extend a stem at once.
 pub(super) const MAX_ADDED: usize = 6;
 
-/// The maximum number of commands that a round has besides those that fairness asks for.
-const MAX_UNFAIR: usize = 3;
+/// The maximum number of commands that are drawn for a round without regard to their effect.
+const MAX_ARBITRARY: usize = 3;
 
-/// The maximum length of a round in which each command changes the row and keeps it waiting.
+/// The maximum length of a round in which each command *fits*: it changes the row and keeps it waiting.
 const MAX_FITTING: usize = 6;
 
 /// The number of draws for each step of such a round, per usable command.
@@ -34,18 +34,21 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let mut seen_ends = BTreeSet::new();
         while self.has_budget(max_work) {
             self.input_order = self.input_order.reversed();
+            // Random commands are drawn only from those that a walk may use.
             self.inputs.change_style_to_only(self.commands.iter().copied());
 
             let mut stem = self.varied_copy_of_one(stems)?;
             for _ in 0..self.inputs.random.usize(..=MAX_ADDED) {
-                let earlier_cell = stem.last_cell;
+                let previous_outcome = stem.last_cell;
                 self.extend(&mut stem);
-                if seen_ends.insert((earlier_cell, stem.last_cell, stem.waits)) {
+                let last_outcome = stem.last_cell;
+                if seen_ends.insert((previous_outcome, last_outcome, stem.waits)) {
                     stems.push(stem.clone());
                 }
             }
 
             let round = self.random_round(&stem);
+            // Mostly it is enough for a cycle that the fields repeat which decide whether the row keeps waiting.
             let fields = if self.inputs.one_in(4) { RepeatedFields::All } else { RepeatedFields::Influential };
             if stem.waits
                 && let Some(hang) = self.hang_after(&stem, round, fields)
@@ -63,10 +66,11 @@ impl<'a> HangSearch<'_, '_, 'a> {
         Some(if self.inputs.one_in(3) { self.with_one_number_changed(stem.steps) } else { stem })
     }
 
-    /// Draws a few commands. Half of the time they fit together.
+    /// Draws a few commands. If the row waits, half of the rounds have only commands that change it and keep it
+    /// waiting.
     fn random_round(&mut self, stem: &RowWalk<'a>) -> Vec<RunStep> {
         if !stem.waits || self.inputs.random.bool() {
-            let count = self.inputs.random.usize(..=MAX_UNFAIR);
+            let count = self.inputs.random.usize(..=MAX_ARBITRARY);
             return (0..count).filter_map(|_| self.random_command(stem)).collect();
         }
 
@@ -99,15 +103,16 @@ impl<'a> HangSearch<'_, '_, 'a> {
         self.walk(&steps)
     }
 
-    /// Adds a random command, sometimes after some time, and sometimes as often as a constant says.
+    /// Adds a random command, sometimes after a wait. Sometimes it repeats the command about as often as a constant of
+    /// the declaration says, to reach a limit such as `retries < 5`.
     fn extend(&mut self, stem: &mut RowWalk<'a>) {
         if let Some(delay) = self.inputs.wait(&stem.end) {
             self.take(stem, &delay);
         }
         let Some(step) = self.random_command(stem) else { return };
-        let count = if self.inputs.one_in(8) { self.inputs.count_of_repeats() } else { None };
-        // The count is a possible limit plus 1. Subtracting 0, 1 or 2 ends just above, at or just below that limit.
-        let count = count.map_or(1, |count| count.saturating_sub(self.inputs.random.usize(..3)));
+        let limit_plus_one = if self.inputs.one_in(8) { self.inputs.count_of_repeats() } else { None };
+        // Subtracting 0, 1 or 2 ends just above, at or just below the limit.
+        let count = limit_plus_one.map_or(1, |count| count.saturating_sub(self.inputs.random.usize(..3)));
         for _ in 0..count {
             let has_effect = self.take(stem, &step);
             if !has_effect {

@@ -188,7 +188,8 @@ fn explore_with(
     let visited = BreadthFirst::from(&lockstep, [other_row.worlds[companion as usize].as_ref().clone()], &row.commands);
     let (graph, stop) = lockstep.finish();
 
-    // A difference must show as a violated rule, because the interpreter's rows are independent.
+    // Both searches should find the same edges between worlds. The interpreter's rows are independent, so code that
+    // differs must have violated a rule.
     let holds = |graph: &StateGraph| (0..graph.rules()).all(|rule| !is_violated(&task.system, graph, rule));
     let is_complete = stop.is_none() && row.stop.is_none();
     if is_complete && holds(&graph) && holds(&row.graph) && visited.successors != row.successors {
@@ -204,5 +205,7 @@ fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> bool {
         RuleRef::Builtin(_) => false,
         RuleRef::Declared(declared) => matches!(system.rules[declared].kind, RuleKind::Reach | RuleKind::Hazard),
     };
-    record.meaningless.is_some() || (record.decided.is_some() && !seeks_example)
+    let has_failed_to_evaluate = record.meaningless.is_some();
+    let has_counterexample = record.decided.is_some() && !seeks_example;
+    has_failed_to_evaluate || has_counterexample
 }

@@ -33,6 +33,7 @@ impl ModelInput<'_> {
         let system = &self.task.system;
         let printer = Printer::new(system);
         match item {
+            // This item is the reading of the rows and the views.
             BranchOf::Rows => "the filters of the views".to_owned(),
             BranchOf::Rule(index) => format!("`{}`", printer.rule(&system.as_declared().rules[index].body)),
             BranchOf::Command(index) => self.quote_command(index),

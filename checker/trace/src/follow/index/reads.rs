@@ -57,6 +57,7 @@ impl Reads {
                 self.slots.iter().any(|(owner, slot)| *owner == entity && before.slot(*slot) != after.slot(*slot))
             }
             (RowRef::Absent, RowRef::Absent) => false,
+            // The row is created or deleted, or one of its contents is not fully known.
             _ => true,
         }
     }
@@ -78,11 +79,18 @@ impl Reads {
             self.entities.insert(aggregate.entity);
             aggregate.value.into_iter().for_each(|path| self.add_path(path, &[scope, &[aggregate.entity]].concat()));
         }
-        expr.for_each_child(|child, role| self.add(child, &[scope, role.bound.as_slice()].concat()));
+
+        expr.for_each_child(|child, role| {
+            // If `expr` binds a row for this child, as an aggregate does for its condition, the scope grows by it.
+            let newly_bound = role.bound.as_slice();
+            self.add(child, &[scope, newly_bound].concat());
+        });
+
         match expr {
             Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, scope),
             Expr::In(root, _) => self.add_root(root, Slot::State, scope),
             Expr::Exists(root, _) => self.add_root(root, Slot::Key, scope),
+            // `Gone` is `basis is gone`: the addressed row was deleted after the command was issued.
             Expr::Gone | Expr::Time(Time::Now | Time::Next(..)) => self.has_step = true,
             Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, scope)),
             _ => {}
@@ -90,6 +98,7 @@ impl Reads {
     }
 
     fn add_path(&mut self, path: &Path, scope: &[EntityId]) {
+        // A path that does not begin with a slot counts as reading the key, if its root is a row.
         let slot = if let Some(Step::Slot(slot)) = path.steps.first() { *slot } else { Slot::Key };
         self.add_root(&path.root, slot, scope);
     }

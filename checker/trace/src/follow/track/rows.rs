@@ -58,7 +58,7 @@ impl<'a> Tracker<'a> {
             Difference::ChangedFrom(before) if max_steps > 0 => {
                 self.explain_change(before, seen, max_steps, incarnation)
             }
-            // If no step is allowed, the search refuses a change. Without a known start, it tries each possible one.
+            // `max_steps` is 0, or the start is unknown. The search tries each content that the row may have had.
             Difference::ChangedFrom(_) | Difference::NoKnownStart => {
                 (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing)
             }
@@ -103,7 +103,9 @@ impl<'a> Tracker<'a> {
         incarnation: Incarnation,
     ) -> (Satisfiable, StepToJudge) {
         let setup = self.setup;
-        let answer = setup.explainer.one_step(self.others(), before, seen, self.window);
+        let rows_for_guards = self.others();
+        // `window` has the instants that the step may have read as `now`.
+        let answer = setup.explainer.one_step(rows_for_guards, before, seen, self.window);
         if answer != Satisfiable::Yes && self.may_need_path(max_steps) {
             return (self.search_paths(seen, max_steps, incarnation), StepToJudge::Nothing);
         }
@@ -149,11 +151,12 @@ impl<'a> Tracker<'a> {
             return explainer.steps(&absent, seen, self.window, max_steps.saturating_sub(1), recreation);
         }
 
-        let from = self.knowledge.possibilities(system, seen.entity, &seen.key);
-        let is_unchanged = Term::any(from.iter().map(|before| before.is(seen.row.as_ref())));
+        // No step is needed if one of the contents that the row may have had is the observed one.
+        let starts = self.knowledge.possibilities(system, seen.entity, &seen.key);
+        let is_unchanged = Term::any(starts.iter().map(|start| start.is(seen.row.as_ref())));
         match Solver::default().solve(&is_unchanged) {
             Satisfiable::Yes => Satisfiable::Yes,
-            unchanged => unchanged.or(explainer.steps(&from, seen, self.window, max_steps, recreation)),
+            without_steps => without_steps.or(explainer.steps(&starts, seen, self.window, max_steps, recreation)),
         }
     }
 
@@ -164,7 +167,8 @@ impl<'a> Tracker<'a> {
         self.record(failures, LineKind::Row);
     }
 
-    /// Stores an unexplained row.
+    /// Stores an unexplained row. With `--gaps`, missing lines excuse it, unless its content contradicts the
+    /// declaration. Otherwise it is *forced*: the check goes on from it, but the line remains unexplained.
     pub(super) fn accept_row(&mut self, seen: &ObservedRow) -> Acceptance {
         self.store(seen.clone());
         let is_gap = self.setup.options.gaps && seen.contradiction(self.setup.system).is_none();

@@ -18,7 +18,7 @@ type DeferredBreaches = BTreeMap<usize, u64>;
 pub(super) struct Transactions {
     /// For each command, the number of open transactions that lack its line.
     lacking: BTreeMap<CommandId, u64>,
-    /// The breaches since the last line, if that has left its transaction open. Otherwise none is deferred.
+    /// `Some`, at first empty, if the last line has left its transaction open. `None` while breaches count at once.
     deferred: Option<DeferredBreaches>,
 }
 
@@ -63,6 +63,7 @@ impl Transactions {
     /// Records the line of a command. Drops the deferred breaches, since the rules are evaluated again after the line.
     pub(super) fn add(&mut self, system: &System, exchange: &Exchange) {
         self.deferred = None;
+        // Only a command that an event sends has siblings.
         let Some(event) = system.command(exchange.command).from.as_ref().and_then(|from| from.event) else { return };
         // A rejected attempt is rolled back, so its message still waits. Only the accepted attempt counts.
         if exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()) {
@@ -78,6 +79,7 @@ impl Transactions {
                     *self.lacking.entry(sibling).or_default() += 1;
                 }
             }
+            // Otherwise one transaction fewer lacks it. A count of 0 has no entry.
             Some(1) => {}
             Some(count) => {
                 self.lacking.insert(exchange.command, count - 1);

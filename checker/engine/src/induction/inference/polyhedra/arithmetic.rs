@@ -104,7 +104,9 @@ fn product_envelope<'w>(whole: &Polyhedron<'w>, left: &Affine, right: &Affine) -
     for (a, end_of_left) in ends_of_left {
         for (b, end_of_right) in ends_of_right {
             let terms = product.plus_times(b.checked_neg()?, left)?.plus_times(a.checked_neg()?, right)?;
+            // If the constant `a * b` overflows, the envelope only lacks this inequality.
             let Some(multiplied_out) = terms.plus_times(a, &Affine::constant(b)) else { continue };
+            // The two differences have the same sign if both ends are low, or both high.
             if end_of_left == end_of_right {
                 case.keep_at_least(&multiplied_out, 0);
             } else {

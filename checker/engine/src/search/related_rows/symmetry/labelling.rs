@@ -66,11 +66,14 @@ pub(super) struct ContentSignature {
 }
 
 /// The reason why a world could not be labelled.
+///
+/// The search reads signatures and images only from a cache. If one is missing, the caller computes it and starts
+/// again.
 #[derive(Debug)]
 pub(super) enum LabellingGap {
-    /// The signature of a content is unknown, so the search cannot start.
+    /// The signature of a content is not cached, so the search cannot start.
     Signature,
-    /// The image for these labels is unknown.
+    /// The image for these labels is not cached.
     Image(Box<Labels>),
     /// The world needs more than [`MAX_ROUNDS`].
     TooExpensive,
@@ -112,7 +115,7 @@ struct SearchedSubtree {
 pub(super) struct Labeller<'a, F> {
     blocks: &'a [Range<usize>],
     refiner: CellRefiner<'a>,
-    /// Returns the image for some labels, if it is known.
+    /// Returns the image for some labels, if it is cached.
     image_for: F,
 }
 
@@ -141,12 +144,15 @@ impl<'a, F: Fn(&Labels) -> Option<Vec<u32>>> Labeller<'a, F> {
             return Err(LabellingGap::TooExpensive);
         }
         match self.refiner.refine(&mut cells) {
+            // Some content *links* two atoms that both lack a cell of their own, as a booking and its seat in
+            // `{a b} {1 2}`. The label of one then depends on that of the other, so each choice is tried.
             Refined::Linked(cell) => self.branch(&cells, cell),
+            // No content does, so the order within the cells hardly ever changes the image.
             Refined::Unlinked => self.leaf_or_branch(&cells),
         }
     }
 
-    /// Goes from a node to its first child for as long as refinement leaves a choice, and returns the labels there.
+    /// Goes from a node to its first child for as long as some content links two atoms, and returns the labels there.
     fn descend(&mut self, mut cells: AtomCells) -> Labels {
         while let Refined::Linked(cell) = self.refiner.refine(&mut cells) {
             cells.individualise(cell, 0);
