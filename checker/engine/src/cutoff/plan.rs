@@ -105,19 +105,22 @@ impl SearchPlan {
 impl Cutoffs<'_, '_> {
     /// Plans the searches, and records the reason for each rule without a cutoff.
     pub(super) fn plan(&mut self) -> Vec<SearchPlan> {
+        // Proofs are about this system, in which further entities log the messages.
         let system = self.setting.system_with_logs;
         let first_row_counts = self.setting.first_row_counts();
         let cutoffs = RowCutoffs::new(self.setting.places, &first_row_counts);
-        let cutoffs = || cutoffs.as_ref().map_err(String::clone);
+        let cutoffs_or_reason = || cutoffs.as_ref().map_err(String::clone);
 
-        let mut plans = self.plan_builtin_rules(&|entity| cutoffs()?.of_entity(entity));
+        let mut plans = self.plan_builtin_rules(&|entity| cutoffs_or_reason()?.of_entity(entity));
         for (index, rule) in system.rules.iter().enumerate() {
+            // This leaves out liveness, coverage, and safety rules that name their bounds.
             let Some(condition) = searched_condition(rule) else { continue };
             if self.evidence.ignores(RuleId::declared(index)) {
                 continue;
             }
 
             let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
+            // With sets or operations on lists, no search covers a rule about them, because they can have any length.
             if self.setting.uses_elements && depends_on_lists(self.setting.places, rule) {
                 self.obstruct(&plan, ANY_LENGTH);
                 continue;
@@ -132,7 +135,7 @@ impl Cutoffs<'_, '_> {
                 plan.basis = Some(body.entity);
             }
 
-            let plan = self.with_cutoff(plan, cutoffs().and_then(|cutoffs| cutoffs.of_rule(rule)));
+            let plan = self.with_cutoff(plan, cutoffs_or_reason().and_then(|cutoffs| cutoffs.of_rule(rule)));
             match plans.iter_mut().find(|earlier| earlier.covers(&plan)) {
                 Some(earlier) => earlier.rules.push(index),
                 None => plans.push(plan),

@@ -70,6 +70,7 @@ impl<'a> Samples<'a> {
         add_reached_keys(runs, &self.examples, &mut self.domains);
     }
 
+    /// Describes the bound that has all commands, and in which clients never stop.
     fn with_all_commands(&self) -> BoundSketch {
         BoundSketch { entries: self.domains.text(), last_world: None }
     }
@@ -84,7 +85,8 @@ impl<'a> Samples<'a> {
         }
 
         let of_clients = commands - &sent_for_certain(system);
-        BoundSketch { entries, last_world: counter_beyond(system, &of_clients, &self.worlds) }
+        let clients_stop_at = counter_beyond(system, &of_clients, &self.worlds);
+        BoundSketch { entries, last_world: clients_stop_at }
     }
 }
 
@@ -105,6 +107,7 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
     let system = runs.setting.declared_system;
     let mut samples = Samples::new(runs, vec![rule]);
 
+    // Timers, messages and fair commands are sent for certain, so no bound may leave them out.
     let needed = &sent_for_certain(system) | &commands_in(&samples.examples);
     let on_same_entities = &needed | &commands_on_rows_of(system, rule);
     let all = all_commands(system).collect();
@@ -170,6 +173,7 @@ fn add_values(runs: &RandomRuns<'_, '_>, run: &Run, domains: &mut Domains<'_>) -
 fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut Domains<'_>) {
     let fair = fair_commands(rules);
     let mut seen_outcomes = BTreeSet::new();
+    // A *cell* is a command, a state of its row, and an outcome. Each cell that was reached ends one of these runs.
     for run in runs.runs_to_cells() {
         let Some(RunStep::Command(id, input)) = run.steps.last() else { continue };
         if !fair.contains(id) {
@@ -177,7 +181,7 @@ fn add_fair_inputs(runs: &RandomRuns<'_, '_>, rules: &[&RunBody], domains: &mut 
         }
 
         let Some(taken) = last_step(runs, run) else { continue };
-        // Any further answers are those to the messages of the command.
+        // Any further cells are those of the messages that the command has sent.
         let Some(&(_, _, own_outcome)) = taken.cells.first() else { continue };
         if taken.has_effect && seen_outcomes.insert((*id, own_outcome)) {
             domains.add_numbers(*id, input);

@@ -17,7 +17,7 @@ pub(crate) trait WorldGraph {
     /// Returns true if the search executed every step from a world.
     fn is_expanded(&self, id: WorldId) -> bool;
 
-    /// Returns one of the steps to other worlds; `None` after the last.
+    /// Returns the step with this index among those from a world to other worlds; `None` after the last.
     fn edge(&self, from: WorldId, index: usize) -> Option<Edge>;
 
     /// Appends the targets of these steps.
@@ -52,6 +52,7 @@ pub(super) fn edges(graph: &dyn WorldGraph, from: WorldId) -> impl Iterator<Item
     (0..usize::MAX).map_while(move |index| graph.edge(from, index))
 }
 
+// `is_first`, `is_expanded` and `rows` call the inherent methods of these names, which take precedence.
 impl WorldGraph for StateGraph {
     fn size(&self) -> u32 {
         self.ids().end

@@ -26,6 +26,7 @@ impl Evaluator<'_> {
             self.row_effects(step, expected);
             self.event_and_error(step, expected);
         }
+        // The rows that an `also` may change come from the interpreter, so they are unknown after a wrong outcome.
         if is_expected_outcome || step.outcome.also.is_empty() {
             self.unrelated_rows(step);
         }
@@ -82,12 +83,14 @@ impl Evaluator<'_> {
     fn is_in_view(&self, step: &ObservedStep<'_>) -> bool {
         let system = self.system;
         let observed = self.subject.observe_settled(system, step.store, self.now);
+        // A store that cannot be read is reported with the world after the step.
         let Ok((_, views)) = observed else { return false };
 
+        // `rows` is `None` for a view that never catches up.
         for (view, rows) in system.views.iter().zip(&views) {
             if view.entity == step.entity
-                && let Some(key) = view.fields.iter().position(|field| field.slot == Slot::Key)
-                && rows.iter().flatten().any(|row| row[key].as_ref() == Some(step.key))
+                && let Some(key_column) = view.fields.iter().position(|field| field.slot == Slot::Key)
+                && rows.iter().flatten().any(|row| row[key_column].as_ref() == Some(step.key))
             {
                 return true;
             }

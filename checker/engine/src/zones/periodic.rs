@@ -20,7 +20,8 @@ use crate::state_graph::{Delivery, PathStep};
 use rounds::{ROUNDS, ScheduledLasso, lasso_legs};
 use selvedge_spec::ir::RunBody;
 
-/// The maximum number of rounds before the equal rounds, in which the run may settle.
+/// The maximum number of rounds that are added to the stem. A run may have to *settle*: its first rounds need other
+/// pauses than the later ones, which are all alike.
 const MAX_SETTLING_ROUNDS: usize = 2;
 
 /// The way in which a run goes on after its scheduled rounds.
@@ -59,6 +60,7 @@ pub(super) fn endless_run(
         if let Some(ruling) = (0..attempts).find_map(|attempt| settled_run(model, &stem, cycle, fairness, attempt)) {
             return Some(ruling);
         }
+        // The run may not have settled yet, so one more round counts as a part of the stem.
         stem.legs.extend_from_slice(cycle);
     }
     None
@@ -106,7 +108,12 @@ fn choose_point(
     }
 
     // Later calendar rounds are only scheduled and not executed, so it is unknown whether their steps change a row.
-    if fairness == CycleFairness::Strong || !lasso.has_fixed_operands() {
+    if fairness == CycleFairness::Strong {
+        return None;
+    }
+    // Rounds of different lengths are tried only if they compute with `months` or a nonlinear operation. The schedule
+    // fixes the operands of these, so such rounds never count as periodic.
+    if !lasso.has_fixed_operands() {
         return None;
     }
     Some((Repetition::Calendar, lasso.lasting_point(model)?))

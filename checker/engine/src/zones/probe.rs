@@ -74,7 +74,7 @@ enum Execution<'b> {
     Refused,
 }
 
-/// The executions of one model's branches.
+/// Executes the branches of a *model*, which is the automaton of all shapes and branches that some commands reach.
 pub(super) struct Prober<'a> {
     input: &'a ModelInput<'a>,
     lockstep: Lockstep,
@@ -85,8 +85,10 @@ pub(super) struct Prober<'a> {
     /// True if the system under check refused to load the rows of a point. Those branches are untested, so the caller
     /// must not claim a proof.
     pub(super) was_refused: bool,
+    /// A further row, which no step may change. If independent rows are searched one by one, each with its own model,
+    /// it comes from the search before this one.
     bystander: Option<Bystander>,
-    /// The first row that `execute` has met. It can be the bystander of another model.
+    /// The first row that `execute` has met. It can be the bystander of the next search.
     sample_row: Option<Bystander>,
 }
 
@@ -117,7 +119,7 @@ impl<'a> Prober<'a> {
         self.plan.forget_branches();
     }
 
-    /// Returns a row of this model, as the bystander for another.
+    /// Returns a row of this search, as the bystander for the next.
     pub(super) fn into_sample_row(self) -> Option<Bystander> {
         self.sample_row
     }
@@ -233,6 +235,7 @@ impl<'a> Prober<'a> {
 /// Iterates over the rules that single steps test: the built-in ones, and `timers_advance` if the system has timers.
 fn probed_rules(system: &System, graph: &StateGraph) -> impl Iterator<Item = RuleId> + Clone {
     let all = Builtin::ALL.iter().copied().map(RuleId::from).chain([TimerRule::TimersAdvance.id(system)]);
+    // The rules for timers come last, so without timers that ID is beyond the rules of the graph.
     all.filter(|rule| rule.0 < graph.rules())
 }
 

@@ -33,6 +33,8 @@ pub struct DeclarationError {
 }
 
 impl DeclarationError {
+    /// Creates an error without help. `start` and `end` are positions as [`Spans::range`] gives them: a line from 1,
+    /// and a column from 0.
     fn new(path: &str, code: &'static str, start: (usize, usize), end: (usize, usize), message: &str) -> Self {
         let (line, column) = start;
         let (end_line, end_column) = end;

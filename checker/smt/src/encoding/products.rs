@@ -8,11 +8,14 @@ use super::formula::TermScope;
 use super::script::SmtScript;
 use selvedge_spec::ir::Expr;
 
-/// A question about finitely many rows asks for a model, which Z3 does not find with quantifiers.
+/// Plain multiplication, without laws. A question about finitely many rows gets this, because it asks for a model,
+/// which Z3 does not find with quantifiers.
 const DEFINITION: &str = "(define-fun times ((a Int) (b Int)) Int (* a b))\n";
 
-/// Both functions stand for multiplication. The declaration's products are `times`, and those that the laws introduce are
-/// `product`. Only `times` gets differences, so the instances have an end.
+/// The laws of multiplication. Z3 applies a law to all terms that match its `:pattern`.
+///
+/// Both functions stand for multiplication. The declaration's products are `times`, and those that the laws introduce
+/// are `product`. With a single function, each new `(a - c) * b` would match the law that introduced it, without end.
 const LAWS: &str = concat!(
     "(declare-fun times (Int Int) Int)\n",
     "(declare-fun product (Int Int) Int)\n",

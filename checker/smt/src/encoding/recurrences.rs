@@ -19,6 +19,7 @@ impl Recurrence {
         match &set.value {
             ValueExpr::Number(value) if has_stride(value, field) => Self::Stride,
             ValueExpr::Number(value) if value.contains(|part| computes_from(part, field)) => Self::Other,
+            // `base` is the list before its edits: a path, or the empty list. Edits of a path pile up over the rounds.
             ValueExpr::List(base, _) if matches!(**base, ValueExpr::Path(_)) => Self::Other,
             _ => Self::Overwrite,
         }

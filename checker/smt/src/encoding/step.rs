@@ -46,12 +46,14 @@ impl SmtScript<'_> {
     }
 
     /// Asserts that an outcome answers the command: its own guard is true, and those of all outcomes above it are false.
+    ///
+    /// If the solver chooses among several outcomes, this is asserted only for the case that it takes this one.
     pub fn assert_answers(&mut self, outcome: OutcomeId, scope: &TermScope) {
         let command = self.places.system.command(scope.roots.command);
         for (index, candidate) in command.outcomes[..=outcome.0].iter().enumerate() {
             let Some(guard) = &candidate.guard else { continue };
-            let is_own_guard = index == outcome.0;
-            match self.try_encoding(|script| script.condition(guard, is_own_guard, scope)) {
+            let must_be_true = index == outcome.0;
+            match self.try_encoding(|script| script.condition(guard, must_be_true, scope)) {
                 Ok(formula) => self.assert_if_taken(&formula),
                 // Leaving out a guard without an encoding only admits more steps.
                 Err(construct) => self.approximated = Some(construct),
@@ -77,8 +79,9 @@ impl SmtScript<'_> {
     pub(crate) fn term_after(&mut self, entity: EntityId, function: RowFunction) -> String {
         let mut after = self.read(entity, function, KEY, Moment::Before);
         for change in self.changes_of(entity) {
-            if let Some((_, value)) = change.writes.iter().rfind(|write| write.0 == function) {
-                after = format!("(ite {} {value} {after})", change.selects);
+            if let Some((_, value)) = change.writes.iter().rfind(|(written, _)| *written == function) {
+                let is_changed_row = &change.selects;
+                after = format!("(ite {is_changed_row} {value} {after})");
             }
         }
         after
@@ -86,8 +89,9 @@ impl SmtScript<'_> {
 
     /// Defines a function from the keys of an entity. Its body reads the key as [`KEY`].
     pub(crate) fn define_function(&mut self, name: &str, entity: EntityId, function: RowFunction, body: &str) {
-        let is_binary = matches!(function, RowFunction::Occurrences(_));
-        let element = if is_binary { format!(" ({ELEMENT} Int)") } else { String::new() };
+        // The function that counts the occurrences of an element in a list has that element as a second parameter.
+        let takes_element = matches!(function, RowFunction::Occurrences(_));
+        let element = if takes_element { format!(" ({ELEMENT} Int)") } else { String::new() };
         let key = key_sort(self.places, entity);
         self.text += &format!("(define-fun |{name}| (({KEY} {key}){element}) {} {body})\n", function.sort());
     }

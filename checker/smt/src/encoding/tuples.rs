@@ -49,17 +49,20 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Reads a function from the key itself; `None` if it is no component of the key.
+    /// Returns the value of a row's function as a term over its `key`; `None` if it is no component of the key.
+    ///
+    /// `At` is the value of a field, and gives a term such as `(part0of2 k)`. `Has` says whether an optional field is
+    /// present. Its component is 0 or 1, so it gives a formula such as `(= (part0of2 k) 1)`.
     pub(crate) fn part_of_key(&self, entity: EntityId, function: RowFunction, key: &str) -> Option<String> {
         let (RowFunction::Has(place) | RowFunction::At(place)) = function else { return None };
-        let whole = self.places.key(entity);
-        if !self.places.with_fields(whole).contains(place) {
+        let key_place = self.places.key(entity);
+        if !self.places.with_fields(key_place).contains(place) {
             return None;
         }
 
-        let components = components_of(self.places, whole);
+        let components = components_of(self.places, key_place);
         let index = components.iter().position(|component| *component == function)?;
-        if !self.places.is_record(whole) {
+        if !self.places.is_record(key_place) {
             return Some(key.to_owned());
         }
 

@@ -28,7 +28,8 @@ impl Vocabulary<'_> {
         let (low, high) = term.range;
         let mut orders = Vec::new();
         for limit in self.declared_limits(term) {
-            if low < i128::from(limit) && i128::from(limit) < high {
+            let splits_range = low < i128::from(limit) && i128::from(limit) < high;
+            if splits_range {
                 orders.extend(ORDERS.map(|order| compare(order, &term.expr, &int(limit))));
             }
         }
@@ -57,6 +58,7 @@ impl Vocabulary<'_> {
             let (_, greatest_of_type) = one.range;
             let mut limits = self.declared_limits(one);
             limits.extend(i64::try_from(greatest_of_type).ok());
+            // A constant up to 1, as in `amount > 0`, is seldom the upper limit of a total.
             limits.retain(|limit| *limit > 1);
 
             for other in self.numbers().skip(index + 1).filter(|other| other.ty == one.ty) {

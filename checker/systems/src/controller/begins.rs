@@ -27,6 +27,8 @@ impl<C: Controller> Explorer<'_, C> {
 
         // This only tries the command, and leaves the world as it is.
         let is_accepted = self.issue(&world.rows, position)?.is_accepted;
+        // A claim sees the rows that the controller would list now. One at `BeginsAsListed` also reads the rows on
+        // which the plan was based, if that listing was stale.
         let listed = self.rows.listed_store(&world.rows)?;
         let planned_on = world.planned_on.map(|planned_on| self.rows.store(&planned_on)).transpose()?;
 

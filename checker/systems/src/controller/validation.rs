@@ -7,7 +7,8 @@ use super::{CommandOf, Controller, Loop};
 use selvedge_spec::ir::{Outcome, System};
 
 impl<C: Controller> Loop<C> {
-    /// Checks that the declaration has the actors of the loop, and that its rows are independent.
+    /// Checks that the declaration has the actors of the loop, and that its rows are independent. These actors are the
+    /// controller (`agent`) and those that finish their work after faults stop (`carries_on`).
     pub(super) fn validate_for(&self, system: &System) -> Result<(), String> {
         for actor in self.carries_on.iter().chain([&self.agent]) {
             if !system.actors.iter().any(|declared| declared.name.text == **actor) {
@@ -25,14 +26,18 @@ impl<C: Controller> Loop<C> {
         Ok(())
     }
 
-    /// Checks that the index of a desired state fits into a byte, and that each part has equally many.
+    /// Checks that there is a desired state (`wanted`), and that the index of each fits into a byte. If the loop has
+    /// independent parts that are explored one by one, each must have equally many desired states.
     pub(super) fn validate_desired_states(&self) -> Result<(), String> {
         match self.wanted.len() {
             0 => return Err("nothing may be wanted".to_owned()),
             1..=256 => {}
             count => return Err(format!("{count} states may be wanted, and 256 is the most")),
         }
-        if self.parts.as_ref().is_some_and(|parts| self.wanted.len().checked_rem(parts.count.into()) != Some(0)) {
+
+        let Some(parts) = &self.parts else { return Ok(()) };
+        let divides_evenly = self.wanted.len().checked_rem(parts.count.into()) == Some(0);
+        if !divides_evenly {
             return Err("the wanted states do not belong to the parts, equally many to each".to_owned());
         }
         Ok(())

@@ -259,17 +259,18 @@ impl RulePaths {
         self.found.iter().map(|found| found.rule.as_str())
     }
 
-    fn known(&self) -> String {
+    fn names_as_text(&self) -> String {
         if self.found.is_empty() { "none".to_owned() } else { self.names().collect::<Vec<_>>().join(", ") }
     }
 
-    fn unknown(&self, rule: &str) -> String {
+    /// Says why there is no path to a rule.
+    fn why_missing(&self, rule: &str) -> String {
         if self.pathless_rules.iter().any(|name| name == rule) {
-            return format!("its rule `{rule}` has no path (rules with one: {})", self.known());
+            return format!("its rule `{rule}` has no path (rules with one: {})", self.names_as_text());
         }
         let near = nearest(rule, self.names());
         let near = near.map_or(String::new(), |near| format!(", did you mean `{near}`?"));
-        format!("it has no rule `{rule}`{near} (rules with a path: {})", self.known())
+        format!("it has no rule `{rule}`{near} (rules with a path: {})", self.names_as_text())
     }
 }
 
@@ -281,8 +282,8 @@ fn select_path(systems: Vec<SystemEntry>, rule: Option<&str>) -> Result<SavedPat
     match (&fitting[..], rule) {
         ([one], _) => Ok(paths.found.swap_remove(*one).path),
         ([], None) => Err("none of its rules has a path".to_owned()),
-        ([], Some(rule)) => Err(paths.unknown(rule)),
-        (_, None) => Err(format!("which path? `--rule` is one of: {}", paths.known())),
+        ([], Some(rule)) => Err(paths.why_missing(rule)),
+        (_, None) => Err(format!("which path? `--rule` is one of: {}", paths.names_as_text())),
         (_, Some(rule)) => Err(format!("several of its systems have a rule `{rule}`: check one of them by itself")),
     }
 }

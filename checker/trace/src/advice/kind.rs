@@ -43,6 +43,7 @@ impl<'a> LogKind<'a> {
             return Self::Rows { entity, likeliest_state: states.column };
         };
 
+        // Commands prevail. If there are states too and the check could read every line, the log is a valid mixture.
         if log.all_lines_parse && states.fitting_lines > 0 {
             Self::FineAsItIs
         } else {
@@ -74,13 +75,15 @@ fn best_state_column<'a>(log: &Log<'a>) -> Option<(CandidateColumn<'a>, &'a Enti
 }
 
 /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
+///
+/// `role` is `state` or `command`, as in `--column state=status`. With `--column state=`, the user says there is none.
 fn best_column<'a>(
     log: &Log<'a>,
-    name: &str,
+    role: &str,
     usual_names: &[&str],
     fits: impl Fn(&str) -> bool,
 ) -> Option<CandidateColumn<'a>> {
-    if log.reading.mapping.denies_column(name) {
+    if log.reading.mapping.denies_column(role) {
         return None;
     }
 
@@ -88,7 +91,8 @@ fn best_column<'a>(
     let rank = |column: &LogColumn| usual_names.iter().rev().position(|usual| column.is_called(usual));
     let best = log.columns.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
     let plausible = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
-    let column = log.named_by_user(name).pop().or(plausible)?;
+    // Of several columns, as in `--column state=a+b`, the last one counts.
+    let column = log.named_by_user(role).pop().or(plausible)?;
     Some(CandidateColumn { column, fitting_lines: column.count(&fits) })
 }
 

@@ -245,7 +245,9 @@ fn state_totals(entity: &Entity, id: EntityId, parts: &[&Knowledge]) -> Vec<Stat
 fn count_unknown(id: EntityId, parts: &[&Knowledge], rows: &Set<RowId>) -> usize {
     match parts {
         [all] if all.knows(id) => 0,
+        // `all` need not list the key of an unknown row, so the keys come from the lines.
         [all] => rows.iter().filter(|(entity, key)| *entity == id && all.is_unknown(id, key)).count(),
+        // A part says nothing about the rows of the others, so each is asked only about the keys that it lists.
         _ => parts.iter().map(|part| part.keys(id).filter(|key| part.is_unknown(id, key)).count()).sum(),
     }
 }

@@ -44,6 +44,7 @@ pub(super) struct Candidates<'f, 'a> {
     pub(super) flow: &'f ValueFlow<'a>,
     /// True if the plain guesses have failed, so that costlier ones are worth making.
     is_wide: bool,
+    /// At least one space for each entity, or none at all after [`Self::only`].
     spaces: ClauseSpaces<'a>,
     world_guesses: Vec<Expr>,
 }
@@ -99,7 +100,8 @@ impl<'f, 'a> Candidates<'f, 'a> {
         let (command, outcome) = step;
         let command = self.flow.places.system.command(command);
         let spaces = match (claim.condition(), claim.about_steps()) {
-            (Some(condition), _) => spaces_for_worlds(&condition, command, outcome),
+            (Some(about_worlds), _) => spaces_for_worlds(&about_worlds, command, outcome),
+            // A precondition is about the world before the step, which lacks `basis`: the row as the sender saw it.
             (_, Some((rule, value))) if !rule.reads_basis() => spaces_for_steps(rule, value, command, outcome),
             _ => Vec::new(),
         };
@@ -125,7 +127,9 @@ impl<'f, 'a> Candidates<'f, 'a> {
 
     /// Seeks a reached world that refutes a claim, among more than the tables have.
     pub(super) fn refuting(&self, claim: &InductiveClaim<'_>) -> Option<TimedWorld> {
-        let worlds = self.spaces.reached().iter().filter(|(world, _)| has_rows(claim.subject().as_slice(), world));
+        // A claim about all rows of an entity holds in each world that has none.
+        let quantified_entity = claim.subject();
+        let worlds = self.spaces.reached().iter().filter(|(world, _)| has_rows(quantified_entity.as_slice(), world));
         spread(worlds.collect(), MAX_WORLDS_BEFORE_PROOF)
             .find(|(world, now)| !claim.holds_at(self.flow.places.system, world, *now))
             .cloned()
@@ -144,7 +148,7 @@ impl<'f, 'a> Candidates<'f, 'a> {
             let table = self.spaces.table(space);
             for clause in table.excluding(world) {
                 let rank = ranking.rank(table, &clause);
-                let is_costly = brings_rows(&table.space.conclusions[clause.conclusion], true);
+                let is_costly = is_costly(&table.space.conclusions[clause.conclusion]);
                 ranked.push(RankedClause { rank, is_costly, generation, space, clause });
             }
         }
@@ -226,6 +230,11 @@ fn guess_about_worlds(guesser: &EquationGuesser<'_>, reached: &[TimedWorld]) -> 
 
     guesses.list.retain(|guess| scopes.iter().all(|scope| scope.holds(guess).unwrap_or(false)));
     guesses.list
+}
+
+/// Returns true if a conclusion has a count or a sum, or needs some row to exist in order to be true.
+fn is_costly(conclusion: &Expr) -> bool {
+    brings_rows(conclusion, true)
 }
 
 fn limits_list(conclusion: &Expr) -> bool {

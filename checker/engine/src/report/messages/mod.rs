@@ -74,8 +74,10 @@ pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: Rule
 fn is_about_endless_runs(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> bool {
     let system = &run.declaration.system;
     match rule.rule() {
+        // `rows_come_back` claims that a row can always return to an initial state. It applies to some entities only.
         RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && explored.rulings[rule.0].exercised > 0,
         RuleRef::Declared(index) => {
+            // The rules for timers are numbered after the declared ones.
             let Some(declared) = system.rules.get(index) else { return false };
             let is_this_bound = |bound: &usize| system.bounds[*bound].name.text == run.bound.name.text;
             matches!(declared.body, RuleBody::Run(_))
@@ -138,7 +140,8 @@ pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Exp
         }
     }
 
-    // The way back can need a message that was lost after the end of the path.
+    // A path for `rows_come_back` ends at a row that seems unable to return to an initial state. Its way back can need
+    // a message that was lost after the end of the path, so that path never counts.
     let come_back = &mut explored.rulings[Builtin::RowsComeBack.index()];
     come_back.decided = None;
     come_back.detail.clear();

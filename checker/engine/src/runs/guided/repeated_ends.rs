@@ -103,7 +103,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 }
 
 /// Lists the positions from which the end of some steps is worth repeating, the last first. Equal steps in a row stay
-/// together, because the 300 ticks of a timeout are of use only as a whole.
+/// together, because the 300 ticks of a timeout are of use only as a whole. Only the very last step is always
+/// tried alone. So `Start, Tick, Tick, Tick` gives 3, 1 and 0.
 fn starts_of_stretches(steps: &[RunStep]) -> impl Iterator<Item = usize> {
-    (0..steps.len()).rev().filter(|index| *index == 0 || index + 1 == steps.len() || steps[index - 1] != steps[*index])
+    (0..steps.len()).rev().filter(|&index| {
+        let is_last = index + 1 == steps.len();
+        let repeats_previous = index > 0 && steps[index - 1] == steps[index];
+        is_last || !repeats_previous
+    })
 }

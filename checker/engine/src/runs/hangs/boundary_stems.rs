@@ -13,8 +13,8 @@ use crate::simulation::RunStep;
 use selvedge_spec::interpret::Row;
 use std::collections::BTreeSet;
 
-/// The maximum number of steps of a stem in which each value is tried.
-const MAX_VARIED_STEPS: usize = 4;
+/// The maximum number of commands of a stem whose inputs are varied.
+const MAX_VARIED_COMMANDS: usize = 4;
 
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Tries the stems as they are, and then with one number replaced, until `max_work` is spent.
@@ -55,21 +55,31 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let mut variants = Vec::new();
 
         // The key matters only in the first step, because a walk sends all later ones to the row that this creates.
-        if let Some(RunStep::Command(id, _)) = steps.first()
-            && self.commands.iter().any(|id| reads_key(system.command(*id)))
+        if let Some(RunStep::Command(first, _)) = steps.first()
+            && self.can_key_influence_row()
         {
-            variants.extend(self.variants_at(steps, 0, system.command(*id).key_input));
+            variants.extend(self.variants_at(steps, 0, system.command(*first).key_input));
         }
 
         let mut varied_commands = BTreeSet::new();
         for (position, step) in steps.iter().enumerate().rev() {
             let RunStep::Command(id, input) = step else { continue };
             let numbers: Vec<_> = number_inputs(system.command(*id), input).collect();
-            if !numbers.is_empty() && varied_commands.len() < MAX_VARIED_STEPS && varied_commands.insert(id) {
+            if numbers.is_empty() || varied_commands.len() >= MAX_VARIED_COMMANDS {
+                continue;
+            }
+
+            let is_last_use = varied_commands.insert(id);
+            if is_last_use {
                 variants.extend(numbers.into_iter().flat_map(|(index, _)| self.variants_at(steps, position, index)));
             }
         }
         variants
+    }
+
+    /// Returns true if the effect of some command that the search may send depends on the key of the row.
+    fn can_key_influence_row(&self) -> bool {
+        self.commands.iter().any(|id| reads_key(self.rule.system.command(*id)))
     }
 
     /// Lists a variant for each boundary value of one input of the step at a position.

@@ -42,7 +42,8 @@ pub struct ReachableRows {
     worlds: VisitedWorlds,
     levels: Vec<Range<WorldId>>,
     is_complete: bool,
-    /// For each command, the first step with each value of its cache key; in the order of the worlds.
+    /// For each command, the first step with each value of its *cache key*; in the order of the worlds. That key is an
+    /// expression over the rows, such as `count(...) > 0`, whose value decides the result of the command.
     first_steps: OnceLock<Vec<StepAt>>,
 }
 
@@ -62,7 +63,7 @@ fn merge_sorted(
 
 impl ReachableRows {
     /// Explores the bound with this index and these commands. Returns `None` if the system does not fit the search with
-    /// a cache of steps.
+    /// a cache of steps, as one with time never does.
     #[must_use]
     pub fn explore(
         system_and_bound: (&Arc<System>, usize),
@@ -85,6 +86,7 @@ impl ReachableRows {
             limits,
             bound,
             late: vec![0; system.entities.len()].into(),
+            // Symmetry reduction is not asked for, and a large search may not turn it on by itself.
             symmetry: false,
             no_symmetry: true,
             slicing: Slicing::default(),
@@ -93,13 +95,13 @@ impl ReachableRows {
             watch: Arc::clone(watch),
         };
 
-        with_all_identities(&task, |keys| Self::search(&task, keys))
+        with_all_identities(&task, |possible_rows| Self::search(&task, possible_rows))
     }
 
     /// Searches with these *identities*, the rows that can exist, such as `Seat[1]`. It goes on until all worlds are
     /// found or a limit is reached.
-    fn search(task: &Task, keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
-        let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
+    fn search(task: &Task, possible_rows: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
+        let mut search = RelatedRows::new(task, possible_rows, Purpose::Worlds)?;
         let mut levels = vec![search.level.clone()];
         while search.stop.is_none() && search.visit_next_batch()? {
             // The next level is complete once every world of the current one is expanded.

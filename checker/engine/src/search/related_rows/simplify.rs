@@ -194,7 +194,7 @@ impl Terms {
         self.intern(GroundOp::Sum, &open)
     }
 
-    /// Splits the operands that are not absent into those that still read an identity, and the sorted others.
+    /// Splits the operands that are not absent into the open ones and the known ones, and sorts the latter.
     fn open_and_known(&self, operands: &[GroundTerm]) -> (Vec<GroundTerm>, Vec<GroundTerm>) {
         let present = operands.iter().filter(|term| **term != GroundTerm::ABSENT);
         let (open, mut known): (Vec<GroundTerm>, Vec<GroundTerm>) = present.partition(|term| !self.is_known(**term));
@@ -202,6 +202,7 @@ impl Terms {
         (open, known)
     }
 
+    /// Builds the condition that no two present operands are equal.
     fn unique(&mut self, operands: &[GroundTerm]) -> GroundTerm {
         let (open, known) = self.open_and_known(operands);
         let has_duplicate = known.windows(2).any(|pair| pair[0] == pair[1]);
@@ -226,6 +227,7 @@ impl Terms {
         Some(match (operator, operands) {
             (GroundOp::Not, [operand]) => GroundTerm::truth(*operand == GroundTerm::FALSE),
             (GroundOp::IsSome, [operand]) => GroundTerm::truth(*operand != GroundTerm::ABSENT),
+            // `Present` unwraps an optional value, and fails if that is absent.
             (GroundOp::Present, [operand]) if *operand != GroundTerm::ABSENT => *operand,
             (GroundOp::Compare(comparison), [left, right]) => {
                 GroundTerm::truth(comparison.holds(self.as_constant(*left)?.cmp(self.as_constant(*right)?)))

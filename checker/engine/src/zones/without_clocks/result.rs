@@ -31,9 +31,12 @@ impl UntimedOutline {
     /// or `stop` marks the result as incomplete.
     pub(super) fn into_result(self, check: ZoneCheck<'_>) -> Explored {
         let Explored { worlds, steps, depth, stop, method, contents, symmetry_obstacles, .. } = self.explored;
-        // The counts of contents explain why a search is large. Those of zones serve if this search has none.
+        // `contents` counts the different values that each row has had, to explain why a search is large. The counts of
+        // zones serve if this search has none.
         let contents = if contents.is_empty() { check.contents } else { contents };
 
+        // `ZoneCheck::finish` turns real runs into a result. So they go into a new check, which has no doubts, together
+        // with the counts of this search.
         let blank = ZoneCheck::new(check.task, check.exercised.len(), check.shortcuts);
         let combined = ZoneCheck {
             confirmed: check.confirmed,

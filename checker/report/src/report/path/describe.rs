@@ -8,7 +8,7 @@ use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::steps::Delivery;
 use crate::steps::PathStep;
 use selvedge_spec::interpret::{self, Input, Row, RowEvent, Value, World, wire};
-use selvedge_spec::ir::{CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
+use selvedge_spec::ir::{Command, CommandId, Effect, Entity, EntityId, Field, Outcome, Payload, System, View};
 use std::collections::BTreeSet;
 
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
@@ -33,22 +33,23 @@ pub fn describe_path_from(
 }
 
 fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
-    let number = step.act.command as usize;
+    // The index of a command, of a view or of a first world, according to the kind of step.
+    let index = step.act.command as usize;
     match step.act.way {
         Delivery::AtOnce => execution(declaration, commands, step, now),
         Delivery::Skewed(ahead) => StepReport { skew_ms: Some(ahead), ..execution(declaration, commands, step, now) },
         Delivery::Wait(length) => time::wait(length, now),
         Delivery::Late(_) => StepReport { late: Some(Late::Lands), ..execution(declaration, commands, step, now) },
-        Delivery::Issued => issue(declaration, &step.before, commands[number].0, &commands[number].1),
-        Delivery::Projected => view_update(declaration, &declaration.system.views[number]),
-        Delivery::Start => start(declaration, number, step.after.as_deref()),
+        Delivery::Issued => issue(declaration, &step.before, commands[index].0, &commands[index].1),
+        Delivery::Projected => view_update(declaration, &declaration.system.views[index]),
+        Delivery::Start => start(declaration, index, step.after.as_deref()),
     }
 }
 
 /// The choice of the world in which a path starts.
-fn start(declaration: &Declaration, number: usize, first: Option<&World>) -> StepReport {
+fn start(declaration: &Declaration, index: usize, first: Option<&World>) -> StepReport {
     let rows = first.map_or_else(Vec::new, |world| FirstRowReport::all(&declaration.system, world));
-    let command = format!("start in world {}", number + 1);
+    let command = format!("start in world {}", index + 1);
     StepReport::bare(command, serde_json::Value::Null, first_rows_text(&rows))
 }
 
@@ -101,10 +102,9 @@ fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &
     let (id, ref input) = commands[step.act.command as usize];
     let before = &*step.before;
     let system = &declaration.system;
+    // For a message, `input` selects the hidden row in which it waits. The report shows the inputs of the message.
     let declared = interpret::declared_input(system.command(id), before, input);
-    let again = repeat_text(system.command(id), before, input);
-    let from = system.command(id).from.as_ref().map_or(String::new(), |from| format!(" from {}{again}", from.name));
-    let command = command_text(system, id, &declared) + &from;
+    let command = command_text(system, id, &declared) + &source_of_message(system.command(id), before, input);
     let on_wire = wire::encode_command(system.as_declared(), id, &declared);
 
     let expected = match interpret::step_at(system, before, id, input, step.act.reading(now)) {
@@ -146,6 +146,12 @@ fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &
         skew_ms: None,
         flow: StepFlow::of(system, id, input, &declared, Some(&expected)),
     }
+}
+
+/// The words after a command that an event has sent, such as ` from Paid` or ` from Paid, again`; else nothing.
+fn source_of_message(command: &Command, before: &World, input: &Input) -> String {
+    let repetition = repeat_text(command, before, input);
+    command.from.as_ref().map_or(String::new(), |event| format!(" from {}{repetition}", event.name))
 }
 
 /// Lists the rows in which two worlds differ, except the addressed one. Comparing the worlds also shows a row that
