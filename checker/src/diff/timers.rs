@@ -2,7 +2,7 @@
 //! so clients notice it without sending anything new.
 //!
 //! The instant and the condition of a timer are the guard of its first outcome, `not_due`. So the module `behaviour`
-//! compares them, as it does any guard.
+//! compares them, as it does any guard. The notes of this module have no witness, so their last argument is `None`.
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};
@@ -97,6 +97,8 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
             }
         }
 
+        // Clients notice an event of an entity that they know. One of a new entity matters only if the old version has
+        // a receiver for it.
         for emission in outcome.emissions() {
             let event = &new.events[emission.event.0].name;
             if versions.share(addressed) {
@@ -107,7 +109,8 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
         }
     }
 
-    // The commands of an event share one transaction, and the messages of a row one queue.
+    // The commands of an event share one transaction, so a new one that rejects undoes the old ones too. The messages
+    // of a row share one queue, so the later ones then wait.
     let is_old = |event: &Name| old.events.iter().any(|other| other.name.text == event.text);
     let has_old_event = command.from.as_ref().is_some_and(|from| is_old(&from.name));
     if has_old_event && command.outcomes.iter().any(Outcome::is_rejection) {

@@ -128,7 +128,7 @@ impl Document {
         }
     }
 
-    /// The message of the first error.
+    /// The message of the first error. The diagnostics of an analysis are its problems, in the form that programs get.
     pub(super) fn first_error(&self) -> Option<&str> {
         let lexed = self.lex_error.as_ref().map(|error| error.message.as_str());
         let mut found = self.declarations.iter().flat_map(|declaration| &declaration.analysis.diagnostics);

@@ -58,6 +58,7 @@ impl Phases<'_> {
             lemmas.extend(self.lemmas_of_backfill(before_step, &new_claims));
         }
         let from_step_on = self.claims_from_step_on(old_claims, new_claims);
+        // The judged worlds are those after the step in which the invariants of the new version have to hold.
         lemmas.extend(from_step_on.into_iter().map(|claim| Lemma { when: self.is_judged_world(), claim }));
         numbered_rules(lemmas)
     }
@@ -95,6 +96,7 @@ impl Phases<'_> {
     /// are tried there and before the step.
     fn lemmas_of_backfill(&self, before_step: Vec<Expr>, new_claims: &[Expr]) -> Vec<Lemma> {
         let mut claims = before_step;
+        // `new_claims` lacks the goals and the constraints. In this phase, they are only guesses too.
         claims.extend(self.union.new.rules.iter().filter(|rule| rule.within.is_empty()).filter_map(condition_of_rule));
         claims.extend_from_slice(new_claims);
         claims.sort();
@@ -129,7 +131,8 @@ fn default_equations(union: &Union<'_>) -> Vec<Expr> {
     for conversion in union.conversions {
         for default in conversion.defaults.iter().filter(|it| it.condition.is_none() && it.state.is_none()) {
             let DefaultValue::Computed(value, _) = &default.value else { continue };
-            let field = Expr::Path(field_path(&Root::Bound(0), default.field));
+            let quantified_row = Root::Bound(0);
+            let field = Expr::Path(field_path(&quantified_row, default.field));
             let value = Renumber::of_conversion(union, conversion).expr(value);
             equations.push(all_rows(conversion.new, Expr::Compare(Comparison::Eq, field.into(), value.into())));
         }

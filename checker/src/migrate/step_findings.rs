@@ -89,6 +89,7 @@ impl<'a> StepFindings<'a> {
             // The proof about single rows is not enough, so this becomes a claim for the induction, like a rule.
             claims.add_legal_rows(rows, cause);
         } else {
+            // No problem about the rows is left, so this finding establishes that they are legal.
             checklist.record(rows, self.finding(ProblemKind::IllegalRow));
         }
     }
@@ -112,7 +113,8 @@ impl<'a> StepFindings<'a> {
         if text.is_empty() { None } else { Some(text) }
     }
 
-    /// The finding for the claim that there is no problem of a kind.
+    /// The finding for the claim that there is no problem of a kind: established if the steps have none, and else
+    /// refuted by those that they have.
     fn finding(&self, kind: ProblemKind) -> Finding {
         match ClaimEvidence::of_steps(self.steps, kind) {
             Some(evidence) => Conclusion::Established(evidence).into(),
@@ -139,6 +141,7 @@ impl<'a> StepFindings<'a> {
     /// tenant. Only a caller with that value can read the row.
     fn changed_meaning(&self, new_entity: &Entity, old_field: &Field, new_field: &Field) -> Option<String> {
         let column = format!("`{}.{}`", new_entity.name, new_field.name);
+        // `owner_in` goes by the name of a field alone, so this asks whether the old name is still supplied.
         let is_still_supplied = owner_in(self.new, old_field).is_some();
         if let Some(owner) = owner_in(self.old, old_field)
             && is_still_supplied

@@ -1,5 +1,14 @@
 //! Faults that no declaration can express: state that should not exist, and effects on rows that the command does not
 //! address.
+//!
+//! | operator | fault |
+//! |---|---|
+//! | `view-late` | the view shows the rows before the last command |
+//! | `view-keeps-deleted` | the view still shows deleted rows |
+//! | `deletion-remembered` | a created row keeps the fields of the deleted row with its key |
+//! | `identity-skipped` | the command changes the first row instead of the addressed one |
+//! | `answer-for-another` | the command changes the addressed row, and returns the reply for another |
+//! | `others-written` | the outcome makes its change to every other row of the entity too |
 
 use super::fault::InterpreterFault;
 use super::{Mutant, outcomes_of};

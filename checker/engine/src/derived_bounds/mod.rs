@@ -51,17 +51,17 @@ pub(crate) struct BoundSketch {
 impl BoundSketch {
     pub(crate) fn bound(&self, setting: &Setting<'_>) -> Option<DerivedBound> {
         let mut derived = with_entries(setting, &self.entries)?;
-        let Some(end) = &self.last_world else { return Some(derived) };
+        let Some(clients_stop) = &self.last_world else { return Some(derived) };
 
-        // An `until` is encoded as a `reach` rule with a special name.
+        // Clients stop at the `until` of a bound. That is encoded as a `reach` rule with a special name.
         let mut system = derived.declaration.system.as_declared().clone();
-        derived.clients_stop = Some(Printer::new(&system).expr(end));
+        derived.clients_stop = Some(Printer::new(&system).expr(clients_stop));
         system.rules.push(Rule {
             name: Name { text: until_name(&derived.bound().name), at: system.name.at },
             docs: String::new(),
             kind: RuleKind::Reach,
             within: vec![system.bounds.len() - 1],
-            body: RuleBody::World(end.clone()),
+            body: RuleBody::World(clients_stop.clone()),
         });
         derived.declaration = with_system(&derived.declaration, system.with_messages());
         Some(derived)
@@ -111,6 +111,7 @@ fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
 
 /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.
 pub(crate) fn small_bound(evidence: &Evidence<'_>, rows: usize) -> Option<DerivedBound> {
+    // An entity without an entry gets as few keys as its type allows.
     if rows == 1 {
         return with_entries(evidence.setting, "");
     }
@@ -146,7 +147,9 @@ fn read_by_undecided_rules(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
                 reads.0.extend(body.entity);
                 body.conditions().for_each(|condition| reads.expr(condition));
             }
-            RuleBody::Step(body) if evidence.is_open(index) => _ = reads.0.insert(body.entity),
+            RuleBody::Step(body) if evidence.is_open(index) => {
+                reads.0.insert(body.entity);
+            }
             _ => {}
         }
         if evidence.is_open(index) {

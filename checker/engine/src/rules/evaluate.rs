@@ -14,7 +14,7 @@ use crate::rules::{Builtin, RuleId};
 use crate::state_graph::{InFlightCommand, StateGraph, Witness, WorldId};
 use crate::subject::{Opaque, OpaqueWorld, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Scope, World};
+use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Row, Scope, World};
 use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, StepBody, System, View};
 
 /// The result of a declared rule on one world or one step.
@@ -132,7 +132,8 @@ impl Evaluator<'_> {
     }
 
     /// Evaluates a step: compares it with the interpreter's, and applies the declared rules over steps. `to` and
-    /// `store` are the world after the step.
+    /// `store` are the world after the step. It does nothing if the witness has no step, or if the rows of either
+    /// world could not be read.
     pub(crate) fn step(
         &mut self,
         witness: Witness,
@@ -147,7 +148,9 @@ impl Evaluator<'_> {
         let (command, input) = &commands[action.command as usize];
         let (Some(before), Some(after)) = (self.graph.rows(witness.world), self.graph.rows(to)) else { return };
 
-        let expected = match interpret::step_at(system, &before, *command, input, action.reading(self.now)) {
+        // The clock that the command reads may be skewed.
+        let clock_reading = action.reading(self.now);
+        let expected = match interpret::step_at(system, &before, *command, input, clock_reading) {
             Ok(expected) => expected,
             Err(error) => {
                 self.check(Builtin::OneOutcome, witness, false, || format!("the declaration gives no answer: {error}"));
@@ -155,6 +158,7 @@ impl Evaluator<'_> {
             }
         };
 
+        // Only the interpreter lists the other rows that a step changes. That list fits no other outcome than its own.
         let is_expected_outcome = reply.command == *command && reply.outcome == expected.outcome;
         let step = ObservedStep {
             store,
@@ -183,7 +187,8 @@ impl Evaluator<'_> {
         let system = self.system;
         for (index, rule) in system.rules.iter().enumerate() {
             let RuleBody::Step(body) = &rule.body else { continue };
-            // Any answer of the command tests the claim. Otherwise a check would go on searching for the premise.
+            // Any answer of a command exercises the rule against its `impossible` outcome. Otherwise a check would go
+            // on searching for a step with that outcome.
             if body.command == Some(step.reply.command) && selvedge_spec::internal::forbids_outcome(rule) {
                 self.graph.exercise(RuleId::declared(index), step.witness.world);
             }
@@ -197,12 +202,17 @@ impl Evaluator<'_> {
         }
     }
 
+    /// Returns true if a row is absent before or after a step, and the rule with this index is not about such steps.
+    fn skips_absent_row(&self, index: usize, before: Option<&Row>, after: Option<&Row>) -> bool {
+        (before.is_none() || after.is_none()) && !self.rules.covers_absent_rows[index]
+    }
+
     /// Evaluates a rule over steps on the addressed row.
     fn rule_on_addressed_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>) {
         let system = self.system;
         let before = step.row_before();
         let after = step.row_after();
-        if before.and(after).is_none() && !self.rules.covers_absent_rows[index] {
+        if self.skips_absent_row(index, before, after) {
             return;
         }
 
@@ -227,8 +237,7 @@ impl Evaluator<'_> {
     fn rule_on_related_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>, related: &OtherChange) {
         let before = step.before.row(related.entity, &related.key);
         let after = step.after.row(related.entity, &related.key);
-        let lacks_row = before.and(after).is_none() && !self.rules.covers_absent_rows[index];
-        if lacks_row || body.command.is_some() || body.reads_basis() {
+        if self.skips_absent_row(index, before, after) || body.command.is_some() || body.reads_basis() {
             return;
         }
         let scope = Scope::step(self.system, step.after, body.entity, before, after).at(self.now);

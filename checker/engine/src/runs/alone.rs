@@ -16,14 +16,17 @@ use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of runs that all mutants share is this many times the number of short runs.
-const SHARED_RUNS: usize = 100;
+/// The number of runs that all mutants share, for each short run.
+const SHARED_RUNS_PER_SHORT_RUN: usize = 100;
 
 /// One in this many shared runs is not aimed at a changed command.
 const PLAIN_SHARE: usize = 8;
 
 /// A mutant is given up after this many runs in which it has another result, and yet is not caught.
 const MAX_MISSES: usize = 50;
+
+/// The index of each mutant that is neither caught nor given up, with its number of [misses](MAX_MISSES).
+type OpenMutants = BTreeMap<usize, usize>;
 
 /// The number of runs that seek a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,10 +92,10 @@ pub fn seek_violations_together(
         runs.explore();
         let short = runs.short_runs();
         let mut inputs = runs.random_inputs();
-        // The index of each mutant that is neither caught nor given up, with its number of misses.
-        let mut open: BTreeMap<usize, usize> = inserted((0..mutants.len()).map(|mutant| (mutant, 0)));
+        let mut open: OpenMutants = inserted((0..mutants.len()).map(|mutant| (mutant, 0)));
 
-        for number in 0..SHARED_RUNS * short.len() {
+        for number in 0..SHARED_RUNS_PER_SHORT_RUN * short.len() {
+            // A run is aimed at a command that an open mutant has changed. Without one, nothing is left to do.
             let aims: BTreeSet<&CommandId> = inserted(open.keys().flat_map(|mutant| &mutants[*mutant].commands));
             let Some(aim) = inputs.random.choice(aims) else { break };
             if runs.evidence.stop().is_some() {
@@ -117,7 +120,7 @@ pub fn seek_violations_together(
 
 /// Returns examples of commands, each with the world before it: the steps of runs to as many cells as possible, and
 /// then each command for each row at the end of such a run. The worlds also have rows of hidden entities, after those
-/// of the declared ones.
+/// of the declared ones. There are no examples if a check of the system cannot begin.
 #[must_use]
 pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
     let declaration = without_text(system.as_declared().clone());
@@ -168,7 +171,7 @@ impl RandomRuns<'_, '_> {
     }
 
     /// Lists the open mutants that have another result for some command of a run.
-    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &BTreeMap<usize, usize>) -> BTreeSet<usize> {
+    fn differing(&self, run: &Run, mutants: &[ChangedCommands<'_>], open: &OpenMutants) -> BTreeSet<usize> {
         let mut simulation = self.setting.simulation(run.first);
         let mut found = BTreeSet::new();
         for step in &run.steps {

@@ -15,7 +15,7 @@ pub struct FirstRowReport {
 }
 
 impl FirstRowReport {
-    /// Describes all rows of a world.
+    /// Describes all rows of a world, except the hidden ones that the checker adds for messages.
     #[must_use]
     pub fn all(system: &System, world: &World) -> Vec<Self> {
         let visible = world.all_rows().filter(|(entity, _)| !system.is_hidden(*entity));

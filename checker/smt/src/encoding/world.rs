@@ -35,6 +35,7 @@ impl SmtScript<'_> {
                     functions.push(RowFunction::At(place));
                 }
             }
+            // A key gives the presence and the value of its places, but not the length or the elements of a list.
             if self.is_list(place) {
                 functions.extend([RowFunction::Length(place), RowFunction::Occurrences(place)]);
             }
@@ -54,7 +55,8 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Returns the name of a function in the world before the step.
+    /// Returns the name of a function in the world before the step. In a path of several steps, it ends with the
+    /// number of steps up to the last that changed the function: `Order.paid value 1` after a first step that sets it.
     pub fn name(&self, entity: EntityId, function: RowFunction) -> String {
         let name = match function {
             RowFunction::Exists => format!("{} exists", self.places.system.entity(entity).name),
@@ -76,6 +78,7 @@ impl SmtScript<'_> {
     ///
     /// This notes the reading in [`SmtScript::is_read`] and [`SmtScript::reads_changes`], by which proofs skip questions.
     pub fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
+        // The key, or a field of it, is read from the term `key` itself, and is the same in every world.
         if let Some(part) = self.part_of_key(entity, function, key) {
             return part;
         }

@@ -32,7 +32,10 @@ impl<C: Controller> Explorer<'_, C> {
             // `diverges` seeks a schedule without faults that misses the goal.
             Common::EventuallyStable => self.diverges(round.idle)?.map_or(RuleResult::Passed, RuleResult::BadCase),
             // A world that is excused from reaching the goal must really have such a schedule.
-            Common::NoNeedlessExclusion => RuleResult::of(Some(self.diverges(round.idle)?.is_none()), Vec::new),
+            Common::NoNeedlessExclusion => {
+                let always_reaches_goal = self.diverges(round.idle)?.is_none();
+                RuleResult::of(Some(always_reaches_goal), Vec::new)
+            }
             Common::WithinRounds => self.within_rounds(round)?,
             Common::Idempotent => self.idempotent(round)?,
             // An interruption is a crash or a failed command. This rule says that none changes the final state, as long
@@ -104,7 +107,8 @@ impl<C: Controller> Explorer<'_, C> {
         })
     }
 
-    /// Checks that a round does not repeat a step of the round before it.
+    /// Checks that a round does not repeat a step of the round before it. Two steps are the same if they have the same
+    /// description (`says`), such as `start w/0`.
     fn idempotent(&mut self, round: &NextRound<C::Store>) -> Result<RuleResult, String> {
         let NextRound { idle, plan, .. } = *round;
         if self.plans.is_empty(plan) {

@@ -111,7 +111,7 @@ pub(crate) struct LineClock {
 }
 
 impl LineClock {
-    /// The instants at which the rows may have been as the line shows them.
+    /// The instants at which the rows may have been as the line shows them: the end of its step, and the `span` before.
     fn shown_window(self) -> Window {
         self.window.end(self.span)
     }
@@ -175,6 +175,7 @@ impl<'a> Judge<'a> {
         evaluator: &TermEvaluator,
         condition: &Expr,
     ) -> Option<RuleFailure<'a>> {
+        // For a counted rule, the report has the number of rows that break it. For any other, the first line is enough.
         if self.standings.is_broken(rule.id) && !rule.is_counted() {
             return None;
         }
@@ -184,6 +185,7 @@ impl<'a> Judge<'a> {
             evaluator.holds(condition)
         };
 
+        // The breaking value is false for an `always`, and true for a `never` or a hazard.
         match value {
             Term::Bool(value) if value == rule.breaking_value => Some(RuleFailure { rule, is_broken: true, row: None }),
             Term::Bool(_) => None,
@@ -218,12 +220,12 @@ impl<'a> Judge<'a> {
             return;
         }
 
-        let outside = self.evaluator(None, self.clock.get().shown_window());
+        let without_rows = self.evaluator(None, self.clock.get().shown_window());
         for (rule, body) in self.row_rules(entity) {
             if row.is_unknown() {
                 failures.push(RuleFailure::unknown(rule));
             } else {
-                let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
+                let failure = self.evaluate(rule, line, &without_rows.with_bound(row), body);
                 failures.extend(failure.map(|failure| failure.with_row(entity, row)));
             }
         }
@@ -239,9 +241,9 @@ impl<'a> Judge<'a> {
         failures: &mut Failures<'a>,
     ) {
         let row = RowRef::Known(row);
-        let outside = self.evaluator(None, Window::at(instant));
+        let without_rows = self.evaluator(None, Window::at(instant));
         for (rule, body) in self.row_rules(entity).filter(|(rule, _)| rule.reads_clock) {
-            let failure = self.evaluate(rule, line, &outside.with_bound(row), body);
+            let failure = self.evaluate(rule, line, &without_rows.with_bound(row), body);
             failures.extend(failure.map(|failure| failure.with_row(entity, row)));
         }
     }

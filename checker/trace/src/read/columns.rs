@@ -64,9 +64,11 @@ impl<'a> RowColumns<'a> {
     /// Finds the positions from the names of the cells in any line. Returns `None` if the header is unusual.
     pub(crate) fn of(reading: Reading<'a>, line: &Members) -> Option<Self> {
         let Reading { system, mapping, .. } = reading;
+        // No line names its entity here, so it is that of `--entity`, or the only one.
         let id = reading.entity(None).ok()?;
         let entity = system.entity(id);
-        // `--column` may name a path within a cell, or join several cells. Neither has one position.
+        // `--column` may name a path within a cell, or join several cells. Neither has one position. An option
+        // with an empty text names no column.
         let mut named_columns = mapping.columns.iter().map(|option| &option.text);
         if named_columns.any(|column| !column.is_empty() && line.get(column).is_none()) {
             return None;
@@ -104,6 +106,8 @@ impl<'a> RowColumns<'a> {
             };
 
             let cell = line.at_position(*position);
+            // Only an empty cell without quotes is sure to be an absent value. The general reader decides on `""` and
+            // `NULL`, which may be texts.
             if field.optional && matches!(cell, Member::Cell(text, Quotes::None) if text.is_empty()) {
                 passed_over.nulls = true;
                 fields.push(None);
@@ -136,6 +140,7 @@ impl<'a> RowColumns<'a> {
         Some(state)
     }
 
+    /// Decodes a cell. Returns `None` if it may be a null, or is no value of the field's type.
     fn value(&self, field: &Field, cell: &Member, passed_over: &mut PassedOver) -> Option<Value> {
         let system = self.reading.system;
         if cell.is_null() {

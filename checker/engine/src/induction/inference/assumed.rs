@@ -85,7 +85,8 @@ impl<'a> Prover<'_, 'a> {
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
         let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
 
-        // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them.
+        // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them. `explore` would
+        // skip them in that case.
         self.runs().explore();
         self.runs().run_at_least_once();
         let mut candidates = Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain).all();

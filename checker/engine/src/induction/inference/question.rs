@@ -103,6 +103,8 @@ impl Selection<'_, '_> {
         self.assume(&mut script, &[always_assumed, guesses].concat());
         script.assume_exact_sums();
 
+        // A script appends to its text. So once that is taken, the text has only the further laws, which `session.add`
+        // sends if they are needed.
         let with_basic_laws = take(&mut script.text);
         script.relate_sums_further();
         let has_further_laws = laws == SumLaws::All && !script.text.is_empty();

@@ -142,6 +142,7 @@ impl<'f, 'a> Selection<'f, 'a> {
         needed: &ClaimSet,
     ) -> Result<(), String> {
         match self.support(evidence, session, claim, step, needed)? {
+            // If the solver has only given up, the caller's induction may still succeed, so that counts like a proof.
             Support::Proved(assumed) | Support::LeftToInduction(assumed) => self.proofs.record(claim, step, assumed),
             // The claim does not fail, since it may still be proved with the budget of a later goal.
             Support::OutOfBudget => {}
@@ -180,6 +181,7 @@ impl<'f, 'a> Selection<'f, 'a> {
 
         let is_equation = |part: &Expr| matches!(part, Expr::Compare(Comparison::Eq, ..)) || is_aggregate(part);
         let claim = &self.claims[claim];
+        // A claim has a subject if it says something of all rows of one entity.
         if let Some(entity) = claim.subject()
             && let Some(condition) = claim.condition().filter(|condition| condition.contains(is_equation))
         {
@@ -194,7 +196,8 @@ impl<'f, 'a> Selection<'f, 'a> {
 
     /// Returns the claims that the finished proofs of the goals need, after trying to do without each guess.
     fn minimise(&mut self, session: &mut SmtSession<'_>, goals: &[usize]) -> Result<ClaimSet, String> {
-        for guess in self.needed(goals).range(self.claims.guesses()).rev() {
+        let indices_of_guesses = self.claims.guesses();
+        for guess in self.needed(goals).range(indices_of_guesses).rev() {
             self.try_without(session, goals, *guess)?;
         }
 

@@ -30,6 +30,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
                 self.try_other_inputs_and_rows(&path);
                 self.try_next_steps(&path, NextStepRepeats::Once);
             }
+            // A stored number is positive for the first time, or in a new order with another. A next step that counts
+            // towards a limit is then repeated until it has passed that limit.
             Progress::NewNumber => {
                 self.try_other_inputs_and_rows(&path);
                 self.try_next_steps(&path, NextStepRepeats::PastLimit);
@@ -84,10 +86,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     }
 
     /// Changes the early choices of a short path, such as the capacity of a room, if a comparison in a guard has still
-    /// had only one value.
+    /// had only one value. The later steps are then repeated for further rows, which is useless if one row is enough.
     fn try_other_settings_if_stuck(&mut self, comparison: Feature, closest: &Path<'a>) {
-        let is_stuck = self.pool.can_come_closer(comparison);
-        if is_stuck && closest.length <= MAX_STEPS && !self.is_one_row_enough {
+        let has_had_one_value = self.pool.can_come_closer(comparison);
+        if has_had_one_value && closest.length <= MAX_STEPS && !self.is_one_row_enough {
             self.try_other_settings(&self.pool.listed(closest));
         }
     }

@@ -190,6 +190,7 @@ impl<V: Fn(&Orbit<'_>)> OrbitWorker<'_, V> {
         let is_last = row + 1 == self.rows.len();
         if is_last {
             self.counts.stop = self.limits.is_over();
+            // This only reports the depth. The orbits are counted after the loop.
             self.limits.watch.found(0, prefix.depth);
         }
         let size = u32::try_from(next.depths.len()).unwrap_or(u32::MAX);

@@ -34,7 +34,7 @@ pub(super) type IdentitySet = Bits;
 /// The index of a content among those of its identity.
 pub(super) type ContentNumber = u32;
 
-/// The largest number of identities. Each command has a term that may read all of them.
+/// The largest number of identities. The search derives a formula for each command, which may read all of them.
 const MAX_IDENTITIES: usize = 512;
 
 /// The part of a world that belongs to one identity.
@@ -65,7 +65,7 @@ pub(super) struct Identities {
 }
 
 impl Identities {
-    /// Numbers these identities.
+    /// Numbers these identities. If there are too many, the system is unfit for this search, and another takes over.
     pub(super) fn new(keys: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
         if keys.len() > MAX_IDENTITIES {
             return Err(Unfit::System);
@@ -138,7 +138,8 @@ impl Identities {
     pub(super) fn has_row_outside(&self, world: &Unpacked, set: &IdentitySet) -> bool {
         let mut identity = 0;
         while let Some(contents) = self.contents.get(identity) {
-            if contents.all[world.contents()[identity] as usize].row.is_some() && !set.contains(identity) {
+            let number = world.contents()[identity];
+            if contents.all[number as usize].row.is_some() && !set.contains(identity) {
                 return true;
             }
             identity += 1;

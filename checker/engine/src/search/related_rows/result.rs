@@ -74,6 +74,7 @@ impl RelatedRows<'_> {
     }
 
     /// Returns the method that the report names, and the reasons why symmetry reduction swapped fewer keys, or none.
+    /// `Joined` is this search without that reduction.
     fn method(&self, symmetry: SymmetryResult) -> (Method, Vec<String>) {
         let executed = self.cache.answers.executed;
         let classes = self.worlds.len().into();
@@ -125,6 +126,7 @@ impl RelatedRows<'_> {
             }
             WitnessAt::Step { action, part: StepPart::Itself } => {
                 let mut path = self.shortest_path(finding.world)?;
+                // The path ends with the step itself, so it has no world after it.
                 path.push(self.path_step(finding.world, *action, None));
                 Some(path)
             }

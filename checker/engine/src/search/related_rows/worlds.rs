@@ -60,7 +60,7 @@ impl VisitedWorlds {
         self.shards[hash.shard()].find(hash, |id| trimmed(self.get(id)) == trimmed(world))
     }
 
-    /// Returns the first world that may have this hash. If there is none, no world has it.
+    /// Returns a world that may have this hash, without comparing words. If there is none, no world has it.
     #[inline]
     pub(super) fn guess(&self, hash: WorldHash) -> Option<WorldId> {
         self.shards[hash.shard()].find(hash, |_| true)
@@ -112,7 +112,7 @@ impl WorldList {
         &self.words[id as usize * self.width..][..self.width]
     }
 
-    /// Appends a world of the list's width. Its parent must not be less than the last.
+    /// Appends a world of the list's width. Its parent must not have a lower number than that of the previous world.
     #[inline]
     pub(super) fn push(&mut self, world: &[u64], parent: WorldId) {
         for word in world {

@@ -26,6 +26,11 @@ use std::sync::Arc;
 /// The slots that a step writes, each with its value as a sum of the variables before the step.
 type WrittenSlots = Vec<(SlotId, LinearSum)>;
 
+/// Lists the values by which each of `count` variables stays as it was before the step.
+fn unchanged_values(count: usize) -> impl Iterator<Item = Offset> {
+    (0..count).map(Offset::from)
+}
+
 impl SymbolicStep<'_, '_> {
     /// Puts the command in flight. `basis` is the row that its sender sees. Zones do not keep the instants of a basis,
     /// so `Symbolic::find` declines a rule that reads them.
@@ -37,11 +42,12 @@ impl SymbolicStep<'_, '_> {
         flights.sort();
 
         let shape = self.shapes.number_shape(Shape { rows: rows.clone(), slots: slots.clone(), flights });
-        let values = (0..self.from.size()).map(Offset::from).collect();
+        let values = unchanged_values(self.from.size()).collect();
         Arrival { shape, values, changes_row: false, former_commands: None }
     }
 
-    /// Returns the commands in flight after this one was executed.
+    /// Returns the commands in flight after this one was executed. If it was in flight itself (`Late`), it is removed.
+    /// Any other is marked with `is_gone` once the row that its sender saw has been deleted.
     fn flights_after(&self, after: &World) -> Vec<InFlightCommand> {
         let mut flights = self.from.flights.clone();
         if let Delivery::Late(index) = self.way {
@@ -57,6 +63,7 @@ impl SymbolicStep<'_, '_> {
     }
 
     /// Returns the shape after the step with the values of its variables; `None` if nothing has changed.
+    /// `has_fired` is true if the step is that of a timer that is due, or delivers a message.
     pub(super) fn arrive(
         &mut self,
         after: &World,
@@ -76,7 +83,7 @@ impl SymbolicStep<'_, '_> {
         let flights = self.flights_after(after);
         let shape = self.shapes.number_shape(Shape { rows, slots, flights });
 
-        let keeps_values = || values.iter().copied().eq((0..values.len()).map(Offset::from));
+        let keeps_values = || values.iter().copied().eq(unchanged_values(values.len()));
         if shape == self.from_id && keeps_values() {
             return Ok(None);
         }

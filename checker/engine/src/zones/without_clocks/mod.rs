@@ -127,6 +127,7 @@ impl Turns<'_, '_> {
             }
         }
 
+        // This is a test of the checker itself: the outline must have foreseen what the real runs have shown.
         outline.verify(&self.check, self.input)?;
         if outline.settles_all(&self.check) {
             Ok(Winner::WithoutClocks(outline))
@@ -146,6 +147,7 @@ impl Turns<'_, '_> {
         }
 
         if self.check.zones > outline.explored.worlds {
+            // Zones have not ended either. The report names the limit that has stopped the outline.
             self.check.stop = Some(stop);
             Ok(Winner::Zones)
         } else {

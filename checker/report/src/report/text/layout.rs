@@ -23,7 +23,7 @@ pub(super) enum Ink {
 }
 
 impl Ink {
-    fn code(self) -> &'static str {
+    fn ansi_parameters(self) -> &'static str {
         match self {
             Self::Strong => "1",
             Self::Good => "1;32",
@@ -50,7 +50,7 @@ impl Page {
     }
 
     pub(super) fn inked(&self, ink: Ink, text: &str) -> String {
-        if self.style.colour { format!("\x1b[{}m{text}\x1b[0m", ink.code()) } else { text.to_owned() }
+        if self.style.colour { format!("\x1b[{}m{text}\x1b[0m", ink.ansi_parameters()) } else { text.to_owned() }
     }
 
     /// Writes a text at this indentation, and breaks its long lines. An indented line after the first is never broken.
@@ -100,14 +100,14 @@ fn unbroken(text: &str) -> String {
     text.replace(' ', &NO_BREAK.to_string())
 }
 
-/// The width of a word, without colour codes.
+/// The width of a word, without the escape sequences for colours, which run from `\x1b` to the next `m`.
 fn shown_length(word: &str) -> usize {
     let mut length = 0;
-    let mut in_code = false;
+    let mut in_escape = false;
     for c in word.chars() {
-        match (in_code, c) {
-            (false, '\x1b') => in_code = true,
-            (true, 'm') => in_code = false,
+        match (in_escape, c) {
+            (false, '\x1b') => in_escape = true,
+            (true, 'm') => in_escape = false,
             (false, _) => length += 1,
             (true, _) => {}
         }

@@ -17,6 +17,7 @@ const REACH_OUTCOMES: [Builtin; 2] = [Builtin::EveryOutcomeReached, Builtin::Eve
 impl Page {
     /// Writes the lines below the verdict on a rule.
     pub(super) fn remarks(&mut self, report: &Report, rule: &RuleReport) {
+        // A rule over steps may skip the outcomes in which its row is absent. That matters only if no path decides it.
         let skipped = report.skipped_outcomes(rule);
         if !skipped.is_empty() && rule.path.is_none() {
             self.line(REMARK_INDENT, &format!("not evaluated at {}", skipped.join(", ")));
@@ -69,6 +70,7 @@ impl Page {
                 self.path(REMARK_INDENT, report, path);
             }
             None if rule.kind.is_search() && rule.verdict == Verdict::Violated => {
+                // A verdict without a scope of its own is about the bound of the report.
                 let is_bounded = report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some());
                 let within = if is_bounded { " within the bound" } else { "" };
                 self.line(REMARK_INDENT, &format!("No world and no step{within} satisfies it."));
@@ -80,7 +82,8 @@ impl Page {
 
 /// Returns what keeps a rule from being proved or decided, unless its detail says that already.
 fn obstacle<'r>(report: &'r Report, rule: &RuleReport) -> Option<&'r str> {
-    // The grounds of a proof from some first rows name no obstacle. A note says what that proof lacks.
+    // If a rule is proved from the first rows of only some bounds, `reason` has the grounds of that proof, and not an
+    // obstacle. A note of the report names such rules.
     let is_unproved = report.lacks_proof(rule) && !report.is_proved_for_one_start(rule);
     let is_undecided = rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
     let reason = &report.scope(&rule.name)?.reason;

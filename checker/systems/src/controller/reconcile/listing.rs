@@ -14,6 +14,7 @@ fn listed_container(row: &ContainersRow) -> Container {
     Container {
         id: row.id.as_str().into(),
         workload: workload.into(),
+        // `egg` and `blob` name the content of a container. The name of its workload stands in for both.
         egg: workload.into(),
         blob: workload.into(),
         image: row.image.as_ref().map(|image| image.as_str().into()),
@@ -23,6 +24,7 @@ fn listed_container(row: &ContainersRow) -> Container {
         restart_count: 0,
         replica: replica.unwrap_or(0),
         published_port: None,
+        // A container of an old agent has no label with its replica.
         legacy: replica.is_none(),
         // In this loop, only paused containers are in state `Unknown`.
         paused: row.state == Declared::Unknown,

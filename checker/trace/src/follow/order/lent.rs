@@ -38,7 +38,9 @@ impl<'a> LentRows<'a> {
     ) {
         let begin = || Histories::starting_with(shared.setup, shared.first().of_row(shared.setup, &row));
         let mut of_row = self.by_row.remove(&row).unwrap_or_else(begin);
-        of_row.add_tie(lines, None, findings);
+        // Only a tie of related rows needs a second setup, to search each of its rows alone.
+        let row_setup = None;
+        of_row.add_tie(lines, row_setup, findings);
         self.keep_or_take_back(row, of_row, shared);
     }
 
@@ -57,7 +59,8 @@ impl<'a> LentRows<'a> {
         let Some(mut of_row) = self.by_row.remove(&row) else { return false };
 
         of_row.add_in_order(line, findings);
-        // A lost history may have had the true content of the row. That does not matter once a line shows all of it.
+        // A history that was dropped or never tried may have had the true content of the row. That loss does not matter
+        // once a line shows all of the row.
         if matches!(line.record, LogRecord::Row(_)) {
             of_row.losses = Losses::default();
         }
@@ -65,7 +68,7 @@ impl<'a> LentRows<'a> {
         true
     }
 
-    /// Takes back every row, as its best history has it.
+    /// Takes back every row, as its best history has it. That is the `first` one, which follows the log most closely.
     pub(crate) fn take_back_all(&mut self, shared: &mut Histories<'a>) {
         for (row, of_row) in std::mem::take(&mut self.by_row) {
             take_back(&row, of_row, shared);

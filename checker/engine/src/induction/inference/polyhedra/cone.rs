@@ -11,6 +11,12 @@ use super::work::Work;
 /// The maximum number of rays of a cone. Their number can double with each constraint.
 const MAX_RAYS: usize = 256;
 
+/// The estimated [`Work`] of taking a generator over into the cone after a cut.
+const WORK_PER_GENERATOR: usize = 4;
+
+/// The estimated [`Work`] of combining two rays into a new one.
+const WORK_PER_NEW_RAY: usize = 16;
+
 /// A set of constraints. Bit `n` stands for the constraint that was added after `n` others.
 type ConstraintSet = u128;
 
@@ -100,7 +106,7 @@ impl ConvexCone {
         // Both directions of the line satisfy the earlier constraints, so it lies on all their boundaries.
         part.add_ray(half, self.all_constraints());
 
-        work.add(4 * (lines.len() + rays.len()));
+        work.add(WORK_PER_GENERATOR * (lines.len() + rays.len()));
         Some(part)
     }
 
@@ -118,7 +124,7 @@ impl ConvexCone {
         let mut part = Self { constraint_count: self.constraint_count + 1, rank: self.rank, ..Self::default() };
         part.generators.lines.clone_from(lines);
         for kept in (0..rays.len()).filter(|ray| sides[*ray] >= 0) {
-            work.add(4 + outside.len());
+            work.add(WORK_PER_GENERATOR + outside.len());
             if sides[kept] == 0 {
                 part.add_ray(rays[kept].clone(), self.boundaries[kept] | new_constraint);
                 continue;
@@ -128,7 +134,7 @@ impl ConvexCone {
             for dropped in outside.iter().copied() {
                 let shared = self.boundaries[kept] & self.boundaries[dropped];
                 if self.are_adjacent(shared) {
-                    work.add(16);
+                    work.add(WORK_PER_NEW_RAY);
                     part.add_ray(onto_boundary(normal, &rays[kept], &rays[dropped])?, shared | new_constraint);
                 }
             }

@@ -58,6 +58,7 @@ impl<'a> RelatedRows<'a> {
         &mut self,
         mode: &SymmetryMode,
     ) -> Result<SymmetryResult, Unfit> {
+        // This borrows the whole search, so it precedes the borrow of the reduction.
         let ways = if self.reduction.is_some() { self.representatives_to_findings() } else { BTreeMap::new() };
         let Some(reduction) = &mut self.reduction else {
             let obstacles = match mode {
@@ -116,7 +117,7 @@ impl Reduction<'_> {
         self.learn_for_reduce(cache.executor_mut(), worlds, world, &steps)
     }
 
-    /// Returns the representative of a packed world, and learns the images that this needs.
+    /// Returns the representative of a packed world, and learns the renamed contents that this needs.
     fn packed_representative(&mut self, identities: &mut Identities, words: &[u64]) -> Result<Packed, Unfit> {
         let world = identities.unpack(words);
         let representative = self.learn_representative(identities, world.contents())?;
