@@ -33,6 +33,7 @@ impl Targets<'_> {
         Ok(self.examine(name)?)
     }
 
+    /// Like [`Self::find`], but the error keeps the details that a report needs.
     fn examine(&self, name: &str) -> Result<CliTarget, RefusedDeclaration> {
         if let Some(system) = self.compiled(name) {
             return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
@@ -130,6 +131,7 @@ impl CliTarget {
     /// Gives the declaration a bound if it has none, and says so. `chosen` is the bound that the user has asked for.
     pub(super) fn derive_missing_bound(&mut self, chosen: Option<&str>) {
         let Some((bounded, text)) = with_derived_bound(&self.declaration) else { return };
+        // The user has named another bound than the derived one. The caller's own lookup then reports that.
         if bounded.bound(chosen).is_err() {
             return;
         }

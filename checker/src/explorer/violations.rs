@@ -6,7 +6,8 @@ use selvedge_engine::state_graph::{Action, Delivery};
 use selvedge_engine::verdict::Verdict;
 
 impl WebSession {
-    /// Hands over the report of a check within the session's bound. The pages then name its violations.
+    /// Hands over the report of a check within the session's bound. The pages then name its violations. A
+    /// second report is ignored.
     pub fn set_report(&self, report: Report) {
         let _ = self.report.set(report);
     }

@@ -16,6 +16,9 @@ use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 
+/// The unit of `--memory`, in bytes.
+const MEBIBYTE: u64 = 1 << 20;
+
 /// Adds the next step to a report that is incomplete or vacuous.
 pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_empty_bound: bool) {
     if matches!(report.verdict, Verdict::Holds | Verdict::Violated) {
@@ -34,11 +37,12 @@ pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_e
         .or_else(|| Some("check again with `--verbose`, which has the grounds of each verdict".to_owned()));
 }
 
+/// Advises to raise or drop the limit that has ended the check.
 fn raise_limit(report: &Report, options: &Options) -> Option<String> {
     let limits = options.limits;
     let undecided = report.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
     let reasons: Vec<_> = report.incomplete.iter().chain(undecided.map(|rule| &rule.detail)).collect();
-    let has = |stop: Stop| reasons.iter().any(|reason| reason.contains(stop.reason()));
+    let has = |stop: Stop| reasons.iter().any(|reason| names_stop(reason, stop));
 
     // An interruption or a timeout that ends the solver shows only in a note, and not in `reasons`. So these two are
     // also tested directly.
@@ -51,7 +55,7 @@ fn raise_limit(report: &Report, options: &Options) -> Option<String> {
         Limits { depth: Some(_), .. } if has(Stop::Depth) => return Some(without("--max-depth")),
         Limits { worlds: Some(_), .. } if has(Stop::Worlds) => return Some(without("--max-worlds")),
         Limits { bytes: Some(_), .. } if has(Stop::Memory) => return Some(without("--memory")),
-        _ if has(Stop::Memory) => format!("--memory {}", 4 * (limits.max_bytes() >> 20)),
+        _ if has(Stop::Memory) => format!("--memory {}", 4 * (limits.max_bytes() / MEBIBYTE)),
         _ => return None,
     };
     Some(format!("check again with `{option}`"))
@@ -132,15 +136,19 @@ fn do_without_proof(report: &Report, options: &Options, can_advise_empty_bound: 
         file.display()
     );
 
+    // The way to ask for less depends on what demands the proof: the proof file, `--unbounded`, or the lack of a bound.
     let otherwise = if Omissions::of(report).with_kept_proofs.contains(rule) {
         "check once with `--keep-proofs`".to_owned()
-    } else if options.unbounded.enabled && has_bounds {
-        without("--unbounded")
     } else if has_bounds {
-        return None;
+        if !options.unbounded.enabled {
+            // Nothing demands it, so the report has another cause.
+            return None;
+        }
+        without("--unbounded")
     } else if can_advise_empty_bound && !options.unbounded.enabled {
         "write `bound small {}` in the declaration".to_owned()
     } else {
+        // A bound might be too large to search, or `--unbounded` would still demand the proof.
         return Some(lemma);
     };
     Some(format!("{lemma}; or, to go on without that proof, {otherwise}"))
@@ -158,6 +166,7 @@ fn give_up_rank(report: &Report) -> Option<String> {
     ))
 }
 
+/// Advises on the first outcome that no run has reached, at all or in some state.
 fn allow_outcome(report: &Report) -> Option<String> {
     let coverage = &report.coverage;
     let is_unmet =
@@ -183,8 +192,7 @@ fn allow_outcome(report: &Report) -> Option<String> {
 /// Advises on a declared rule whose premise no path has reached, or that no bound has decided.
 fn decide_rule(report: &Report) -> Option<String> {
     let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
-    // Such a detail ends with ", since the fair commands keep changing " and the names of these fields.
-    if let Some((_, counters)) = rule.detail.split_once(KEPT_GROWING) {
+    if let Some(counters) = growing_counters(rule) {
         return Some(format!(
             "give {counters} fewer values; or check only your other rules and the outcomes, with `{}`",
             selection_without_counters(report)
@@ -193,7 +201,7 @@ fn decide_rule(report: &Report) -> Option<String> {
 
     let name = &rule.name;
     Some(match rule.kind {
-        Kind::Eventually if rule.detail.contains(Stop::Worlds.reason()) => {
+        Kind::Eventually if names_stop(&rule.detail, Stop::Worlds) => {
             format!("paste the derived bound, with values that get to the premise of `{name}` in fewer steps")
         }
         Kind::Eventually if report.declaration.system.bounds.is_empty() => {
@@ -201,7 +209,7 @@ fn decide_rule(report: &Report) -> Option<String> {
                 "paste the derived bound, with inputs that get to the premise of `{name}`, and that its fair commands accept"
             )
         }
-        _ if rule.verdict == Verdict::Vacuous || rule.kind.is_search() || rule.detail.contains("vacuous") => {
+        _ if may_be_vacuous(rule) || matches!(rule.kind, Kind::Reach | Kind::Hazard) => {
             format!("write a bound with the values that get to `{name}`; if there are none, delete that rule")
         }
         _ => return None,
@@ -210,7 +218,26 @@ fn decide_rule(report: &Report) -> Option<String> {
 
 /// Returns the options that select the declared rules which no counter keeps undecided, and the coverage.
 fn selection_without_counters(report: &Report) -> String {
-    let others = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && !rule.detail.contains(KEPT_GROWING));
+    let others = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && growing_counters(rule).is_none());
     let options: String = others.map(|rule| format!("--rule {} ", rule.name)).collect();
     format!("{options}--rule {}", Builtin::EveryOutcomeReached.name())
+}
+
+// A report has the following causes only as text. These functions alone depend on its words.
+
+/// Returns true if the reason for an incomplete result is this limit or interruption.
+fn names_stop(reason: &str, stop: Stop) -> bool {
+    reason.contains(stop.reason())
+}
+
+/// Returns the counters whose many values have kept a liveness rule undecided: `a or b`, if its detail ends with
+/// ", since the fair commands keep changing a or b".
+fn growing_counters(rule: &RuleReport) -> Option<&str> {
+    rule.detail.split_once(KEPT_GROWING).map(|(_, counters)| counters)
+}
+
+/// Returns true if no path has reached the premise of a rule. If induction has proved the rule, its verdict is
+/// incomplete, and its detail ends with "so it may be vacuous".
+fn may_be_vacuous(rule: &RuleReport) -> bool {
+    rule.verdict == Verdict::Vacuous || rule.detail.contains("vacuous")
 }

@@ -77,12 +77,14 @@ struct ChangedRow<'a> {
 }
 
 impl ChangedRow<'_> {
-    /// Checks that the first event leads from the old row to the new one.
+    /// Checks that the first event leads from the old row to the new one. `fold_kept` applies an event to a row, as a
+    /// consumer does that keeps only these columns.
     fn faults_of_first(&self, (event, payload): &Event) -> Vec<String> {
         let Self { system, entity, columns, before, after, .. } = *self;
         match interpret::fold_kept(system, entity, columns, before, *event, payload) {
             Ok(row) if agree_in(columns, row.as_ref(), after) => Vec::new(),
             Ok(_) => vec![format!("the event of `{}` describes another row than the stored one", self.outcome_name())],
+            // The error names only the first value that the event lacks, and the report lists all.
             Err(FoldError::NotCarried { .. }) => {
                 let lacking = interpret::not_carried(system, entity, columns, before, *event, payload);
                 lacking.iter().map(ToString::to_string).collect()

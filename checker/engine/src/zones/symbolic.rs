@@ -130,7 +130,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         }
     }
 
-    /// Returns the sum for which a placeholder stands.
+    /// Returns the sum for which a placeholder stands. It must not be a forgotten one, which has no variable.
     pub(super) fn value_of(&self, placeholder: Placeholder) -> LinearSum {
         match placeholder.referent {
             Referent::Computed(index) => self.computed[index].clone(),
@@ -140,7 +140,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         }
     }
 
-    /// Makes sure that the interpreter can find the row at which a path starts.
+    /// Fails if a path starts at a row whose key depends on the clock, since the interpreter cannot look that up.
     fn check_root(&mut self, root: &Root, at: &Surroundings<'_>) -> Result<(), NoValue> {
         match root {
             Root::Other(lookup) => self.key(&lookup.key, at).map(drop),
@@ -156,6 +156,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
         self.check_root(&path.root, at)?;
         let value = at.scope.find(path)?.map(std::borrow::Cow::into_owned);
         if value.as_ref().is_some_and(Placeholder::is_in) {
+            // `basis` is the row that the sender of the command has seen. Of an earlier row, no instants are kept.
             if at.has_old_basis && path.root == Root::Basis {
                 return Err(NoValue::Undecidable("it reads a value of `basis` that depends on the clock"));
             }
@@ -231,6 +232,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             (Arithmetic::Mul, _, Some(factor)) => Ok(left.times(factor)),
             (Arithmetic::Min, ..) => Ok(if self.case.is_at_most(&left, &right)? { left } else { right }),
             (Arithmetic::Max, ..) => Ok(if self.case.is_at_most(&right, &left)? { left } else { right }),
+            // The result is no linear sum. It gets a variable that may have any value, which only adds runs.
             (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => {
                 Ok(LinearSum::variable(self.case.unknown(Unknown::Nonlinear(operator, left, right))))
             }

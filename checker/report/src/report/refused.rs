@@ -84,6 +84,7 @@ fn junit(errors: &[DeclarationError]) -> String {
 
 fn sarif_log(errors: &[DeclarationError]) -> String {
     let codes: BTreeSet<&str> = errors.iter().map(|error| error.code).collect();
+    // The lowest code wins: an unreadable file (`Usage`) counts before an invalid declaration.
     let exit = errors.iter().map(DeclarationError::exit).min_by_key(|exit| *exit as u8).unwrap_or(Exit::Holds);
     let invocation = json!({ "executionSuccessful": exit != Exit::Usage, "exitCode": exit as u8 });
     let results: Vec<Value> = errors.iter().map(|error| sarif_result(error, &codes)).collect();

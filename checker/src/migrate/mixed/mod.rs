@@ -50,10 +50,12 @@ pub(super) struct MixedSystem<'a> {
 impl<'a> MixedSystem<'a> {
     /// Fails with the reason if this system may lack some run across the migration.
     ///
-    /// Such a run consists of new commands, old commands and the step. The new commands are here as declared. An old
-    /// command either does the same as a new one, or is added, which needs messages that fit the new events and that
-    /// no outcome emits twice. The step is left out, so it may only fill new fields (`keeps_rows`), and may remove no
-    /// entity.
+    /// Such a run has three kinds of parts:
+    ///
+    /// - New commands are here as declared.
+    /// - An old command is added, unless a new one does the same. Its messages must fit the new events, and no outcome
+    ///   may emit a message twice.
+    /// - The step is left out. So it may only fill new fields (`keeps_rows`), and may remove no entity.
     pub(super) fn new(union: &'a Union<'a>) -> Result<Self, String> {
         let new = union.new;
         if let Some(conversion) = union.conversions.iter().find(|it| !keeps_rows(union, it)) {
@@ -112,8 +114,10 @@ impl<'a> MixedSystem<'a> {
 
         let mut goals = vec![rule.clone()];
         let RuleBody::Step(step) = &rule.body else { return Some(goals) };
+        // This fails if the rule judges `old Ship` but cannot be evaluated on it, as when its inputs differ.
+        let judged_old_steps = namesake(self.union, rule).ok()?;
         // The rule itself covers an unchanged old command, which this system does not have a second time.
-        if let Some(Namesake { command, outcomes }) = namesake(self.union, rule).ok()?
+        if let Some(Namesake { command, outcomes }) = judged_old_steps
             && let Some(mixed_id) = self.mixed_id(command)
         {
             let command = Some(mixed_id);
@@ -134,11 +138,13 @@ fn old_command(union: &Union<'_>, index: usize) -> Result<Command, String> {
     let mut command = with_new_events(union, index)?;
     command.name = as_old(&command.name);
     for outcome in &mut command.outcomes {
-        // A rejection differs from `keep` only for a message in a search, and no search has an old receiver.
+        // This system has only the errors of the new version, so a rejection becomes `keep`. The two differ only when a
+        // search delivers a message to the command, and no search delivers one to an old command.
         if outcome.is_rejection() {
             outcome.effect = Effect::Keep;
         }
 
+        // A row that an old command creates needs some value in each required new field.
         add_placeholders(union, command.entity, &outcome.effect, &mut outcome.sets);
         for also in &mut outcome.also {
             add_placeholders(union, also.entity(), &also.effect, &mut also.sets);

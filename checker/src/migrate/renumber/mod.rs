@@ -17,7 +17,7 @@ use selvedge_spec::ir::{
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::RowConversion;
 
-/// The scope of an expression, with the ids of the old version.
+/// A rewriter for the expressions of one scope: it knows the rows, inputs and elements that they can read, by old ids.
 #[derive(Clone)]
 pub(super) struct Renumber<'a> {
     union: &'a Union<'a>,
@@ -54,15 +54,15 @@ impl<'a> Renumber<'a> {
         Self { roots: self.roots.bind(entity), ..self.clone() }
     }
 
-    /// The scope of an expression from `--default` or `--rename`, whose row becomes the addressed one of a command.
-    pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
-        Self { first_bound_row: FirstBoundRow::BecomesAddressed, ..Self::new(union).bind(entity) }
-    }
-
-    /// The scope of a condition or a value in the conversion of an entity, which reads the converted row as the
-    /// outermost bound one.
+    /// The scope of an expression from `--default` or `--rename`. That reads the row which is being converted as
+    /// `Root::Bound(0)`, like the row of an outermost quantifier, and so does the result.
     pub(super) fn of_conversion(union: &'a Union<'a>, conversion: &RowConversion) -> Self {
         Self::new(union).bind(conversion.old)
+    }
+
+    /// Like [`Self::of_conversion`], but the result is for a command that converts one row, and reads it as `self`.
+    pub(super) fn addressing(union: &'a Union<'a>, entity: EntityId) -> Self {
+        Self { first_bound_row: FirstBoundRow::BecomesAddressed, ..Self::new(union).bind(entity) }
     }
 
     pub(super) fn ty(&self, ty: &Type) -> Type {
@@ -137,13 +137,15 @@ impl<'a> Renumber<'a> {
         self.path_with_type(path).0
     }
 
-    /// Rewrites a path, and returns the old type of its value.
+    /// Rewrites a path, and returns the old type of its value. A state has no type, so its path gets `Json`.
     fn path_with_type(&self, path: &Path) -> (Path, &'a Type) {
         let old = self.union.old;
         let entity = self.roots.entity_of(&path.root);
-        // The step `Element` keeps the type of its root. For any other root, the first step replaces the placeholder
-        // `Json`. Only a state has no type, and nothing follows it.
-        let mut ty = if let Root::Element(depth) = path.root { self.elements[depth] } else { &Type::Json };
+        let mut ty = match path.root {
+            Root::Element(depth) => self.elements[depth],
+            // A whole row or input has no type. The first step selects a part of it, and replaces this one.
+            _ => &Type::Json,
+        };
         let mut steps = path.steps.clone();
         for step in &mut steps {
             match step {
@@ -154,6 +156,7 @@ impl<'a> Renumber<'a> {
                 }
                 Step::Input(index) => ty = &self.inputs[*index].ty,
                 Step::Field(index) => {
+                    // This step follows only a record, and the type of a record always has a name.
                     let Type::Named(record) = old.underlying_type(ty) else { continue };
                     ty = &record_fields(old, ty)[*index].ty;
                     *index = self.ids.member_in_union(*record, *index);

@@ -67,10 +67,11 @@ impl RuleClaims<'_> {
                 self.search_and_record(engine, small(rows), &|claim| complete_with_fewer_rows.contains(&claim.entry));
         }
 
-        // One row is the fallback for a claim that has passed no search, usually because two rows exceed the limit. It
-        // is useless if all searches were complete, since the limit is then not the cause.
+        // One row is the fallback for a claim that has passed no search, usually because two rows exceed the limit on
+        // worlds. If no search of the claim was cut short, that limit is not the cause, and fewer rows cannot help.
         self.search_and_record(engine, small(1), &|claim| {
-            suits_small_bound(claim) && claim.passed_search().is_none() && !always_complete.contains(&claim.entry)
+            let was_cut_short = !always_complete.contains(&claim.entry);
+            suits_small_bound(claim) && claim.passed_search().is_none() && was_cut_short
         });
     }
 
@@ -148,18 +149,19 @@ impl RuleClaims<'_> {
     }
 }
 
-/// Returns true if a search, which sends no command with `from` or `reads`, is of use for a claim.
+/// Returns true if these searches are of use for a claim. Their system has no messages, so they never send a command
+/// that an event triggers (`from`), or whose inputs its sender copies from the row (`reads`).
 fn suits_search(claim: &RuleClaim<'_>, union: &Union<'_>) -> bool {
     match claim.message_need {
         // The claim depends on no such command.
         MessageNeed::None => true,
         // The claim is about an outside system, which the searched system lacks.
         MessageNeed::OutsideItems => false,
-        // In the other cases it depends on such a command.
-        // A path that delivers no message is not fair, and may exceed the `delay` of a message. So it refutes nothing.
+        // The claim depends on such a command. A path that delivers no message is not fair, and may exceed the `delay`
+        // of a message. So it refutes neither a liveness rule, nor any rule that may assume such a delay.
         MessageNeed::Sender(_) if claim.is_liveness() || limits_delays(union) => false,
-        // The guided search delivers messages, and so serves better, unless the rule names its bounds with `within`,
-        // or reads the row on which a command in flight was based.
+        // Another method, the guided search, delivers messages. It serves better, unless the rule names its bounds with
+        // `within`, or reads the row on which a command in flight was based.
         MessageNeed::Sender(_) => claim.has_within() || reads_basis(claim),
     }
 }

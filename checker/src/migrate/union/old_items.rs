@@ -19,22 +19,24 @@ pub(super) fn with_old_items(union: &Union<'_>) -> System {
         system.types.push(def);
     }
 
-    for (old, place) in union.old.entities.iter().zip(&union.ids.entities) {
+    // The union has the entities already. `ids` has the ids there of an old entity, its fields and its states.
+    for (old, ids) in union.old.entities.iter().zip(&union.ids.entities) {
         // Only the columns that the new version lacks still have old type ids. In a removed entity, all do.
-        let new_field_count = union.new.entities.get(place.id.0).map(|new| new.fields.len());
-        let entity = &mut system.entities[place.id.0];
-        if new_field_count.is_none() {
+        let new_field_count = union.new.entities.get(ids.id.0).map(|new| new.fields.len());
+        let entity = &mut system.entities[ids.id.0];
+        let is_removed = new_field_count.is_none();
+        if is_removed {
             entity.key.ty = renumber.ty(&old.key.ty);
         }
         let first_old_field = new_field_count.unwrap_or(0);
-        for (field, id) in old.fields.iter().zip(&place.fields).filter(|(_, id)| id.0 >= first_old_field) {
+        for (field, id) in old.fields.iter().zip(&ids.fields).filter(|(_, id)| id.0 >= first_old_field) {
             entity.fields[id.0].ty = renumber.ty(&field.ty);
         }
 
         for declared in &old.moves {
             let mut renumbered = declared.clone();
-            renumbered.from = declared.from.iter().map(|state| place.states[state.0]).collect();
-            renumbered.to = place.states[declared.to.0];
+            renumbered.from = declared.from.iter().map(|state| ids.states[state.0]).collect();
+            renumbered.to = ids.states[declared.to.0];
             entity.moves.push(renumbered);
         }
     }

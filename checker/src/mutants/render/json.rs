@@ -94,6 +94,7 @@ fn entry(case: &Case) -> MutantEntry<'_> {
             why: why(case.operator),
         },
         MutantResult::Survived { bound, shows_after } => ResultEntry::Survived { bound, shows_after: *shows_after },
+        // An unnoticed mutant has broken no rule, but only in samples, so it may still differ from the system.
         MutantResult::Undecided { bound } | MutantResult::Unnoticed { bound } => ResultEntry::Undecided { bound },
         MutantResult::Interrupted => ResultEntry::Interrupted,
     };

@@ -28,6 +28,7 @@ const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
 pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hints) {
     let coverage = log.coverage;
     let has_replies = coverage.without_reply < coverage.commands;
+    // The guess is only for exports, such as that of a table of events.
     let has_form_of_service_log = !coverage.has_exported_lines;
     if has_replies || has_form_of_service_log {
         return;
@@ -62,7 +63,7 @@ fn is_refusal(system: &System, column: &LogColumn, value: &str) -> bool {
         is_one_of(&NO, value)
     } else {
         // `result=0` is a success for a program, and a failure for a Boolean.
-        column.has_word(&RESULTS) && (names_refusal(system, value) || (has_http_statuses(column) && value >= "400"))
+        column.has_word(&RESULTS) && (names_refusal(system, value) || is_http_error(column, value))
     }
 }
 
@@ -86,6 +87,9 @@ fn is_one_of(words: &[&str], value: &str) -> bool {
     words.iter().any(|word| is_same_name(word, value))
 }
 
-fn has_http_statuses(column: &LogColumn) -> bool {
-    column.values().all(|value| value.len() == 3 && matches!(value.parse::<u16>(), Ok(100..600)))
+/// Returns true for a status from 400 on, in a column that has only HTTP statuses.
+fn is_http_error(column: &LogColumn, value: &str) -> bool {
+    let is_status = |text: &str| text.len() == 3 && matches!(text.parse::<u16>(), Ok(100..600));
+    // Texts of three digits are ordered as their numbers are.
+    column.values().all(is_status) && value >= "400"
 }

@@ -36,6 +36,7 @@ impl<'a> Members<'a> {
     /// Splits the JSON object with which a text begins. Returns the rest of the text too.
     pub(crate) fn of_json(text: &'a str) -> serde_json::Result<(Self, &'a str)> {
         let mut objects = serde_json::Deserializer::from_str(text).into_iter::<Self>();
+        // A blank text has no first object. `from_str` then fails, and so supplies the error.
         let members = objects.next().unwrap_or_else(|| serde_json::from_str(text))?;
         Ok((members, &text[objects.byte_offset()..]))
     }
@@ -67,7 +68,7 @@ impl<'a> Members<'a> {
         Some(Self(members))
     }
 
-    /// The value under a key in any spelling. The exact one comes first.
+    /// The value under a key: the last with this exact spelling, or else the first with another one.
     pub(crate) fn get(&self, key: &str) -> Option<&Member<'a>> {
         let mut found = None;
         for (name, member) in &self.0 {
@@ -104,9 +105,11 @@ impl<'a> Members<'a> {
                 // The result cannot borrow from this text, so it becomes a cell.
                 let (inner, _) = Members::of_json(&text).ok()?;
                 let member = inner.at_path(rest)?;
-                let quotes = if member.is_null() { Quotes::None } else { Quotes::Own };
-                let text = if member.is_null() { String::new() } else { member.text().into_owned() };
-                Some(Member::Cell(text.into(), quotes))
+                if member.is_null() {
+                    Some(Member::Cell("".into(), Quotes::None))
+                } else {
+                    Some(Member::Cell(member.text().into_owned().into(), Quotes::Own))
+                }
             }
         }
     }
@@ -118,7 +121,7 @@ impl<'a> Members<'a> {
             return whole;
         }
 
-        // Different parts must give different texts.
+        // A `/` within a part is escaped, or the parts `a/b` and `c` would give the same text as `a` and `b/c`.
         let parts =
             paths.split('+').map(|path| Some(self.at_path(path)?.text().replace('%', "%25").replace('/', "%2F")));
         Some(Member::Cell(parts.collect::<Option<Vec<_>>>()?.join("/").into(), Quotes::None))
@@ -189,6 +192,7 @@ impl<'a> Member<'a> {
 /// Parses JSON, and refuses an object that has a key twice.
 pub(crate) fn parsed(system: &System, text: &str) -> Result<Json, String> {
     let json: Json = serde_json::from_str(text).map_err(|error| format!("it is not JSON: {error}"))?;
+    // `serde_json` silently keeps the last value of a repeated key. The decoder of the wire format refuses it.
     if json.is_object() || json.is_array() {
         let mut again = serde_json::Deserializer::from_str(text);
         wire::decode_value(system, &Type::Json, &mut again).map_err(|error| error.to_string())?;

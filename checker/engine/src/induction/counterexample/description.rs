@@ -23,6 +23,9 @@ use std::sync::Arc;
 /// The maximum number of elements of a list that are printed.
 const MAX_SHOWN: usize = 16;
 
+/// The position of the step in the solver's script, which has no other.
+const ONLY_STEP: usize = 0;
+
 /// A step with the values that the solver has chosen.
 struct ExampleStep {
     /// The world before the step.
@@ -61,12 +64,12 @@ impl Prover<'_, '_> {
     ) -> Option<ShownStep> {
         let (command, _) = step;
         let world = model.world(Moment::Before)?;
-        let input = model.input(command, 0)?;
+        let input = model.input(command, ONLY_STEP)?;
         let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
 
-        let mixes_tenants = has_several_tenants(self.setting.declared_system, command, &input)
+        let has_mixed_tenants = has_several_tenants(self.setting.declared_system, command, &input)
             || world.all_rows().any(|(entity, row)| mixes_tenants(self.setting.system_with_logs, entity, row));
-        let advice = if mixes_tenants {
+        let advice = if has_mixed_tenants {
             "That mixes tenants, which a server never does, but a direct call can"
         } else {
             "If no run reaches that world, add a rule or a lemma that excludes it"
@@ -80,7 +83,7 @@ impl Prover<'_, '_> {
             ),
             _ => format!("{}\n{advice}", self.describe_step(example)),
         };
-        Some(ShownStep { text, numbers: model.numbers, mixes_tenants })
+        Some(ShownStep { text, numbers: model.numbers, mixes_tenants: has_mixed_tenants })
     }
 
     /// Executes the solver's step, and returns true if no approximation has falsified it.
@@ -105,7 +108,8 @@ impl Prover<'_, '_> {
 
         let mut after = world.clone();
         interpret::apply(&mut after, &result);
-        claim.holds_at(places.system, world, now) && !claim.holds_at(places.system, &after, now)
+        let with_logs = places.system;
+        claim.holds_at(with_logs, world, now) && !claim.holds_at(with_logs, &after, now)
     }
 
     fn describe_step(&self, example: ExampleStep) -> String {
@@ -116,9 +120,11 @@ impl Prover<'_, '_> {
         let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
 
         let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
+        // An action names its command by an index into a list, which here has only this command.
+        let commands = [(command, input)];
         let act = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
         let path_step = PathStep { before: Arc::new(world), act, after: None };
-        let taken = &describe_path_from(self.setting.declaration, &[(command, input)], &[path_step], now)[0];
+        let taken = &describe_path_from(self.setting.declaration, &commands, &[path_step], now)[0];
         format!(
             "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
             skew_text(taken),

@@ -22,14 +22,17 @@ impl<'a> Prover<'_, 'a> {
         }
     }
 
-    /// Adds an invariant to the report, to the certificate, and to those that the proof file may keep.
+    /// Adds an invariant to the report, to the certificate, and to those that the proof file may keep. A claim about
+    /// types, facts or steps has no condition to write, and is left out.
     pub(super) fn report_invariant(&mut self, claim: &InductiveClaim<'a>) {
         let system = self.setting.system_with_logs;
         let Some(condition) = claim.condition() else { return };
-        let text = Printer::new(system).expr(&with_written_limits(&folded(system, &condition)));
+        let condition = without_constant_comparisons(system, &condition);
+        let text = Printer::new(system).expr(&with_written_limits(&condition));
 
-        // A declaration cannot speak of the messages that have been emitted.
-        let reads_messages = claim.entities().into_iter().flatten().any(|entity| system.is_hidden(entity));
+        // Hidden entities log the emitted messages. A declaration cannot speak of them, so such a rule is a comment.
+        let read_entities = claim.entities().unwrap_or_default();
+        let reads_messages = read_entities.into_iter().any(|entity| system.is_hidden(entity));
         let rule = format!("{}always {}: {text};", if reads_messages { "// " } else { "" }, claim.name);
         if self.setting.options.unbounded.certificate {
             self.evidence.report.certificate += &format!("; {rule}\n");
@@ -40,16 +43,17 @@ impl<'a> Prover<'_, 'a> {
 }
 
 /// Replaces each comparison of two constants by `true` or `false`, because a declaration must not contain one.
-fn folded(system: &System, condition: &Expr) -> Expr {
+fn without_constant_comparisons(system: &System, condition: &Expr) -> Expr {
     let varies =
         |part: &Expr| !matches!(part, Expr::Compare(..) | Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Literal(_));
     if matches!(condition, Expr::Compare(..))
         && !condition.contains(varies)
         && let Ok(value) = Scope::world(system, &World::empty(system)).holds(condition)
     {
+        // The empty conjunction is `true`, and the empty disjunction `false`.
         return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
     }
-    condition.map_children(|child, _| folded(system, child))
+    condition.map_children(|child, _| without_constant_comparisons(system, child))
 }
 
 /// Makes the printer write the `max(divisor, 1)` of each division, since a guess may lack the guard that keeps its divisor

@@ -64,8 +64,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Leaps and searches in turn, while that brings a goal closer. This comes last, because a path with a leap would
-    /// take the place of a slower one that can be executed.
+    /// Leaps and searches in turn, while that brings a goal closer, such as an outcome that no path has reached.
+    ///
+    /// This comes after the usual search. The pool keeps only the closest paths, so one with a leap, which may be too
+    /// long to unfold, would displace one that advances more slowly but can be executed.
     pub(super) fn go_on_by_leaps(&mut self) {
         // A leap could pass the user's limit on the depth.
         if self.runs.setting.options.limits.depth.is_some() {
@@ -104,7 +106,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         longest.filter(|leap| leap.length() >= MIN_STEPS)
     }
 
-    /// Begins a path at the end of a leap, and takes it across the limit step by step. Returns the best gain of a step.
+    /// Begins a path at the end of a leap, and takes it step by step across the limit that ends the equal rounds, such
+    /// as the 1,048,576 packets. Returns the best gain of a step.
     fn take_leap(&mut self, leap: Leap<'a>) -> Gain {
         // Three rounds follow: the last equal one, one that may only meet the limit, and one that passes it.
         let steps = [&leap.round[..]; 3].concat();
@@ -158,6 +161,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return None;
         }
 
+        // Repeat the step, and note the *cell* of each answer: its command, the state of the row, and the outcome.
         let mut simulation = path.end.clone();
         let mut cells = Vec::new();
         while cells.len() < MAX_OUTER_ROUND_STEPS
@@ -176,6 +180,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// is too long.
     pub(super) fn execute_after_leap(&mut self, path: &Path<'a>) {
         let after_leap = self.empty_path(path.beginning).end;
+        // This adds to the coverage, but records no path. Only `follow` below does, with the whole run.
         let decided = self.runs.evidence.follow_after(&after_leap, &self.pool.listed(path).steps);
 
         let length = path.unfolded_length();

@@ -45,8 +45,8 @@ pub(super) struct CommandSummary {
     pub(super) tally: QueryTally,
     /// The steps that change the world.
     pub(super) transitions: TransitionRange,
-    /// The identities that the command may change; `None` if no outcome answers. Any other row exercises
-    /// `others_untouched`.
+    /// The identities that the command may change; `None` if no outcome answers. A world that has any other row
+    /// exercises the built-in rule `others_untouched`.
     pub(super) touched: Option<IdentitySet>,
 }
 
@@ -133,8 +133,8 @@ impl<'a> Executor<'a> {
     /// Packs a world of the system under check. Its store must have no other state than its rows.
     pub(super) fn pack(&mut self, rows: &World, world: &SystemState) -> Result<Packed, Unfit> {
         let packed = self.identities.pack(self.task, rows, &world.flights)?;
-        let is_plain = self.task.subject.restore(rows).is_some_and(|restored| restored == world.store);
-        if is_plain { Ok(packed) } else { Err(Unfit::System) }
+        let follows_from_rows = self.task.subject.restore(rows).is_some_and(|restored| restored == world.store);
+        if follows_from_rows { Ok(packed) } else { Err(Unfit::System) }
     }
 
     /// Evaluates the built-in rules over worlds, and returns those that the world exercises.
@@ -142,6 +142,7 @@ impl<'a> Executor<'a> {
     /// A violation gives [`Unfit::System`] and no finding. The search calls this for few of its worlds, so only a
     /// search without a cache can find the nearest world with that violation.
     pub(super) fn check_world(&mut self, store: OpaqueWorld) -> Result<RuleSet, Unfit> {
+        // This gives a graph in which the world has the number `ORIGIN`.
         self.lockstep.start_at(&SystemState::idle(store));
         let (graph, _) = self.lockstep.finish();
         self.coverage.states.extend(&graph.states);
@@ -186,6 +187,7 @@ impl<'a> Executor<'a> {
     /// Executes a command in each way in which it can be delivered. Records its transitions, findings and coverage.
     pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CommandSummary, Unfit> {
         let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
+        // An execution is a small graph of its own: this world, as `ORIGIN`, and those to which the command leads.
         let execution = Execution::run(&self.lockstep, state, command);
         let rows = execution.rows_in(ORIGIN)?;
         let is_restored_exactly = rows.shared_rows().eq(self.identities.rows_in(world));
@@ -230,6 +232,7 @@ impl<'a> Executor<'a> {
                 return Err(Unfit::System);
             }
 
+            // A transition names its outcome only if a row changes, and not just the commands in flight.
             let answer = if rows_after == *rows { None } else { after.answer };
             self.transitions.push(Transition { flipped, action, answer });
             successors.entry(after.number).or_insert(LocalSuccessor { action, packed });

@@ -26,7 +26,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 impl RunGraph {
-    /// Builds the graph for these declared rules, with at most about `budget` nodes.
+    /// Builds the graph for these declared rules, with at most about `budget` nodes. Repeats the pass until one ends
+    /// without a request to start again.
     pub(in crate::zones) fn build(
         model: &mut TimedModel<'_>,
         rules: &[RunRule<'_>],
@@ -64,6 +65,7 @@ struct ParentEdge {
 struct GraphBuilder<'a, 'm> {
     model: &'a mut TimedModel<'m>,
     rules: &'a [RunRule<'a>],
+    /// True if the constraints of each zone are rounded up to coarser constants, which gives fewer nodes.
     rounds_limits: bool,
     widening: &'a mut Widening,
     cuts: Map<ShapeId, Cuts>,
@@ -89,16 +91,18 @@ impl GraphBuilder<'_, '_> {
 
             let RunNode { shape, depth, .. } = self.graph.nodes[node];
             match control.check_limits(self.model, shape, depth, count) {
-                Some(limit) => self.graph.stop = Some(limit),
+                Some(stop) => self.graph.stop = Some(stop),
                 None => self.expand(node),
             }
             node += 1;
         }
     }
 
+    /// Adds the nodes in which the first worlds lie. Each such node notes the index of one of these worlds.
     fn add_first_nodes(&mut self) {
         for (index, first) in Rc::clone(&self.model.first).iter().enumerate() {
-            first.values.iter().for_each(|value| self.widening.learned.add_constant(value.by));
+            // Each variable starts at an offset from the start of the clock. Widening must know these constants.
+            first.values.iter().for_each(|offset| self.widening.learned.add_constant(offset.by));
             for piece in self.split(first.shape, Zone::start().image(&first.values)) {
                 let node = self.find_or_add_node(first.shape, piece, None);
                 self.graph.nodes[node].first.get_or_insert(index);
@@ -212,13 +216,13 @@ impl GraphBuilder<'_, '_> {
 
     /// Splits the points of a zone that the assumed delays allow by all cuts of its shape.
     fn split(&mut self, shape: ShapeId, zone: Zone) -> Vec<ZonePiece> {
-        let limits = self.model.location(shape).limits.clone();
+        let within_delays = self.model.location(shape).limits.clone();
         let cuts = self.cuts.entry(shape).or_insert_with(|| {
             let (cuts, declined_rules) = Cuts::of(self.model, shape, self.rules);
             self.graph.declined.extend(declined_rules);
             cuts
         });
-        cuts.split(zone, limits)
+        cuts.split(zone, within_delays)
     }
 }
 

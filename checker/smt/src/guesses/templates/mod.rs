@@ -99,13 +99,14 @@ impl Vocabulary<'_> {
     /// Guesses the values of Booleans and enums, and the presence of optional fields.
     fn guess_flags(&self, guesses: &mut Guesses) {
         let BoundRow { system, entity, .. } = self.row;
-        for flag in flags_of(system, entity, &ROW) {
-            // With two values, excluding one is the same as having the other.
-            let excluded = flag.iter().filter_map(|value| match value {
-                Expr::Compare(_, field, variant) if flag.len() > 2 => Some(compare(Comparison::Ne, field, variant)),
+        // Each list has one condition for each case of a field, such as `a.size == Small` and `a.size == Large`.
+        for cases in flags_of(system, entity, &ROW) {
+            // With two cases, excluding one is the same as having the other.
+            let excluded = cases.iter().filter_map(|case| match case {
+                Expr::Compare(_, field, variant) if cases.len() > 2 => Some(compare(Comparison::Ne, field, variant)),
                 _ => None,
             });
-            guesses.add(flag.iter().cloned().chain(excluded));
+            guesses.add(cases.iter().cloned().chain(excluded));
         }
     }
 
@@ -118,8 +119,12 @@ impl Vocabulary<'_> {
             let states = system.entity(*entity).state_ids();
             guesses.add(states.map(|state| not(Expr::In(target.clone(), [state].into()))));
             guesses.add(flags_of(system, *entity, &target).concat());
+
+            // Compare its values with those of this row (`self.terms`), as in `Room[a.room].beds >= a.guests`. Its key
+            // is `a.room` itself, and so adds nothing.
+            let target_key = Expr::Path(column(target.clone(), Slot::Key));
             for term in &terms_of(system, *entity, &target, self.has_lists) {
-                if term.expr != Expr::Path(column(target.clone(), Slot::Key)) && !guesses.is_full() {
+                if term.expr != target_key && !guesses.is_full() {
                     guesses.add_comparisons(system, term, &self.terms);
                 }
             }
@@ -205,10 +210,10 @@ impl Vocabulary<'_> {
         }
         for term in self.terms.iter().filter(|term| !matches!(term.sort, ValueSort::Bool | ValueSort::Enum)) {
             let Some(path) = term.path().filter(|path| **path != column(ROW, Slot::Key)) else { continue };
-            let sets = self.state_sets();
-            guesses.add(
-                sets.iter().map(|states| Expr::Unique(path.clone(), self.row.rows(states, &[], Some(&term.expr)))),
-            );
+            for states in self.state_sets() {
+                let rows_with_value = self.row.rows(&states, &[], Some(&term.expr));
+                guesses.add([Expr::Unique(path.clone(), rows_with_value)]);
+            }
         }
     }
 }

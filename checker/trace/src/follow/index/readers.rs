@@ -1,4 +1,9 @@
 //! Finds the *readers* of a source: the rows whose place in an index was computed from it.
+//!
+//! An index sorts rows into *groups*, such as bookings by their show. If it takes only the bookings with
+//! `Show[b.show] in Open`, then `Show[7]` is a *source*, and the bookings of that show are its readers. When the show
+//! changes, they become *stale*: their places must be computed again. A source can also be all rows of an entity, or a
+//! group of another index.
 
 use super::{IndexKey, IndexSource};
 use selvedge_spec::interpret::Value;

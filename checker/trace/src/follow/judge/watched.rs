@@ -17,18 +17,30 @@ pub(crate) enum RuleSubject<'a> {
 impl<'a> RuleSubject<'a> {
     /// `None` if no log can break the rule.
     pub(crate) fn of(rule: &'a Rule) -> Option<Self> {
+        // What these rules ask for may still happen after the log has ended.
+        if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) {
+            return None;
+        }
+
         match &rule.body {
-            _ if matches!(rule.kind, RuleKind::Reach | RuleKind::Eventually) => None,
-            // One row alone can break `always all`, or satisfy the `some` of a forbidden condition.
-            RuleBody::World(Expr::Quantified { all, entity, body })
-                if *all == (rule.kind == RuleKind::Always) && !Reads::of(body, &[*entity]).has_other_rows() =>
-            {
-                Some(Self::Row(*entity, body))
+            RuleBody::World(condition) => {
+                Some(Self::single_row(rule.kind, condition).unwrap_or(Self::World(condition)))
             }
-            RuleBody::World(body) => Some(Self::World(body)),
-            // A log does not show the row on which a command was issued.
+            // A log does not show `basis`, the row on which a command was issued.
             RuleBody::Step(body) if !body.reads_basis() => Some(Self::Step(body)),
             _ => None,
+        }
+    }
+
+    /// The subject of a rule that one row breaks whatever the others are: `always all o in Order: ...`, or a forbidden
+    /// `some o in Order: ...`, whose body reads only `o`.
+    fn single_row(kind: RuleKind, condition: &'a Expr) -> Option<Self> {
+        let Expr::Quantified { all, entity, body } = condition else { return None };
+        let one_row_suffices = if kind == RuleKind::Always { *all } else { !*all };
+        if one_row_suffices && !Reads::of(body, &[*entity]).has_other_rows() {
+            Some(Self::Row(*entity, body))
+        } else {
+            None
         }
     }
 }
@@ -46,9 +58,11 @@ pub(crate) struct Watched<'a> {
     pub(super) reads_clock: bool,
     /// The value of the condition that breaks it.
     pub(super) breaking_value: bool,
+    /// The entities and fields that it reads. Empty for [`RuleSubject::Row`], which no other row can affect.
     reads: Reads,
     /// The positions of the indexes for its aggregates.
     pub(super) indexes: Range<usize>,
+    /// The number of rows that its evaluations may still read.
     pub(super) budget: Budget,
 }
 

@@ -30,6 +30,7 @@ impl Term {
         let each = (0..parts.len()).map(part);
         match operator {
             Operator::Record => Self::record(each.collect()),
+            // The parts alternate between a condition and the value in that case.
             Operator::Cases => Self::cases((0..parts.len()).step_by(2).map(|index| (part(index), part(index + 1)))),
             Operator::Compare(comparison) => part(0).compare(comparison, &part(1)),
             Operator::Not => part(0).negated(),

@@ -90,9 +90,11 @@ impl<'a> Decoder<'a> {
         let entity = system.entity(id);
 
         // The key is sought in the row, in the old row, and last in the line, whose `id` may only number the lines.
-        let objects = [self.parts.take(LineKey::Row).as_ref(), before].map(|member| member?.object());
+        let row = self.parts.take(LineKey::Row).and_then(|row| row.object());
+        let old_row = before.and_then(Member::object);
         let mut places = Vec::new();
-        for text in objects.iter().flatten() {
+        for text in row.iter().chain(&old_row) {
+            // Only the key is needed. If this object is not valid JSON, a later place may still have it.
             let Ok((mut members, _)) = Members::of_json(text) else { continue };
             mapping.rename_in_row(system, &mut members);
             places.push(members);
@@ -116,6 +118,7 @@ impl<'a> Decoder<'a> {
     /// Decodes the text of a JSON object, such as `{"id": 7, "state": "Paid"}`.
     pub(super) fn row_of_object(&mut self, id: EntityId, text: &str) -> Result<Row, Problem> {
         let Reading { system, mapping, .. } = self.reading;
+        // A row in the exact wire format takes one pass. Any other is split into its members, and decoded leniently.
         if let Some(row) = self.decode_strictly(text, |json| wire::decode_row(system, id, json)) {
             return Ok(row);
         }
@@ -159,6 +162,7 @@ impl<'a> Decoder<'a> {
         Ok(row)
     }
 
+    /// Converts the members to the wire format, and decodes that.
     fn lenient_row(&mut self, id: EntityId, members: &Members) -> Result<Row, Flaw> {
         let system = self.reading.system;
         let entity = system.entity(id);
@@ -172,6 +176,7 @@ impl<'a> Decoder<'a> {
     /// Makes the record of a valid row, or of a deletion if `row` is `None`.
     fn observation(&mut self, entity: EntityId, key: Value, row: Option<Row>) -> Result<LogRecord, Problem> {
         let about_row = |flaw: Flaw| Problem::about(Some((entity, key.clone())), flaw);
+        // The key `effect` belongs only in the line of a command.
         self.refuse_effect().map_err(about_row)?;
         let uid = self.parts.take_text(LineKey::Uid).map_err(about_row)?.map(|uid| Rc::from(&*uid));
         Ok(LogRecord::Row(ObservedRow { entity, key, row, uid }))

@@ -42,7 +42,7 @@ pub(super) struct ValueUses<'a> {
     pub(super) inputs: Vec<ValueShape>,
     /// `events_rebuild_rows` compares the payloads of all outcomes that emit one event for one entity.
     payloads: BTreeMap<(EntityId, EventId), ValueShape>,
-    /// An expression whose uses are unknown.
+    /// The text of an expression whose uses are unknown. If there is one, the search does without the reduction.
     pub(super) unknown: Option<String>,
 }
 
@@ -63,7 +63,8 @@ impl<'a> ValueUses<'a> {
         uses
     }
 
-    /// Records what the static analysis has proved about each field in each state.
+    /// Records what the static analysis has proved about each field in each state. The built-in rule `facts_hold` tests
+    /// these facts, so they use values as a condition does.
     fn facts(&mut self) {
         for (entity, row) in self.system.entities.iter().zip(&self.rows) {
             for of_state in entity.facts.iter().flatten() {
@@ -106,6 +107,7 @@ impl<'a> ValueUses<'a> {
             answers: _,
         } = command;
         let scope = self.scope(name.as_str(), Some(*entity), Some(id));
+        // With `reads`, the sender copies fields of the row into inputs. This module does not follow such copies.
         if !reads.is_empty() {
             self.unknown = Some(scope.quote("reads"));
         }
@@ -171,10 +173,13 @@ impl<'a> ValueUses<'a> {
         let View { name, entity, filter, query, actor: _, docs: _, fields: _, freshness: _ } = view;
         let scope = self.scope(name.as_str(), Some(*entity), None);
         filter.iter().for_each(|filter| self.condition(filter, &scope));
-        // A check sorts the rows of a view before it compares them. Only the pages of generated code keep their order.
+
+        // The order of a view matters only for the pages that generated code returns. Elsewhere, a check sorts the rows
+        // of a view before it compares them.
         if let Some(Query { selectors, order, parameters: _, condition: _, related: _, tenant: _ }) = query
             && checks_code
         {
+            // A selector compares a column with a parameter of the view. Any but `==` depends on the order of values.
             let ranges = selectors.iter().filter(|it| it.comparison != Comparison::Eq).map(|it| &it.column);
             for column in order.iter().map(|key| &key.column).chain(ranges) {
                 let shape = self.path(column, &scope);
