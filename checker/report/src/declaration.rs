@@ -33,7 +33,7 @@ pub struct Declaration {
     warnings: Arc<[Warning]>,
     /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
     pub(crate) omissions: Omissions,
-    /// The text of the proof file.
+    /// The text of the proof file, which is empty if there is no such file.
     proof_text: Result<Arc<str>, proof_file::UnreadableProofs>,
 }
 
@@ -100,9 +100,8 @@ impl Declaration {
     fn analyse(path: &str, text: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
         let is_rust = is_rust(path);
         let found = source::declarations(text, is_rust);
-        let mut found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
-        let count = found.len();
-        let (Some(tokens), 1) = (found.pop(), count) else { return Err(not_one_declaration(path, text, count)) };
+        let found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
+        let [tokens] = <[_; 1]>::try_from(found).map_err(|all| not_one_declaration(path, text, all.len()))?;
 
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
         let Examined { analysis, problems, warnings, .. } = examine(tokens, is_rust);

@@ -23,15 +23,14 @@ pub(super) struct InitArgs {
 
 /// Writes a crate that declares a lifecycle.
 pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
+    let default_template = TEMPLATES[0].name;
     let template =
-        Template::named(args.template.as_deref().unwrap_or(TEMPLATES[0].name)).map_err(CommandError::usage)?;
+        Template::named(args.template.as_deref().unwrap_or(default_template)).map_err(CommandError::usage)?;
     let directory = &args.directory;
     let shown = directory.display();
     ensure_unused(directory)?;
 
-    let absolute = std::path::absolute(directory).unwrap_or_else(|_| directory.clone());
-    // `.` and `..` are resolved, so that the crate gets the directory's real name.
-    let absolute = fs::canonicalize(directory).unwrap_or(absolute);
+    let absolute = resolved(directory);
     let name = crate_name(&absolute).map_err(CommandError::usage)?;
     let source = match &args.selvedge {
         Some(selvedge) => Source::named(selvedge).map_err(CommandError::usage)?,
@@ -51,6 +50,12 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
     );
     output::print(&report)?;
     Ok(Exit::Holds)
+}
+
+/// Resolves `.` and `..`, so that the crate gets the directory's real name. That fails for a directory that does not
+/// exist yet, whose path is only made absolute, if possible.
+fn resolved(directory: &Path) -> PathBuf {
+    fs::canonicalize(directory).or_else(|_| std::path::absolute(directory)).unwrap_or_else(|_| directory.to_owned())
 }
 
 /// Refuses a path at which anything but an empty directory is, or would be once its parents are created.

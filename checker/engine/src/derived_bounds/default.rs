@@ -19,12 +19,17 @@ pub fn with_derived_bound(declaration: &Declaration) -> Option<(Declaration, Str
         return None;
     }
 
-    let derived =
-        with_evidence(declaration, &Options::default(), &interpreter, Purpose::Inspection, |evidence| choose(evidence))
-            .ok()??;
-    Some((derived.declaration, derived.text.replace("{  }", "{}")))
+    let options = Options::default();
+    let chosen = with_evidence(declaration, &options, &interpreter, Purpose::Inspection, |evidence| choose(evidence));
+    // If no check of the declaration can begin, there is no bound to derive either.
+    let Ok(Some(derived)) = chosen else { return None };
+
+    // The text of a bound without entries is `bound derived {  }`.
+    let text = derived.text.replace("{  }", "{}");
+    Some((derived.declaration, text))
 }
 
+/// Chooses the bound with the most rows that has few enough commands, or else that with one row.
 fn choose(evidence: &Evidence<'_>) -> Option<DerivedBound> {
     let max_rows = if needs_several_rows(evidence.setting.declared_system) { MAX_SMALL_ROWS } else { 1 };
     (2..=max_rows)

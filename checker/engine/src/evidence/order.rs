@@ -86,6 +86,7 @@ impl ProofMethod {
         // A rank may need what the inference has proved.
         Self::Progress,
         Self::LongCutoffs,
+        // Once more, for the rules that are still open after all attempts at a proof.
         Self::FailingSteps,
         Self::RemainingInBound,
         Self::SkippedSteps,

@@ -39,7 +39,9 @@ pub(super) struct JudgedWorld {
 /// Lists the commands of a bound, unless executing them on a store would miss some runs.
 pub(super) fn commands_of(declaration: &Declaration, bound: usize) -> Result<Arc<[(CommandId, Input)]>, CommandError> {
     let system = &declaration.system;
-    if system.boundary.is_some() || system.commands.iter().any(|command| command.from.is_some()) {
+    let has_outside_items = system.boundary.is_some();
+    let has_messages = system.commands.iter().any(|command| command.from.is_some());
+    if has_outside_items || has_messages {
         let path = &declaration.path;
         let message = format!("`{path}` has messages or outside items, which a stateright model cannot follow");
         return Err(CommandError::usage(message));
@@ -76,6 +78,7 @@ impl ModelSteps {
             limits: Limits::default(),
             bound,
             late: system.bounds[bound].late.clone().into(),
+            // Symmetry reduction is neither asked for, nor may a search turn to it by itself.
             symmetry: false,
             no_symmetry: true,
             slicing: Slicing::default(),
@@ -92,7 +95,11 @@ impl ModelSteps {
     pub(super) fn decides(&self, rule: RuleId) -> bool {
         match rule.rule() {
             RuleRef::Builtin(rule) => !ABOUT_ALL_RUNS.contains(&rule),
-            RuleRef::Declared(index) => matches!(self.rules.kinds.get(index), Some(Some(Kind::Always | Kind::Never))),
+            RuleRef::Declared(index) => {
+                // A rule that does not apply to the bound has no kind here.
+                let kind = self.rules.kinds.get(index).copied().flatten();
+                matches!(kind, Some(Kind::Always | Kind::Never))
+            }
         }
     }
 

@@ -91,10 +91,13 @@ pub(super) enum SymmetryUse {
 impl SymmetryUse {
     pub(super) fn of(explored: &Explored, is_asked_for: bool) -> Self {
         let obstacles = explored.symmetry_obstacles.join("; ");
+        // If zones have left the search to a method without clocks, this is that method.
         let method = explored.method.of_counts();
         match method {
             Method::Classes { .. } if !obstacles.is_empty() => Self::Partial(obstacles),
+            // The texts of these methods, or those of their groups, already name any use of the reduction.
             Method::Classes { .. } | Method::Symmetry { .. } | Method::Groups { .. } => Self::NothingToAdd,
+            // Any other method has obstacles only if the search has tried the reduction.
             _ if !obstacles.is_empty() => Self::NoEffect(obstacles),
             _ if is_asked_for => Self::on_request(method),
             _ => Self::NothingToAdd,

@@ -149,8 +149,8 @@ impl<'a> TimedModel<'a> {
 
     /// Returns a shape together with the limits on the time that can pass in it.
     pub(super) fn location(&mut self, id: ShapeId) -> Rc<TimedLocation> {
-        // The shapes of the first worlds were numbered first. If two of them are equal, a later shape counts as first
-        // too, which only has its rows tested once more.
+        // The shapes of the first worlds have the lowest ids. If two first worlds share a shape, some other shape
+        // counts as first too. That is harmless: it only makes the check test the rows of that shape.
         let is_first = id < self.first.len();
         self.locations.get(self.input, &self.shapes, id, is_first)
     }
@@ -163,6 +163,7 @@ impl<'a> TimedModel<'a> {
 
         let shape = &*Rc::clone(self.shapes.get(id));
         let mut branches = self.view_branches(id);
+        // Every branch has a delivery. One that is about no command gets `AtOnce`.
         for rule in &self.input.world_rules {
             let cases = rule_cases(self.input, shape, *rule);
             branches.extend(self.numbering.branches(BranchOf::Rule(rule.index), Delivery::AtOnce, cases));
@@ -174,10 +175,12 @@ impl<'a> TimedModel<'a> {
     /// Adds the branches of each step that is possible in a shape.
     fn add_command_branches(&mut self, branches: &mut Vec<Rc<Branch>>, id: ShapeId, shape: &Shape) {
         let input = self.input;
-        let is_after_end = has_ended(input, shape);
-        let is_sent = |index: usize| !is_after_end || input.rules.goes_on(input.task.commands[index].0);
+        // Once the `until` of the bound holds, only the commands that liveness rules rely on are still sent.
+        let is_after_until = has_ended(input, shape);
+        let is_sent = |index: usize| !is_after_until || input.rules.goes_on(input.task.commands[index].0);
 
-        // Such a command could be sent with values that no input has, so its sending stays undecided.
+        // A command that `reads` a value which depends on the clock could be issued with values that no input of the
+        // bound has. So it gets a branch which says that issuing it is undecided.
         for &index in input.commands {
             if is_sent(index) && reads_placeholder(input, shape, index) {
                 let reason = NoValue::Undecidable("it `reads` a value that depends on the clock");

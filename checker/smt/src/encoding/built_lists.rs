@@ -36,7 +36,7 @@ struct EditContribution {
 }
 
 impl SmtScript<'_> {
-    /// Returns the identifier of the list that some edits make, and asserts its laws.
+    /// Returns the identifier of the list that some edits make of a `base` list, and asserts its laws.
     pub(crate) fn built_list(
         &mut self,
         place: PlaceId,
@@ -44,7 +44,7 @@ impl SmtScript<'_> {
         edits: &[(ListEdit, ValueExpr)],
         scope: &TermScope,
     ) -> String {
-        // If no law can describe the edits, the solver chooses any identifier.
+        // If no law can describe the edits, the solver chooses any identifier for each changed row.
         let Some(list) = self.declare_built_list(place, base, edits, scope) else {
             return self.any_for_each_row(place);
         };
@@ -84,8 +84,8 @@ impl SmtScript<'_> {
         if self.built_lists.reads_first_elements { Some(format!("({FIRST} {id})")) } else { None }
     }
 
-    /// Asserts a law of a list, if there is one and it has an encoding. In a path, the law reads the inputs and the rows
-    /// of the step that built the list.
+    /// Asserts a law of a list, if there is one and it has an encoding. It applies only if the outcome that builds
+    /// the list is `taken`. In a path, the law reads the inputs and the rows of that step.
     fn assert_law(&mut self, list: &BuiltList, law: impl FnOnce(&mut Self) -> Option<String>) {
         let encoded = self.at_position(list.position.clone(), |script| script.attempt(law).flatten());
         if let Some(law) = encoded {
@@ -94,6 +94,7 @@ impl SmtScript<'_> {
     }
 
     /// Returns the law that `append` keeps the first element unless there was none, and `remove` unless it takes that value.
+    /// There is none for mixed edits, or if the script does not encode the length of the base.
     fn law_of_first_element(&mut self, list: &BuiltList) -> Option<String> {
         let was_empty = format!("(= {} 0)", list.base_length.as_ref()?);
         let mut values = Vec::new();
@@ -108,8 +109,8 @@ impl SmtScript<'_> {
         let [before, after] = [&list.base_id, &list.id].map(|id| format!("({FIRST} {id})"));
         match &list.kind {
             EditKind::Appends => Some(format!("(= {after} (ite {was_empty} {} {before}))", values.first()?)),
-            EditKind::Removals(result) => {
-                let remains = format!("(and (> {} 0) (= {after} {before}))", result.length);
+            EditKind::Removals(shortened) => {
+                let remains = format!("(and (> {} 0) (= {after} {before}))", shortened.length);
                 Some(or(&[was_empty, is_among(&before, &values), remains]))
             }
             EditKind::Mixed(_) => None,
@@ -175,9 +176,9 @@ impl SmtScript<'_> {
         // negative, an unfiltered sum gets `after >= 5`, which the subtraction does not give. For a count, this is `true`. A
         // finite script has only a few rows and seeks an example instead of a proof, so it does without this part.
         if !self.is_finite
-            && let EditKind::Removals(result) | EditKind::Mixed(result) = &list.kind
+            && let EditKind::Removals(edited) | EditKind::Mixed(edited) = &list.kind
         {
-            parts.push(self.law_of_sum(function, result, &after));
+            parts.push(self.law_of_sum(function, edited, &after));
         }
         // Without a new element, all elements come from the base and have their declared types. So the sum of `e.size`
         // gets `after >= 0` if `size` is unsigned. A count, or any other sum, gets nothing here.

@@ -138,7 +138,8 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Lists the lists in named rows whose elements are keys of an entity, before and after the step.
+    /// Lists the lists in named rows whose elements are keys of an entity, before and after the step. There are none
+    /// if the script does not encode the contents of lists, and lists of record keys are left out.
     fn lists_of_keys(&mut self, target: EntityId) -> Vec<ListTerm> {
         let places = self.places;
         if !self.has_lists || places.is_record(places.key(target)) {
@@ -160,11 +161,11 @@ impl SmtScript<'_> {
         lists
     }
 
-    /// States that a stored list has an element below 0, or above a small limit of its type. The laws of sums need that
-    /// much of the type.
+    /// States that a stored list of natural numbers has an element below 0, or above the [`Self::small_limit`] of its
+    /// type. For a list of `u8`, the laws of sums give `0 <= sum <= 255 * length` only if there is no such element.
     ///
-    /// Returns `None` unless the place is a required field of the row with a list of natural numbers. It also does in a
-    /// finite script, whose laws of lists include the types.
+    /// Returns `None` for any other place, and for a list that is optional or inside a record. A finite script needs no
+    /// such statement either, because its laws of lists include the types.
     pub(crate) fn has_illegal_element(
         &mut self,
         entity: EntityId,

@@ -33,6 +33,12 @@ use super::union::Union;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Bound, CommandId, EntityId, Literal, Name, RuleBody, SpanId, Start, System};
 
+/// The number of rows of an entity for which a declared bound and its old counterpart have no keys.
+const ROWS_WITHOUT_DECLARED_KEYS: usize = 2;
+
+/// The number of commands in flight to one row in a small bound, if a rule needs any.
+const IN_FLIGHT_IN_SMALL_BOUND: usize = 1;
+
 /// The origin of a bound.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum BoundChoice {
@@ -67,12 +73,14 @@ impl BoundChoice {
         if let Self::Declared(index) = self { Some(&union.new.bounds[index]) } else { None }
     }
 
-    /// The old bound with the name of the new one, or else the first. A small bound takes only its first worlds.
+    /// The old bound with the name of the new one, or else the first. For a small bound it is always the first,
+    /// and gives only its first worlds.
     fn old_bound<'a>(self, union: &Union<'a>) -> Option<&'a Bound> {
         bound_or_first(union.old, self.new_bound(union).map(|bound| bound.name.as_str()))
     }
 
-    /// Finds a command that the bound of its version leaves out.
+    /// Finds a command that the bound of its version leaves out: the declared bound for a new command, and its old
+    /// counterpart for an old one. A small bound has all commands.
     pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
         let Self::Declared(_) = self else { return None };
         let bounds = union.assuming_bounds(self);
@@ -106,7 +114,7 @@ impl BoundBuilder<'_> {
         let mut inputs: Vec<_> = commands.map(|command| self.domains(command, &keys, &samples)).collect();
 
         // After the items of the union come the entity of the phase, which has one row, and the commands of the
-        // migration itself. In a search, their only input is a key.
+        // migration itself. In a search, their only input is a key, which comes first.
         keys.push(vec![Literal::Int(PHASE_KEY)]);
         for command in &phased.commands[union.system.commands.len()..] {
             let mut domains = vec![Vec::new(); command.inputs.len()];
@@ -136,7 +144,8 @@ impl BoundBuilder<'_> {
             if let RuleBody::Step(step) = &rule.body
                 && step.reads_basis()
             {
-                late[step.entity.0] = self.choice.new_bound(self.union).map_or(1, |bound| bound.late[step.entity.0]);
+                let declared = self.choice.new_bound(self.union).map(|bound| bound.late[step.entity.0]);
+                late[step.entity.0] = declared.unwrap_or(IN_FLIGHT_IN_SMALL_BOUND);
             }
         }
         late
@@ -158,7 +167,7 @@ impl BoundBuilder<'_> {
 
         // A small bound has no declared keys. A declared one lacks them for a removed entity if there is no old bound.
         if keys.is_empty() {
-            let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { 2 };
+            let rows = if let BoundChoice::Small(rows) = self.choice { rows } else { ROWS_WITHOUT_DECLARED_KEYS };
             keys.extend(SampleValues::default().of(system, ty, rows).iter().map(|key| literal(system, ty, key)));
         }
 

@@ -28,7 +28,9 @@ use crate::migrate::inputs::values;
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
 use selvedge_spec::internal::PathRoots;
-use selvedge_spec::ir::{Command, CommandId, Effect, Emission, Expr, Name, Outcome, Root, Slot, Target, ValueExpr};
+use selvedge_spec::ir::{
+    Command, CommandId, Effect, Emission, Expr, ListEdit, Name, Outcome, Root, Slot, Target, ValueExpr,
+};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
@@ -133,6 +135,7 @@ impl SliceWriter<'_, '_> {
             Some(Target::Each { entity, .. }) => outer.bind(*entity),
         };
 
+        // The addressed row has no target. A lookup is no expression, so the test that its row exists stands for it.
         let selected = match rows.target {
             None => String::new(),
             Some(Target::One(lookup)) => {
@@ -175,13 +178,20 @@ impl SliceWriter<'_, '_> {
     }
 
     fn describe_value(&mut self, value: &ValueExpr, scope: &PathRoots) -> String {
-        let edits: Vec<_> = match value {
-            ValueExpr::Literal(literal) => return self.describe_expr(&Expr::Literal(literal.clone()), scope),
-            ValueExpr::Path(path) => return self.describe_expr(&Expr::Path(path.clone()), scope),
-            ValueExpr::Number(number) => return self.describe_expr(number, scope),
-            ValueExpr::List(_, edits) => edits.iter().map(|(edit, _)| *edit).collect(),
-            ValueExpr::Record(..) | ValueExpr::Absent => Vec::new(),
-        };
+        match value {
+            ValueExpr::Literal(literal) => self.describe_expr(&Expr::Literal(literal.clone()), scope),
+            ValueExpr::Path(path) => self.describe_expr(&Expr::Path(path.clone()), scope),
+            ValueExpr::Number(number) => self.describe_expr(number, scope),
+            ValueExpr::List(_, edits) => {
+                let edits: Vec<_> = edits.iter().map(|(edit, _)| *edit).collect();
+                self.describe_parts(value, &edits, scope)
+            }
+            ValueExpr::Record(..) | ValueExpr::Absent => self.describe_parts(value, &[], scope),
+        }
+    }
+
+    /// Describes a value by the values of which it is built, and a list also by the kinds of its edits.
+    fn describe_parts(&mut self, value: &ValueExpr, edits: &[ListEdit], scope: &PathRoots) -> String {
         let parts: Vec<_> = value.parts().into_iter().map(|part| self.describe_value(part, scope)).collect();
         format!("{edits:?} {parts:?}")
     }
@@ -192,9 +202,9 @@ impl SliceWriter<'_, '_> {
         self.cone.add_reads(&reads, scope.command);
         self.inputs_read.record(reads.inputs);
 
-        // The printer knows a bound row only from its quantifier, so each row of the scope gets one.
+        // The printer can name the row of an `also each` only inside a quantifier, so each such row gets one.
         let quantified = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
-        // It takes the names of the inputs from a command. This copy has only the inputs, with the names of the slice.
+        // It takes the names of the inputs from a command, so a copy gets those of the slice. Its guard is not used.
         let mut command = self.command.with_only_guard(Expr::All(Vec::new()));
         for (position, input) in command.inputs.iter_mut().enumerate() {
             input.name.text = self.input_name(position);

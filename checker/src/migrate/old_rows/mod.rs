@@ -5,6 +5,8 @@
 //! whose state is the *phase* of the migration. Its ids are those of the [`Union`] of both versions. So each method
 //! here takes ids of the union, and returns ids of the old version.
 //!
+//! The module `places` rewrites the rows and the values that a condition reads: `row`, `place` and `stored`.
+//!
 //! Before the step the phase is `Old`, new entities have no rows, and new fields are absent. Tests of these are
 //! constant.
 //!
@@ -72,7 +74,8 @@ impl<'a> OldRows<'a> {
     pub(super) fn expr(&self, expr: &Expr) -> Option<Expr> {
         Some(match expr {
             Expr::Literal(literal) => Expr::Literal(self.literal(literal)?),
-            // This path only wraps a computed key. `row` wraps the result again where a lookup needs a path.
+            // This path only wraps a computed key, such as the sum in `Node[n.id + 1]`. `row` wraps the result again
+            // where a lookup needs a path.
             Expr::Path(Path { root: Root::Key(_, key), .. }) => self.expr(key)?,
             Expr::Path(path) if self.is_key_of_phase(path) => number(PHASE_KEY),
             Expr::Path(path) => Expr::Path(self.stored(path)?.path),
@@ -84,8 +87,8 @@ impl<'a> OldRows<'a> {
             Expr::In(root, states) => self.is_in(root, states)?,
             Expr::Exists(root, exists) => match self.row(root)? {
                 OldRow::Stored(root, _) => Expr::Exists(root, *exists),
-                OldRow::Phase(condition) if *exists => condition,
-                OldRow::Phase(condition) => not(condition),
+                OldRow::Phase(has_phase_key) if *exists => has_phase_key,
+                OldRow::Phase(has_phase_key) => not(has_phase_key),
                 OldRow::Missing => constant(!exists),
             },
             Expr::Not(inner) => not(self.expr(inner)?),
@@ -104,6 +107,7 @@ impl<'a> OldRows<'a> {
                 Expr::Time(time.map_operands(|_| operands.remove(0)))
             }
             Expr::Record(id, fields) => self.built_key(*id, fields)?,
+            // `basis is gone` is about a command in flight, and not about stored rows.
             Expr::Gone => return None,
         })
     }
@@ -295,7 +299,7 @@ impl<'a> OldRows<'a> {
                 let old_states: BTreeSet<_> = self.union.old.entity(old_entity).state_ids().filter(is_listed).collect();
                 if old_states.is_empty() { FALSE } else { Expr::In(root, old_states) }
             }
-            OldRow::Phase(exists) if states.contains(&OLD) => exists,
+            OldRow::Phase(has_phase_key) if states.contains(&OLD) => has_phase_key,
             OldRow::Phase(_) | OldRow::Missing => FALSE,
         })
     }

@@ -85,7 +85,8 @@ fn doubt_about_violation(
 }
 
 /// Returns true if a counterexample gets past the conversion of the rows. The phased system keeps its phase as the
-/// state of a row of the entity `MIGRATION`, which enters `Converted` with the conversion.
+/// state of a row of the entity `MIGRATION`. That row enters `Converted` with the conversion, so a command that finds
+/// it there comes after the conversion.
 fn passes_conversion(rule: &RuleReport) -> bool {
-    rule.path.iter().flatten().any(|step| step.entity == MIGRATION && step.from == "Converted")
+    rule.path.iter().flatten().any(|command| command.entity == MIGRATION && command.from == "Converted")
 }

@@ -62,13 +62,13 @@ impl<C: Controller> Explorer<'_, C> {
 
         let system = Arc::clone(&self.system);
         let cells: BTreeSet<_> = self.rows.cells().collect();
-        let taken = cells.iter().filter_map(|(command, _, outcome)| {
+        let moves = cells.iter().filter_map(|(command, _, outcome)| {
             let command = system.command(*command);
             let Effect::Move(id) = command.outcome(*outcome).effect else { return None };
             Some((command.entity.0, id))
         });
         let states = self.rows.states().map(|(entity, state)| (entity.0, state)).collect();
-        let coverage = coverage(&system, &cells, &taken.collect(), &states);
+        let coverage = coverage(&system, &cells, &moves.collect(), &states);
 
         let worst = rules.iter().map(|rule| rule.verdict).max().unwrap_or(Verdict::Vacuous);
         let unfinished = if self.stop.is_some() { Verdict::Incomplete } else { Verdict::Holds };
@@ -156,6 +156,7 @@ impl<C: Controller> Explorer<'_, C> {
     fn factors(&self) -> Vec<(String, u128)> {
         let mut counts: BTreeMap<usize, u128> = BTreeMap::new();
         for number in 0..self.rows.commands() {
+            // The number always fits, because a loop with more commands is refused.
             let number = u16::try_from(number).unwrap_or(u16::MAX);
             *counts.entry(self.rows.command(number).id.0).or_default() += 1;
         }
@@ -168,6 +169,7 @@ impl<C: Controller> Explorer<'_, C> {
             Some(1) => "at most one fault".to_owned(),
             Some(most) => format!("at most {most} faults"),
         };
+        // With `stale`, a round may work on the rows that the controller has listed in the round before.
         let stale = if self.config.bound.stale { ", listings fresh or of the round before" } else { "" };
         let parts = self.config.parts.as_ref().filter(|parts| parts.count > 1);
         let parts = parts.map_or(String::new(), |parts| format!(" in each of {} parts, by decomposition", parts.count));

@@ -20,7 +20,7 @@ pub struct Traced {
     pub lines: u64,
     /// The number of valid lines.
     pub read: u64,
-    /// The number of lines without a record.
+    /// The number of lines in which no record of the system was found, such as other output of the program.
     pub ordinary: u64,
     /// The number of lines that only missing lines explain.
     pub gaps: u64,
@@ -100,6 +100,7 @@ impl Traced {
             LogFinding::Broken(broken) => self.broken.push(broken),
             LogFinding::Overdue(words) => self.overdue.push(words),
             LogFinding::Misdelivered(words) => self.misdelivery = Some(words),
+            // The summary counts the offending rows, and the checklist has the rules that are not decided.
             LogFinding::OffendingRows { .. } | LogFinding::Doubted(..) => {}
             LogFinding::Gap => self.gaps += 1,
         }

@@ -21,7 +21,7 @@ use assumed::AssumedStep;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
 
-/// The steps that leave all observed rows.
+/// The kinds of steps that explain the shown lines. Each answer is `Yes`, `No` or `Undecided`.
 #[derive(Clone, Copy)]
 pub(crate) struct WholeStep {
     /// Some step changes no other row.
@@ -32,6 +32,7 @@ pub(crate) struct WholeStep {
 
 impl WholeStep {
     /// Adds the answers for one candidate. It solves only the questions that no earlier candidate has affirmed.
+    /// `unknown` says whether a part that no term expresses may hold, or leaves the answer undecided.
     fn add(&mut self, step: &AssumedStep, solver: &mut Solver, unknown: UnknownParts) {
         let addressed_is_settled = step.addressed_is_settled();
         // If the addressed row needs a line, the step can only be partial. A second partial step adds nothing.
@@ -95,6 +96,7 @@ pub(crate) fn search(explainer: &Explainer, knowledge: &Knowledge, shown: &[Obse
 struct AddressedRow {
     /// A constant, or the variable that stands for all keys which no line has shown.
     key: Term,
+    /// The row or its absence, with the condition under which this is the case.
     content: Possibility,
 }
 
@@ -134,6 +136,7 @@ fn addressed_rows(
         rows.push(AddressedRow { key: key.clone(), content });
     }
 
+    // The outcome must be able to answer in the state of the row.
     rows.retain(|row| cause.command.answers.at(row.content.row().state()).contains(&cause.outcome_id));
     rows
 }

@@ -124,14 +124,18 @@ impl<'a> InductiveClaim<'a> {
                 Some(script.condition(condition, *value, &TermScope::world(moment)))
             }
             ClaimBody::Types(entity) => Some(script.types(*entity, moment)),
-            ClaimBody::Facts(entity) => Some(script.facts(*entity, true, moment)),
+            ClaimBody::Facts(entity) => {
+                let are_satisfied = true;
+                Some(script.facts(*entity, are_satisfied, moment))
+            }
             ClaimBody::Step(_) | ClaimBody::TimersAdvance => None,
         }
     }
 
     /// States what the claim says of one row by itself, before a step; `None` if that is nothing.
     pub(super) fn assumption_for_row(&self, script: &mut SmtScript<'_>, row: &RowStep) -> Option<String> {
-        if self.subject() != Some(row.entity) {
+        let is_about_all_such_rows = self.subject() == Some(row.entity);
+        if !is_about_all_such_rows {
             return None;
         }
         match &self.body {
@@ -171,6 +175,7 @@ impl<'a> InductiveClaim<'a> {
     /// Returns the entity if the claim says something of all its rows, such as that none satisfies a condition.
     pub(super) fn subject(&self) -> Option<EntityId> {
         match &self.body {
+            // An `all` that is true, or a `some` that is false.
             ClaimBody::World { condition: Expr::Quantified { all, entity, .. }, value } if all == value => {
                 Some(*entity)
             }
@@ -206,6 +211,7 @@ impl<'a> InductiveClaim<'a> {
 
     /// Tests the base case of the induction.
     pub(super) fn holds_at_first(&self, setting: &Setting<'_>) -> bool {
+        // Claims are about this system, which has further entities that log the messages.
         let system = setting.system_with_logs;
         setting.first.iter().all(|world| self.holds_at(system, world, system.clock_start))
     }

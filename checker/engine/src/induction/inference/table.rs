@@ -40,7 +40,7 @@ pub(super) struct Clause {
 pub(super) struct ClauseTable<'a> {
     pub(super) system: &'a System,
     pub(super) space: ClauseSpace,
-    /// For each premise, the test that it holds.
+    /// For each premise, the *test* that it holds: the condition that its values can be read, and that it is true.
     premise_tests: Vec<Expr>,
     /// For each conclusion, the test that it fails.
     failure_tests: Vec<Expr>,
@@ -52,7 +52,9 @@ pub(super) struct ClauseTable<'a> {
 }
 
 impl<'a> ClauseTable<'a> {
+    /// Creates a table with a sample of the rows of some worlds, which `spread` takes at even distances.
     pub(super) fn new(system: &'a System, mut space: ClauseSpace, worlds: &[TimedWorld]) -> Self {
+        // A set of premises is an integer with one bit for each.
         space.premises.truncate(Premises::BITS as usize);
         let premise_tests = space.premises.iter().map(|it| space.test(system, it.clone())).collect();
         let failure_tests = space.conclusions.iter().map(|it| space.test(system, not(it.clone()))).collect();
@@ -93,9 +95,10 @@ impl<'a> ClauseTable<'a> {
     }
 
     pub(super) fn add_speculative_conclusion(&mut self, conclusion: Expr) {
-        let known = self.space.conclusions.len();
-        self.add_conclusion(conclusion);
-        self.speculative.extend(known..self.space.conclusions.len());
+        if !self.space.conclusions.contains(&conclusion) {
+            self.speculative.insert(self.space.conclusions.len());
+            self.add_conclusion(conclusion);
+        }
     }
 
     pub(super) fn is_speculative(&self, conclusion: usize) -> bool {

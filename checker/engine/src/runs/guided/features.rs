@@ -50,7 +50,7 @@ pub(super) struct Feature {
     pub(super) kind: FeatureKind,
     /// A hash of the outcome, the condition or the rows that the feature is about. A collision only costs a path.
     pub(super) subject: u64,
-    /// The value of the condition. It is true for a feature that is about no condition.
+    /// The value of the condition, or true if the list is long. It is true for all other features.
     pub(super) value: bool,
 }
 
@@ -106,7 +106,7 @@ pub(super) enum StepFact {
 }
 
 impl StepFact {
-    /// Converts the fact into the form that the pool compares. Equal facts give the same feature.
+    /// Returns the sighting of the feature that stands for this fact. Equal facts give the same feature.
     pub(super) fn sighting(self) -> Sighting {
         match self {
             Self::Outcome(cell) => plain(FeatureKind::Cell, cell),

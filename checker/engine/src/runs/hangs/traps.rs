@@ -12,7 +12,7 @@ use crate::state_graph::Cell;
 use selvedge_spec::internal::places::number;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of rounds with a wait.
+/// The number of times that `let_time_pass` advances the clock, unless the row stops waiting earlier.
 const MAX_TIMED_ROUNDS: usize = 40;
 
 /// A larger constant is not taken for a duration. In milliseconds, this is about 50 days.
@@ -50,6 +50,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Seeks a trap after a tail of fair commands. If the declaration uses time, its timers first get their chance.
     pub(super) fn seek_trap(&mut self, mut tail: Tail<'a>) -> Option<Hang> {
         if self.runs.setting.uses_time {
+            // A row that meets its goal in that time, or is deleted, is in no trap.
             self.let_time_pass(&mut tail).ok()?;
         }
         self.hang_with_trap(&tail)
@@ -88,6 +89,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let solver = self.solver.as_mut()?;
         let (start, states) = starts.into_iter().find_map(|start| Some((start, solver.trap(&tail.rows[start..])?)))?;
 
+        // The *stem* of a hang is the part before its cycle. A run into a trap ends there, so all of it is the stem.
         let run = self.stem_to(tail, start);
         Some(Hang { stem: run.steps.len(), run, end: HangEnd::Trap(states) })
     }

@@ -12,13 +12,16 @@ use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{CommandId, Fairness};
 use std::collections::BTreeSet;
 
+/// The index of the first world in which all walks start.
+const START: usize = 0;
+
 #[derive(Clone)]
 pub(super) struct RowWalk<'a> {
     /// The steps that have changed the row or the time.
     pub(super) steps: Vec<RunStep>,
     pub(super) end: Simulation<'a>,
     pub(super) waits: bool,
-    /// The answer to the last of these steps, unless it is a wait.
+    /// The command, the row's state and the outcome of the last step; `None` if that step only lets time pass.
     pub(super) last_cell: Option<Cell>,
 }
 
@@ -43,7 +46,7 @@ pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> O
     let commands: BTreeSet<_> = own.map(|(id, _)| id).collect();
 
     // Fairness and timers would also concern the rows of the first world, which a walk does not follow.
-    let starts_empty = setting.first[0].all_rows().next().is_none();
+    let starts_empty = setting.first[START].all_rows().next().is_none();
     let includes_fair_and_timers = rule.timers().chain(rule.fair_commands()).all(|id| commands.contains(&id));
     // If a fair command does something where no row exists, fairness asks for it at every other key.
     let acts_without_row = rule.fair.iter().flat_map(Fairness::commands).any(|(id, fair_outcome)| {
@@ -59,7 +62,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     /// Takes some steps from the empty world, and leaves out those that change nothing.
     pub(super) fn walk(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
         let mut walk =
-            RowWalk { steps: Vec::new(), end: self.runs.setting.simulation(0), waits: false, last_cell: None };
+            RowWalk { steps: Vec::new(), end: self.runs.setting.simulation(START), waits: false, last_cell: None };
         for step in steps {
             self.take(&mut walk, step);
         }

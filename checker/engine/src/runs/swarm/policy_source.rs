@@ -22,9 +22,13 @@ use std::collections::BTreeSet;
 /// The number of sample inputs for each transition.
 const SAMPLES: usize = 8;
 
-/// The choices for [`PolicyEntry::one_in`].
+/// The choices for [`PolicyEntry::one_in`]: with 4, a run tries the entry at one step in four.
 const ODDS: [u8; 8] = [1, 1, 1, 2, 2, 2, 4, 16];
 
+/// The odds of each entry of a fair policy. They are above 1, so that no entry always goes before the later ones.
+const FAIR_ODDS: u8 = 3;
+
+/// The choices for the part of a guard such as `a || b` that a run tries to satisfy.
 const ALTERNATIVES: [AlternativeChoice; 3] =
     [AlternativeChoice::First, AlternativeChoice::Last, AlternativeChoice::NewAtEachStep];
 
@@ -124,6 +128,8 @@ impl<'p> PolicySource<'p> {
         }
     }
 
+    /// Draws a policy. One in four `persists`: its runs repeat a transition as long as they can. One in two is
+    /// *regular*: its runs leave nothing to chance.
     pub(super) fn policy(&mut self) -> RunPolicy {
         let states = (0..self.changing.len()).map(|state| self.entries(state).into()).collect();
         RunPolicy { states, persists: self.random.one_in(4), is_regular: self.random.bool() }
@@ -134,7 +140,8 @@ impl<'p> PolicySource<'p> {
         let mut states = Vec::new();
         for mut transitions in self.changing.clone() {
             transitions.retain(|transition| commands.contains(&self.program.transitions[*transition].command_id()));
-            states.push(transitions.into_iter().map(|it| PolicyEntry { one_in: 3, ..self.entry(it) }).collect());
+            states
+                .push(transitions.into_iter().map(|it| PolicyEntry { one_in: FAIR_ODDS, ..self.entry(it) }).collect());
         }
         RunPolicy { states, persists: false, is_regular: false }
     }
@@ -193,6 +200,7 @@ impl<'p> PolicySource<'p> {
         }
 
         let field_count = self.program.system.entity(self.program.entity).fields.len();
+        // Only an integer, a Boolean or an enum has a range.
         match (self.random.weighted(&PREFERENCE_KINDS), ranges[input]) {
             (PreferenceKind::NearField, Some(range)) if field_count > 0 => {
                 let field = self.random.usize(..field_count);
@@ -216,8 +224,8 @@ impl<'p> PolicySource<'p> {
         Some(range.nearest(self.number(transition.command_id(), range, sampled)))
     }
 
-    /// Draws a number for an input of a command. Many are ends of its type, which the repair turns into the ends of
-    /// what the guard allows.
+    /// Draws a number for an input of a command. Many are ends of its type. A run changes such a number as little as
+    /// possible until the guard holds, and so tries the ends of what the guard allows.
     fn number(&mut self, command: CommandId, range: InputRange, sampled: i128) -> i128 {
         let random = &mut self.random;
         match random.weighted(&PREFERRED_NUMBERS) {

@@ -62,6 +62,7 @@ pub(super) struct HashedStep {
 pub(super) struct Chunk {
     /// The worlds that are still to be expanded.
     pub(super) pending: Vec<WorldId>,
+    /// The numbers of worlds and steps for the report, and of the worlds that exercise the rules.
     pub(super) counts: TallySums,
     /// The [`KeptSteps`], in the order in which `--engine walk` takes them.
     pub(super) steps: Vec<FoundStep>,

@@ -57,7 +57,8 @@ impl<'a> Demands<'a> {
             }
         }
 
-        // Waiving a state waives the outcomes that need it, and so perhaps the next state.
+        // Waiving a state waives the outcomes that need it, and so perhaps the next state. That can only begin at an
+        // excused outcome or a waived state.
         if !demands.excused.is_empty() || !demands.waived_states.is_empty() {
             while let Some(state) = states(system).find(|(entity, state)| demands.is_cut_off(*entity, *state)) {
                 demands.waived_states.insert(state);

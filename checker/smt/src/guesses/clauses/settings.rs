@@ -17,7 +17,8 @@ pub(super) struct Settings {
     /// True if a conclusion about one row may compare two stored values only if the declaration copies, adds or compares
     /// them itself. That leaves fewer clauses to test.
     pub only_suggested_conclusions: bool,
-    /// True if premises compare a counter of a named row with the fields of the row, and not only with its key.
+    /// A premise can compare a counter of a named row with the key of the row, as `Log[a.log].next < a.id` does. True
+    /// if it can also compare it with a field, as in `Log[a.log].next < a.position`.
     pub compares_counters_with_fields: bool,
 }
 

@@ -50,20 +50,23 @@ pub(super) fn spaces(flow: &ValueFlow<'_>, vocabularies: &[Vocabulary<'_>], brea
 }
 
 /// Returns the space over several rows; `None` if one of them has nothing to do with the others.
+///
+/// The *position* of a row is its index in `entities`. A condition reads that row as `Root::Bound(position)`.
 fn space(flow: &ValueFlow<'_>, entities: &[EntityId], max_premises: usize) -> Option<ClauseSpace> {
     let mut conclusions = Guesses::default();
     let mut connected = BTreeSet::new();
     // `NO_ROWS` is the conclusion `false`, which says that no rows satisfy the premises.
     conclusions.add([NO_ROWS]);
-    for (depth, entity) in entities.iter().enumerate() {
-        for earlier in 0..depth {
-            let comparisons = comparisons_between(flow, entities, [earlier, depth]);
+    for (position, entity) in entities.iter().enumerate() {
+        for earlier in 0..position {
+            let comparisons = comparisons_between(flow, entities, [earlier, position]);
             if !comparisons.is_empty() || entities[earlier] == *entity {
-                connected.extend([earlier, depth]);
+                connected.extend([earlier, position]);
             }
             conclusions.add(comparisons);
         }
-        conclusions.add(flags_of(flow.places.system, *entity, &Root::Bound(depth)).concat());
+        // Its *flags* are the values of its Booleans and enums, and the presence of its optional fields.
+        conclusions.add(flags_of(flow.places.system, *entity, &Root::Bound(position)).concat());
     }
 
     if connected.len() < entities.len() {
@@ -82,12 +85,12 @@ fn is_useful_premise(condition: &Expr) -> bool {
     *condition != NO_ROWS && !matches!(condition, Expr::Compare(Comparison::Ne, ..))
 }
 
-/// Lists the comparisons that the declaration suggests between the values of two bound rows.
-fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], depths: [usize; 2]) -> Vec<Expr> {
+/// Lists the comparisons that the declaration suggests between the values of the rows at two positions.
+fn comparisons_between(flow: &ValueFlow<'_>, entities: &[EntityId], positions: [usize; 2]) -> Vec<Expr> {
     let system = flow.places.system;
     let roots = roots_within(entities);
-    let [left, right] = depths.map(|depth| compared_values(system, entities[depth], depth));
-    let is_one_entity = entities[depths[0]] == entities[depths[1]];
+    let [left, right] = positions.map(|position| compared_values(system, entities[position], position));
+    let is_one_entity = entities[positions[0]] == entities[positions[1]];
 
     let mut found = Vec::new();
     for (left_path, left_field) in &left {
@@ -127,9 +130,9 @@ fn have_order(system: &System, one: &Field, other: &Field) -> bool {
 /// The key of another row is compared only as a whole, and the row's own key also field by field. An invoice with the key
 /// `id: InvoiceId { tenant, number }` and the field `corrects: InvoiceId` has `id`, `corrects`, `id.tenant` and
 /// `id.number`, but not `corrects.number`.
-fn compared_values(system: &System, entity: EntityId, depth: usize) -> Vec<(Path, &Field)> {
+fn compared_values(system: &System, entity: EntityId, position: usize) -> Vec<(Path, &Field)> {
     let mut values: Vec<(Path, &Field)> = Vec::new();
-    for (path, field) in fields_of(system, entity, &Root::Bound(depth)) {
+    for (path, field) in fields_of(system, entity, &Root::Bound(position)) {
         let is_comparable = match sort_of(system, &field.ty).0 {
             ValueSort::Record => system.entities.iter().any(|it| system.are_interchangeable(&it.key.ty, &field.ty)),
             ValueSort::Unordered => *system.underlying_type(&field.ty) == Type::String,

@@ -129,10 +129,10 @@ fn compared_inputs(guards: &[Expr]) -> Substitution {
         let Expr::Compare(_, left, right) = guard else { continue };
         for (input, value) in [(left, right), (right, left)] {
             if let Expr::Path(input @ Path { root: Root::Input, .. }) = &**input
-                && !value.reads_input()
-                && !roots_in(value).is_empty()
+                && is_stored_value(value)
             {
-                // Some values, such as a count, would change their meaning inside another quantifier.
+                // Some values, such as a count, would change their meaning inside another quantifier. The input is then
+                // unknown, and the atoms that read it are dropped.
                 match movable_value(&ValueExpr::Number(value.clone())) {
                     Some(value) => inputs.insert(input.clone(), value),
                     None => inputs.insert_unknown(input.clone()),
@@ -141,6 +141,11 @@ fn compared_inputs(guards: &[Expr]) -> Substitution {
         }
     }
     inputs
+}
+
+/// Returns true if a value reads some row, and no input. A constant reads no row.
+fn is_stored_value(value: &Expr) -> bool {
+    !value.reads_input() && !roots_in(value).is_empty()
 }
 
 /// Replaces inputs. Drops the atoms in which some input cannot be replaced, and those that then compare a value with itself.

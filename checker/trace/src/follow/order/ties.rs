@@ -3,6 +3,9 @@
 //! All orders are searched if that is affordable, and each that fits becomes a *history*: a possible explanation of the
 //! log, whose `tracker` has the rows that it leaves. Otherwise `likely_order` follows one.
 //!
+//! A *loss* means that the histories may lack the true one. A line that fits none of them is then reported with a
+//! *doubt*: as not decided, instead of unexplained.
+//!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
 //! sequence that fits, report the first line that is left over, and search the remaining lines again.
@@ -42,6 +45,7 @@ impl<'a> Histories<'a> {
 
             let starts = self.all.iter().map(|history| history.tracker.clone());
             let found = Permutations::search(self.setup, starts, &lines);
+            // A search is *cut* if it has run out of tries.
             if found.is_cut && prefers_likely_order(&found, row_setup.is_some()) {
                 return self.follow_likely_order(lines, row_setup, findings);
             }

@@ -102,6 +102,8 @@ impl AnalysisPrecision {
 
 /// Lists the precisions that are worth trying for the goal of some clauses, which is the rule to prove.
 pub(super) fn precisions(tuple: &RowTuple<'_>, clauses: &[HornClause]) -> Vec<AnalysisPrecision> {
+    // Each set has the variables of the goal. The `basic` sets range from only these and their sources to all
+    // variables. `influencing` has all that can affect the goal, and each set `with_partner` tries a further number.
     let VariableSets { basic, influencing, with_partner } = sets_for_goal(tuple, clauses);
     let plain_of = |variables| AnalysisPrecision::plain(tuple, variables);
     let of_influencing = plain_of(influencing);
