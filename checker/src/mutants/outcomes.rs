@@ -24,7 +24,7 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
 }
 
 /// Exchanges the guards of two outcomes. An `otherwise` that moves up would hide all later outcomes, so it becomes the
-/// guard that none of them answers.
+/// condition that none of their guards holds.
 ///
 /// For the guards `a`, `b`, `otherwise`, a swap of the first and the last gives `!a && !b`, `b`, `a`. The negations are
 /// listed from the last outcome upwards, because `b` was written below `a` and may rely on `a` being false.
@@ -39,7 +39,8 @@ fn swap_guards(outcomes: &mut [Outcome], upper: usize, lower: usize) {
     outcomes[upper].guard = Some(guard);
 }
 
-/// The mutant in which the next outcome takes precedence: the guard `a` before `b` becomes `!b && a`.
+/// The mutant in which the next outcome takes precedence: the guard `a` before `b` becomes `!b && a`. An `otherwise`
+/// has no guard, and counts as `true` in the place of `b`.
 fn evaluated_after_the_next(outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
     let guard = outcome_ref.outcome.guard.clone()?;
     let (_, id) = outcome_ref.id;

@@ -4,9 +4,15 @@
 //! [`Evidence::fall_back_on`]. The bound is a declared one, or else one that the checker has derived for liveness.
 //!
 //! For example, a safety rule that is neither proved nor refuted is incomplete. If it holds in the bound `small`, it
-//! is reported as holding, with that bound as its *scope*, which says how far a verdict reaches. Its
-//! *extent* is then `Bound`. The others are `Unbounded` for a proof, `Example` for a path that decides the rule, and
-//! `Tried` for the few rows and values that a search without a bound has tried.
+//! is reported as holding there. The *scope* of a verdict says how far it reaches: it names that bound, and has one of
+//! these *extents*.
+//!
+//! | extent | the verdict rests on |
+//! |---|---|
+//! | `Unbounded` | a proof |
+//! | `Example` | a path that decides the rule |
+//! | `Bound` | the search of a bound, as in the example |
+//! | `Tried` | the few rows and values that a search without a bound has tried |
 
 use super::Evidence;
 use super::form::RuleForm;
@@ -84,9 +90,11 @@ impl Evidence<'_> {
             // A report leaves out the rules that do not apply. That settles a rule which only a bound can decide. But
             // a search that ended early may also have left out a built-in rule that it has not come to.
             let may_be_missed = info.kind == Kind::Builtin && fallback.incomplete.is_some();
-            if may_be_missed || !matches!(form, RuleForm::Bounded(_)) {
+            let only_bound_decides = matches!(form, RuleForm::Bounded(_));
+            if may_be_missed || !only_bound_decides {
                 return own;
             }
+            // The rule does not apply, so it has no result.
             return Judgement { rule: None, scope: with_extent(own.scope, Extent::Bound, fallback) };
         };
 
@@ -112,16 +120,21 @@ impl Evidence<'_> {
             // Only a delay of 0 can keep time from passing.
             return self.setting.bound.is_some_and(|bound| bound.delay.contains(&Some(0)));
         }
+        // A liveness rule has this form only once it has a proof or a counterexample. Until then it is `Bounded`.
         if self.form(id) == RuleForm::Progress {
             // A proof does not show that the premise ever holds.
             return self.found.rulings[id.0].exercised == 0;
         }
         if self.setting.bound.is_none() {
             // Without a declared bound, only liveness rules take their verdict from a derived one.
-            return self.setting.declared_rule(id).is_some_and(|rule| matches!(rule.body, RuleBody::Run(_)));
+            return self.setting.declared_rule(id).is_some_and(is_about_liveness);
         }
         scope.extent == Extent::Tried || rule.as_ref().is_some_and(|rule| rule.verdict == Verdict::Incomplete)
     }
+}
+
+fn is_about_liveness(rule: &Rule) -> bool {
+    matches!(rule.body, RuleBody::Run(_))
 }
 
 /// Returns a scope with the extent that the report `fallback` supports.

@@ -17,6 +17,8 @@ const MAX_NOTES: usize = 5;
 const REMEDY: &str = "`--keep-proofs` renews the file";
 
 /// Describes each part of a declaration's proof file that cannot be read, for a caller that prints no report of a check.
+///
+/// The list is also empty if no check without a bound can begin, as for a declaration with too many fields.
 #[must_use]
 pub fn proof_file_problems(declaration: &Declaration) -> Vec<String> {
     let read = |evidence: &mut Evidence<'_>| {
@@ -31,6 +33,7 @@ impl Evidence<'_> {
         let path = proof_path(self.setting.declaration).display().to_string();
 
         let mut notes = self.notes_on_unreadable_lines(&path);
+        // Before the induction has tried the invariants, none of them is proved, and that says nothing about them.
         if self.kept.is_examined {
             notes.extend(self.notes_on_unproved_invariants(&path));
         }
@@ -80,6 +83,8 @@ impl Evidence<'_> {
     }
 
     /// Returns true if the proof of a liveness rule has failed, or has needed a measure that the file lacks.
+    ///
+    /// Such a proof is a *rank*: some numbers of a row, its *measures*, that fall while the row waits.
     fn has_rank_failed(&self, rule: RuleId, kept_measures: &[String]) -> bool {
         let evidence = &self.rules[rule.0];
         let mut needed_measures = evidence.rank.iter().flatten();

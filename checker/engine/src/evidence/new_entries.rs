@@ -55,6 +55,7 @@ impl Evidence<'_> {
         entries.extend(self.kept.inferred.iter().map(|condition| format!("inferred: {condition};")));
         for (index, rule) in self.setting.declared_system.rules.iter().enumerate() {
             if let Some(rank) = &self.rules[RuleId::declared(index).0].rank {
+                // Each rank begins with the row's state, so `rank` has only the numbers that follow it.
                 let measures: String = rank.iter().map(|measure| format!(", {measure}")).collect();
                 entries.push(format!("rank {}: state{measures};", rule.name));
             }
@@ -111,6 +112,7 @@ impl Evidence<'_> {
             PathGoal::Premise(rule) | PathGoal::Decision(rule) => format!("path: for {}", system.rules[rule].name),
         }];
 
+        // `first` is the index of the world in which the run starts. A path without `from` starts in the world 0.
         if run.first > 0 {
             lines.push(format!("from {}", run.first));
         }

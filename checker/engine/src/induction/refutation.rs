@@ -89,12 +89,9 @@ pub(super) fn refute(
     let mut with_all_claims = broken.clone();
     assume(&mut with_all_claims, all);
 
-    // The number of rows up to which sums are exact follows from the types of the summands. So a proof may assume exact
-    // sums only if no claim about types has been dropped.
-    let entity_count = broken.named.len();
-    let has_types = all.iter().filter(|other| other.is_about_types()).count() == entity_count;
+    let may_assume_exact_sums = has_all_claims_about_types(broken, all);
     for (assumed, laws, sums) in LATER_TRIES {
-        if sums == Sums::Exact && !has_types {
+        if sums == Sums::Exact && !may_assume_exact_sums {
             continue;
         }
         let script = match assumed {
@@ -106,6 +103,8 @@ pub(super) fn refute(
         }
     }
 
+    // So far, Z3 has instantiated quantifiers only with terms that occur. Now it may use the values of its models too,
+    // and its own arithmetic for products.
     with_all_claims.drop_laws_of_products();
     if let Some(refutation) = tries.ask(&with_all_claims, Tactic::Models)? {
         return Ok(Some(refutation));
@@ -120,6 +119,16 @@ pub(super) fn refute(
         assume_invariants_after(&mut with_cheap_claims, all);
     }
     tries.ask(&with_cheap_claims, Tactic::Products)
+}
+
+/// Returns true if each entity still has its claim that the values of its rows lie within their types.
+///
+/// The number of rows up to which sums are exact follows from the types of the summands. So a proof may assume exact
+/// sums only if none of these claims has been dropped.
+fn has_all_claims_about_types(script: &SmtScript<'_>, all: &[InductiveClaim<'_>]) -> bool {
+    // `named` has one list of keys for each entity.
+    let entity_count = script.named.len();
+    all.iter().filter(|claim| claim.is_about_types()).count() == entity_count
 }
 
 /// The tries for one step.

@@ -114,6 +114,7 @@ impl<S: Store + 'static> Model for StoreModel<S> {
 
     fn actions(&self, state: &Self::State, actions: &mut Vec<Self::Action>) {
         for action in self.steps.actions(&state.judged.world) {
+            // A `Projected` step executes no command: it updates a view that lags behind the rows.
             let is_command = action.way != Delivery::Projected;
             let command = if is_command { Some(self.commands[action.command as usize].clone()) } else { None };
             actions.push(ModelAction { action, command });

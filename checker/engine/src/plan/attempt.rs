@@ -58,6 +58,7 @@ impl PlanRun<'_> {
             let replaces_search = is_first && self.reports.overflowing_command.is_some();
             let task = AttemptTask { bound: name, start: Some(start), is_supplement: !replaces_search };
             attempted.push(assumptions);
+            // If the declaration is too large for the attempt, the check goes on, and its report shows the gap.
             unless_refused(self.attempt(task))?;
         }
         Ok(())
@@ -72,6 +73,7 @@ impl PlanRun<'_> {
         let purpose = Purpose::Check {
             selected: &|name| plan.selects(name),
             supplements: if task.is_supplement { report_so_far.as_ref() } else { None },
+            // `Cutoffs` are the exhaustive searches of a few rows. Without them, random runs take their place.
             omits_searches: plan.omits(ProofMethod::Cutoffs),
         };
 
@@ -79,6 +81,7 @@ impl PlanRun<'_> {
             let mut methods = Methods::new(evidence, self.mode.plan_kind());
             self.apply_in_order(&mut methods, task, index)?;
 
+            // The report may advise `bound small {}` only if a search with one row is known to end.
             self.reports.can_advise_empty_bound = methods.is_one_row_visited;
             self.reports.set_attempt(index, ProofAttempt { start: task.start, report: evidence.report() });
             if self.plan.keeper.is_some() {
@@ -137,7 +140,7 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    /// Searches the chosen bound for the rules that no other method has decided.
+    /// Searches the chosen bound for the rules that no other method has decided, or reuses an earlier search of it.
     fn fall_back_on_chosen_bound(&self, evidence: &mut Evidence<'_>) -> Result<(), CommandError> {
         let mut options = self.remaining_options(self.options.bound.as_deref());
         if evidence.needs_bound_only_as_test() {

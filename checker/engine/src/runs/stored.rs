@@ -61,12 +61,16 @@ pub(super) fn own_lists<'w>(
     world: &'w World,
 ) -> Vec<&'w [Value]> {
     let wanted = &command.inputs[index];
+    let is_sent_by_message = command.from.is_some();
+    let is_supplied_by_server = system.supplier(wanted).is_some();
+    if is_sent_by_message || is_supplied_by_server {
+        return Vec::new();
+    }
+
     let mut lists = Vec::new();
     for (position, field) in system.entity(command.entity).fields.iter().enumerate() {
         if let Type::List(item) | Type::Set(item) = system.underlying_type(&field.ty)
             && **item == wanted.ty
-            && command.from.is_none()
-            && system.supplier(wanted).is_none()
             && let Some(row) = addressed_row(command, input, world)
             && let Some(Value::List(elements)) = &row.fields[position]
             && !elements.is_empty()

@@ -24,7 +24,8 @@ pub(super) struct Arrival {
     pub(super) values: Vec<Offset>,
     /// False if only a timer's delay starts again, or the commands in flight change.
     pub(super) changes_row: bool,
-    /// If symmetry reduction has renamed keys: for each command of the bound, the index that it had before.
+    /// If symmetry reduction has renamed keys: for each command of the bound, its index before the renaming. If the
+    /// keys 1 and 2 were swapped, the entry for `Pay(1)` is the index of `Pay(2)`.
     pub(super) former_commands: Option<Box<[usize]>>,
 }
 
@@ -113,6 +114,7 @@ impl Branch {
         let part = self.guard.part_of(zone)?;
         Some(match &self.result.arrival {
             Some(arrival) => (arrival.shape, part.image(&arrival.values)),
+            // Nothing changes, so only the temporary variables that the guard has added are dropped.
             None => (shape, part.without_unknowns(zone.size())),
         })
     }
@@ -126,7 +128,8 @@ impl Branch {
 /// A branch that some points of a zone may take.
 pub(super) struct PossibleBranch<'b, 'z> {
     pub(super) branch: &'b Rc<Branch>,
-    /// These points, with further variables for the unknowns of the guard.
+    /// These points, with a further variable for each *unknown* of the guard: a value that exists only during the step
+    /// or the evaluation, such as `months(placed, 1)`.
     pub(super) part: Cow<'z, Zone>,
 }
 
@@ -169,8 +172,8 @@ impl BranchResult {
             self.observations.push(Observation::Decides(id));
         }
 
-        let is_search = matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
-        let is_exercised = if is_search { holds } else { truth_value(symbolic, rule.premise, at)? == Some(true) };
+        let seeks_example = matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard);
+        let is_exercised = if seeks_example { holds } else { truth_value(symbolic, rule.premise, at)? == Some(true) };
         if is_exercised {
             self.observations.push(Observation::Exercises(id));
         }

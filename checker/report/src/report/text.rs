@@ -2,6 +2,9 @@
 //!
 //! `report.declaration.omissions` has facts about the check for which `Report` has no field, such as a missing solver
 //! or the advice on what to try next. `report.findings` are the hazards that were found.
+//!
+//! `report.unbounded` is present if the check went beyond one bound, even if it searched one too. `has_no_bound` says
+//! more: the sizes and the coverage are not those of any bound.
 
 mod brief;
 mod causes;
@@ -18,7 +21,7 @@ pub use causes::{Blame, Cause};
 
 use crate::numbers::{grouped, plural};
 use crate::report::grounds::NumberedGrounds;
-use crate::report::phrases::complete;
+use crate::report::phrases::complete as completeness_text;
 use crate::report::scope::INVARIANTS;
 use crate::report::{FoundHazard, Report, RuleReport, Share};
 use crate::rules::Kind;
@@ -144,8 +147,8 @@ impl Page {
     fn head(&mut self, report: &Report) {
         self.headline(report);
         // Without a bound, `bound_says` summarises the proofs, and names what they assume from the declared bounds.
-        let is_needed = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
-        if !report.bound_says.is_empty() && (self.style.verbose || is_needed) {
+        let assumes_from_bounds = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
+        if !report.bound_says.is_empty() && (self.style.verbose || assumes_from_bounds) {
             let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
             self.line(2, &says);
         }
@@ -154,17 +157,17 @@ impl Page {
         if self.style.verbose || report.unbounded.is_none() {
             self.line(2, &self.sizes(report));
         } else if report.incomplete.is_some() {
-            self.line(2, &self.inked(Ink::Warn, &complete(report)));
+            self.line(2, &self.inked(Ink::Warn, &completeness_text(report)));
         }
     }
 
     fn sizes(&self, report: &Report) -> String {
-        let complete = match &report.incomplete {
+        let completeness = match &report.incomplete {
             None => report.finished_text().to_owned(),
             Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
         };
         format!(
-            "{} · {} · depth {} · {complete}",
+            "{} · {} · depth {} · {completeness}",
             report.worlds_text(),
             report.qualified(plural(report.steps, "step")),
             report.depth

@@ -71,7 +71,10 @@ impl RowStep {
         outcomes.chain([self.choice.is_no_step()]).collect()
     }
 
-    /// Returns the scope in which a condition reads the row as `self`, or as its first variable. Its `now` is the end of time.
+    /// Returns the scope in which a condition reads the row as `self`, or as its first variable.
+    ///
+    /// Its `now` is later than every deadline. So a guard such as `self.expires <= now` has the value that it takes
+    /// once enough time has passed.
     pub fn scope(&self, moment: Moment) -> TermScope {
         let roots = PathRoots::new(Some(self.entity), None);
         let scope =
@@ -84,6 +87,7 @@ impl SmtScript<'_> {
     /// Declares a row, and defines the world after any step that concerns its entity.
     pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
         let key = self.new_key(entity);
+        // Quantifiers and sums then treat this row on its own.
         self.name_key(entity, &key);
         let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new() };
         self.assert_lengths_are_not_negative(entity, &key);
@@ -144,8 +148,10 @@ impl SmtScript<'_> {
             effects.extend(self.differs_after_step(entity, key, function));
         }
 
+        // Each `selects` is a formula over a variable for the key, which `for_key` binds to the key of this row.
         let selections: Vec<_> = self.changes_of(entity).map(|change| change.selects.clone()).collect();
-        and(&[for_key(key, &or(&selections)), or(&effects)])
+        let is_selected = for_key(key, &or(&selections));
+        and(&[is_selected, or(&effects)])
     }
 
     /// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.

@@ -16,7 +16,7 @@ pub(super) fn guess_log_of_commands(
     hints: &mut Hints,
 ) -> Option<RelatedLines> {
     // The reader takes a line with a key and a `state` for a row, even if it has a command too. `--column state=` says
-    // that no column has the state.
+    // that no column has the state. That is needless if the reader has understood every line.
     if !log.all_lines_parse && likeliest_state.is_some_and(|state| state.is_called("state")) {
         hints.propose_column("state", "");
     }

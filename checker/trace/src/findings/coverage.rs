@@ -13,12 +13,12 @@ pub(crate) struct LogCoverage {
     pub(crate) without_reply: u64,
     /// The number of commands whose reply is a rejection.
     pub(crate) error_replies: u64,
-    /// The reported explanation's assumptions beyond the log: that commands without a reply were `rejected`, that lines
+    /// The assumptions that were needed to explain the log: that commands without a reply were `rejected`, that lines
     /// with one instant were `reordered`, or that a machine was new at its first command.
     pub(crate) assumptions: Assumptions,
     /// True if lines without a key were read as those of one machine.
     pub(crate) is_keyless: bool,
-    /// True unless the lines have the form in which a service writes them.
+    /// True if the lines do not have the form in which a service writes them, as in the export of a table.
     pub(crate) has_exported_lines: bool,
     /// The keys of the rows that are unexplained or break a rule.
     pub(crate) deviating_keys: Vec<String>,
@@ -28,15 +28,16 @@ pub(crate) struct LogCoverage {
     pub(crate) deviates_only_unsorted: bool,
     /// The number of lines that `--where` has not selected.
     pub(crate) unselected: u64,
-    /// True if a `row` or `deleted` line may stand for a step.
+    /// True if a line that shows a row or its deletion may stand for a step, whose command is then unknown.
     pub(crate) has_steps_without_command: bool,
     /// True if the last step lacks the lines of some rows that it changed.
     pub(crate) ends_within_step: bool,
-    /// The number of the first line that has no record.
+    /// The number of the first line in which no record of the system was found, such as other output of the program.
     pub(crate) first_ordinary: Option<u64>,
-    /// The number of lines with a state before their change.
+    /// The number of lines that show a whole change: they also give the state or the row before it.
     pub(crate) changes: u64,
-    /// True if `--before` gives an initial state to a row that no line has created.
+    /// True if the log lacks the creation of a row: its first line is a change that, according to `--before`, begins in
+    /// an initial state.
     pub(crate) lacks_creations: bool,
     /// The reason why the log was not read to its end.
     pub(crate) stop: Option<String>,

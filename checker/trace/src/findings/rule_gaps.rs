@@ -36,29 +36,35 @@ impl RuleGap {
         standing: Standing,
         has_steps_without_command: bool,
     ) -> Option<Self> {
-        let hidden_by = match (standing.unknown, subject) {
-            (Some(line), _) => {
-                let Some(cause) = HiddenBy::of_rows(system, options) else { return Some(Self::UnknownRows { line }) };
-                Some(cause)
-            }
-            (None, RuleSubject::Step(_) | RuleSubject::World(_)) => HiddenBy::of_steps(options),
-            (None, RuleSubject::Row(..)) => None,
+        let hidden_by = match subject {
+            _ if standing.unknown.is_some() => HiddenBy::of_rows(system, options),
+            RuleSubject::Step(_) | RuleSubject::World(_) => HiddenBy::of_steps(options),
+            RuleSubject::Row(..) => None,
         };
 
-        match (subject, hidden_by) {
-            (RuleSubject::Step(body), _) if body.command.is_some() && has_steps_without_command => {
-                Some(Self::UnknownCommands)
-            }
-            (_, Some(cause)) => Some(Self::Hidden(cause)),
-            (RuleSubject::Row(_, body) | RuleSubject::World(body), None) if body.reads_clock() => {
-                Some(Self::BetweenLines)
-            }
-            (_, None) => None,
+        // This gap comes first, because it alone leaves the rule unexamined. The others only leave a part out.
+        if let Some(line) = standing.unknown
+            && hidden_by.is_none()
+        {
+            return Some(Self::UnknownRows { line });
+        }
+
+        let is_about_one_command = matches!(subject, RuleSubject::Step(body) if body.command.is_some());
+        if is_about_one_command && has_steps_without_command {
+            return Some(Self::UnknownCommands);
+        }
+        if let Some(cause) = hidden_by {
+            return Some(Self::Hidden(cause));
+        }
+
+        match subject {
+            RuleSubject::Row(_, body) | RuleSubject::World(body) if body.reads_clock() => Some(Self::BetweenLines),
+            _ => None,
         }
     }
 
-    /// The finding for the rule. What the user's options or the form of the log hide is left out; any other gap is not
-    /// examined.
+    /// The finding for the rule. It is `LeftOut` if the user's options or the form of the log account for the gap, and
+    /// else `NotExamined`.
     pub(super) fn finding(self) -> Finding {
         match self {
             Self::UnknownRows { line } => {

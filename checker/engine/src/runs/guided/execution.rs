@@ -10,7 +10,8 @@ use super::trial::StepNews;
 use crate::runs::{FOUND_BY_RUN, MAX_SHORT_PATH_STEPS};
 use crate::simulation::Simulation;
 
-/// The steps of a path that are executed. If a part decides a rule, the whole path is then needed as its evidence.
+/// The steps of a path that are executed. If only the last steps are, and they decide a rule, the whole path is then
+/// needed as the evidence for that rule.
 pub(super) enum PathExecution<'a> {
     Whole,
     /// Only the last step of a long path is executed, from this simulation before it.
@@ -40,11 +41,14 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         news: StepNews,
         size: PathSize<'a>,
     ) -> Option<PathExecution<'a>> {
-        // Only the execution tells which moves between states an `also` has taken in other rows.
+        // Rows of a new shape may come from an `also` that has moved other rows to another state. Only the execution
+        // tells which moves it has taken.
         let may_show_move = news.has_new_rows && self.observer.seeks_move();
-        // Cells are not recorded after a leap, so there any new feature may stand for a new cell.
+        // Cells are not recorded after a leap. So there, a step may have a new cell if it shows anything that no path
+        // has shown, such as another value of a comparison.
         let is_new_after_leap = news.result.gain == Gain::New && path.begins_after_leap();
-        if !(news.may_reach_goal || news.has_new_cell || may_show_move || is_new_after_leap) {
+        let may_add_to_report = news.may_reach_goal || news.has_new_cell || may_show_move || is_new_after_leap;
+        if !may_add_to_report {
             return None;
         }
 

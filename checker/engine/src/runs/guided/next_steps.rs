@@ -1,6 +1,9 @@
 //! Tries each command as the next step after a promising path, and lets the messages and timers after that path happen.
 //!
 //! Each attempt works on a copy of the path, and offers it to the pool of kept paths.
+//!
+//! `take_and_offer` takes a step as it is. `adapt_and_offer` also lets a timer wait until it is due, and tries another
+//! message if a delivery changes nothing.
 
 use super::GuidedSearch;
 use super::pool::Path;
@@ -39,7 +42,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// addresses an existing row is also tried with its numbers at the boundaries of the guards.
     fn try_command(&mut self, kept: &Path<'a>, id: CommandId, repeats: NextStepRepeats) {
         let system = self.runs.setting.declared_system;
-        // The style needs no undoing, because each random variation begins by drawing a new one.
+        // From here on, `next_command` draws only this command or a delivery. This style of drawing needs no undoing,
+        // because each random variation of a path begins by choosing a new one.
         self.inputs.change_style_to_only([id].into_iter());
 
         let mut has_tried_boundaries = false;
@@ -75,9 +79,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Repeats a step that counts towards a limit until it has passed the limit. This carries the row's other numbers
     /// into its next state.
     fn let_run_out(&mut self, path: &mut Path<'a>, step: &RunStep) {
-        let accelerated =
-            accelerate(self.runs.setting.declared_system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
-        if let Some(rounds @ 2..=MAX_RUN_OUT) = accelerated.map(|alike| alike.count) {
+        let system = self.runs.setting.declared_system;
+        // This counts the repetitions that take the same branches, without taking them. It looks one beyond the
+        // maximum, to notice a limit that is too far away.
+        let equal_rounds = accelerate(system, &path.end, std::slice::from_ref(step), MAX_RUN_OUT + 1);
+        if let Some(rounds @ 2..=MAX_RUN_OUT) = equal_rounds.map(|equal| equal.count) {
             // After the equal rounds, one step may only meet the limit, and the next passes it.
             for _ in 0..rounds + 2 {
                 self.take_and_offer(path, step.clone());

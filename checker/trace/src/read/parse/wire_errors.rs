@@ -1,4 +1,4 @@
-//! Makes a flaw of an error of the strict decoder.
+//! Converts an error of the strict decoder into a [`Flaw`], the reason why a line cannot be read.
 
 use crate::read::flaw::{Cause, Flaw};
 use crate::read::quoting::{LONGEST_VALUE, abridged};
@@ -28,7 +28,8 @@ impl Objection {
     }
 }
 
-/// The flaw of a document. After what is expected, it has the text or the number that was found instead.
+/// The flaw of a document. If the error says what is expected and the document has a text or a number there, that value
+/// is added, as in "... expected, not 7".
 pub(super) fn flaw_of(error: &WireError, json: &Json) -> Flaw {
     let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
     match found {

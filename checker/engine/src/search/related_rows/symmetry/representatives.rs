@@ -131,7 +131,8 @@ impl<'a> Reduction<'a> {
             return Ok(());
         }
 
-        if self.learnt.insert(first.clone()) {
+        let is_new_first_image = self.learnt.insert(first.clone());
+        if is_new_first_image {
             self.learn(identities, &first, ContentImages::canonical_image)?;
         }
         Ok(())
@@ -156,10 +157,12 @@ impl<'a> Reduction<'a> {
         loop {
             match find_image(&self.images, world) {
                 Ok(found) => return Ok(found),
-                // Learning any image of a world also computes the signatures of its contents.
+                // A content lacks its signature, without which the search for an image cannot start. Learning any image
+                // computes that too, so this takes the one that renames nothing.
                 Err(LabellingGap::Signature) => self.images.learn(identities, world, &Labels::same())?,
                 Err(LabellingGap::Image(labels)) => self.images.learn(identities, world, &labels)?,
                 Err(LabellingGap::TooExpensive) => {
+                    // The whole search starts again, with the largest set of interchangeable values halved once more.
                     return Err(Unfit::Symmetry(SymmetryMode::On { splits: self.splits + 1 }));
                 }
             }

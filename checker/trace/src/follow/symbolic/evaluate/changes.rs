@@ -62,7 +62,7 @@ impl<'a> TermEvaluator<'a> {
         Some(Possibility { row, condition })
     }
 
-    /// The condition under which a change leaves the observed row.
+    /// The condition under which a change results in the observed row `after`, which is `None` for an absent row.
     pub(crate) fn when_leaves(&self, change: Change, before: RowRef, after: Option<&Row>) -> Term {
         if !Self::can_lead(self.system, change, before.state(), after.map(|row| row.state)) {
             return Term::Bool(false);
@@ -88,6 +88,7 @@ impl<'a> TermEvaluator<'a> {
             (ValueExpr::Record(_, sources), Some(Value::Record(fields))) => Term::all(
                 sources.iter().zip(fields.iter()).map(|(source, field)| self.when_gives(source, field.as_ref())),
             ),
+            // One edit can be solved for an unknown element: `[1]` becomes `[1, 5]` only if 5 was appended.
             (ValueExpr::List(list, edits), Some(result)) if edits.len() == 1 => {
                 let (edit, element) = &edits[0];
                 self.when_edit_gives(list, *edit, element, result)
