@@ -9,7 +9,7 @@ use selvedge_engine::checklist::Finding;
 use selvedge_engine::verdict::Verdict;
 
 /// The claims that are printed only if they are not established. One that is refuted ends the work.
-const STAGES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
+const PREREQUISITES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];
 /// The maximum number of tests of the first step that are printed.
 const MAX_TESTS: usize = 8;
 
@@ -18,12 +18,21 @@ impl JudgedMigration {
         self.checklist.entries().iter().find(|entry| entry.subject == subject).map(|entry| &entry.finding)
     }
 
+    fn is_refuted(&self, subject: &str) -> bool {
+        matches!(self.finding(subject), Some(Finding::Refuted { .. }))
+    }
+
     /// Returns the verdict in a line.
     #[must_use]
     pub fn headline(&self) -> String {
-        let is_refuted = |subject| matches!(self.finding(subject), Some(Finding::Refuted { .. }));
+        let is_refuted = |subject| self.is_refuted(subject);
         let gaps = self.checklist.gaps();
 
+        // These two claims get an entry only if a Rust type is in doubt, and only without `--offline`.
+        let may_refuse_stored_value = self.finding(VALUES).is_some();
+        let is_offline = self.finding(OVERLAP).is_none();
+
+        // The line names only the first reason that applies. For `Holds`, the weakest result comes first.
         let words = match self.checklist.verdict() {
             Verdict::Violated if is_refuted(DATA) => "refused: the steps cannot keep all data",
             Verdict::Violated if is_refuted(ROWS) => {
@@ -45,7 +54,7 @@ impl JudgedMigration {
             }
             Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
             Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
-            Verdict::Holds if self.finding(VALUES).is_some() => {
+            Verdict::Holds if may_refuse_stored_value => {
                 "not proved: a Rust type may refuse a stored value, and no step tests that"
             }
             Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
@@ -55,7 +64,7 @@ impl JudgedMigration {
             Verdict::Holds if self.is_bounded => {
                 "holds within a bound: every old row is legal, and no rule breaks there"
             }
-            Verdict::Holds if self.finding(OVERLAP).is_none() => "proved: every old row is legal in the new version",
+            Verdict::Holds if is_offline => "proved: every old row is legal in the new version",
             Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
         };
 
@@ -69,7 +78,7 @@ impl JudgedMigration {
     /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
     #[must_use]
     pub fn details(&self) -> String {
-        let has_ended = STAGES.iter().any(|stage| matches!(self.finding(stage), Some(Finding::Refuted { .. })));
+        let has_ended = PREREQUISITES.iter().any(|subject| self.is_refuted(subject));
         // After a refusal, it goes without saying that the rest was not examined.
         let is_moot = |finding: &Finding| {
             let Finding::NotExamined { cause } = finding else { return false };
@@ -113,11 +122,11 @@ impl JudgedMigration {
     }
 }
 
-/// The text for an entry of the checklist; `None` for one of the [`STAGES`] that is established.
+/// The text for an entry of the checklist; `None` for one of the [`PREREQUISITES`] that is established.
 fn describe_entry(subject: &str, finding: &Finding) -> Option<String> {
     let detail = finding.detail();
-    if STAGES.contains(&subject) {
-        // The problems of a stage are printed without their subject, and so with less indentation.
+    if PREREQUISITES.contains(&subject) {
+        // The problems of a prerequisite are printed without their subject, and so with less indentation.
         return if matches!(finding, Finding::Established { .. }) {
             None
         } else {

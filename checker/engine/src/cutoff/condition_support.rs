@@ -6,6 +6,9 @@
 //! so no number of rows is enough, and the result is an error with the reason.
 //!
 //! A support that is too large only makes a search larger. One that is too small is unsound.
+//!
+//! `a.and(&b)` keeps two values at once, so it adds up the numbers of rows. `a.or(&b)` is enough to keep either value,
+//! so it takes the greater numbers.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -69,8 +72,10 @@ impl SupportAnalysis<'_> {
             }
             Expr::Quantified { all, entity, body } => {
                 let body = self.condition(body, value, &roots.bind(*entity))?;
-                // A claim about all rows stays true for fewer rows. A claim about some row needs its witness.
-                if *all == value { body.for_all() } else { Ok(body.for_some(*entity, 1)) }
+                // A true `all` and a false `some` are claims about every row. They stay true for fewer rows, provided
+                // that the body needs no support; otherwise `for_all` fails. The other two cases need one witness.
+                let is_about_every_row = *all == value;
+                if is_about_every_row { body.for_all() } else { Ok(body.for_some(*entity, 1)) }
             }
             // Values stay unique if no further row becomes selected, and each row keeps its value.
             Expr::Unique(path, rows) if value => {
@@ -183,10 +188,12 @@ impl SupportAnalysis<'_> {
         }
     }
 
+    /// Returns the support that keeps a value which an outcome writes.
     fn source(&self, source: &ValueExpr) -> Supported {
         match source {
             ValueExpr::Literal(_) | ValueExpr::Absent => Ok(self.no_rows()),
             ValueExpr::Path(path) => self.row(&path.root),
+            // Despite its name, `Number` also holds a condition whose result is stored as a Boolean.
             ValueExpr::Number(condition) if condition.is_condition() && !condition.relates_rows() => Ok(self.no_rows()),
             ValueExpr::Number(condition) if condition.is_condition() => Err("stores a condition on other rows"),
             ValueExpr::Number(number) => self.operand(number),

@@ -32,8 +32,8 @@ pub(super) struct FairnessConstraints<'a> {
     /// For each command of the bound, the number of the row that it addresses; `None` if no fairness applies.
     addressed_rows: &'a [Option<usize>],
     row_count: usize,
-    /// Streett pairs, each with an entry for every world. A pair acts as a further strong constraint, which a *request*
-    /// world enables and a *response* world executes.
+    /// Streett pairs, each with an entry for every world. A pair demands that a cycle with a *request* world also has a
+    /// *response* world. So it acts as a further strong constraint, which a request enables and a response executes.
     recurrences: &'a [Vec<Recurrence>],
     /// The system, if it has worlds within a transaction.
     with_transactions: Option<&'a System>,
@@ -193,6 +193,8 @@ impl FairnessStatus {
             if is_enabled {
                 self.0[index] = self.0[index].max(Status::Violated);
             } else if !constraints.is_strong(index) && !is_in_transaction {
+                // One world that disables a command satisfies its weak constraint. An open transaction does not count,
+                // because it only lets the command wait.
                 self.0[index] = Status::Satisfied;
             }
         }

@@ -24,22 +24,24 @@ const PAGE_SIZES: [usize; 1] = [2];
 pub fn drive_store(system: &System, how: &Drive, store: &mut dyn DrivenStore) -> Result<Driven, Difference> {
     let system = &*system.service();
     let bound = how.bound.as_ref().map(|name| bound_of(system, name));
-    let known: Vec<(CommandId, Input)> = bound.map_or_else(Vec::new, |bound| commands(system, bound).collect());
+    let commands_of_bound: Vec<(CommandId, Input)> =
+        bound.map_or_else(Vec::new, |bound| commands(system, bound).collect());
     let first = bound.map_or_else(|| vec![World::empty(system)], |bound| first_worlds(system, bound));
-    let declared = system.commands.iter().map(|command| command.outcomes.len()).sum();
+    let declared_outcomes = system.commands.iter().map(|command| command.outcomes.len()).sum();
     let reads_clock = system.reads_clock();
 
     let mut draw = Draw::new(how.seed);
-    let mut driven = Driven { outcomes: BTreeMap::new(), declared };
+    let mut driven = Driven { outcomes: BTreeMap::new(), declared: declared_outcomes };
     let mut compared = ComparedStore::new(system, store, &first[0])?;
     for count in 0..how.commands {
+        // The store starts again from a first world after each *life* of `how.life` commands.
         if count.is_multiple_of(how.life) {
             compared = ComparedStore::new(system, store, draw.first_world(&first))?;
         }
         if reads_clock {
             compared.now += draw.pause(compared.time_to_next_timer());
         }
-        let (id, input) = draw.command(system, &known);
+        let (id, input) = draw.command(system, &commands_of_bound);
         let outcome = compared.execute_both(id, &input)?;
         *driven.outcomes.entry(outcome).or_default() += 1;
         let is_last_of_life = (count + 1).is_multiple_of(how.life) || count + 1 == how.commands;
@@ -94,6 +96,8 @@ impl<'s> ComparedStore<'s> {
         let now = Timestamp::from_millis(self.now);
         let executed = self.store.execute(&text, now);
         self.commands.push(if self.system.reads_clock() { format!("{text} at {now}") } else { text });
+
+        // The store can fail twice: when it decodes the command, and when it encodes the reply.
         let encoding_result = executed
             .map_err(|error| self.difference("the code cannot decode the command", &error, &"a valid command"))?;
         let expected = step_at(self.system, &self.world, id, input, self.now).map_err(|error| {
@@ -101,16 +105,18 @@ impl<'s> ComparedStore<'s> {
         })?;
         let reply = encoding_result
             .map_err(|error| self.difference("the code cannot encode its reply", &error, &"a valid reply"))?;
+
         let expected_reply = oracle::encode_reply(self.system, &Reply::from_step(id, &expected));
         if reply != expected_reply {
             return Err(self.difference("the replies differ", &reply, &expected_reply));
         }
+
         apply(&mut self.world, &expected);
         let [command, outcome] = ["command", "outcome"].map(|key| reply[key].as_str().unwrap_or_default().to_owned());
         Ok((command, outcome))
     }
 
-    /// Lists the declared timers, each with its instant.
+    /// Lists the declared timers, each with its instant. One that reads an absent value is left out.
     fn timers(&self) -> Vec<(i64, CommandId, Input)> {
         let mut timers = Vec::new();
         for (entity, row) in self.world.all_rows() {
@@ -127,6 +133,7 @@ impl<'s> ComparedStore<'s> {
         self.timers().iter().map(|(at, ..)| at - self.now).filter(|wait| *wait > 0).min()
     }
 
+    /// Returns the contents that the interpreter expects. A view that it cannot evaluate counts as empty.
     fn declared_contents(&self) -> StoreContents {
         let system = self.system;
         let mut contents = StoreContents::default();

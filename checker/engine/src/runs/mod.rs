@@ -73,14 +73,18 @@ const RARE_SHARE: usize = 4;
 /// The steps that every run gets.
 const BASE_STEPS: usize = 24;
 
-/// The further steps for each command of the declaration.
+/// The further steps that a run gets for each command among which it chooses.
 const STEPS_PER_COMMAND: usize = 2;
 
-/// The maximum number of commands that add to the steps.
+/// The number of commands beyond which [`STEPS_PER_COMMAND`] makes a run no longer.
 const MAX_COMMANDS: usize = 50;
 
 /// The commands that a run tries to find one that changes a row.
 const TRIES: usize = 10;
+
+/// The number of runs that start from a given world, to find others like it.
+#[cfg(feature = "solver")]
+const RUNS_FROM_WORLD: usize = 10;
 
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
@@ -182,9 +186,11 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         self.run_up_to(10 * RUNS);
     }
 
+    /// Adds runs as long as they are needed, until there are `most` in all or a limit is reached.
     fn run_while(&mut self, most: usize, inputs: &mut RandomInputs<'_>, is_needed: &dyn Fn(&Evidence<'_>) -> bool) {
         while self.evidence.run_count < most && self.evidence.stop().is_none() && is_needed(self.evidence) {
-            // Every second run continues one that has reached a new cell.
+            // Every second run continues one that has reached a new cell. Both choices are drawn for each run,
+            // although it uses only one: without a draw, all later runs would change.
             let beginning = inputs.random.choice(&self.corpus.runs_to_new_cells);
             let first = inputs.random.usize(..self.setting.first.len());
             let run = match beginning {
@@ -303,7 +309,7 @@ pub(crate) fn worlds_from(setting: &Setting<'_>, world: World, now: i64, seed: u
     start.now = now;
 
     let mut worlds = vec![(Arc::new(start.world.clone()), now)];
-    for _ in 0..TRIES {
+    for _ in 0..RUNS_FROM_WORLD {
         let mut simulation = start.clone();
         inputs.change_style();
         for _ in 0..BASE_STEPS {

@@ -22,7 +22,8 @@ pub(super) enum StepSender {
     Timer,
     Message {
         event: String,
-        /// True if the message still waits after this step, or has been accepted before it.
+        /// True if this is not the delivery that marks the message as accepted. Either an earlier one has done that, or
+        /// the answer to this one is lost, so that the message still waits.
         is_repeat: bool,
     },
 }

@@ -45,6 +45,7 @@ impl SmtScript<'_> {
             Expr::Convert(_, inner) => self.operand(inner, scope),
             Expr::Time(time) if self.has_clock => self.instant(time, scope),
             Expr::Time(_) => self.refuse("time"),
+            // For two `u32`, `(a + b) % 4294967296` is `a + b` or 4294967296 less. Z3 finds that easier than `mod`.
             Expr::Arithmetic(Arithmetic::Rem, dividend, modulus)
                 if self.wraps_at_most_once(dividend, modulus, scope) =>
             {
@@ -131,7 +132,8 @@ impl SmtScript<'_> {
         self.read(entity, function, &key, moment)
     }
 
-    /// Returns the row at a root, and adds its key to those that quantifiers and sums treat on their own.
+    /// Returns the row at a root, and *names* its key: it adds the key to the list of those that the script speaks
+    /// about. Quantifiers and sums have a separate case for each named key.
     pub(super) fn name_row(&mut self, root: &Root, scope: &TermScope) -> RootRow {
         let entity = scope.roots.entity_of(root);
         let key = match root {
@@ -139,6 +141,7 @@ impl SmtScript<'_> {
             Root::Basis => self.refuse("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
+            // An input and a written key are no rows, so `terms_within` reads their values without this function.
             Root::Row | Root::Before | Root::After | Root::Input | Root::Key(..) => scope.key.clone(),
             Root::Element(_) => unreachable!("an element is no row"),
         };

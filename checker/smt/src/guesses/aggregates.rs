@@ -20,7 +20,7 @@ pub(crate) struct Aggregate {
     /// The depth of its variable: 1 inside a guess about a row, and 0 in one about the world.
     pub depth: usize,
     pub states: BTreeSet<StateId>,
-    /// Further conditions: that the row names the one of the guess, and a flag.
+    /// Further conditions on the row, such as `b.room == a.id`, or that a Boolean field is true.
     pub conditions: Vec<Expr>,
     /// The value to add up; `None` for a count.
     pub(crate) summand: Option<RowValue>,
@@ -106,7 +106,8 @@ impl Vocabulary<'_> {
 
     /// Guesses that a count or a sum equals a number of the row, or is limited by it.
     fn guess_limits_by_fields(&self, total: &RowValue, breadth: Breadth, guesses: &mut Guesses) {
-        for term in self.numbers().filter(|term| !total.comparisons(term, self.row.system).is_empty()) {
+        let is_comparable = |term: &RowValue| !total.comparisons(term, self.row.system).is_empty();
+        for term in self.numbers().filter(|term| is_comparable(term)) {
             // A counter that saturates falls behind the rows that it counts.
             let orders: &[_] = if self.saturates(&self.as_int(&term.expr)) {
                 &[Comparison::Eq, Comparison::Le, Comparison::Ge]
@@ -115,6 +116,7 @@ impl Vocabulary<'_> {
             };
             guesses.add(orders.iter().map(|order| compare(*order, &total.expr, &term.expr)));
             if breadth == Breadth::Wide {
+                // `count(...) + a.blocked <= a.beds`
                 self.guess_total(total, term, guesses);
             }
         }

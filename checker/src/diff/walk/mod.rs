@@ -37,6 +37,12 @@ const FIRST_WALKS: u32 = 64;
 /// The number of first walks that the old declaration leads. Its paths are the more convincing examples.
 const OLD_WALKS: u32 = 32;
 
+/// The new declaration leads one in this many of the later walks.
+const WALKS_PER_NEW_WALK: u8 = 3;
+
+/// A view is read in every world with fewer rows than this. With ten times as many, it is read in about every tenth.
+const ROWS_PER_VIEW_READ: usize = 8;
+
 /// The kind of difference whose first example lets a search end early. The search notes every kind that it meets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sought {
@@ -78,7 +84,7 @@ impl<'a> DifferenceSearch<'a> {
         let mut walks: u32 = 0;
         while self.may_go_on() {
             walks += 1;
-            let is_led_by_new = walks > OLD_WALKS && random.u8(..3) == 0;
+            let is_led_by_new = walks > OLD_WALKS && random.u8(..WALKS_PER_NEW_WALK) == 0;
             let (leader, starts) = if is_led_by_new { (Leader::New, &new_starts) } else { (Leader::Old, &old_starts) };
             let BoundStart { bound, worlds } = &starts[random.usize(..starts.len())];
             let bound = half_the_time(*bound, &mut random);
@@ -109,12 +115,14 @@ impl<'a> DifferenceSearch<'a> {
         let leader = run.leader;
         let system = run.system();
         let Some(mut playback) = Playback::new(run) else { return };
-        let numbers = if self.versions.read_clock() { Some(habits.constants.values(system, &Type::Int)) } else { None };
+        // With a clock, about every second step has a new instant, which the declared integers may shift.
+        let time_offsets =
+            if self.versions.read_clock() { Some(habits.constants.values(system, &Type::Int)) } else { None };
 
         let mut last_effect = CommandEffect::None;
         for _ in 0..habits.length {
-            if let Some(numbers) = half_the_time(numbers.as_ref(), &mut habits.random) {
-                playback.set_time(next_instant(self.versions, playback.worlds(), numbers, &mut habits.random));
+            if let Some(offsets) = half_the_time(time_offsets.as_ref(), &mut habits.random) {
+                playback.set_time(next_instant(self.versions, playback.worlds(), offsets, &mut habits.random));
             }
 
             let previous =
@@ -152,6 +160,7 @@ impl<'a> DifferenceSearch<'a> {
     {
         let is_old = leader == Leader::Old;
         match (self.subject, next) {
+            // The next command is the subject itself, and its input is already one of the old declaration.
             (ComparedItem::Command(id, _), Some((drawn, input))) if is_old && id == *drawn => Some(input.clone()),
             (ComparedItem::Command(id, _), _) => {
                 let old_bound = if is_old { bound } else { None };
@@ -159,7 +168,7 @@ impl<'a> DifferenceSearch<'a> {
             }
             // Reading a view takes time for each row, so in a large world it is read less often.
             (ComparedItem::View(..), _) => {
-                let is_read = habits.random.usize(..=worlds.old.all_rows().count()) < 8;
+                let is_read = habits.random.usize(..=worlds.old.all_rows().count()) < ROWS_PER_VIEW_READ;
                 if is_read { Some(Input(Vec::new())) } else { None }
             }
         }

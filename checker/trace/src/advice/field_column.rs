@@ -30,9 +30,11 @@ pub(super) fn take_known_column<'a>(
 
 /// Takes the only column whose name has that of a field, as `guest_email` has `email`, and proposes it as
 /// `--column NAME=guest_email`. If there are several, it asks the user and takes none.
+///
+/// `option_name` is that `NAME`: the name of the field, or one such as `id.shop` for a part of a key.
 pub(super) fn take_similar_column<'a>(
     log: &Log,
-    name: &str,
+    option_name: &str,
     field: &Field,
     path: &str,
     unassigned: &mut Unassigned<'a>,
@@ -40,25 +42,26 @@ pub(super) fn take_similar_column<'a>(
 ) -> Option<&'a LogColumn> {
     // If all lines parse, no required field is missing.
     let mapping = log.reading.mapping;
-    if log.all_lines_parse || mapping.column(name).is_some() || mapping.names_column_of(field) {
+    if log.all_lines_parse || mapping.column(option_name).is_some() || mapping.names_column_of(field) {
         return None;
     }
 
     // The row of a Kubernetes resource is its `status`, but a required field may be in its `spec`.
     let may_be_anywhere = log.is_kubernetes_watch() && !field.optional;
     let near = unassigned.iter().filter(|column| may_be_anywhere || column.name.starts_with(path));
-    let wanted = words(field.name.as_str());
-    let fitting: Vec<_> = near.filter(|column| is_named_after(column, field, &wanted)).collect();
-    let exact: Vec<_> = fitting.iter().copied().filter(|column| is_field(column.own_name(), field)).collect();
+    let field_words = words(field.name.as_str());
+    let similar: Vec<_> = near.filter(|column| is_named_after(column, field, &field_words)).collect();
 
-    let best = if exact.is_empty() { &fitting } else { &exact };
+    // For the field `email`, the column `user.email` is better than `guest_email`.
+    let exact: Vec<_> = similar.iter().copied().filter(|column| is_field(column.own_name(), field)).collect();
+    let best = if exact.is_empty() { &similar } else { &exact };
     let [column] = best[..] else {
-        if !fitting.is_empty() {
-            hints.ask_which_column(name, &fitting);
+        if !similar.is_empty() {
+            hints.ask_which_column(option_name, &similar);
         }
         return None;
     };
-    hints.propose_column(name, within(path, column));
+    hints.propose_column(option_name, within(path, column));
     unassigned.remove(column);
     Some(column)
 }
@@ -77,7 +80,8 @@ fn is_named_after(column: &LogColumn, field: &Field, field_words: &[String]) -> 
     has_name && !column.has_word(&EARLIER)
 }
 
-/// The name of a column for a reader of the object at a path.
+/// Returns the name of a column within the object at `path`: `email` for `row.email` in `row.`. A column outside that
+/// object keeps its whole name.
 pub(super) fn within<'c>(path: &str, column: &'c LogColumn) -> &'c str {
     column.name.strip_prefix(path).unwrap_or(&column.name)
 }

@@ -18,7 +18,8 @@ use selvedge_engine::checklist::Finding;
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Verdict;
 
-/// The first sentence of a report. It is based on the first entry of the checklist, which is about the lines.
+/// The first sentence of a report. It is based on the first entry of the checklist, which claims that every line is
+/// explained. The verdict also depends on the other entries, such as rules and delays.
 fn headline(traced: &Traced) -> String {
     let list = &traced.checklist;
     let Some(lines) = list.entries().first().map(|entry| &entry.finding) else {
@@ -28,12 +29,16 @@ fn headline(traced: &Traced) -> String {
     let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
 
     match (lines, list.verdict()) {
+        // No line is unexplained, so another entry is refuted.
         (Finding::Established { .. }, Verdict::Violated) => format!("{words}, and {}", fault(traced)),
         (Finding::NotExamined { .. }, Verdict::Violated) => fault(traced).to_owned(),
+
+        // Nothing is refuted.
         (Finding::Established { .. }, Verdict::Holds) => format!("{words}{gaps}"),
         (Finding::Established { .. }, _) => format!("undecided: {words}{gaps}"),
         (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
-        // Any other finding of the lines says all by itself.
+
+        // The words suffice, such as "line 7 is unexplained", "the log is empty", or the reason why no line is valid.
         _ => words.to_owned(),
     }
 }
@@ -47,6 +52,7 @@ fn fault(traced: &Traced) -> &'static str {
     } else if !traced.overdue.is_empty() {
         "a timer is overdue"
     } else {
+        // Besides lines, rules and delays, only the entry about the order of messages can be refuted.
         "a message is delivered out of turn"
     }
 }

@@ -82,6 +82,8 @@ impl<'a> Prover<'_, 'a> {
         {
             return Ok(());
         }
+
+        // The rule also stays open if a step on the entity cannot be encoded for the solver.
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
         self.runs().run_at_least_once();
 
@@ -105,9 +107,9 @@ impl<'a> Prover<'_, 'a> {
         effort: RankEffort,
     ) -> Result<RankSearch, String> {
         // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang,
-        // and there is no such search if the fair runs need more than this row.
+        // but that follows a single row. It is impossible if, say, a fair command touches a second one.
         if !self.runs().can_seek_hang(rule)
-            && self.observed_rows(rule).concat().into_iter().any(|row| waits_for_others(rule, row))
+            && self.observed_rows(rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
         {
             return Ok(RankSearch::Abandoned);
         }
@@ -139,7 +141,7 @@ impl<'a> Prover<'_, 'a> {
         stuck: Vec<Expr>,
         guesses: &[Expr],
     ) -> Result<(), String> {
-        // If the fair runs need more than this row, the search ends at once, so the paths are not worth the work.
+        // The paths are only worth the work if a search for a hang can use them.
         if !self.runs().can_seek_hang(rule) {
             return Ok(());
         }
@@ -163,6 +165,7 @@ impl<'a> Prover<'_, 'a> {
         by_state.into_values().map(spread).collect()
     }
 
+    /// Guesses conditions on a row, from templates and from the observed rows.
     fn guess_facts(&self, rule: RowLiveness<'a>) -> Vec<Expr> {
         let system = self.setting.system_with_logs;
         let world = &World::empty(system);
@@ -205,7 +208,8 @@ fn is_changed_by_message(system: &System, entity: EntityId) -> bool {
 /// on a large service Z3 needs many seconds to give up.
 fn waits_for_others(rule: RowLiveness<'_>, row: &Row) -> bool {
     let system = rule.system;
-    let has_timer = rule.timers().any(|id| due_at(system, id, row).ok() != Some(None));
+    // A timer that cannot be evaluated counts as set.
+    let has_timer = rule.timers().any(|id| matches!(due_at(system, id, row), Ok(Some(_)) | Err(_)));
     let has_fair_step = rule.fair_commands().into_iter().map(|id| system.command(id)).any(|command| {
         command.answers.at(Some(row.state)).iter().any(|outcome| command.outcome(*outcome).changes_rows())
     });

@@ -18,14 +18,16 @@ use std::collections::BTreeSet;
 const LAST_STEPS: usize = 8;
 
 impl<'a> GuidedSearch<'_, '_, 'a> {
-    /// Changes each number of the last steps by the distance of each comparison in its guards, and takes the rest
-    /// again.
+    /// Tries variants of a run, in each of which one of the last steps has an input at a boundary. If the changed step
+    /// has an effect, the steps after it follow again. The paths on the way are offered to the pool of the search.
     pub(super) fn try_boundaries(&mut self, run: &ListedPath) {
         let system = self.runs.setting.declared_system;
         for (position, step) in run.steps.iter().enumerate().rev().take(LAST_STEPS) {
             let RunStep::Command(id, input) = step else { continue };
             let command = system.command(*id);
-            if command.from.is_some() || number_inputs(command, input).next().is_none() {
+            // The inputs of a delivery come from its message, and cannot be chosen.
+            let is_delivery = command.from.is_some();
+            if is_delivery || number_inputs(command, input).next().is_none() {
                 continue;
             }
 
@@ -34,13 +36,13 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             after.take(step);
             // A later input that equalled a stored number (an *echo*) is adjusted to that field's new value. So if
             // `Bill(30), Pay(30)` begins with `Bill(100)` instead, it goes on with `Pay(100)`.
-            let mut rest = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
+            let mut later_steps = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);
 
             for changed in self.inputs_at_boundaries(&before, *id, input) {
                 let mut path = before.clone();
-                if self.take_and_offer(&mut path, RunStep::Command(*id, changed)).is_some_and(|taken| taken.has_effect)
-                {
-                    self.take_round(&mut path, &mut rest);
+                let taken = self.take_and_offer(&mut path, RunStep::Command(*id, changed));
+                if taken.is_some_and(|taken| taken.has_effect) {
+                    self.take_round(&mut path, &mut later_steps);
                 }
             }
         }

@@ -67,6 +67,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
 
     /// Returns a short run after which the row waits, and equals `tail.rows[index]`.
     pub(super) fn stem_to(&mut self, tail: &Tail<'a>, index: usize) -> Run {
+        // Every walk starts in the first world with the index 0, which has no rows.
         let run = Run { first: 0, steps: tail.walk.steps[..tail.steps_before(index)].to_vec() };
         let run = run.shortened(|shorter| {
             let walk = self.walk(&shorter.steps);

@@ -73,19 +73,24 @@ impl<'a> RandomInputs<'a> {
         self.system.commands.len() / self.style.groups.len().max(1)
     }
 
-    /// Sometimes returns a wait: until a timer is due, or for a duration that the declaration mentions.
+    /// Sometimes returns a wait: until a timer is due, until a known instant, or for a duration that the declaration
+    /// mentions.
     pub(super) fn wait(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
-        if !self.random.sixteenths(self.style.waits?) {
+        // A system without time has no share of waits.
+        let share_of_waits = self.style.waits?;
+        if !self.random.sixteenths(share_of_waits) {
             return None;
         }
 
         let timers = simulation.timers().map(|(_, due)| due - simulation.now);
         let mut waits: Vec<_> = timers.filter(|wait| *wait > 0).collect();
         waits.extend([1, self.duration()]);
-        if let Some(instant) = self.constant_like(&Value::instant(0)).or_else(|| self.stored_instant(&simulation.world))
-        {
+        let declared_instant = self.constant_like(&Value::instant(0));
+        if let Some(instant) = declared_instant.or_else(|| self.stored_instant(&simulation.world)) {
             waits.extend(instant.millis().map(|millis| millis - simulation.now));
         }
+
+        // A third of the waits miss their end by a millisecond, which tells `<` from `<=`.
         let offset = self.one_of(&[0, 0, 0, 0, 1, -1]);
         Some(RunStep::Wait(self.one_of(&waits).saturating_add(offset)))
     }
@@ -140,7 +145,9 @@ impl<'a> RandomInputs<'a> {
 
     /// Sometimes returns the delivery of a message, which is rarely a repeated one.
     fn delivery(&mut self, simulation: &Simulation<'_>) -> Option<RunStep> {
-        if !self.random.sixteenths(self.style.deliveries?) {
+        // A system without messages has no share of deliveries.
+        let share_of_deliveries = self.style.deliveries?;
+        if !self.random.sixteenths(share_of_deliveries) {
             return None;
         }
 
@@ -190,6 +197,7 @@ impl<'a> RandomInputs<'a> {
         let nth_tenant = |index| nth(system, &supplied.field.ty, index);
         let tenant = match addressed {
             Some(key) => tenant_in(system, system.identity(command.entity), key),
+            // An empty world begins with the tenant 0, so this lets the rows of a second one appear.
             None if self.one_in(16) => Some(nth_tenant(1)),
             None => declared_rows(system, world)
                 .next()

@@ -134,6 +134,10 @@ impl DecisionDiagram {
 
     /// Estimates the memory of the diagram, in bytes.
     pub(super) fn bytes(&self) -> usize {
-        size_of_val(&*self.nodes) + (2 * self.edge_count + 3 * self.links.capacity()) * size_of::<Link>()
+        // A vector may have room for twice its edges. An entry of the map has a term and a link of the same size, and
+        // a third such word is allowed for the overhead.
+        let edges = 2 * self.edge_count * size_of::<Link>();
+        let links = 3 * self.links.capacity() * size_of::<Link>();
+        size_of_val(&*self.nodes) + edges + links
     }
 }

@@ -23,8 +23,8 @@ const MAX_BATCH_STEPS: usize = 1 << 20;
 /// The largest number of worlds. Their numbers have 32 bits, and one batch can find millions.
 const MAX_WORLDS: WorldId = WorldId::MAX / 2;
 
-/// The first batch has this many worlds. Early batches are small, because most of their answers are missing, and each
-/// world with a missing answer is looked up twice.
+/// The first batch has this many worlds. Early batches are small, because the cache still lacks the results of most
+/// commands, and each world for which it lacks one is looked up twice.
 const FIRST_BATCH: usize = 4;
 
 /// The number of visited worlds for which a later batch gets one more world.
@@ -49,15 +49,18 @@ impl RelatedRows<'_> {
             self.depth += 1;
         }
 
+        // After a stop, batches go on until the rules are evaluated in all worlds found so far, but add no world.
         if self.stop.is_none() {
             self.stop = self.reason_to_stop();
         }
+
+        // Keep the cache of commands and that of the symmetry reduction from growing too large.
         self.cache.split_large_groups(found_before);
         self.reduction.iter_mut().for_each(Reduction::trim);
 
         let batch = self.level.start..self.level.start + narrow(self.batch_size());
         self.level.start = batch.end;
-        // This appends new successors to `worlds`. Unless `stop` is set, it also moves `expanded` to the batch's end.
+        // Unless `stop` is set, this appends new successors to `worlds`, and moves `expanded` to the batch's end.
         self.visit(batch)?;
         task.watch.found((self.worlds.len() - found_before).into(), self.depth + 1);
         task.watch.expanded((self.expanded - expanded_before).into());
@@ -113,6 +116,8 @@ impl RelatedRows<'_> {
         let identities = self.cache.identities();
         // For each entity, `late` has the number of commands that may be in flight to one row.
         let in_flight = identities.all().map(|row| self.task.late[identities.entity(row).0]);
-        in_flight.fold(2 * self.task.commands.len() + 1, usize::saturating_add)
+        let executed_or_issued = 2 * self.task.commands.len();
+        // One more keeps the result positive for a bound without commands.
+        in_flight.fold(executed_or_issued + 1, usize::saturating_add)
     }
 }

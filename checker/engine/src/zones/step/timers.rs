@@ -27,7 +27,8 @@ impl SymbolicStep<'_, '_> {
         self.symbolic.number(&due.instant, &at).map(Some)
     }
 
-    /// Describes a timer of a touched row that the bound never sends. The runs after such a step would all lack it.
+    /// Returns a message for the user if a row that the step has touched now has a timer which the bound never sends.
+    /// All runs after such a step would lack that timer.
     pub(super) fn unsent_timer(&mut self, after: &World, touched: &TouchedRows) -> Result<Option<String>, NoValue> {
         let input = self.input;
         let at = Surroundings::world(&input.task.system, after);
@@ -70,6 +71,7 @@ impl SymbolicStep<'_, '_> {
             return Ok(false);
         }
 
+        // A `due` clause reads only its own row, so only the first change matters: that of the addressed row.
         let mut after = rows.clone();
         if let Some(addressed) = command.outcome(outcome).changes(command.entity).next() {
             self.change_row(addressed, key, &at_sender, &mut after, &mut Clamping::new(id, self.drifts))?;

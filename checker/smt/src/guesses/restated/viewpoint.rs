@@ -84,7 +84,9 @@ impl Viewpoint {
             Expr::Arithmetic(operator @ (Arithmetic::Add | Arithmetic::Sub), left, right) => {
                 partial_sum(*operator, self.rewrite(left, depth), self.rewrite(right, depth))
             }
+            // `basis is gone` is about a command, which an invariant does not have.
             Expr::Gone => None,
+            // The summand of a sum over a list is a further path, which `rewrite_own_path` does not translate.
             Expr::Elements(elements) if matches!(elements.query, ListQuery::Sum(_)) => None,
             _ => {
                 let with_new_operands = try_map_children(expr, &|child| self.rewrite(child, depth))?;

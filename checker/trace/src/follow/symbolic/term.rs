@@ -87,7 +87,7 @@ impl From<&Option<Value>> for Term {
 }
 
 impl Term {
-    /// Returns true for exactly this constant. An open condition is neither true nor false.
+    /// Returns true for exactly this constant. A condition that is not constant is neither true nor false.
     pub(crate) fn is(&self, wanted: bool) -> bool {
         matches!(self, Self::Bool(value) if *value == wanted)
     }
@@ -194,14 +194,14 @@ impl Term {
     /// The sum over rows. Beyond 64 bits it is the nearest 64-bit integer, as in the interpreter.
     pub(super) fn sum(parts: impl IntoIterator<Item = Self>) -> Self {
         let mut total = 0;
-        let mut is_open = false;
+        let mut is_lower_limit = false;
         let mut kept = Vec::new();
         for part in parts {
             match part {
                 Self::Int(number) => total += number,
                 Self::AtLeast(number) => {
                     total += number;
-                    is_open = true;
+                    is_lower_limit = true;
                 }
                 Self::Unknown | Self::Absent => return Self::Unknown,
                 part => kept.push(part),
@@ -210,7 +210,7 @@ impl Term {
         if kept.is_empty() {
             total = total.clamp(i64::MIN.into(), i64::MAX.into());
         }
-        kept.push(if is_open { Self::AtLeast(total) } else { Self::Int(total) });
+        kept.push(if is_lower_limit { Self::AtLeast(total) } else { Self::Int(total) });
         if kept.len() == 1 { kept.remove(0) } else { Self::Node(Operator::Sum, kept.into()) }
     }
 

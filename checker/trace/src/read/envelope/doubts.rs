@@ -26,6 +26,7 @@ impl LineReader<'_> {
     /// Notes the columns of a bare row that may be misread. They matter only if a line is unexplained.
     pub(super) fn note_doubts(&mut self, members: &Members, form: Form) {
         let reading = self.reading;
+        // Doubts are kept by entity, so a line without a known entity adds none.
         let Ok(id) = self.reading.entity(members.get("entity").map(Member::text).as_deref()) else { return };
         let entity = reading.system.entity(id);
 
@@ -36,7 +37,7 @@ impl LineReader<'_> {
             Doubts { lacking: lacking.map(|field| field.name.text.clone()).collect(), ..Doubts::default() }
         });
         if doubts.other_key.is_none() {
-            doubts.other_key = rival_of_key(reading, entity, members);
+            doubts.other_key = other_key_column(reading, entity, members);
         }
     }
 
@@ -60,8 +61,8 @@ fn lacks_column(reading: Reading, field: &Field, members: &Members) -> bool {
     !table::has_field(reading.system, field, members) && !reading.mapping.names_column_of(field)
 }
 
-/// Finds `order_id` in `id=501 order_id=7`, where the `id` may only number the lines.
-fn rival_of_key(reading: Reading, entity: &Entity, members: &Members) -> Option<String> {
+/// Finds a column that may be the real key: `order_id` in `id=501 order_id=7`, where `id` may only number the lines.
+fn other_key_column(reading: Reading, entity: &Entity, members: &Members) -> Option<String> {
     let is_key_column_named = reading.mapping.names_column_of(&entity.key) || table::column(&entity.key).is_some();
     if is_key_column_named {
         return None;
@@ -69,10 +70,10 @@ fn rival_of_key(reading: Reading, entity: &Entity, members: &Members) -> Option<
 
     let name = format!("{}{}", entity.name, entity.key.name);
     let key = members.get(&entity.key.wire).map(Member::text);
-    let (rival, _) =
+    let (column, _) =
         members.0.iter().find(|(column, member)| is_same_name(column, &name) && Some(member.text()) != key)?;
     let is_declared_field = entity.fields.iter().any(|field| is_same_name(&field.wire, &name));
-    if is_declared_field { None } else { Some(rival.to_string()) }
+    if is_declared_field { None } else { Some(column.to_string()) }
 }
 
 /// Returns true if a guard of a command asks whether the input at this position is present.
