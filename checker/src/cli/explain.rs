@@ -111,10 +111,12 @@ fn unknown(name: &str, hazards: &[ExampleHazard]) -> CommandError {
     CommandError::usage(format!("no definition of `{name}`: {help}"))
 }
 
-/// A hazard of an example system, or a defect of its document.
+/// A *hazard* of an example system, which is a danger that it knowingly permits. Or a *defect* in the text of the
+/// document from which the system was declared, which has no path.
 struct ExampleHazard {
     name: String,
     system: NamedSystem,
+    /// The title of the system, and the causes of all its hazards and defects.
     caption: Caption,
     /// A bound in which it occurs; `None` for a defect.
     bound: Option<&'static str>,
@@ -123,13 +125,16 @@ struct ExampleHazard {
 impl ExampleHazard {
     fn all(targets: Targets<'_>) -> Result<Vec<Self>, CommandError> {
         let mut all = Vec::new();
+        // Only the example systems have main bounds.
         for &system in targets.systems.iter().filter(|system| !main_bounds(system).is_empty()) {
             let declaration = system.declaration(targets.colour)?;
             let Some(caption) = caption_of(&declaration, None) else { continue };
             for (name, bound) in hazards(&system, &declaration) {
                 all.push(Self { name, system, caption, bound: Some(bound) });
             }
-            for &name in caption.causes.iter().filter(|cause| !cause.has_paths).flat_map(|cause| cause.names) {
+
+            let defects = caption.causes.iter().filter(|cause| !cause.has_paths).flat_map(|cause| cause.names);
+            for &name in defects {
                 all.push(Self { name: name.to_owned(), system, caption, bound: None });
             }
         }

@@ -6,7 +6,7 @@
 //!
 //! | attempt | lemmas |
 //! |---|---|
-//! | 1 | the old rules with the names of the goals; skipped if attempt 2 has few more lemmas |
+//! | 1 | the old rules with the names of the goals; skipped unless that saves over [`FEW_LEMMAS`] lemmas |
 //! | 2 | the rules of both versions |
 //! | 3 | also the invariants that prove the open goals in the new version alone |
 //! | 4 | also those that prove them in the old version alone |
@@ -34,8 +34,8 @@ pub(super) struct PhasedInduction<'a> {
     pub(super) engine: &'a MigrationEngine<'a>,
     pub(super) phases: &'a Phases<'a>,
     pub(super) goals: &'a [Rule],
-    /// The names of the new version's rules that are among the goals, where they apply only from the conversion of the
-    /// rows on. `lemmas` leaves these rules out, since such a lemma would only repeat its goal.
+    /// The names of the new version's rules from which the goals were made, by restricting each to the time from the
+    /// conversion of the rows on. These rules are not used as lemmas, which would only repeat the goals.
     pub(super) sources_of_goals: &'a [&'a str],
 }
 
@@ -106,15 +106,18 @@ impl PhasedInduction<'_> {
     }
 
     /// Runs one induction over the goals and the lemmas together. `inference` says which guesses the prover adds
-    /// itself.
+    /// itself: none, or with `Plain` those about one row.
     fn attempt(&self, lemmas: Vec<Rule>, inference: Inference) -> Result<Proofs, String> {
         let Self { engine, phases, goals, .. } = *self;
+
+        // A phased system needs a bound, but an induction takes only the first worlds and the timing from it. So the
+        // arguments that choose the inputs of the bound stay empty.
+        let empty_cone = Cone::new(engine.union);
         let extent = SearchExtent { bound: BoundChoice::FOR_UNBOUNDED, worlds: None, numbers: &[] };
-        let declaration =
-            match engine.phased(phases, [goals.to_vec(), lemmas].concat(), &Cone::new(engine.union), extent) {
-                Ok(declaration) => declaration,
-                Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
-            };
+        let declaration = match engine.phased(phases, [goals.to_vec(), lemmas].concat(), &empty_cone, extent) {
+            Ok(declaration) => declaration,
+            Err(reason) => return Ok(Proofs::none(goals.len(), reason)),
+        };
 
         let task = ProofTask {
             is_goal: &|rule| self.goal_named_like(rule).is_some(),
@@ -163,7 +166,8 @@ struct VersionProofs {
     unproved: BTreeSet<String>,
 }
 
-/// Proves some rules of one version as `selvedge check` does.
+/// Proves some rules of one version with all the guesses of `selvedge check`. If Z3 does not answer, or the version has
+/// none of the rules, the result is empty: it offers no invariant, and excludes no goal from further attempts.
 fn prove_alone(engine: &MigrationEngine<'_>, version: CodeVersion, names: &BTreeSet<String>) -> VersionProofs {
     let declaration = alone(engine, version);
     let rules = &declaration.system.rules;

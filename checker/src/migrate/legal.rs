@@ -48,8 +48,8 @@ pub(super) fn computed_key(entity: EntityId, key: Expr) -> Path {
     Path { root: Root::Key(entity, key.into()), steps: vec![Step::Slot(Slot::Key)] }
 }
 
-/// The condition that a row has its types and facts. It also states what is true of every row of this system, because
-/// the union has more states, variants and absent values.
+/// The condition that a row has its types and facts. It even states what seems obvious, such as that a required field
+/// has a value: the condition is used in the union of both versions, which has more states, variants and absent values.
 pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
     let entity = system.entity(id);
     let key = Path { root: row.clone(), steps: vec![Step::Slot(Slot::Key)] };
@@ -60,7 +60,7 @@ pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
 
     let mut alternatives = Vec::new();
     for (state, facts) in entity.state_ids().zip(&entity.facts) {
-        // No row can be in a state without facts.
+        // `None` means that no row can be in this state.
         let Some(facts) = facts else { continue };
         let mut in_state = vec![Expr::In(row.clone(), [state].into())];
         for (index, (field, fact)) in entity.fields.iter().zip(&facts.fields).enumerate() {
@@ -96,18 +96,27 @@ fn between(path: &Path, low: i64, high: i64) -> Expr {
     all(limits)
 }
 
+/// The condition that a value of the enum `ty` is one of these variants.
 fn one_of(system: &System, ty: &Type, path: &Path, variants: impl Iterator<Item = usize>) -> Expr {
     let Type::Named(id) = system.underlying_type(ty) else { return TRUE };
     Expr::Any(variants.map(|index| compare(path, Comparison::Eq, Literal::Variant(*id, index))).collect())
 }
 
+fn is_present(path: &Path) -> Expr {
+    Expr::Is(path.clone(), true)
+}
+
+fn is_absent(path: &Path) -> Expr {
+    Expr::Is(path.clone(), false)
+}
+
 fn if_present(path: &Path, condition: Expr) -> Expr {
-    if condition == TRUE { condition } else { Expr::Any(vec![Expr::Is(path.clone(), false), condition]) }
+    if condition == TRUE { condition } else { Expr::Any(vec![is_absent(path), condition]) }
 }
 
 pub(super) fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
     let value = has_type(system, &field.ty, path);
-    if field.optional { if_present(path, value) } else { all([Expr::Is(path.clone(), true), value]) }
+    if field.optional { if_present(path, value) } else { all([is_present(path), value]) }
 }
 
 fn has_type(system: &System, ty: &Type, path: &Path) -> Expr {
@@ -117,6 +126,7 @@ fn has_type(system: &System, ty: &Type, path: &Path) -> Expr {
             let fields = fields.iter().enumerate();
             all(fields.map(|(index, field)| field_has_type(system, field, &record_field(path, index))))
         }
+        // A type without a declared range, such as a text, gets that of `i64`, for which `between` states nothing.
         _ => between(path, range(system, ty).low, range(system, ty).high),
     }
 }
@@ -133,9 +143,9 @@ fn satisfies(system: &System, field: &Field, fact: &Fact, path: &Path) -> Expr {
         }
     };
     match fact.presence {
-        Presence::Absent => Expr::Is(path.clone(), false),
+        Presence::Absent => is_absent(path),
         _ if !field.optional => value,
-        Presence::Present => all([Expr::Is(path.clone(), true), value]),
+        Presence::Present => all([is_present(path), value]),
         Presence::Either => if_present(path, value),
     }
 }

@@ -1,11 +1,11 @@
 //! Finds the rules that a migration cannot affect, by their [cones](super::influence).
 //!
-//! The *cone* of a rule is the columns that it reads, with all that commands read to write them. The *step* converts
-//! the stored rows. For example, a new field `nickname` with a command that sets it cannot affect `balance >= 0`.
+//! The *cone* of a rule is the columns that it reads, with all that commands read to write them. For example, a new
+//! field `nickname` with a command that sets it cannot affect `balance >= 0`.
 //!
-//! Suppose that both versions have the rule, the step changes no column of the cone, and the old and the new commands
-//! do the same to these columns. Then the runs across the migration show in the cone exactly what the old version's
-//! runs show. That is so from any stored rows, so it needs no test of them.
+//! Suppose that both versions have the rule, converting the stored rows changes no column of the cone, and the old and
+//! the new commands do the same to these columns. Then the runs across the migration show in the cone exactly what the
+//! old version's runs show. That is so from any stored rows, so it needs no test of them.
 //!
 //! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that
 //! only rejects more takes runs away, so it keeps each rule about worlds.
@@ -101,19 +101,21 @@ fn reads_in_both_versions<'a>(union: &'a Union<'a>, rule: &Rule) -> Cone<'a> {
 /// new `Pay` only has a further guard that rejects, the old `Pay` stands in for it in a rule about worlds.
 fn stand_ins<'a>(union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule) -> BTreeSet<&'a str> {
     let mut names = BTreeSet::new();
-    for (index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
-        let Some(old) = union.command_named(CodeVersion::Old, &new.name) else { continue };
+    // The union begins with the new commands, so these have the same index in it.
+    for (new_index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
+        let Some(old_index) = union.command_named(CodeVersion::Old, &new.name) else { continue };
 
         let adds_no_step = match likeness {
             CommandLikeness::Equal => true,
             // It rejects more. But a rejected timer or message waits, and rules over steps and runs see rejections.
             CommandLikeness::Stricter => {
-                new.due.is_none() && new.from.is_none() && matches!(rule.body, RuleBody::World(_))
+                let is_timer_or_message = new.due.is_some() || new.from.is_some();
+                !is_timer_or_message && matches!(rule.body, RuleBody::World(_))
             }
             CommandLikeness::Unknown => false,
         };
         // Both must also come at the same times, and with the same inputs.
-        if adds_no_step && union.sending(index) == union.sending(old) {
+        if adds_no_step && union.sending(new_index) == union.sending(old_index) {
             names.insert(new.name.as_str());
         }
     }
@@ -139,6 +141,7 @@ fn resets_as_before(union: &Union<'_>, conversion: &RowConversion) -> bool {
     let new = union.new.entity(conversion.new);
     old.is_resettable
         && old.state_ids().zip(&conversion.states).all(|(before, after)| {
+            // `None` is a state that the new version lacks.
             let Some(after) = *after else { return false };
             old.state(before).is_final == new.state(after).is_final && old.is_initial(before) == new.is_initial(after)
         })

@@ -72,9 +72,9 @@ pub fn run_watched(
     // A derived bound in which the unchanged declaration violates a rule would kill every mutant, so it is dropped.
     bounds.leave_out(|within| holds(declaration, within, threads, observer.watch))?;
 
-    // The worlds of the unchanged system can be listed once, in place of a search for each mutant. That pays if a
-    // command reads the same data in many worlds, because mutant and system are compared in only one of them. With
-    // independent rows, most worlds may be those of a single row, and then few of them repeat that data.
+    // To save time, `explore` lists the worlds of the unchanged system once, in place of a search for each mutant.
+    // Of the worlds in which a command reads the same data, only one is then used to compare mutant and system.
+    // Independent rows may gain little, because the worlds of a single row seldom have the same data.
     if declaration.system.relates_rows() {
         bounds.explore(MAX_STEPS, threads, observer.watch);
     }
@@ -101,7 +101,8 @@ pub(crate) fn run_unbounded(
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
     let with_all_rules = MutantRunner { declaration, without: &BTreeSet::new(), watch: observer.watch };
-    if let MutantResult::Killed { rules, .. } = with_all_rules.check_in_runs(None)? {
+    let no_mutant = None;
+    if let MutantResult::Killed { rules, .. } = with_all_rules.check_in_runs(no_mutant)? {
         return Err(violation_without_fault(declaration, &format!("`{}`", rules.join("`, `"))));
     }
 

@@ -22,7 +22,8 @@ impl Cutoffs<'_, '_> {
     pub(super) fn certify(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>, reached: &[ReachedArrangement]) {
         let proved = plan.rules.iter().filter(|rule| self.evidence.is_unbroken(**rule));
         let rules: Vec<&Rule> = proved.map(|rule| &self.setting.system_with_logs.rules[*rule]).collect();
-        if rules.is_empty() && !plan.builtin {
+        let decides_builtin_rules = plan.builtin;
+        if rules.is_empty() && !decides_builtin_rules {
             return;
         }
 
@@ -118,16 +119,17 @@ impl Cutoffs<'_, '_> {
 }
 
 /// Adds the questions about the empty world and about each world of the invariant. The invariant stays asserted.
-fn ask_about_worlds(script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], with_facts: bool) {
+fn ask_about_worlds(script: &mut SmtScript<'_>, entity: EntityId, rules: &[&Rule], decides_builtin_rules: bool) {
     let key = only_key(script, entity);
     let invariant = invariant_at(script, entity, Moment::Before);
     let absent = has_value(script.read(entity, RowFunction::Exists, &key, Moment::Before), false);
     refute(script, &and(&[absent, has_value(invariant.clone(), false)]), "the first world is outside the invariant");
 
     script.assert(&invariant);
-    if with_facts {
-        let facts_hold = false;
-        let broken = script.facts(entity, facts_hold, Moment::Before);
+    if decides_builtin_rules {
+        // The built-in rule `facts_hold` says that each row is as the static analysis expects it in its state.
+        let breaking_value = false;
+        let broken = script.facts(entity, breaking_value, Moment::Before);
         refute(script, &broken, "a world of the invariant breaks facts_hold");
     }
     for rule in rules {

@@ -23,7 +23,7 @@ pub(super) struct FailedClaim<'a> {
     /// The step that may break the claim; `None` if waiting may, if the encoding does not cover the claim or a step, or
     /// if the question had the earlier world in which the command was issued (`basis`).
     pub(super) step: Option<StepId>,
-    /// Guesses that hold in all runs, and do not exclude that step.
+    /// Guesses that hold in all runs, and do not exclude that step. Empty until the inference of invariants tries some.
     pub(super) guesses: Vec<InductiveClaim<'a>>,
 }
 
@@ -237,9 +237,10 @@ impl<'a> Prover<'_, 'a> {
         }
 
         let mut world = SmtScript::untyped(self.setting.places, None);
-        // `basis` is the row in the earlier world in which the command was issued. A migration, which makes no report,
-        // starts from stored rows, and knows nothing of their earlier worlds.
-        if self.evidence.has_report && claim.reads_basis() {
+        // `basis` is the row in the earlier world in which the command was issued. Only a check may assume such a
+        // world: a migration starts from stored rows, and knows nothing of their past.
+        let is_part_of_check = self.evidence.has_report;
+        if is_part_of_check && claim.reads_basis() {
             world.declare_basis();
         }
 
@@ -255,6 +256,7 @@ impl<'a> Prover<'_, 'a> {
                 Transition::Step(step) => self.step_name(step),
                 Transition::Waiting => "waiting".to_owned(),
             };
+            // Refuting the script shows that the transition keeps the claim.
             if let Some(refutation) = refute(solver, &broken, all, index)? {
                 proof.add(refutation, &format!("{name} breaks {}", claim.name));
                 continue;

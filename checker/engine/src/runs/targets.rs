@@ -15,6 +15,7 @@ pub(super) const MAX_HITS: usize = 3;
 pub(super) struct RuleTarget<'a> {
     pub(super) goal: PathGoal,
     pub(super) condition: Expr,
+    /// The value that the condition should get.
     pub(super) sought: bool,
     /// The steps that the rule is about; `None` if it is about worlds.
     pub(super) steps: Option<&'a StepBody>,
@@ -23,23 +24,29 @@ pub(super) struct RuleTarget<'a> {
 }
 
 impl<'a> RuleTarget<'a> {
+    /// Returns `None` unless the goal is about a declared rule, and one world or step can show that it is reached.
     pub(super) fn new(system: &'a System, goal: PathGoal) -> Option<Self> {
         let (PathGoal::Decision(index) | PathGoal::Premise(index)) = goal else { return None };
+
+        // The only goal of a rule `all x in E: P leads to Q` is its premise: some row has `P`, and not yet `Q`.
         if let Some(rule) = RowLiveness::of(system, index) {
             return Some(Self { goal, condition: rule.premise_of_some_row(), sought: true, steps: None, hits: 0 });
         }
+
         let rule = &system.rules[index];
         let (condition, steps) = match &rule.body {
             RuleBody::World(condition) => (condition, None),
+            // `basis` is the row in the earlier world in which the command was issued, which one step does not show.
             RuleBody::Step(body) if !body.reads_basis() => (&body.condition, Some(body)),
             _ => return None,
         };
 
-        let is_claimed = rule.kind == RuleKind::Always;
+        let is_always = rule.kind == RuleKind::Always;
         Some(if goal == PathGoal::Premise(index) {
-            Self { goal, condition: premise(condition, is_claimed), sought: true, steps, hits: 0 }
+            Self { goal, condition: premise(condition, is_always), sought: true, steps, hits: 0 }
         } else {
-            Self { goal, condition: condition.clone(), sought: !is_claimed, steps, hits: 0 }
+            // A false condition decides an `always`. A true one decides the other kinds, such as `never` and `reach`.
+            Self { goal, condition: condition.clone(), sought: !is_always, steps, hits: 0 }
         })
     }
 }

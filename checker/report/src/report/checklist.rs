@@ -112,10 +112,12 @@ impl Report {
         }
     }
 
-    /// Returns the finding for a rule that does not apply.
+    /// Returns the finding for a rule that does not apply. It is left out if `--rule` or its own `within` excludes it.
+    /// Otherwise the search has met nothing that the rule is about, and so nothing that breaks it.
     fn inapplicable(&self, name: &str) -> Finding {
         let rules = &self.declaration.system.rules;
-        if self.is_unselected(name) || rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty()) {
+        let is_for_other_bounds = rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty());
+        if self.is_unselected(name) || is_for_other_bounds {
             Finding::LeftOut { cause: self.not_applicable_reason(name) }
         } else {
             Finding::Established { scope: "no world or step that was explored has an instance of it".to_owned() }
@@ -157,10 +159,12 @@ pub fn has_final_violation(report: &Report) -> bool {
 /// Returns the finding for a rule of the report.
 #[must_use]
 pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
+    // A rule has a scope only if the check went beyond one bound. It says how far the verdict reaches, and why.
     let scope = report.scope(&rule.name);
     let extent = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);
     let grounds = scope.map_or("", |scope| &scope.reason);
     let with_grounds = |text: String| if grounds.is_empty() { text } else { format!("{text}: {grounds}") };
+
     let lacks_needed_proof = report.missing_proof(rule) == Some(MissingProof::FailsCheck);
     match rule.verdict {
         Verdict::Violated => Finding::Refuted { example: reason(report, rule) },
@@ -168,10 +172,13 @@ pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
             Finding::NotExamined { cause: with_grounds("neither proved nor refuted".to_owned()) }
         }
         Verdict::Incomplete => Finding::NotExamined { cause: reason(report, rule) },
-        _ if lacks_needed_proof && report.is_proved_for_one_start(rule) => {
+        // A rule that nothing has broken still fails the check if it must be proved, and is not.
+        Verdict::Holds | Verdict::Vacuous if lacks_needed_proof && report.is_proved_for_one_start(rule) => {
             Finding::NotExamined { cause: "not proved from the first rows of every bound".to_owned() }
         }
-        _ if lacks_needed_proof => Finding::NotExamined { cause: with_grounds(format!("examined only {extent}")) },
+        Verdict::Holds | Verdict::Vacuous if lacks_needed_proof => {
+            Finding::NotExamined { cause: with_grounds(format!("examined only {extent}")) }
+        }
         Verdict::Vacuous => Finding::Vacuous { cause: reason(report, rule) },
         Verdict::Holds => Finding::Established { scope: with_grounds(extent) },
     }

@@ -159,6 +159,9 @@ impl SmtScript<'_> {
 
     /// Lists the new value of each function that an assignment to a place changes.
     ///
+    /// The value `At` of a list is an *identifier*, an integer that stands for the list. Its *contents* are `Length`
+    /// and `Occurrences`. Not every script encodes contents, and `is_list` is true only where this one does.
+    ///
     /// For an optional record `job` with the list `job.tags`, a written-out record sets `Has(job)`, and then `Has`, `At`,
     /// `Length` and `Occurrences` of `job.tags`. Clearing `job` sets only `Has(job)`. Its fields keep their old values,
     /// which mean nothing while it is absent, and the next assignment of a record writes each of them.
@@ -176,13 +179,14 @@ impl SmtScript<'_> {
                 let identifier = self.built_list(place, base, edits, scope);
                 [contents, writes_of_value(place, PlaceTerms::present(identifier))].concat()
             }
+            // A literal may be a list too.
             ValueExpr::Literal(literal) => {
                 let contents = self.writes_of_contents(place, source, scope);
                 let value = self.literal(&literal.into());
                 [contents, writes_of_value(place, PlaceTerms::present(value))].concat()
             }
             ValueExpr::Number(condition) if condition.is_condition() => {
-                // It has no quantifier, so its formula is false exactly if it is.
+                // An assigned condition has no quantifier, so its formula is exact, and also decides when the bit is 0.
                 let bit = format!("(ite {} 1 0)", self.condition(condition, true, scope));
                 writes_of_value(place, PlaceTerms::present(bit))
             }
@@ -212,7 +216,7 @@ impl SmtScript<'_> {
         writes
     }
 
-    /// Lists the writes of the length and of the occurrences of each value, if the script encodes these for the place.
+    /// Lists the writes of a list's contents; none if the place has no list, or the script does not encode contents.
     fn writes_of_contents(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> Writes {
         if self.is_list(place) { writes_of_list(place, self.assigned_list(place, source, scope)) } else { Vec::new() }
     }

@@ -20,6 +20,8 @@ const MAX_COLUMNS: usize = 1_000;
 /// The greatest number of objects around a value that counts as a column.
 const MAX_DEPTH: usize = 3;
 
+const END_OF_JSON_KEY: &str = "\":";
+
 #[derive(Default)]
 pub(crate) struct Sample {
     lines: Vec<String>,
@@ -48,10 +50,12 @@ impl Sample {
         }
 
         let lines: Vec<_> = self.lines.iter().filter_map(|line| members_of(reading.system, line)).collect();
-        let format = match lines[..] {
-            [] => LogFormat::Unknown,
-            _ if self.contains("\":") => LogFormat::Json,
-            _ => LogFormat::Logfmt,
+        let format = if lines.is_empty() {
+            LogFormat::Unknown
+        } else if self.contains(END_OF_JSON_KEY) {
+            LogFormat::Json
+        } else {
+            LogFormat::Logfmt
         };
         (format, columns_of(reading, &lines))
     }
@@ -111,6 +115,7 @@ impl<'r> Table<'r> {
 /// The columns of the lines that `--where` selects, or of all if it selects none.
 fn columns_of(reading: Reading, lines: &[Members]) -> Vec<LogColumn> {
     let mut selection = LineSelection::new(&reading.mapping.conditions);
+    // An error means that a line differs from `--where` only in the spelling of a value. Such a line counts too.
     let mut selected: Vec<_> = lines.iter().filter(|line| selection.admit(line) != Ok(false)).collect();
     if selected.is_empty() {
         selected.extend(lines);

@@ -170,6 +170,7 @@ impl PassedOver {
     }
 
     /// Gives a name its declared spelling, if only one fits. Any other name stays, for the error message.
+    /// `stored` is empty, or has for each of the `names` the text by which a table stores it.
     fn convert_name<'n>(
         &mut self,
         reading: Reading,
@@ -202,6 +203,8 @@ impl PassedOver {
         json: &mut Json,
     ) -> Converted {
         let Json::Object(object) = json else { return Ok(()) };
+
+        // `--value` may map the only key to a declared name, such as `charge` to `Pay`.
         if object.len() == 1
             && let Some(key) = object.keys().next().cloned()
             && let Some(name) = reading.mapping.meaning(&key, items.clone().map(|(name, _)| name))
@@ -210,12 +213,16 @@ impl PassedOver {
             object.insert(name.to_owned(), value);
         }
 
-        if !items.clone().any(|(name, _)| object.keys().any(|key| is_same_name(key, name))) {
+        let has_known_name = items.clone().any(|(name, _)| object.keys().any(|key| is_same_name(key, name)));
+        if !has_known_name {
             return Ok(());
         }
         self.convert_keys(object, &items.clone().map(|(name, _)| Key::required(name)))?;
+
+        // A key with `null` counts as absent, so `{"Pay": {"id": 7}, "Ship": null}` names only `Pay`.
         self.nulls |= object.values().any(Json::is_null);
         object.retain(|_, value| !value.is_null());
+
         for (name, fields) in items.clone() {
             if let Some(value) = object.get_mut(name) {
                 self.convert_object(reading, &fields.iter(), None, value)?;

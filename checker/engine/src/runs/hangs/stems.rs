@@ -15,16 +15,24 @@ use std::collections::BTreeSet;
 /// The maximum number of repeats of a command that uses something up.
 const MAX_EXHAUSTING: usize = 600;
 
+/// Returns true for more steps than the search adds to a stem at random. Fewer need no stem of their own.
+fn is_beyond_random_commands(steps: usize) -> bool {
+    steps > MAX_ADDED
+}
+
 impl<'a> HangSearch<'_, '_, 'a> {
-    /// Makes stems of the `suspects`, and then of the known runs to outcomes, the shortest first.
+    /// Makes stems of the `suspects`, the last one first, and then of the known runs to *cells*, the shortest first. A
+    /// cell is an outcome with a state in which it answers, such as `Pay.paid` in `Open`.
     pub(super) fn first_stems(&mut self, suspects: &[Run]) -> Vec<RowWalk<'a>> {
         let system = self.rule.system;
         let runs: Vec<_> = self.runs.runs_to_cells().map(|run| steps_of_last_row(system, run)).collect();
         let mut stems: Vec<_> = runs.iter().map(|steps| self.walk_free_of_charge(steps)).collect();
         stems.sort_by_key(|stem| stem.steps.len());
 
-        let mut seen = BTreeSet::new();
-        stems.retain(|stem| seen.insert((stem.last_cell, stem.row().map(|row| row.state), stem.waits)));
+        // Of the stems that end alike, the shortest stays.
+        let mut endings = BTreeSet::new();
+        stems.retain(|stem| endings.insert((stem.last_cell, stem.row().map(|row| row.state), stem.waits)));
+
         for run in suspects {
             stems.insert(0, self.with_plain_key(&steps_of_last_row(system, run)));
         }
@@ -62,9 +70,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let mut stems: Vec<_> =
             runs.iter().map(|run| self.walk_free_of_charge(&steps_of_last_row(system, run))).collect();
 
-        // Random commands soon get as far as the short ones.
         let mut seen = BTreeSet::new();
-        stems.retain(|stem| stem.steps.len() > MAX_ADDED && seen.insert(stem.row().cloned()));
+        stems.retain(|stem| is_beyond_random_commands(stem.steps.len()) && seen.insert(stem.row().cloned()));
         stems
     }
 
@@ -73,6 +80,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     pub(super) fn exhausted_stems(&mut self, stems: &[RowWalk<'a>], max_work: usize) -> Vec<RowWalk<'a>> {
         let mut exhausted = Vec::new();
         for id in self.commands.clone() {
+            // This makes `random_command` choose only this command.
             self.inputs.change_style_to_only([id].into_iter());
             for stem in stems {
                 if !self.has_budget(max_work) {
@@ -81,7 +89,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
                 let Some(step) = self.random_command(stem) else { continue };
                 let mut walk = stem.clone();
                 match self.repeat_until_idle(&mut walk, &step) {
-                    Some(repeats) if repeats > MAX_ADDED => exhausted.push(walk),
+                    Some(repeats) if is_beyond_random_commands(repeats) => exhausted.push(walk),
                     Some(_) => {}
                     // The command would hardly come to an end after another stem.
                     None => break,
@@ -97,8 +105,8 @@ impl<'a> HangSearch<'_, '_, 'a> {
         (0..MAX_EXHAUSTING).position(|_| !self.take(walk, step))
     }
 
-    /// Tries the runs after which the swarm got stuck when it sent only fair commands. They are few, so the budget does
-    /// not apply.
+    /// Tries the runs after which the *swarm*, a set of long random runs, got stuck when it sent only fair commands.
+    /// They are few, so the budget does not apply.
     pub(super) fn try_dead_ends(&mut self) -> Option<Hang> {
         self.runs.runs_to_dead_ends(self.rule).iter().find_map(|run| {
             let stem = self.walk(&steps_of_last_row(self.rule.system, run));
@@ -107,7 +115,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
     }
 }
 
-/// Returns the waits of a run, and the commands to the row that its last command addresses.
+/// Returns the commands of a run to the row that its last command addresses, and the steps in which time passes.
 fn steps_of_last_row(system: &System, run: &Run) -> Vec<RunStep> {
     let addressed = |step: &RunStep| match step {
         RunStep::Command(id, input) => {

@@ -39,6 +39,7 @@ impl Lifting {
 
         let zero_and_now = of_footprint.values[..FIRST_SLOT].iter().copied();
         let values = zero_and_now.chain(shapes.get(whole_after).slots.iter().map(value_of)).collect();
+        // Symmetry reduction sets `former_commands` later, if it renames the keys of the whole shape.
         Arrival { shape: whole_after, values, changes_row: of_footprint.changes_row, former_commands: None }
     }
 

@@ -9,7 +9,7 @@ use crate::guesses::equations::greatest_common_divisor;
 use selvedge_spec::ir::Arithmetic;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns for each divisor the numbers of the row that are worth dividing by it. A set may be empty.
+/// Returns for each divisor the variables that are worth dividing by it, as indices into `tuple`. A set may be empty.
 pub(super) fn dividends_by_divisor(tuple: &RowTuple<'_>, clauses: &[HornClause]) -> BTreeMap<i128, BTreeSet<usize>> {
     let mut dividends: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for clause in clauses {
@@ -25,6 +25,7 @@ pub(super) fn dividends_by_divisor(tuple: &RowTuple<'_>, clauses: &[HornClause])
 
     for variables in dividends.values_mut() {
         add_peers(variables, tuple, clauses);
+        // This drops the inputs that are not stored, and variables such as the state.
         variables.retain(|variable| tuple.is_number(*variable));
     }
     dividends
@@ -66,10 +67,10 @@ fn strides(clauses: &[HornClause]) -> BTreeMap<usize, i128> {
     strides
 }
 
-/// Returns a divisor of what a number adds to a variable, or subtracts from it. It is 4 for `column + 4`, and for
+/// Returns a divisor of what an expression adds to a variable, or subtracts from it. It is 4 for `column + 4`, and for
 /// `column - 4 * count`.
-fn stride_of(variable: usize, number: &Number) -> Option<i128> {
-    let Number::Computed(Arithmetic::Add | Arithmetic::Sub, operands) = number else { return None };
+fn stride_of(variable: usize, expression: &Number) -> Option<i128> {
+    let Number::Computed(Arithmetic::Add | Arithmetic::Sub, operands) = expression else { return None };
     let stride = match &operands[1] {
         Number::Computed(Arithmetic::Mul, factors) => factors.iter().find_map(Number::as_constant),
         amount => amount.as_constant(),
@@ -77,7 +78,7 @@ fn stride_of(variable: usize, number: &Number) -> Option<i128> {
     if operands[0] == Number::Variable(variable) { stride } else { None }
 }
 
-/// Adds the numbers of the row that are compared with one of some variables, or copied from or to one.
+/// Adds the numeric variables of the row that are compared with one of `variables`, or copied from or to one.
 fn add_peers(variables: &mut BTreeSet<usize>, tuple: &RowTuple<'_>, clauses: &[HornClause]) {
     let mut pairs = Vec::new();
     for clause in clauses {

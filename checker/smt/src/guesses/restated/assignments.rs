@@ -8,6 +8,9 @@ use crate::guesses::terms::{ROW, column, compare, millis};
 use selvedge_spec::internal::implies;
 use selvedge_spec::ir::{Assignment, Comparison, Expr, Slot, Time, ValueExpr};
 
+/// The number of quantifiers around an assigned value.
+const NO_QUANTIFIERS: usize = 0;
+
 /// Lists the guesses for the assignments of one outcome to the row of a viewpoint.
 pub(super) fn guesses_from_assignments(viewpoint: &Viewpoint, sets: &[Assignment]) -> Vec<Expr> {
     let mut guesses = Vec::new();
@@ -20,12 +23,12 @@ pub(super) fn guesses_from_assignments(viewpoint: &Viewpoint, sets: &[Assignment
             }
             // `set { is_full = self.used >= self.limit }` suggests that each side implies the other.
             ValueExpr::Number(condition) if condition.is_condition() => {
-                let Some(condition) = viewpoint.rewrite(condition, 0) else { continue };
+                let Some(condition) = viewpoint.rewrite(condition, NO_QUANTIFIERS) else { continue };
                 guesses.extend([implies(field.clone(), condition.clone()), implies(condition, field)]);
             }
             // `set { width = self.columns * 8 }` suggests `a.width == a.columns * 8`.
             ValueExpr::Number(number) => {
-                let Some(value) = viewpoint.rewrite(number, 0) else { continue };
+                let Some(value) = viewpoint.rewrite(number, NO_QUANTIFIERS) else { continue };
                 guesses.push(compare(Comparison::Eq, &field, &value));
                 guesses.extend(relative_to_stored_now(set, &value, sets));
             }

@@ -38,13 +38,13 @@ impl Vocabulary<'_> {
                 guesses.add([condition.clone(), not(condition.clone())]);
                 continue;
             };
-            let orders: &[_] = match self.operators_for(*own, left, right) {
+            let operators: &[_] = match self.operators_for(*own, left, right) {
                 Operators::None => &[],
                 Operators::OwnAndNegated => &[*own, own.negated()],
                 Operators::NotStrict => &[Comparison::Eq, Comparison::Ne, Comparison::Le, Comparison::Ge],
                 Operators::All => &COMPARISONS,
             };
-            guesses.add(orders.iter().map(|order| compare(*order, left, right)));
+            guesses.add(operators.iter().map(|operator| compare(*operator, left, right)));
             self.guess_against_constants(condition, guesses);
         }
     }
@@ -89,6 +89,7 @@ impl Vocabulary<'_> {
     /// about payments suggests the same for a message that has the key of a payment, and a field `amount`. `all` has the
     /// vocabulary of each entity.
     pub(super) fn guess_as_received(&self, all: &[Self], guesses: &mut Guesses) {
+        // A link is a row whose key this message has.
         for link in &self.links {
             let for_message =
                 |condition| for_same_named_fields(self.row.system, condition, link.entity, self.row.entity);
@@ -128,7 +129,9 @@ impl Vocabulary<'_> {
         for condition in &self.restated.of_rules {
             let Expr::Quantified { all: false, entity, body } = condition else { continue };
             for (path, field) in fields_of(self.row.system, *entity, &INNER_ROW) {
-                if !matches!(field.ty, Type::Ref(_)) || field.optional || path.steps.len() > 1 {
+                let is_required_reference = matches!(field.ty, Type::Ref(_)) && !field.optional;
+                let is_inside_record = path.steps.len() > 1;
+                if !is_required_reference || is_inside_record {
                     continue;
                 }
                 for own in self.terms.iter().filter(|term| term.ty.as_ref() == Some(&field.ty)) {

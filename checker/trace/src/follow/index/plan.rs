@@ -54,7 +54,7 @@ pub(crate) struct IndexPlan<'a> {
     pub(crate) joins: Vec<IndexJoin<'a>>,
     pub(crate) summary: Summary<'a>,
     pub(super) reads: Reads,
-    /// The indexes of the aggregates inside this one. They directly precede it.
+    /// The positions of the plans for the aggregates inside this one. They directly precede it.
     pub(super) inner: Range<usize>,
 }
 
@@ -82,6 +82,7 @@ impl<'a> IndexPlans<'a> {
         self.positions.get(&std::ptr::from_ref(aggregate).addr()).copied()
     }
 
+    /// Plans the aggregates of an expression, inner ones first. `outer` has the entities of the enclosing aggregates.
     fn add_within(&mut self, expr: &'a Expr, outer: &[EntityId], reach: FilterReach) {
         let Some(aggregate) = Aggregate::of(expr) else {
             // An aggregate inside a condition on a list may read the element, which no index knows.
@@ -98,6 +99,8 @@ impl<'a> IndexPlans<'a> {
         let context = AggregateContext { scope: &scope, depth, reach };
         let mut filters = Vec::new();
         let mut joins = Vec::new();
+        // As in a database, an index *covers* an aggregate if it answers it without reading any row. It must then hold
+        // the value that a `sum` or a `unique` reads, and each conjunct must be a filter or a join.
         let mut is_covered = aggregate.value.is_none_or(|path| context.is_indexable(&Reads::of_path(path, &scope)));
         for conjunct in conjuncts(aggregate.condition, aggregate.wanted) {
             if context.is_indexable(&Reads::of(conjunct.expr, &scope)) {
@@ -109,12 +112,12 @@ impl<'a> IndexPlans<'a> {
             }
         }
 
-        // As in a database, a covering index answers the aggregate without reading any row.
         let summary = match expr {
             Expr::Quantified { .. } if is_covered => Summary::Any,
             Expr::Count(_) if is_covered => Summary::Count,
             Expr::Sum(path, _) if is_covered => Summary::Sum(path),
             Expr::Unique(path, _) if is_covered && joins.is_empty() => Summary::Unique(path),
+            // An index would list all rows in one group, which saves nothing.
             _ if filters.is_empty() && joins.is_empty() => return,
             _ => Summary::Keys,
         };
@@ -131,7 +134,6 @@ struct AggregateContext<'s> {
     scope: &'s [EntityId],
     /// The number of enclosing aggregates.
     depth: usize,
-
     reach: FilterReach,
 }
 

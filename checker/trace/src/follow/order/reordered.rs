@@ -26,7 +26,7 @@ const MAX_ROWS: usize = 1_000;
 const MAX_ROWS_FOR_RULES: usize = 100;
 
 /// During a search with this many histories or more, only the oldest waiting line is tried.
-const MAX_REORDERED: usize = MAX_HISTORIES / 2;
+const MAX_FOR_OTHER_ORDERS: usize = MAX_HISTORIES / 2;
 
 /// The greatest number of histories that remain after a search.
 const MAX_KEPT: usize = MAX_HISTORIES / 4;
@@ -71,7 +71,7 @@ impl<'a> Histories<'a> {
     fn is_search_too_costly(&self) -> bool {
         let rows = self.first().knowledge.size();
         match self.setup.purpose {
-            // After a cut this search can only doubt a rule, which is not worth trying further orders.
+            // Once a history is lost, a broken rule is reported as not decided, which is not worth further orders.
             SearchPurpose::ForRules => self.losses.by_limit || rows > MAX_ROWS_FOR_RULES,
             SearchPurpose::Everything | SearchPurpose::EachRow => rows > MAX_ROWS,
         }
@@ -107,7 +107,7 @@ impl<'a> Histories<'a> {
         // Every history tries its oldest line first, so that a limit drops the orders that differ from the log.
         for position in 0..count {
             for &index in open {
-                let limit = if position == 0 { MAX_HISTORIES } else { MAX_REORDERED };
+                let limit = if position == 0 { MAX_HISTORIES } else { MAX_FOR_OTHER_ORDERS };
                 if self.all.len() >= limit {
                     self.losses.by_limit = true;
                     return;

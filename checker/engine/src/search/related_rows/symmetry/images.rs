@@ -93,9 +93,12 @@ pub(super) struct ContentImages<'a> {
 
 impl<'a> ContentImages<'a> {
     pub(super) fn new(task: &'a Task, renamings: Renamings) -> Self {
-        let has_late = task.late.iter().any(|late| *late > 0);
-        let command_indices =
-            if has_late { task.commands.iter().zip((0..).map(CommandIndex::new)).collect() } else { Map::default() };
+        let allows_in_flight = task.late.iter().any(|max_in_flight| *max_in_flight > 0);
+        let command_indices = if allows_in_flight {
+            task.commands.iter().zip((0..).map(CommandIndex::new)).collect()
+        } else {
+            Map::default()
+        };
         let command_atoms = task.commands.iter().map(|(id, input)| atoms_in_input(&renamings, *id, input)).collect();
         Self { task, renamings, command_indices, command_atoms, contents: Vec::new(), image_count: 0 }
     }
@@ -172,7 +175,8 @@ impl<'a> ContentImages<'a> {
         }
     }
 
-    /// Returns the image of a content, and gives it a number if it is new.
+    /// Returns the image of a content, and gives it a number if it is new. If the renaming leads to an identity or a
+    /// command that the search lacks, it fails with [`Unfit::System`], and the engine falls back to another search.
     fn rename(
         &self,
         identities: &mut Identities,

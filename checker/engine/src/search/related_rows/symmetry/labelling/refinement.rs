@@ -10,7 +10,8 @@
 //!
 //! For example, the bookings `a` and `b` hold the seats 1 and 2, and the cells are `{a b} {1 2 3}`. The first round
 //! splits off seat 3, which occurs in no content. The second splits nothing, and each booking still links two atoms. So
-//! the search has to go on by trying each atom of `{a b}`.
+//! the search for a canonical labelling has to branch: its tree gets a *node* for each atom of `{a b}`, in which that
+//! atom has a cell of its own, and the cells are refined again.
 
 use super::ContentSignature;
 use super::cells::{AtomCells, CellId};
@@ -93,7 +94,8 @@ struct ContentInCells {
 impl ContentInCells {
     #[inline]
     fn new(signature: &ContentSignature, cells: &AtomCells) -> Self {
-        let mut content = Self { hash: signature.rest, open_atoms: 0, first_open: CellId::BEYOND_ALL };
+        let hash_without_atoms = signature.rest;
+        let mut content = Self { hash: hash_without_atoms, open_atoms: 0, first_open: CellId::BEYOND_ALL };
         for (atom, roles) in &signature.atoms {
             let cell = cells.cell_of(*atom);
             content.hash = content.hash.wrapping_add(mix(*roles, cell.number()));
