@@ -3,6 +3,7 @@
 use selvedge_spec::internal::PathRoots;
 use selvedge_spec::ir::{Expr, Field, Literal, Path, Query, Root, Step, System, TypeKind, View};
 use selvedge_spec::print::Printer;
+use selvedge_spec::storage::{self, SortKind};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
@@ -58,7 +59,8 @@ impl WireForm<'_> {
             Expr::In(root, states) => names.extend(states.iter().map(|state| entity(root).state(*state).wire.as_str())),
             Expr::Literal(Literal::Variant(id, index)) => {
                 if let TypeKind::Enum(variants) = &self.system.type_def(*id).kind {
-                    names.push(variants[*index].0.as_str());
+                    let (name, _documentation) = &variants[*index];
+                    names.push(name.as_str());
                 }
             }
             _ => part.for_each_child(|child, role| names.extend(self.wire_names(child, &roots.bind(role.bound)))),
@@ -66,11 +68,13 @@ impl WireForm<'_> {
         names
     }
 
+    /// Lists the keys by which the view sorts its rows; none if its query has no form in SQL.
     pub(super) fn order(&self) -> Vec<WireSortKey<'_>> {
-        let Some(stored) = selvedge_spec::storage::query(self.system, self.view) else { return Vec::new() };
+        let Some(stored) = storage::query(self.system, self.view) else { return Vec::new() };
         let each = self.query.order.iter().map(|key| {
-            let choices = match &stored.values[stored.position(&key.column)].kind {
-                selvedge_spec::storage::SortKind::Choice(names) => names.iter().map(|(_, wire)| *wire).collect(),
+            let stored_column = &stored.values[stored.position(&key.column)];
+            let choices = match &stored_column.kind {
+                SortKind::Choice(names) => names.iter().map(|(_, wire)| *wire).collect(),
                 _ => Vec::new(),
             };
             WireSortKey { column: self.path(&key.column), is_descending: key.is_descending, choices }
@@ -81,9 +85,12 @@ impl WireForm<'_> {
     /// The rows that a parameter selects, in a form that can be compared. For example, `total >= least` maps the pair
     /// of paths `[total, least]` to `[Equal, Greater]`.
     pub(super) fn selectors(&self, parameter: &Field) -> BTreeMap<[Vec<&str>; 2], Vec<Ordering>> {
-        let index = self.query.parameters.iter().take_while(|it| it.wire != parameter.wire).count();
-
         let mut selecting = BTreeMap::new();
+        let Some(index) = self.query.parameters.iter().position(|it| it.wire == parameter.wire) else {
+            return selecting;
+        };
+
+        // Each comparison of the same pair excludes further orderings.
         for selector in self.query.selectors.iter().filter(|it| it.parameter.steps[0] == Step::Input(index)) {
             selecting
                 .entry([self.path(&selector.column), self.path(&selector.parameter)])

@@ -29,8 +29,8 @@ use std::sync::Arc;
 /// The reason why random runs test the built-in rules in place of a search.
 const TOO_MANY_INPUTS: &str = "a command has too many combinations of inputs for a search";
 
-/// The maximum number of rows of each entity that a search tries without a cutoff.
-const TRIAL_ROWS: usize = 3;
+/// The maximum number of rows of each entity that a search without a cutoff adds to those of the first worlds.
+const MAX_FURTHER_ROWS: usize = 3;
 
 /// The result of visiting arrangements.
 struct Exploration {
@@ -97,7 +97,7 @@ impl<'a> Cutoffs<'_, 'a> {
             SearchEnd::Complete(text) => text,
             incomplete => return incomplete,
         };
-        for further in 2..=TRIAL_ROWS {
+        for further in 2..=MAX_FURTHER_ROWS {
             match self.search(&with_further_rows(further), reservations) {
                 SearchEnd::Complete(text) => largest = text,
                 SearchEnd::GaveUp(_) | SearchEnd::Stopped(_) => break,
@@ -145,7 +145,7 @@ impl<'a> Cutoffs<'_, 'a> {
         Arc::new(system)
     }
 
-    /// Returns the steps after which a search gives up.
+    /// Returns the steps after which a search gives up. A proof has no such limit if the user has set one of their own.
     fn max_steps(&self, purpose: Purpose) -> u128 {
         if purpose == Purpose::Trial {
             return TRIAL_STEPS;
@@ -218,9 +218,10 @@ impl<'a> Cutoffs<'_, 'a> {
         let Exploration { reached, stop, .. } = exploration;
         match stop {
             None => SearchEnd::Complete(classes.describe(plan, reached.len())),
-            // A postponed search ends here too; `search_postponed` removes its obstacle before repeating it.
             // The search has still tested the built-in rules, and other methods may decide the declared ones.
             Some(SearchStop::TooManySteps(limit)) => {
+                // A trial has an obstacle already. A postponed proof gets one here too, which `search_postponed`
+                // removes before it repeats the search.
                 if purpose == Purpose::Proof {
                     reservations
                         .obstacles
@@ -230,7 +231,8 @@ impl<'a> Cutoffs<'_, 'a> {
             }
             Some(SearchStop::TooManyInputs(reason)) => {
                 reservations.obstacles.push(reason);
-                if plan.builtin {
+                let decides_builtin_rules = plan.builtin;
+                if decides_builtin_rules {
                     self.evidence.reason_for_runs.get_or_insert(TOO_MANY_INPUTS);
                 }
                 SearchEnd::GaveUp("the search could not begin".to_owned())

@@ -65,37 +65,31 @@ pub(crate) struct Setting<'a> {
 
 /// Derives the setting of a check, and hands it to `work`.
 pub(super) fn with_setting<T>(
-    lowered: &Declaration,
+    with_message_rows: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
     work: impl for<'a> FnOnce(&'a Setting<'a>) -> T,
 ) -> Result<T, CommandError> {
-    let has_messages = lowered.system.commands.iter().any(|command| command.from.is_some());
-    let declaration =
-        &if has_messages { with_system(lowered, lowered.system.as_declared().clone()) } else { lowered.clone() };
+    let has_messages = with_message_rows.system.commands.iter().any(|command| command.from.is_some());
+    let declaration = &if has_messages {
+        with_system(with_message_rows, with_message_rows.system.as_declared().clone())
+    } else {
+        with_message_rows.clone()
+    };
     let system = &declaration.system;
     let (with_logs, logs) = &MessageLogs::add_to(system);
 
-    let bound = match options.bound.as_deref() {
-        name if !system.bounds.is_empty() => Some(declaration.bound(name)?.1),
-        None => None,
-        Some(name) => {
-            let help = "to check without one, omit `--bound`, or call `assert_holds(\"unbounded\")`";
-            return Err(CommandError::usage(format!(
-                "`{}` declares no bound `{name}`\n  help: {help}",
-                declaration.path
-            )));
-        }
-    };
+    let bound = assumed_bound(declaration, options.bound.as_deref())?;
     let Some(places) = &ValuePlaces::new(with_logs) else {
         let message = format!("`{}` has more than {MAX_PLACES} fields and inputs", declaration.path);
         return Err(CommandError::usage(format!("{message}, counting those of records: check it within a bound")));
     };
     let first = bound.map_or_else(|| vec![World::empty(system)], |bound| interpret::first_worlds(system, bound));
+    // Merging gives each world an empty table for each log.
     let first: &Vec<_> = &first.iter().map(|world| World::merge(with_logs, [world])).collect();
 
     Ok(work(&Setting {
-        with_message_rows: lowered,
+        with_message_rows,
         declaration,
         declared_system: system,
         system_with_logs: with_logs,
@@ -112,6 +106,18 @@ pub(super) fn with_setting<T>(
     }))
 }
 
+/// Returns the bound with this name, or without a name the first one; `None` if none is declared or named.
+fn assumed_bound<'d>(declaration: &'d Declaration, name: Option<&str>) -> Result<Option<&'d Bound>, CommandError> {
+    if !declaration.system.bounds.is_empty() {
+        let (_index, bound) = declaration.bound(name)?;
+        return Ok(Some(bound));
+    }
+
+    let Some(name) = name else { return Ok(None) };
+    let help = "to check without one, omit `--bound`, or call `assert_holds(\"unbounded\")`";
+    Err(CommandError::usage(format!("`{}` declares no bound `{name}`\n  help: {help}", declaration.path)))
+}
+
 impl<'a> Setting<'a> {
     pub(crate) fn declared_rule(&self, id: RuleId) -> Option<&'a Rule> {
         match id.rule() {
@@ -120,7 +126,8 @@ impl<'a> Setting<'a> {
         }
     }
 
-    /// Returns the shortest prefix of a run in which the conditions of `stages` hold one after another.
+    /// Returns the shortest prefix of a run in which the conditions of `stages` hold one after another, each in a
+    /// later world than the one before. There must be a stage. A condition that cannot be evaluated does not hold.
     pub(crate) fn up_to(&self, run: &Run, stages: &[Expr]) -> Option<Run> {
         let mut simulation = self.simulation(run.first);
         let mut open = stages;
@@ -140,6 +147,7 @@ impl<'a> Setting<'a> {
     /// Returns a rule if it is about the liveness of one row.
     pub(crate) fn row_liveness(&self, id: RuleId) -> Option<RowLiveness<'a>> {
         match id.rule() {
+            // The indices after those of the declared rules belong to the rules about timers.
             RuleRef::Declared(index) if index < self.declared_system.rules.len() => {
                 RowLiveness::of(self.declared_system, index)
             }

@@ -63,7 +63,7 @@ pub(super) struct EncodedSum {
     /// The same for a key that is not named. Sums that agree in it have the same rest.
     other_term: String,
     is_count: bool,
-    /// The maximum number of rows with which the sum fits into 64 bits; `None` for a count, and if these are too few.
+    /// The maximum number of rows with which the sum fits into 64 bits; `None` for a count, or below [`MIN_ROW_LIMIT`].
     row_limit: Option<u128>,
 }
 
@@ -98,7 +98,8 @@ impl EncodedSum {
 #[derive(Clone, Default)]
 pub(super) struct EncodedSums {
     declared: Vec<EncodedSum>,
-    /// The numbers of rows with which conditions compare counts, each with the counted entity.
+    /// The numbers of rows with which conditions compare counts, each with the counted entity. They select
+    /// laws such as "if six bills add up to 1,200, one has at least 200".
     count_limits: BTreeSet<(EntityId, i128)>,
 }
 
@@ -158,8 +159,9 @@ impl SmtScript<'_> {
     fn sum_over_named_keys(&mut self, summation: Summation<'_>, scope: &TermScope) -> String {
         let keys = self.named[summation.rows.entity.0].clone();
         let mut terms: Vec<_> = keys.iter().map(|key| self.term(summation, scope, key)).collect();
-        // A script that only suggests guesses may have an unknown that stands for further rows.
-        terms.extend(self.crowd.clone());
+        // Only a script that suggests guesses can have this unknown.
+        let share_of_unnamed_rows = self.crowd.clone();
+        terms.extend(share_of_unnamed_rows);
         apply("+", "0", &terms)
     }
 
@@ -231,7 +233,8 @@ impl SmtScript<'_> {
         self.sums.declared.iter().any(|sum| !sum.is_count)
     }
 
-    /// Notes the number of rows that a comparison of a count with a constant allows, or asks to exceed.
+    /// Notes the number of rows that a comparison of a count with a constant allows, or asks to exceed. It is 6 for
+    /// `count(...) <= 6`, `< 7`, `> 6` and `>= 7`. It is noted only if it lets several rows share a sum.
     pub(super) fn note_count_limit(&mut self, order: Comparison, left: &Expr, right: &Expr) {
         if let (Expr::Count(rows), Expr::Literal(Literal::Int(constant))) = (left, right) {
             let excludes_constant = matches!(order, Comparison::Lt | Comparison::Ge);

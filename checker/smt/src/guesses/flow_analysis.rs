@@ -3,11 +3,11 @@
 //! A *place* is a key, a field or an input, with records taken apart into their fields. Each place starts in a class of
 //! its own, and each assignment, comparison or lookup joins the classes of its operands:
 //!
-//! | text | joins | notes |
+//! | text | joins | the class is then |
 //! |---|---|---|
 //! | `set { owner = input.user }` | `owner`, `user` | |
 //! | `Room[self.room]` | `room`, the key of `Room` | |
-//! | `self.used + input.more <= 10` | `used`, `more` | `ordered`, `pinned` |
+//! | `self.used + input.more <= 10` | `used`, `more` | *ordered* by `+` and `<=`, and *pinned* by `10` |
 //!
 //! The result only guides guesses and the search for paths; no proof relies on it.
 
@@ -25,10 +25,11 @@ pub(super) struct FlowAnalysis<'a> {
     places: &'a ValuePlaces<'a>,
     /// A union-find forest: for each place an earlier place of its class, or else itself.
     parents: PerPlace<PlaceId>,
-    /// Some member of each class in [`ValueFlow::ordered`].
+    /// Some member of each class with which the declaration computes, or whose order it tests.
     ordered: BTreeSet<PlaceId>,
-    /// Some member of each class in [`ValueFlow::pinned`].
+    /// Some member of each class that is compared with a constant or a count, or gets its value from one.
     pinned: BTreeSet<PlaceId>,
+    /// The integers that limit values, each with the value's type: `self.tries < 3` gives the type of `tries`, and 3.
     limits: Vec<(Type, i64)>,
 }
 
@@ -158,7 +159,7 @@ impl<'a> FlowAnalysis<'a> {
             | Expr::Is(Path { root, .. }, _)
             | Expr::In(root, _)
             | Expr::Exists(root, _) => match root {
-                // That visits all that the key contains.
+                // `add_lookup` visits the key, so the walk over the children below would visit it twice.
                 Root::Other(row) => return self.add_lookup(row, roots),
                 Root::Key(entity, key) => self.join_with(self.places.key(*entity), key, roots),
                 _ => {}
@@ -192,12 +193,13 @@ impl<'a> FlowAnalysis<'a> {
         self.join_operands(Some(place), value, roots);
     }
 
-    /// Joins the operands of an expression with each other, and with a `member` that their class has already. Returns a
-    /// member of that class; `None` if no place has turned up yet.
+    /// Joins the operands of an expression with each other, and with a `member` that their class has already. Pins the
+    /// class if the expression has a constant, a count or a query on a list. Returns a member of that class; `None` if
+    /// no place has turned up yet.
     fn join_operands(&mut self, mut member: Option<PlaceId>, expr: &Expr, roots: &PathRoots) -> Option<PlaceId> {
         if let Some(place) = place_of(self.places, expr, roots) {
             let partner = *member.get_or_insert(place);
-            // A count of months is no instant.
+            // Operands can differ in their sort, as the instant and the count of `months(start, count)` do.
             if self.places.all[partner].sort == self.places.all[place].sort {
                 self.join(partner, place);
             }

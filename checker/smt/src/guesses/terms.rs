@@ -120,7 +120,7 @@ pub fn is_aggregate(expr: &Expr) -> bool {
 pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<(Path, &'s Field)> {
     let declared = system.entity(entity);
     let mut all = Vec::new();
-    // The key of a logged message has no meaning.
+    // A hidden entity logs messages, and its key has no meaning.
     if !system.is_hidden(entity) {
         all.push((column(root.clone(), Slot::Key), &declared.key));
     }
@@ -144,12 +144,8 @@ pub(crate) fn fields_of<'s>(system: &'s System, entity: EntityId, root: &Root) -
 /// Lists the values of a row that conditions can compare, and with `has_lists` also the lengths of its lists.
 pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists: bool) -> Vec<RowValue> {
     let fields = fields_of(system, entity, root);
-    let is_record_key = |field: &Field| {
-        let is_key = |entity: &Entity| system.are_interchangeable(&entity.key.ty, &field.ty);
-        sort_of(system, &field.ty).0 == ValueSort::Record && system.entities.iter().any(is_key)
-    };
     let record_keys: Vec<Path> =
-        fields.iter().filter(|(_, field)| is_record_key(field)).map(|(path, _)| path.clone()).collect();
+        fields.iter().filter(|(_, field)| is_record_key(system, &field.ty)).map(|(path, _)| path.clone()).collect();
 
     let mut terms = Vec::new();
     for (path, field) in fields {
@@ -175,6 +171,13 @@ pub(crate) fn terms_of(system: &System, entity: EntityId, root: &Root, has_lists
     terms
 }
 
+/// Returns true for a record that can be the key of some entity, such as `SeatId { show, number }`.
+fn is_record_key(system: &System, ty: &Type) -> bool {
+    let (sort, _) = sort_of(system, ty);
+    let has_such_key = |entity: &Entity| system.are_interchangeable(&entity.key.ty, ty);
+    sort == ValueSort::Record && system.entities.iter().any(has_such_key)
+}
+
 /// Lists the values of a row that conditions can compare, without the lengths of its lists.
 pub(crate) fn scalars_of(system: &System, entity: EntityId, root: &Root) -> Vec<RowValue> {
     terms_of(system, entity, root, false)
@@ -192,6 +195,7 @@ pub(crate) fn flags_of(system: &System, entity: EntityId, root: &Root) -> Vec<Ve
         }
         match (system.underlying_type(&field.ty), system.underlying_kind(&field.ty)) {
             (Type::Bool, _) if field.ty == Type::Bool => flags.push(vec![value.clone(), not(value)]),
+            // A newtype of `Bool` is compared with the literals.
             (Type::Bool, _) => flags.push(vec![equals(Literal::Bool(true)), equals(Literal::Bool(false))]),
             (Type::Named(id), Some(TypeKind::Enum(variants))) => {
                 flags.push((0..variants.len()).map(|index| equals(Literal::Variant(*id, index))).collect());
@@ -207,6 +211,7 @@ pub fn over(query: ListQuery, list: &Path, condition: Expr) -> Expr {
     Elements { query, list: list.clone(), condition }.into()
 }
 
+/// Returns the element that an enclosing condition on a list binds. The outermost one has depth 0.
 pub fn element(depth: usize) -> Path {
     Path { root: Root::Element(depth), steps: vec![Step::Element] }
 }

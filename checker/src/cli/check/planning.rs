@@ -25,6 +25,7 @@ pub(super) struct PlannedCheck<'a> {
 
 /// The options that all checks have in common.
 pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
+    // `--full` is accepted, and has no effect.
     let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
     CheckOptions {
         bound: args.bound.clone(),
@@ -46,6 +47,7 @@ pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions
             enabled: args.unbounded || args.certificate.is_some(),
             solver: args.solver.clone(),
             certificate: args.certificate.is_some(),
+            // If more messages wait than the bound has room for, try again without a bound.
             after_full_room: true,
         },
     }
@@ -89,6 +91,6 @@ fn policies<'p>(args: &'p CheckArgs, target: &CliTarget) -> &'p [Policy] {
     match &args.policy {
         Some(policy) => std::slice::from_ref(policy),
         None if uses_default_targets(args) && target.is_loop() => Policy::value_variants(),
-        None => &[Policy::Seed],
+        None => &[Policy::Published],
     }
 }

@@ -105,11 +105,11 @@ impl<'a> Phases<'a> {
         Expr::In(Root::Other(self.phase_row().into()), phases.into())
     }
 
-    /// A condition with what this kind of system may assume:
+    /// Joins a condition with all that this kind of system may assume:
     ///
     /// - A plain search assumes nothing, because it visits only reachable worlds.
-    /// - An induction starts from any world. So it adds `for_induction`, which holds in each real world with that
-    ///   condition.
+    /// - An induction starts from any world. So it adds `for_induction`, which must be true in each real world
+    ///   where `condition` is.
     /// - A [punctual](Self::punctual()) search adds that no timer is late.
     fn with_assumptions(&self, condition: Expr, for_induction: &[&Expr]) -> Expr {
         let mut parts = vec![condition];
@@ -168,6 +168,7 @@ impl<'a> Phases<'a> {
             time::without_calendar(self.union, &mut system);
         }
 
+        // A gate is a copy of this outcome with another guard.
         let gate_pattern = advance.outcomes.last().expect("its last outcome changes nothing");
         self.adapt_commands_of_union(&mut system.commands, judged, gate_pattern);
         for command in &mut backfill_commands {
@@ -185,7 +186,8 @@ impl<'a> Phases<'a> {
         system.commands.extend(backfill_commands);
         system.commands.extend(entering_commands);
 
-        // The given rules keep their positions, by which an induction reports on them.
+        // Online, a rule about the new `Pay` also judges `old Pay`, through copies. These come last, so that the given
+        // rules keep their positions, by which an induction reports on them.
         let copies = self.copies_for_old_commands(&rules, self.gates_of_old_code(judged));
         system.rules = rules;
         system.rules.extend(copies);
@@ -210,9 +212,9 @@ impl<'a> Phases<'a> {
 
     /// Corrects what the static analysis has derived from one version alone, once the system is complete.
     fn reset_analysis(&self, system: &mut System) {
-        // The defaults of the migration can name instants too.
-        let starts = [self.union.old.clock_start, self.union.new.clock_start];
-        system.clock_start = starts.into_iter().fold(system.start_before_constants(None), i64::min);
+        // The clock has to start before each instant that is named, also by the defaults of the migration.
+        let start_of_versions = self.union.old.clock_start.min(self.union.new.clock_start);
+        system.clock_start = system.start_before_constants(None).min(start_of_versions);
         forget_analysis(system);
         // The engine checks `rows_come_back` for each resettable entity, and that is a rule about runs.
         system.entities.iter_mut().for_each(|entity| entity.is_resettable &= self.purpose == Purpose::Runs);

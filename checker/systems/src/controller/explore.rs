@@ -125,8 +125,8 @@ impl<'a, C: Controller> Explorer<'a, C> {
     /// If the generated code, or the loop, does not fit the declaration.
     pub(super) fn explore(&mut self, options: &Options) -> Result<(), String> {
         let started = Instant::now();
-        for first in self.first()? {
-            self.enter(first, None);
+        for initial in self.first()? {
+            self.enter(initial, None);
         }
 
         let mut next = 0;
@@ -170,7 +170,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
         }
     }
 
-    /// The initial world of each part.
+    /// The initial world of each part. All have the rows that the loop's `first` commands leave.
     pub(super) fn first(&mut self) -> Result<Vec<World>, String> {
         let mut rows: Codes = [ABSENT; MAX_ROWS];
         for command in &self.config.first {
@@ -178,7 +178,9 @@ impl<'a, C: Controller> Explorer<'a, C> {
             rows = self.rows.after(&rows, number)?;
         }
 
-        let first_of_each_part = (0..=u8::MAX).take(self.config.wanted.len()).step_by(self.wanted_per_part());
+        // The parts are consecutive and of one size: with six desired states in two parts, they begin at 0 and 3.
+        let desired_indices = (0..=u8::MAX).take(self.config.wanted.len());
+        let first_of_each_part = desired_indices.step_by(self.wanted_per_part());
         Ok(first_of_each_part.map(|wanted| World { rows, wanted, ..World::default() }).collect())
     }
 

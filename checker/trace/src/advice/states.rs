@@ -108,9 +108,11 @@ fn compare<'a>(
 
     let mapping = log.reading.mapping;
     let reads_earlier_side = candidate.is_read_already && candidate.column.name == sides.before.name;
+    // With `--column row=...`, the user chooses the object of the row, and so the state in it.
+    let is_chosen_by_user = mapping.column("state").is_some() || mapping.column("row").is_some();
     if !reads_earlier_side {
         Comparison::TwoSides(sides)
-    } else if mapping.column("state").or(mapping.column("row")).is_some() {
+    } else if is_chosen_by_user {
         Comparison::EarlierSideByChoice(sides)
     } else {
         Comparison::EarlierSideByDefault(sides)
@@ -127,6 +129,7 @@ fn describe(sides: Sides) -> String {
 
 /// Asks for the column of the state, if the candidate has rivals or may be the earlier side.
 fn ask_about_state(candidate: &LogColumn, rivals: &[&LogColumn], hints: &mut Hints) {
+    // If each row changes once from the same state, the earlier side has the same value in all lines.
     let is_constant = candidate.counts.len() == 1;
     if !rivals.is_empty() {
         hints.ask_which_column("state", &[&[candidate], rivals].concat());
@@ -138,6 +141,7 @@ fn ask_about_state(candidate: &LogColumn, rivals: &[&LogColumn], hints: &mut Hin
     }
 }
 
+/// Returns the column of `--column state=...`, or else one that the reader takes for the state by its name.
 fn column_read_as_state<'a>(log: &Log<'a>, entity: &Entity) -> Option<&'a LogColumn> {
     log.named_by_user("state").pop().or_else(|| {
         columns_of_states(log, entity).into_iter().find(|column| row_object::is_read_as_state(log, entity, column))

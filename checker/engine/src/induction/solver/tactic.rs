@@ -11,7 +11,7 @@ const NEW_ARITHMETIC: u32 = 6;
 /// The options of Z3 in which tactics differ.
 struct Settings {
     uses_models: bool,
-    /// The cost up to which a quantifier is instantiated at once. It grows with each instantiation in a row.
+    /// The cost up to which a quantifier is instantiated at once. An instance costs more than the one that led to it.
     eager_threshold: u32,
     /// The cost up to which it is instantiated before Z3 gives an answer.
     lazy_threshold: u32,
@@ -46,16 +46,20 @@ impl Tactic {
         )
     }
 
+    /// Returns the command that asks whether the assertions can hold.
     pub(super) fn question(self) -> &'static str {
         match self {
             Self::Triggers | Self::Models => "(check-sat)",
+            // `blast-term-ite` moves the cases out, and `:som` (sum of monomials) multiplies out.
             Self::Products => "(check-sat-using (then simplify blast-term-ite (! simplify :som true) smt))",
         }
     }
 
     /// Returns the commands that repeat a proof.
     pub(in crate::induction) fn certificate(self, script: &str, title: &str) -> String {
+        // The solver asks with `Triggers` after a `push`, and a certificate must repeat exactly what it has answered.
         let scope = if self == Self::Triggers { "(push)\n" } else { "" };
+        // The script's first line sets the logic, which has to come before that `push`.
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
         format!(
             "(reset)\n{}{LOGIC}{scope}{assertions}{}{}\n",

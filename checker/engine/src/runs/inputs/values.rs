@@ -60,12 +60,25 @@ pub(super) struct ValueDraw<'i, 'a> {
     scale: i128,
     /// True while `key_at_end` draws a key.
     is_at_end: bool,
+    /// The element types of the lists that are being drawn, the outermost first.
     open_lists: Vec<&'a Type>,
 }
 
 impl<'i, 'a> ValueDraw<'i, 'a> {
     pub(super) fn new(inputs: &'i mut RandomInputs<'a>, now: i64, scale: i128) -> Self {
         Self { inputs, now, scale, is_at_end: false, open_lists: Vec::new() }
+    }
+
+    fn allows_large_numbers(&self) -> bool {
+        self.inputs.style.is_wide
+    }
+
+    fn has_time(&self) -> bool {
+        self.inputs.style.waits.is_some()
+    }
+
+    fn has_messages(&self) -> bool {
+        self.inputs.style.deliveries.is_some()
     }
 
     fn instant_near_now(&mut self) -> Value {
@@ -76,7 +89,8 @@ impl<'i, 'a> ValueDraw<'i, 'a> {
     /// Draws one of the first values of a type, such as a text. Sometimes it is a constant, or has a length that
     /// matters.
     fn word(&mut self, system: &System, ty: &Type) -> Value {
-        let word = nth(system, ty, self.inputs.random.usize(..self.inputs.style.words * 2));
+        let vocabulary_size = self.inputs.style.words * 2;
+        let word = nth(system, ty, self.inputs.random.usize(..vocabulary_size));
         // A constant or a text of another length need not be legal for a Rust type.
         if RustType::of(system, ty).is_some() {
             return word;
@@ -119,9 +133,9 @@ impl<'i, 'a> ValueDraw<'i, 'a> {
             }
             NumberSource::Constant => {
                 let constant = self.inputs.integer_constant();
-                constant.filter(|constant| self.inputs.style.is_wide || *constant <= MAX_NARROW_CONSTANT)
+                constant.filter(|constant| self.allows_large_numbers() || *constant <= MAX_NARROW_CONSTANT)
             }
-            NumberSource::EndOfRange if self.inputs.style.is_wide => Some(self.inputs.one_of(&[low, high])),
+            NumberSource::EndOfRange if self.allows_large_numbers() => Some(self.inputs.one_of(&[low, high])),
             NumberSource::Negative if low < 0 => Some(-small),
             NumberSource::Small | NumberSource::EndOfRange | NumberSource::Negative => None,
         };
@@ -155,7 +169,8 @@ impl<'a> DrawValues<'a> for ValueDraw<'_, 'a> {
         let rows = world.rows(entity).len();
         match self.inputs.random.weighted(&KEY_SOURCES) {
             KeySource::AnyValue => self.small_key(system, ty, world),
-            KeySource::EndOfRange if self.inputs.computes_keys && self.inputs.style.is_wide => {
+            // The ends matter only if a guard computes a key, which can then leave its range.
+            KeySource::EndOfRange if self.inputs.computes_keys && self.allows_large_numbers() => {
                 self.key_at_end(system, ty, world)
             }
             KeySource::ExistingRow if rows > 0 => {
@@ -179,17 +194,17 @@ impl<'a> DrawValues<'a> for ValueDraw<'_, 'a> {
         let (sort, (low, high)) = sort_of(system, ty);
         match system.underlying_type(ty) {
             _ if matches!(sort, ValueSort::Bool | ValueSort::Enum) => sort.value(self.inputs.random.i128(low..=high)),
-            Type::Timestamp if self.inputs.style.waits.is_some() && !self.inputs.one_in(4) => self.instant_near_now(),
+            Type::Timestamp if self.has_time() && !self.inputs.one_in(4) => self.instant_near_now(),
             Type::Int => sort.value(self.number(low, high, world).clamp(low, high)),
             _ => self.word(system, ty),
         }
     }
 
-    /// Draws the length of a list. With time or messages, it is sometimes just beyond a small constant, because no
-    /// search follows the runs there.
+    /// Draws the length of a list. With time or messages, it is sometimes just beyond a small constant, such as 6 for
+    /// `len(items) <= 5`. No exhaustive search comes after the runs there, so they have to try such lengths.
     fn length(&mut self) -> usize {
         let short = self.inputs.random.u8(..3).into();
-        let has_time_or_messages = self.inputs.style.waits.is_some() || self.inputs.style.deliveries.is_some();
+        let has_time_or_messages = self.has_time() || self.has_messages();
         if !has_time_or_messages || !self.inputs.one_in(16) {
             return short;
         }

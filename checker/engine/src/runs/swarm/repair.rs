@@ -26,6 +26,7 @@ pub(super) struct GuardRepair<'r> {
     /// Selects among the alternatives of an `||`, the elements of a list, and the parameters of a comparison. Negative
     /// numbers count from the end.
     pub(super) choice: i32,
+    /// The effort of the run, to which each test of the guard and each trial of a value adds 1.
     pub(super) work: &'r mut usize,
 }
 
@@ -113,6 +114,7 @@ impl<'r> GuardRepair<'r> {
         let (start, range) = match parameter {
             StepParameter::Now => (self.now.into(), self.before.now.into()..=CLOCK_END.into()),
             StepParameter::Input(input) => {
+                // Only an integer, a flag or an enum has a range, and the key never has one.
                 let Some(range) = self.transition.ranges[input] else { return self.copy_other_side(input, failed) };
                 let Some(value) = &self.input.0[input] else { return false };
                 (as_number(value), range.low..=range.high)

@@ -15,11 +15,11 @@ use crate::search::related_rows::symmetry::{SymmetryMode, SymmetryResult};
 use crate::search::related_rows::unfit::Unfit;
 use crate::search::related_rows::{Purpose, RelatedRows};
 use crate::task::Task;
-use selvedge_spec::ir::{Effect, EntityId, Lookup, RelatedChange, Root, Step, Target};
+use selvedge_spec::ir::{Command, Effect, EntityId, Lookup, RelatedChange, Root, Step, Target};
 use std::collections::BTreeSet;
 
-/// The largest number of times that a search begins, to learn the keys that commands compute. Each beginning derives
-/// all terms anew, and a counter that names rows would bring only one key each time.
+/// The largest number of times that a search begins, to learn the keys that commands compute. Each beginning analyses
+/// the declaration anew, and a counter that names rows would bring only one key each time.
 const MAX_ATTEMPTS: usize = 64;
 
 /// An attempt that has visited all worlds, or has met a limit.
@@ -45,10 +45,13 @@ pub(super) fn with_all_identities<T>(
     task: &Task,
     mut search: impl FnMut(&BTreeSet<RowKey>) -> Result<T, Unfit>,
 ) -> Option<T> {
-    // A packed world has no pending updates of views, and the cache cannot tell which inputs a `reads` allows.
-    if task.subject.lags() || task.system.commands.iter().any(|command| !command.reads.is_empty()) {
+    // This search stores no pending updates of views in its worlds. And it looks steps up in a cache, which cannot tell
+    // which inputs a sender may have copied from the row.
+    let has_lagging_views = task.subject.lags();
+    if has_lagging_views || task.system.commands.iter().any(copies_inputs_from_row) {
         return None;
     }
+
     let mut keys = named_rows(task);
     for _ in 0..MAX_ATTEMPTS {
         match search(&keys) {
@@ -61,6 +64,10 @@ pub(super) fn with_all_identities<T>(
     None
 }
 
+fn copies_inputs_from_row(command: &Command) -> bool {
+    !command.reads.is_empty()
+}
+
 /// Visits all worlds, level by level. After a limit, it still evaluates the rules in those that it has found.
 ///
 /// If it decides an undecided `mode`, the decision also holds for later attempts.
@@ -70,7 +77,7 @@ fn attempt<'a>(
     purpose: Purpose,
     mode: &mut SymmetryMode,
 ) -> Result<FinishedSearch<'a>, Unfit> {
-    // The options may ask for the reduction from the start.
+    // The options may ask for the reduction from the start, with 0 worlds found.
     if matches!(mode, SymmetryMode::Undecided) {
         *mode = SymmetryMode::for_size(task, 0);
     }
@@ -78,6 +85,7 @@ fn attempt<'a>(
     let mut search = RelatedRows::new_in_mode(task, keys, purpose, mode)?;
     while search.visit_next_batch()? {
         let goes_on = search.stop.is_none() && !search.must_fail_fast();
+        // Once the worlds are many, it pays to start again with the reduction.
         if goes_on && matches!(mode, SymmetryMode::Undecided) {
             *mode = SymmetryMode::for_size(task, search.worlds.len());
             if matches!(mode, SymmetryMode::On { .. }) {
@@ -87,6 +95,7 @@ fn attempt<'a>(
     }
 
     let symmetry = search.finish_symmetry(mode)?;
+    // Free the memory that only further batches would need.
     search.buffers = BatchBuffers::default();
     Ok(FinishedSearch { search, symmetry })
 }

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A round that has begun.
 #[derive(Clone, Copy)]
-pub(super) struct OutlineRound {
+pub(super) struct BegunRound {
     /// True if a rule was open at its start. The round does not check that rule.
     skips_open_rule: bool,
 }
@@ -73,15 +73,15 @@ impl DividedRules {
     }
 
     /// Begins a round. Returns `None` if it would be useless: it has no rule to check, and zones must run anyway.
-    pub(super) fn begin_round(&self, check: &ZoneCheck<'_>) -> Option<OutlineRound> {
+    pub(super) fn begin_round(&self, check: &ZoneCheck<'_>) -> Option<BegunRound> {
         let skips_open_rule = self.left_out().any(|rule| !check.has_shown(Observation::Decides(rule)));
-        if skips_open_rule && self.searched.is_empty() { None } else { Some(OutlineRound { skips_open_rule }) }
+        if skips_open_rule && self.searched.is_empty() { None } else { Some(BegunRound { skips_open_rule }) }
     }
 
     /// Notes the paths of a round, leaves out the rules that it has violated, and decides how to go on.
     pub(super) fn end_round(
         &mut self,
-        round: OutlineRound,
+        round: BegunRound,
         check: &ZoneCheck<'_>,
         input: &ModelInput<'_>,
         explored: &Explored,
@@ -117,7 +117,8 @@ impl DividedRules {
     }
 }
 
-/// Returns true if the declared rule with this index neither depends on time nor has nested premises.
+/// Returns true if the declared rule with this index neither depends on time nor has nested premises, as
+/// `P leads to (Q leads to R)` has.
 fn is_searchable(system: &System, untimed: &WithoutClocks, index: usize) -> bool {
     let has_nested_premises = matches!(&system.rules[index].body, RuleBody::Run(body) if !body.nested.is_empty());
     !untimed.timed_rules.contains(&index) && !has_nested_premises

@@ -154,6 +154,7 @@ impl<'a> Tracker<'a> {
         self.checked_lines += 1;
         self.waited_until = if self.setup.shows_each_step(line.number) { line.waited_until } else { None };
         self.prepare_rows(line);
+        // If the line does not continue an open transaction, the breaches that waited for its end are recorded now.
         self.leave_transaction(&line.record);
 
         match &line.record {
@@ -195,9 +196,11 @@ impl<'a> Tracker<'a> {
     fn check_row_line(&mut self, line: &LogLine, seen: &ObservedRow) -> LineResult<'a> {
         // `--before` names a column in which the line claims what the row was before its change.
         if let Some(before) = &line.before {
-            if self.broken_chain(seen, before).is_some() {
+            let contradicts_earlier_lines = self.broken_chain(seen, before).is_some();
+            if contradicts_earlier_lines {
                 return LineResult::Unexplained;
             }
+            // Learn how this log fills the column, and believe it about a row that no line has shown yet.
             self.note_kind_of_claim(seen, before);
             self.adopt_claim(seen, before);
         }
@@ -222,7 +225,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// The rows that guards read besides their own.
+    /// The rows that guards read besides their own; `None` if steps without a line may have changed them, or other
+    /// trackers follow them.
     fn others(&self) -> Option<&Knowledge<'a>> {
         if self.setup.are_other_rows_unknown { None } else { Some(&self.knowledge) }
     }

@@ -42,6 +42,8 @@ pub(crate) fn other_reply(
     if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key), window) {
         let _ = write!(why.found, ": {words}");
     }
+
+    // Say what rules out the logged outcome, and where the required one leads instead.
     why.nearest = false_guard(explainer, knowledge, exchange, window, logged.outcome);
     let from = knowledge.row(command.entity, key).state();
     let to = state_name_after(system, own_change(command, required_outcome), from);
@@ -56,6 +58,8 @@ struct Wording {
     found: String,
 }
 
+/// Describes a line without a reply. Any outcome would have explained it, unless the user has said that such commands
+/// were not rejected (`has_succeeded`).
 fn without_reply(command: &Command, exchange: &Exchange, was: &str) -> Wording {
     let name = &command.name;
     let wording = |end_of_kind: &str, found| Wording { end_of_kind: end_of_kind.to_owned(), found };

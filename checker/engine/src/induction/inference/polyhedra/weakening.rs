@@ -11,8 +11,8 @@ use super::region::{CellRegions, Region, contains, rows_of};
 use super::steps::Steps;
 use std::collections::BTreeSet;
 
-/// The number of passes over the directions. A limit that was only needed for one that is dropped later goes in the
-/// second.
+/// The number of passes over the directions. The first may keep a limit for the sake of another, and then drop that
+/// other one. The second pass drops what has thus become needless.
 const PASSES: usize = 2;
 
 /// Drops the limits that neither the goal nor another limit needs, until the budget `steps.work` is used up.
@@ -52,14 +52,17 @@ fn drop_where_needless(steps: &Steps<'_>, regions: &mut CellRegions, direction: 
     }
 }
 
-/// Returns true if the rows of a region satisfy the goal, and no step leads from them out of the regions.
+/// Returns true if the rows of a region satisfy the goal, and no step leads from them out of the regions. Returns
+/// false if it cannot tell, as when the budget is used up, so that the limit in question stays.
 fn is_closed(steps: &Steps<'_>, regions: &CellRegions, cell: &RowCell) -> bool {
     if steps.work.is_used_up() {
         return false;
     }
+    // A region without rows is closed.
     let Some(rows) = rows_of(steps, cell, &regions[cell]) else { return true };
-    let clauses: Vec<_> = steps.changing.values().flatten().copied().collect();
-    let Ok(successors) = steps.successors(&clauses, cell, &rows) else { return false };
+
+    let changing_clauses: Vec<usize> = steps.changing.values().flatten().copied().collect();
+    let Ok(successors) = steps.successors(&changing_clauses, cell, &rows) else { return false };
     steps.are_safe(cell, &rows)
         && successors.iter().all(|it| regions.get(&it.cell).is_some_and(|region| contains(steps, region, &it.rows)))
 }
