@@ -35,10 +35,13 @@ pub(super) fn with_new_events(union: &Union<'_>, old_command: usize) -> Result<C
 pub(super) fn has_single_messages(union: &Union<'_>, outcome: &Outcome) -> bool {
     let is_message = |emission: &&Emission| union.sends_command(&union.new.events[emission.event.0].name);
     let for_each_row = outcome.also.iter().filter(|also| matches!(also.target, Target::Each { .. }));
-    let mut emitted = BTreeSet::new();
+    // An `also each` emits once for every row that it selects.
+    if for_each_row.flat_map(|also| &also.emits).any(|emission| is_message(&emission)) {
+        return false;
+    }
 
-    !for_each_row.flat_map(|also| &also.emits).any(|emission| is_message(&emission))
-        && outcome.emissions().filter(is_message).all(|emission| emitted.insert(emission.event.0))
+    let mut emitted = BTreeSet::new();
+    outcome.emissions().filter(is_message).all(|emission| emitted.insert(emission.event.0))
 }
 
 /// Keeps the old emissions that send a command in either version, with the ids of the new events.

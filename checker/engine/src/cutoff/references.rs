@@ -20,6 +20,7 @@ use selvedge_spec::ir::{
 /// The references of a system whose runs stay runs if rows are dropped.
 pub(super) struct References<'a> {
     system: &'a System,
+    /// The distinct references of each entity. Their order has no meaning.
     by_entity: Vec<Vec<Lookup>>,
 }
 
@@ -74,9 +75,12 @@ impl<'a> References<'a> {
 /// For example, `Seat[input.seat]` becomes `Seat[self.seat]` if the outcome stores that input, and nothing changes it.
 fn as_reference(system: &System, entity: EntityId, outcome: &Outcome, lookup: &Lookup) -> Option<Lookup> {
     let field: FieldId = match (&lookup.key.root, lookup.key.steps.as_slice()) {
+        // `Seat[1]`
         (Root::Key(_, key), _) if matches!(**key, Expr::Literal(_)) => return Some(lookup.clone()),
+        // `Seat[self.seat]`
         (Root::Row, [Step::Slot(Slot::Field(field))]) => *field,
-        (Root::Input, _) => outcome.sets.iter().find(|set| set.value == ValueExpr::Path(lookup.key.clone()))?.field,
+        // `Seat[input.seat]`
+        (Root::Input, _) => field_storing(outcome, &lookup.key)?,
         _ => return None,
     };
     if !is_written_once(system, entity, field) {
@@ -85,6 +89,11 @@ fn as_reference(system: &System, entity: EntityId, outcome: &Outcome, lookup: &L
 
     let key = Path { root: Root::Row, steps: vec![Step::Slot(Slot::Field(field))] };
     Some(Lookup { entity: lookup.entity, key })
+}
+
+/// Returns the first field in which an outcome stores the value of a path unchanged.
+fn field_storing(outcome: &Outcome, source: &Path) -> Option<FieldId> {
+    outcome.sets.iter().find(|set| set.value == ValueExpr::Path(source.clone())).map(|set| set.field)
 }
 
 /// Returns true if a field gets at most one value for each key of its entity in a run. Clearing the field does no harm,

@@ -25,7 +25,7 @@ use selvedge_spec::ir::{CommandId, EntityId, Expr, Lookup, Rule, RuleBody, RuleK
 /// The maximum number of rows of one entity that a rule may ask for.
 const MAX_ROWS: usize = 8;
 
-/// The cutoffs of a system whose runs stay runs if rows are dropped.
+/// The cutoffs of a system whose runs stay runs if rows are dropped. A cutoff has a number of rows for each entity.
 pub(super) struct RowCutoffs<'a> {
     system: &'a System,
     supports: SupportAnalysis<'a>,
@@ -54,7 +54,7 @@ impl<'a> RowCutoffs<'a> {
 
     /// Returns the rows that are enough to break a safety rule, or to satisfy a `reach` or `hazard`.
     pub(super) fn of_rule(&self, rule: &Rule) -> Result<Vec<usize>, String> {
-        let (condition, roots, step) = match &rule.body {
+        let (condition, roots, step_support) = match &rule.body {
             RuleBody::World(body) => (body, PathRoots::new(None, None), self.supports.no_rows()),
             RuleBody::Step(body) => (
                 &body.condition,
@@ -69,7 +69,7 @@ impl<'a> RowCutoffs<'a> {
         let sought_value = rule.kind != RuleKind::Always;
         let support =
             self.supports.condition(condition, sought_value, &roots).map_err(|reason| format!("the rule {reason}"))?;
-        self.with_references(support.and(&step))
+        self.with_references(support.and(&step_support))
     }
 
     /// Counts the rows of each entity: those of a support, those of the first worlds, and all to which references lead.
@@ -106,11 +106,13 @@ impl<'a> RowCutoffs<'a> {
             }
             for (index, outcome) in command.outcomes.iter().enumerate() {
                 let mut support = self.supports.outcome(id, index)?;
+                // The references are left to `with_references`. Each other lookup counts as one more row.
                 support.lookups.retain(|lookup| !self.references.cover(entity, outcome, lookup));
                 // A step has one outcome, so it needs only the largest number of rows that any outcome looks up.
                 of_any_outcome = of_any_outcome.or(&support.counted());
             }
         }
+        // This adds the one row on which the step is taken.
         Ok(of_any_outcome.for_some(entity, 1))
     }
 }

@@ -41,7 +41,9 @@ pub(super) struct PlaceUsage<'a> {
     pub(super) places: &'a ValuePlaces<'a>,
     /// For each place, an earlier place of its class, or itself if it is the first.
     leaders: PerPlace<PlaceId>,
+    /// The use that is recorded at each place. That of a class is the most demanding one among its places.
     pub(super) uses: PerPlace<ValueUse>,
+    /// The constants that are recorded at each place. A class has those of all its places.
     pub(super) constants: PerPlace<Vec<Value>>,
     /// For each place, true if anything depends on its presence.
     pub(super) tests_presence: PerPlace<bool>,
@@ -163,7 +165,8 @@ impl<'a> PlaceUsage<'a> {
     /// Records that a value is stored at `target`. Without a target, it records only what computing the value reads.
     pub(super) fn copy(&mut self, target: Option<PlaceId>, source: &ValueExpr, roots: &PathRoots) {
         let operand = match source {
-            // A list is searched only if nothing reads it, so its new elements go nowhere.
+            // The search decides only rules that depend on the contents of no list (`lists.rs`). So an element that is
+            // added or removed need not join the class of the list.
             ValueExpr::List(list, edits) => {
                 edits.iter().for_each(|(_, element)| self.read(element, roots));
                 return self.copy(target, list, roots);
@@ -187,11 +190,13 @@ impl<'a> PlaceUsage<'a> {
             Expr::Elements(_) => unreachable!("{NOT_SEARCHED}"),
             Expr::Time(_) => unreachable!("a check without a bound gets no declaration with time"),
             Expr::Record(..) => unreachable!("a record is the key of a row"),
+            // `basis is gone` asks whether a row was deleted, and reads no value.
             Expr::Gone => {}
             Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) => {
                 self.relate(None, &[left, right], ValueUse::Equated, roots);
             }
             Expr::Compare(_, left, right) => self.relate(None, &[left, right], ValueUse::Ordered, roots),
+            // `path is some` or `path is none`.
             Expr::Is(path, _) => {
                 if let Some(place) = self.path(path, roots) {
                     self.tests_presence[place] = true;
@@ -288,7 +293,7 @@ impl<'a> PlaceUsage<'a> {
         self.places.of_path(path, roots)
     }
 
-    /// Records the lookup by which a root finds its row, if there is one.
+    /// Records the lookup by which a root finds its row, if there is one, as in `Seat[self.seat].price`.
     fn root(&mut self, root: &Root, roots: &PathRoots) {
         if let Root::Other(lookup) = root {
             self.lookup(lookup, roots);

@@ -25,13 +25,14 @@ pub(super) struct Domains<'a> {
     inputs: Vec<Vec<BTreeSet<Option<Value>>>>,
 }
 
-/// Returns true for an input of which a bound has all values, unless an entry names it.
+/// Returns true for a Boolean or an enum. A bound tries all values of such an input, unless its text lists some.
 pub(super) fn has_few_values(system: &System, input: &Field) -> bool {
     matches!(&input.ty, Type::Named(id) if matches!(system.type_def(*id).kind, TypeKind::Enum(_)))
         || input.ty == Type::Bool
 }
 
 impl<'a> Domains<'a> {
+    /// Starts without keys and values, for a bound that should decide these rules about runs.
     pub(super) fn new(system: &'a System, rules: &[&RunBody]) -> Self {
         let max_keys = if rules.iter().all(|rule| is_about_one_row(system, rule)) { 1 } else { MAX_KEYS };
         let inputs = system.commands.iter().map(|command| vec![BTreeSet::new(); command.inputs.len()]).collect();
@@ -192,7 +193,7 @@ impl<'a> UsedValues<'a> {
     }
 }
 
-/// Returns true if no other row can get in the way of a rule.
+/// Returns true if a rule is about each row on its own, and no other row can affect it. One key is then enough.
 fn is_about_one_row(system: &System, rule: &RunBody) -> bool {
     rule.entity.is_some()
         && !system.relates_rows()

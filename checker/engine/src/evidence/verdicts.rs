@@ -56,10 +56,11 @@ impl Evidence<'_> {
             return Judgement { rule: None, scope: scope(extent, evidence.describe()) };
         };
 
-        let (verdict, scope) = match self.support(id, &rule) {
+        let (verdict, scope) = match self.best_evidence(id, &rule) {
             BestEvidence::NeedsBound(why) => {
-                let failed_rank = if rule.kind == Kind::Eventually { evidence.failed_induction.clone() } else { None };
-                (Verdict::Incomplete, scope(Extent::Tried, failed_rank.unwrap_or_else(|| why.to_owned())))
+                // A proof of an `eventually` rule may have been tried, and then its failure is the better reason.
+                let failed_proof = if rule.kind == Kind::Eventually { evidence.failed_induction.clone() } else { None };
+                (Verdict::Incomplete, scope(Extent::Tried, failed_proof.unwrap_or_else(|| why.to_owned())))
             }
             BestEvidence::Path => {
                 (rule.verdict, scope(Extent::Example, evidence.path_origin.unwrap_or_default().to_owned()))
@@ -75,7 +76,7 @@ impl Evidence<'_> {
         Judgement { rule: Some(RuleReport { verdict, ..rule }), scope }
     }
 
-    fn support(&self, id: RuleId, provisional: &RuleReport) -> BestEvidence {
+    fn best_evidence(&self, id: RuleId, provisional: &RuleReport) -> BestEvidence {
         let form = self.form(id);
         let evidence = &self.rules[id.0];
         if let RuleForm::Bounded(why) = form

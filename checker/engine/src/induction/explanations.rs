@@ -35,6 +35,8 @@ impl<'a> Prover<'_, 'a> {
         }
 
         let claims = self.unbroken_claims(state);
+        // The budget begins at 0, because `counterexample` renews it for each failure. Without a session, each failure
+        // gets its plain reason below.
         let mut session = SmtSession::start(self.setting.options, self.setting.started, 0).ok();
         let mut numbers = Vec::new();
         for (failure, explained) in failures {
@@ -60,7 +62,7 @@ impl<'a> Prover<'_, 'a> {
 
         // A caller without a report, such as a migration, wants the integers even for a rule that a run has broken.
         let is_wanted = !self.evidence.has_report || self.evidence.is_open(rule);
-        is_wanted.then_some(Explained::Rule(rule))
+        if is_wanted { Some(Explained::Rule(rule)) } else { None }
     }
 
     fn explanation_of(&mut self, explained: Explained) -> &mut Option<String> {

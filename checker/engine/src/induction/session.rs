@@ -54,7 +54,7 @@ impl<'a> SmtSession<'a> {
     /// Sends what a script has gained since the last time.
     pub(super) fn add(&mut self, script: &mut SmtScript<'_>) -> Result<(), String> {
         let text = std::mem::take(&mut script.text);
-        self.execute(text.strip_prefix(LOGIC).unwrap_or(&text))
+        self.execute(without_logic(&text))
     }
 
     /// Runs `work` with some further commands, which the solver then forgets.
@@ -63,7 +63,7 @@ impl<'a> SmtSession<'a> {
         commands: &str,
         work: impl FnOnce(&mut Self) -> Result<T, String>,
     ) -> Result<T, String> {
-        self.execute(&format!("(push)\n{}", commands.strip_prefix(LOGIC).unwrap_or(commands)))?;
+        self.execute(&format!("(push)\n{}", without_logic(commands)))?;
         let result = work(self)?;
         self.execute("(pop)")?;
         Ok(result)
@@ -98,10 +98,11 @@ impl<'a> SmtSession<'a> {
         if self.is_exhausted() {
             return Ok(SolverAnswer::Unknown);
         }
-        // A limit that is set during a `push` would apply to the whole scope.
+
         let work = work.min(self.budget - self.spent);
         let answer = self.solver.ask(&format!("(set-option :rlimit {work})\n{question}"))?;
         self.solver.check_time()?;
+        // The limit is lifted again. If it were still in force at a later `push`, it would apply to that whole scope.
         self.solver.execute("(set-option :rlimit 0)")?;
         self.spent = self.solver.spent_work()?;
         Ok(answer)
@@ -109,7 +110,7 @@ impl<'a> SmtSession<'a> {
 
     /// Returns the numbers of the switches that the last proof used.
     pub(super) fn core(&mut self) -> Result<Vec<usize>, String> {
-        Ok(numbers(&self.solver.send("(get-unsat-core)")?.join(" ")).collect())
+        Ok(switch_numbers(&self.solver.send("(get-unsat-core)")?.join(" ")).collect())
     }
 
     /// Returns the values of some Boolean constants in the last model.
@@ -120,6 +121,12 @@ impl<'a> SmtSession<'a> {
     }
 }
 
-fn numbers(text: &str) -> impl Iterator<Item = usize> {
+/// Drops the `set-logic` with which every script begins. Z3 accepts only one, and the session has sent that.
+fn without_logic(commands: &str) -> &str {
+    commands.strip_prefix(LOGIC).unwrap_or(commands)
+}
+
+/// Reads the numbers in a list of [switch names](switch_name): `(a3 a17)` gives 3 and 17.
+fn switch_numbers(text: &str) -> impl Iterator<Item = usize> {
     text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok())
 }

@@ -17,9 +17,11 @@ impl PlanRun<'_> {
         let answers = self.new_answers(&main);
 
         let mut report = main;
-        if Source::of_main(&report) == Source::MainBound {
+        let is_on_bound = Source::of_main(&report) == Source::MainBound;
+        if is_on_bound {
             // A report keeps its scopes, notes and invariants in the part `unbounded`. One on a bound has none, so it
-            // takes the notes and the invariants of the methods without a bound.
+            // takes the notes and the invariants from the first *attempt*, which is one pass of the methods without a
+            // bound. That attempt has the assumptions of the chosen bound.
             let beyond = self.reports.attempts.first().and_then(|first| first.report.unbounded.clone());
             report.unbounded = Some(UnboundedReport { scopes: Vec::new(), ..beyond.unwrap_or_default() });
         }
@@ -37,13 +39,14 @@ impl PlanRun<'_> {
     fn new_answers(&self, main: &Report) -> Vec<MethodResult<'static>> {
         let mut answers = Vec::new();
         for rule in rules_of(&main.declaration.system) {
-            let is_named = self.plan.rules.contains(&rule.name);
-            let Some(answer) = answer(main, &self.reports, &rule.name, is_named) else { continue };
+            let is_selected_by_user = self.plan.rules.contains(&rule.name);
+            let Some(answer) = answer(main, &self.reports, &rule.name, is_selected_by_user) else { continue };
             let is_new = match answer.source {
+                // The answer comes from another report.
                 Source::DeclaredBounds | Source::BeyondBounds => true,
-                // The report has the verdict, but no scopes.
+                // It comes from the main report, which is on a bound, and so has the verdict but no scope.
                 Source::MainBound => states_scope(&answer),
-                // The report has the verdict and its scope.
+                // It comes from the main report, which is on the methods without a bound, and so has both.
                 Source::MainAttempt => false,
             };
             if is_new {

@@ -19,6 +19,7 @@ pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, cont
     let entities = by_factor(system, contents);
     if let (Stop::Memory | Stop::Time, Some(largest)) = (stop, entities.first()) {
         let factors: Vec<_> = entities.iter().take(MAX_FACTORS).map(|factor| factor.text(system)).collect();
+        // The reason for `Memory` has already named the worlds: "the worlds do not fit into the memory allowed".
         let worlds = if stop == Stop::Memory { "them" } else { "the worlds" };
         reason += &format!("; these rows multiply {worlds}: {}", factors.join(", "));
         reason.extend(widest_input(system, bound, largest.entity));

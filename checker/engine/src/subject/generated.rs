@@ -63,7 +63,7 @@ impl<S: Store> Generated<S> {
         Ok((after, self.decode(reply)?))
     }
 
-    /// Checks that the events of a new reply lead to the commands that the declaration names.
+    /// Checks that the events of a reply lead to the commands that the declaration names.
     fn check_routes(&self, reply: &S::Reply) -> Result<(), Fault> {
         let system = &*self.system;
         if system.commands.iter().all(|command| command.from.is_none()) {
@@ -78,6 +78,7 @@ impl<S: Store> Generated<S> {
             }
         }
         let found = S::commands_after(reply);
+        // A command that cannot be encoded gives `None`, and so differs from every expected one.
         if found.iter().map(|command| wire::to_value(command).ok()).eq(expected) {
             Ok(())
         } else {
@@ -182,7 +183,8 @@ impl<S: Store + 'static> Subject for Generated<S> {
             let is_inserted = known.typed(entity, row).is_some_and(|typed| store.insert_typed(typed));
             if !is_inserted {
                 let json = reference::encode_row(&self.system, entity, row);
-                catch_panic(|| store.load(self.system.entity(entity).name.as_str(), &json)).ok()?.ok()?;
+                let loaded = catch_panic(|| store.load(self.system.entity(entity).name.as_str(), &json)).ok()?;
+                loaded.ok()?;
             }
         }
         Some(store)

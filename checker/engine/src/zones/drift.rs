@@ -1,10 +1,11 @@
 //! Finds the commands that may compute an instant beyond the range of `Timestamp`.
 //!
-//! Such an instant is stored as the nearest end of the range. Widening forgets where an instant lies, so if every step
-//! had a case for that, zones would take it in most declarations. A search therefore starts without these cases. This
-//! module then follows the branches that it took, and keeps for each stored value only its distances to `now` and to
-//! the start of the clock. Until an instant first leaves the range, a real run takes only those branches. So if none of
-//! them can leave it, no real run does.
+//! Such an instant is *clamped*: it is stored as the nearest end of the range. A search widens its zones, which forgets
+//! where an instant lies, so it would find clamping possible in most declarations. It therefore starts without any.
+//!
+//! This module then follows the branches that the search took, and keeps for each stored value only its distances to
+//! `now` and to the start of the clock. Until an instant first leaves the range, a real run takes only those branches.
+//! So if none of them can leave it, no real run does.
 //!
 //! For example, a command that sets `expires = now + 1d` keeps that instant within a day of the clock. One that sets
 //! `expires = expires + 1d` without a guard can move it without end: that command *drifts* to the last instant.
@@ -51,8 +52,9 @@ impl RangeEnd {
         Value::instant(beyond).millis().expect("an instant has milliseconds") - CLOCK_START
     }
 
-    /// Returns true if a value lies beyond this end at some point of a zone.
+    /// Returns true if the value `variable + by` lies beyond this end at some point of a zone.
     fn is_passed(self, zone: &Zone, Offset { variable, by }: Offset) -> bool {
+        // `most(a, b)` is the largest value of `a - b`. So the first arm tests `-(variable + by) > -end`.
         match self {
             Self::First => add(zone.most(ZERO, variable), -by) > -self.instant(),
             Self::Last => add(zone.most(variable, ZERO), by) > self.instant(),
@@ -141,12 +143,14 @@ pub(super) fn drifts(model: &mut TimedModel<'_>, is_taken: &[bool]) -> Drifts {
         let Some(zone) = Zone::all(location.shape.size()).within(limits) else { continue };
 
         for branch in model.branches(shape).iter().filter(|branch| is_taken.get(branch.id) == Some(&true)) {
+            // Only a command stores instants or leads to another world.
             let BranchOf::Command(index) = branch.of else { continue };
             let Some(part) = branch.guard.part_of(&zone) else { continue };
 
             let (command, _) = model.input.task.commands[index];
+            let computed_instants = &branch.result.shifted;
             for end in [RangeEnd::First, RangeEnd::Last] {
-                if branch.result.shifted.iter().any(|value| end.is_passed(&part, *value)) {
+                if computed_instants.iter().any(|instant| end.is_passed(&part, *instant)) {
                     found.insert((command, end));
                 }
             }

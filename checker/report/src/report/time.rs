@@ -29,12 +29,15 @@ pub fn skew_text(step: &StepReport) -> String {
         .map_or_else(String::new, |skew| format!("its clock is {} {}, ", length_text(skew.unsigned_abs()), side(skew)))
 }
 
-/// The step in which time passes until `now`.
-pub(super) fn wait(time: i64, now: i64) -> StepReport {
-    let length = length_text(time.unsigned_abs());
+/// The step in which some milliseconds pass, after which it is `now`.
+pub(super) fn wait(millis: i64, now: i64) -> StepReport {
+    let length = length_text(millis.unsigned_abs());
     // `1 h passes`, but `2 h pass` and `1 h 1 ms pass`.
     let is_singular = length.starts_with("1 ") && length.split(' ').count() == 2;
     let verb = if is_singular { "passes" } else { "pass" };
     let outcome = format!("it is now {}", instant_text(now));
-    StepReport { passes_ms: Some(time), ..StepReport::bare(format!("{length} {verb}"), serde_json::json!({}), outcome) }
+    StepReport {
+        passes_ms: Some(millis),
+        ..StepReport::bare(format!("{length} {verb}"), serde_json::json!({}), outcome)
+    }
 }

@@ -26,6 +26,7 @@ impl SmtScript<'_> {
     fn range_of(&self, operand: &Expr, scope: &TermScope) -> Option<(i128, i128)> {
         match operand {
             Expr::Literal(literal) => number(&literal.into()).map(|constant| (constant, constant)),
+            // An element of a list and a computed key, as in `Node[self.node + 1]`, are no fields or inputs.
             Expr::Path(path) if !matches!(path.root, Root::Element(_) | Root::Key(..)) => {
                 Some(self.places.all[self.places.of_path(path, &scope.roots)?].range)
             }

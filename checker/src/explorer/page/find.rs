@@ -17,6 +17,7 @@ pub(super) fn section(session: &WebSession) -> Html {
         let states = entity.states.iter().map(|state| (state.name.as_str(), search(&state.name)));
         html.add(&links(&format!("States of {}", entity.name), "q", states));
     }
+    // A session is always on a declared bound, so the name is found.
     let bound = system.bounds.iter().position(|bound| bound.name.text == session.bound).unwrap_or(0);
     let hazards = system.rules.iter().filter(|rule| rule.kind == RuleKind::Hazard && rule.is_decided_within(bound));
     if hazards.clone().next().is_some() {
@@ -36,7 +37,8 @@ fn links<'a>(title: &str, field: &'static str, searches: impl Iterator<Item = (&
     html
 }
 
-/// A link to the search with this value in a field.
+/// A link to the search with this value in a field of the URL's query. The field `q` takes a condition to reach, and
+/// `rule` and `hazard` take a name.
 pub(super) fn link(field: &'static str, value: &str, text: &str) -> Html {
     let encoded = value.bytes().map(|byte| match byte {
         b' ' => "+".to_owned(),

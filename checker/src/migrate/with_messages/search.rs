@@ -2,7 +2,7 @@
 //! at once.
 //!
 //! A *claim* is a rule of the new version. Not all runs of that system are real, so a violation only leaves a claim
-//! *open*, which means without a finding. A *premise* is an assumption about the stored data.
+//! *open*, which means without a finding.
 
 use super::{MessageJudge, established_with_messages, give_up};
 use crate::migrate::bounds::BoundChoice;
@@ -16,7 +16,8 @@ use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleBody};
 use std::collections::BTreeMap;
 
-/// The premise of a search. Tests of the stored rows alone would not show that they fit the rest.
+/// The assumption about the stored data on which a search rests. Tests of the stored rows alone would not show that
+/// they fit the rest.
 const SEARCH_PREMISE: &str =
     "that the commands of the two versions can produce the stored rows, the messages and the outside rows together";
 
@@ -28,7 +29,8 @@ struct SearchGoal<'c, 'a> {
 }
 
 impl MessageJudge<'_> {
-    /// Establishes some open claims within their bounds, and gives the others a reason.
+    /// Establishes some open claims within their bounds, and gives the others a reason. If it establishes any, it adds
+    /// [`SEARCH_PREMISE`] to `premises`, the assumptions about the stored data.
     pub(in crate::migrate) fn search_bounds(&self, claims: &mut [RuleClaim<'_>], premises: &mut RowPremises) {
         let user_names_bound = self.engine.options.bound.is_some();
         let mut by_bound: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -93,18 +95,22 @@ impl MessageJudge<'_> {
 /// Selects a claim that a search of the mixed system can establish.
 fn search_goal<'c, 'a>(claim: &'c mut RuleClaim<'a>) -> Option<SearchGoal<'c, 'a>> {
     let rule = claim.rule()?;
-
-    // The system does not know when the rows are converted, so the rule must hold from every point of a run on. A rule
-    // about single commands (`RuleBody::Step`) would not see the old commands.
-    let is_suitable = match &rule.body {
-        RuleBody::World(_) => true,
-        RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
-        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
-    };
-    if is_suitable && claim.needs_messages() && claim.is_open() {
+    if suits_mixed_system(rule) && claim.needs_messages() && claim.is_open() {
         Some(SearchGoal { claim, rule: Rule { within: Vec::new(), ..rule.clone() } })
     } else {
         None
+    }
+}
+
+/// Returns true if the mixed system can speak for a rule. That system does not know when the rows are converted, so the
+/// rule must say the same from every point of a run on.
+fn suits_mixed_system(rule: &Rule) -> bool {
+    match &rule.body {
+        RuleBody::World(_) => true,
+        // Only the form `P leads to Q`, with a single `leads to`.
+        RuleBody::Run(run) => run.premise.is_some() && run.nested.is_empty(),
+        // A rule about single commands (`Step`) would not see the old commands.
+        RuleBody::Step(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     }
 }
 

@@ -30,8 +30,8 @@ pub enum Moment {
     /// A step that starts a new row begins although an earlier step of the plan failed to end its row. For
     /// example, a replacement starts while the old container still runs. Other steps are not observed when they begin.
     Begins,
-    /// The same as `Begins`. The observation also contains the rows on which the plan was based, which become part of
-    /// the world.
+    /// The same as `Begins`. If the plan was based on a stale listing, the observation also has those rows, in
+    /// [`Seen::planned_on`]. The search then has to store them in its worlds.
     BeginsAsListed,
     /// A round has finished its plan undisturbed.
     Ends,
@@ -100,24 +100,30 @@ impl<C: Controller> Permits<C> {
     };
 }
 
-/// A rule for every loop.
+/// A rule for every loop. [`Common::says`] has the statement of each.
 ///
-/// Stability is checked on every schedule. Rounds are counted only on the schedule on which other actors finish between
-/// two rounds: on others the controller can wait for any number of rounds. Final states are compared on that schedule
-/// too; if both satisfy the goal there, they do on every schedule.
+/// A *schedule* is an order in which the rounds and the unfinished work of other actors take turns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Common {
+    /// It is checked on every schedule.
     EventuallyStable,
     /// `Permits::reaches_from` excludes only worlds from which the goal can be missed.
     NoNeedlessExclusion,
+    /// It is checked only on the schedule on which other actors finish between two rounds. On others the controller
+    /// can wait for any number of rounds.
     WithinRounds,
     Idempotent,
+    /// It compares two final states, on the same schedule as `WithinRounds`. If both satisfy the goal there, they do on
+    /// every schedule.
     InterruptedSameEnd,
     OneActionPerRow,
     EndsBeforeStarts,
     UnlistedUntouched,
+    /// The hazard of [`Permits::wedged`].
     Wedged,
+    /// The hazard of [`Permits::unbounded`]: endless repairs.
     Unbounded,
+    /// The hazard of [`Permits::another_end`].
     AnotherEnd,
 }
 
@@ -224,7 +230,7 @@ pub(super) enum RuleDefinition {
     Claim(usize),
 }
 
-/// Every rule of a loop, hazards last.
+/// Every rule of a loop, hazards last. `rounds` is the number within which the loop has to reach its goal.
 pub(super) fn rules<C: Controller>(permits: &Permits<C>, claims: &[Claim<C>], rounds: u16) -> Vec<Rule> {
     let common = Common::ALL.iter().filter_map(|common| common.rule(permits, rounds));
     let claims = claims.iter().enumerate().map(|(place, claim)| Rule {

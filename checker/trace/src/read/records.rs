@@ -38,6 +38,7 @@ const FORMATS: [(&[u8], &str); 6] = [
 /// The way in which a record ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RecordEnd {
+    /// Its separator follows, such as the end of its line.
     Whole,
     /// The log ends before the separator.
     Cut,
@@ -67,7 +68,8 @@ fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(
     let mut start = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
     while matches!(start.visible[..], [b'[', b'{' | b']']) {
-        array::elements(start.visible[1..].chain(&mut log), each)?;
+        let after_bracket = &start.visible[1..];
+        array::elements(after_bracket.chain(&mut log), each)?;
         start = beginning(log)?;
         // The line end after an array is no line of its own.
         start.bytes = start.bytes.trim_ascii_start().to_vec();
@@ -120,9 +122,11 @@ fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8
 
         if tried_as_header < MAX_TITLE_LINES && !bytes.trim_ascii().is_empty() {
             let header = header_of(&bytes, is_first);
-            // If the lines end with CR alone, the whole file is read as one line.
-            let is_whole_file = is_first && end != RecordEnd::Whole && bytes.ends_with(b"\r");
-            if (header.is_some() || is_whole_file) && bytes.trim_ascii().contains(&b'\r') {
+            // Only LF ends a record. So if lines end with CR alone, one record has many of them, with CRs inside. It
+            // then passes as a header, or it is the first record and ends with a CR too.
+            let has_inner_cr = bytes.trim_ascii().contains(&b'\r');
+            let is_first_ending_in_cr = is_first && end != RecordEnd::Whole && bytes.ends_with(b"\r");
+            if has_inner_cr && (header.is_some() || is_first_ending_in_cr) {
                 return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
             }
 

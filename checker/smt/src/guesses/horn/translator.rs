@@ -13,6 +13,9 @@ use crate::guesses::terms::{compare, element, over, sought_element};
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path};
 
+/// The condition that is always true, with which a count or a sum covers a whole list.
+const EVERY_ELEMENT: Expr = Expr::All(Vec::new());
+
 /// Translates the expressions of one scope, and adds their unknowns to a clause.
 pub(super) struct Translator<'a> {
     pub(super) scope: &'a Scope<'a>,
@@ -28,6 +31,7 @@ impl Translator<'_> {
             Expr::Implies(premise, conclusion) => {
                 Formula::Any(vec![self.condition(premise).has_value(false), self.condition(conclusion)])
             }
+            // The condition says that the row is present if `exists`, and else that it is absent.
             Expr::Exists(root, exists) => match self.scope.row(root) {
                 NamedRow::Own { .. } => Formula::constant(*exists),
                 NamedRow::NotYetCreated => Formula::constant(!*exists),
@@ -40,6 +44,7 @@ impl Translator<'_> {
                 NamedRow::NotYetCreated => Formula::constant(false),
                 NamedRow::Other => self.unknown(condition).into_flag(),
             },
+            // `path is none` is the negation of `path is some`, which has `true` here.
             Expr::Is(path, false) => self.condition(&Expr::Is(path.clone(), true)).has_value(false),
             Expr::Is(path, true) if self.scope.is_required(path) => Formula::constant(true),
             // An optional field of the row has a variable for its presence. Any other presence is an unknown.
@@ -67,7 +72,7 @@ impl Translator<'_> {
         // `updates.rs` shortens the list for `remove(list, value)` only if `u` holds. So a guard with `first` has to imply
         // `u`, or the removal after it might seem to have no effect.
         let is_in_list = self.unknown(&contains(list, value)).into_flag();
-        let length = self.number(&over(ListQuery::Count, list, Expr::All(Vec::new())));
+        let length = self.number(&over(ListQuery::Count, list, EVERY_ELEMENT));
 
         let mut parts = vec![holds, is_in_list, length.compared(Comparison::Gt, 0)];
         for limit in self.scope.limits_of(list) {
@@ -79,7 +84,9 @@ impl Translator<'_> {
     /// Returns `sum >= 32 * length` for `all e in list: e >= 32`, and also for its opposite `some e in list: e < 32`.
     /// Returns `None` unless the elements of a list of the row are compared with a constant in such a way.
     fn implied_limit_of_sum(&self, elements: &Elements) -> Option<Formula> {
-        let LimitOfElements { order, limit } = limit_of_elements(elements, elements.query == ListQuery::All)?;
+        // A condition limits every element if it is an `all` that holds, or a `some` that does not.
+        let assumed_truth = elements.query == ListQuery::All;
+        let LimitOfElements { order, limit } = limit_of_elements(elements, assumed_truth)?;
         let sum = self.scope.variable(&elements.list, RowPart::Sum)?;
         let length = self.scope.variable(&elements.list, RowPart::Length)?;
         let total = Number::Computed(Arithmetic::Mul, [Number::Constant(limit), length].into());
@@ -105,7 +112,7 @@ impl Translator<'_> {
             Expr::Arithmetic(operation, left, right) => {
                 Some(Number::Computed(*operation, [self.number(left), self.number(right)].into()))
             }
-            Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => match &elements.query {
+            Expr::Elements(elements) if elements.condition == EVERY_ELEMENT => match &elements.query {
                 ListQuery::Count => self.scope.variable(&elements.list, RowPart::Length),
                 ListQuery::Sum(_) => self.scope.variable(&elements.list, RowPart::Sum),
                 _ => None,

@@ -34,12 +34,12 @@ impl Variable {
 /// A source of new variables.
 pub(crate) struct Variables<'a> {
     system: &'a System,
-    next: u32,
+    last_id: u32,
 }
 
 impl<'a> Variables<'a> {
     pub(crate) fn new(system: &'a System) -> Self {
-        Self { system, next: FIRST_NEW }
+        Self { system, last_id: FIRST_NEW }
     }
 
     /// Any value of a field.
@@ -52,6 +52,7 @@ impl<'a> Variables<'a> {
     pub(crate) fn any_row(&mut self, entity: &Entity, key: &Term) -> Vec<Possibility> {
         let fields: Vec<Term> = entity.fields.iter().map(|field| self.field(field)).collect();
         let rows = entity.state_ids().filter_map(|state| {
+            // A state has no facts if no row can be in it.
             let facts = entity.facts[state.0].as_ref()?.fields.iter().zip(&fields);
             let condition = Term::all(facts.map(|(fact, field)| satisfies(fact, field)));
             Some(Possibility { row: Some(SymbolicRow { key: key.clone(), state, fields: fields.clone() }), condition })
@@ -86,8 +87,8 @@ impl<'a> Variables<'a> {
     }
 
     fn variable(&mut self, domain: VariableDomain) -> Term {
-        self.next += 1;
-        Term::Variable(Variable { id: self.next, domain })
+        self.last_id += 1;
+        Term::Variable(Variable { id: self.last_id, domain })
     }
 }
 
