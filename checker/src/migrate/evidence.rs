@@ -17,14 +17,21 @@ use selvedge_sql_schema::{Migration, ProblemKind};
 const PROVED: &str = "proved for every value and any number of rows";
 
 /// The result for a claim. Unlike a [`Finding`], it cannot be established by words alone.
-///
-/// `LeftOut` and `NotExamined` both leave the claim undecided, but only `NotExamined` changes the exit code.
 #[derive(Clone)]
 pub(super) enum Conclusion {
     Established(ClaimEvidence),
-    LeftOut { cause: String },
-    NotExamined { cause: String },
-    Refuted { example: String, run: RefutingRun },
+    /// Undecided and excused, for example by `--skip-rule`. It does not change the exit code.
+    LeftOut {
+        cause: String,
+    },
+    /// Undecided without such an excuse. It changes the exit code.
+    NotExamined {
+        cause: String,
+    },
+    Refuted {
+        example: String,
+        run: RefutingRun,
+    },
 }
 
 /// The kind of run that refutes a claim.
@@ -63,28 +70,29 @@ enum EvidenceReach {
 }
 
 impl ClaimEvidence {
-    fn given(has_succeeded: bool, scope: &str) -> Option<Self> {
+    fn unbounded_if(has_succeeded: bool, scope: &str) -> Option<Self> {
         if has_succeeded { Some(Self { scope: scope.to_owned(), reach: EvidenceReach::Unbounded }) } else { None }
     }
 
-    fn inherited(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
+    fn inherited_if(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
         if is_unaffected { Some(Self { scope: as_before(tolerated), reach: EvidenceReach::Inherited }) } else { None }
     }
 
     /// The proofs about single rows and messages, which `selvedge-sql-schema` makes as it writes the steps, have left
     /// no problem of this kind.
     pub(super) fn of_steps(steps: &Migration, kind: ProblemKind) -> Option<Self> {
-        Self::given(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
+        Self::unbounded_if(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
     }
 
     /// Database triggers convert the rows that old code writes during a migration. This succeeds if they would change
-    /// no legal row of the new version, so that `settled` has no condition left to prove.
+    /// no legal row of the new version.
     pub(super) fn of_idle_triggers(union: &Union<'_>) -> Option<Self> {
-        Self::given(backfill::settled(union).is_none(), PROVED)
+        let condition_left_to_prove = backfill::settled(union);
+        Self::unbounded_if(condition_left_to_prove.is_none(), PROVED)
     }
 
     pub(super) fn of_induction(result: &Induction) -> Option<Self> {
-        Self::given(*result == Induction::Proved, PROVED)
+        Self::unbounded_if(*result == Induction::Proved, PROVED)
     }
 
     /// A search is complete, and the rule holds in it. The report may have the name several times: first for a rule
@@ -104,18 +112,18 @@ impl ClaimEvidence {
     /// still possible with the migration, which then converts no row.
     pub(super) fn of_kept_runs(rule: &Rule) -> Option<Self> {
         let scope = "as in a new database, because a migration takes no run away";
-        Self::given(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)
+        Self::unbounded_if(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)
     }
 
     /// The old version has the rule too, and the migration changes nothing on which it depends, apart from the
     /// differences that are `tolerated`.
     pub(super) fn of_untouched_rule(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> Option<Self> {
-        Self::inherited(is_unaffected(union, rule, tolerated), tolerated)
+        Self::inherited_if(is_unaffected(union, rule, tolerated), tolerated)
     }
 
     /// The same for the claim that the rows of `resettable` entities can return to their initial state.
     pub(super) fn of_untouched_resets(union: &Union<'_>) -> Option<Self> {
-        Self::inherited(keeps_resettable(union), Tolerated::Nothing)
+        Self::inherited_if(keeps_resettable(union), Tolerated::Nothing)
     }
 
     /// Marks the success of a method in the *mixed system*, which has both versions at once with their messages.

@@ -54,8 +54,8 @@ struct TimeAssumption {
 }
 
 impl<'a> Union<'a> {
-    /// The declared bounds whose delays apply. For a small bound, the new one is that of `--bound`, or else the first.
-    /// The old one has its name, or else is the first.
+    /// The declared bounds whose delays apply. The new version gives the chosen bound; in place of a small one, it
+    /// gives that of `--bound`, or else its first. The old version gives its bound of the same name, or else its first.
     pub(super) fn assuming_bounds(&self, choice: BoundChoice) -> VersionBounds<'a> {
         let new = match choice {
             BoundChoice::Declared(index) => self.new.bounds.get(index),
@@ -69,6 +69,7 @@ impl<'a> Union<'a> {
     pub(super) fn skews(&self, choice: BoundChoice) -> Vec<i64> {
         let mut skews = Vec::new();
         let VersionBounds { old, new } = self.assuming_bounds(choice);
+        // In the union, the old actors follow the new ones.
         for (system, chosen) in [(self.new, new), (self.old, old)] {
             let bounds: Vec<_> = match choice {
                 BoundChoice::Declared(_) => chosen.into_iter().collect(),
@@ -131,11 +132,12 @@ impl<'a> Union<'a> {
 pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVersion) -> Expr {
     let skew = union.skews(choice).into_iter().max().unwrap_or(0);
     let timers = union.delays(choice).into_iter().filter(|timer| timer.version == version);
+    let row_of_quantifier = Root::Bound(0);
     let conditions = timers.map(|UnionTimerDelay { command, due, delay, .. }| {
         let margin = Expr::Literal(Literal::Int(delay - skew));
-        let latest = compute(Arithmetic::Add, of_row(&due.instant, &Root::Bound(0)), margin);
+        let latest = compute(Arithmetic::Add, of_row(&due.instant, &row_of_quantifier), margin);
         let is_in_time = compare(Comparison::Le, Expr::Time(Time::Now), latest);
-        let body = implies(of_row(&due.condition, &Root::Bound(0)), is_in_time);
+        let body = implies(of_row(&due.condition, &row_of_quantifier), is_in_time);
         all_rows(union.system.commands[command].entity, body)
     });
     Expr::All(conditions.collect())
@@ -157,11 +159,12 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
     }
 }
 
-/// Rewrites a part of a timer, which reads nothing but `self`, for another row.
+/// Rewrites a part of a timer, which reads nothing but `self`, for another row: `self.expires` becomes `row.expires`.
 pub(super) fn of_row(expr: &Expr, row: &Root) -> Expr {
     let mut rewritten = expr.map_children(|child, _| of_row(child, row));
     match &mut rewritten {
         Expr::Path(path) | Expr::Is(path, _) if path.root == Root::Row => path.root = row.clone(),
+        // These test a row, which can only be `self`.
         Expr::In(root, _) | Expr::Exists(root, _) => *root = row.clone(),
         _ => {}
     }

@@ -26,14 +26,17 @@ impl Evidence<'_> {
             notes.push(format!("The proofs assume {limits}, so that sums fit into 64 bits."));
         }
 
+        // A rule that an executed path decides needs neither of the next two remarks.
         let rules = rules_of(self.setting.declared_system);
-        let cut = (0..rules.len()).filter(|it| self.rules[*it].is_inference_cut && !self.has_path(RuleId(*it)));
-        let names: Vec<_> = cut.map(|index| rules[index].name.as_str()).collect();
+        let without_path = rules.iter().enumerate().filter(|(index, _)| !self.has_path(RuleId(*index)));
+
+        let out_of_budget = without_path.clone().filter(|(index, _)| self.rules[*index].is_inference_cut);
+        let names: Vec<_> = out_of_budget.map(|(_, rule)| rule.name.as_str()).collect();
         if !names.is_empty() {
             notes.push(format!("Inference reached its budget for `{}`.", names.join("`, `")));
         }
 
-        for (index, rule) in rules.iter().enumerate().filter(|(index, _)| !self.has_path(RuleId(*index))) {
+        for (index, rule) in without_path {
             if let Some(steps) = self.rules[index].overlong_run.map(grouped) {
                 let verb = if rule.kind.is_search() { "reaches" } else { "breaks" };
                 notes.push(format!(
@@ -61,6 +64,8 @@ impl Evidence<'_> {
         rules.filter(|(_, evidence)| is_listed(evidence)).map(|(rule, _)| rule.name).collect()
     }
 
+    /// Words the greatest numbers of rows that the proofs assume, so that sums over them are exact; `None` if there is
+    /// no such limit.
     pub(crate) fn row_limits_in_words(&self) -> Option<String> {
         let words = |(entity, rows): (&EntityId, &u128)| {
             format!("{} rows of `{}`", grouped(*rows), self.setting.system_with_logs.entity(*entity).name)

@@ -122,6 +122,7 @@ impl RuleCheck<'_> {
     /// Combines each violation of one part with a fair run of every other part, and returns the shortest result.
     /// Returns `None` if the fair runs of another part are unknown, because it is not fully explored.
     fn combine(&self, violations: &[(usize, Lasso)]) -> Result<Option<PartLasso>, String> {
+        // Every run violates an obligation that is never fulfilled, so the search for a violation finds any fair run.
         let mut fair_runs = Vec::new();
         for part in 0..self.parts.len() {
             let graph = self.graph_of_part(part)?;
@@ -130,9 +131,7 @@ impl RuleCheck<'_> {
 
         let mut shortest: Option<PartLasso> = None;
         for (part, violation) in violations {
-            let others = fair_runs.iter().enumerate().rev().filter(|(other_part, _)| other_part != part);
-            let others: Option<Vec<_>> = others.map(|(other_part, run)| Some((other_part, run.as_ref()?))).collect();
-            let Some(mut lassos) = others else { continue };
+            let Some(mut lassos) = runs_of_other_parts(&fair_runs, *part) else { continue };
 
             // The violating part comes last, so that its steps end the stem and the cycle.
             lassos.push((*part, violation));
@@ -144,7 +143,8 @@ impl RuleCheck<'_> {
         Ok(shortest)
     }
 
-    /// Reports the findings. A ruling has only one first world, for which the path to an error has priority.
+    /// Reports the findings. The lasso becomes the path `decided`, whose cycle starts at the step `again`. The path to
+    /// the error becomes `meaningless`. A ruling has only one `first` world, for which the latter path has priority.
     fn ruling(&self, exercised: u64, lasso: Option<PartLasso>, error: Option<PathToError>) -> Ruling {
         let mut ruling = Ruling { exercised, ..Ruling::default() };
         if let Some(lasso) = lasso {
@@ -160,4 +160,11 @@ impl RuleCheck<'_> {
         }
         ruling
     }
+}
+
+/// Lists the fair run of each part but one, with the index of its part; `None` if one of them is unknown. They go from
+/// the last part to the first, which is the order of their steps in a counterexample.
+fn runs_of_other_parts(fair_runs: &[Option<Lasso>], excluded: usize) -> Option<Vec<(usize, &Lasso)>> {
+    let others = fair_runs.iter().enumerate().rev().filter(|(part, _)| *part != excluded);
+    others.map(|(part, run)| Some((part, run.as_ref()?))).collect()
 }

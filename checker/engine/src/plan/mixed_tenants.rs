@@ -1,13 +1,14 @@
 //! Writes the edits with which a declaration refuses the commands whose inputs have several tenants.
 //!
-//! `Apply(id: PermitId, household: ref Household)` gets a first outcome with the guard
+//! A *tenant* is a value in every key, which the server supplies to keep the rows of its customers apart. If it is the
+//! `council`, then `Apply(id: PermitId, household: ref Household)` has two. It gets a first outcome with the guard
 //! `input.household.council != input.id.council`.
 
 use selvedge_spec::ir::{Command, Expr, Field, Path, Root, Step, System, TypeKind};
 
 const ERROR: &str = "MixedTenants";
 
-/// No run sends such a command, so no run reaches the outcome.
+/// An induction considers commands with several tenants, but no run sends one. So no run reaches the new outcome.
 const ATTRIBUTE: &str = "#[allow(every_outcome_reached, reason = \"no server sends it\")]";
 
 /// A part of the inputs of a command.
@@ -38,12 +39,14 @@ pub(super) fn edits_against_mixed_tenants(system: &System) -> Option<String> {
 /// Returns true for a command of the service that a caller or an outside system sends. A guard in an outside command
 /// would only be an assumption.
 fn takes_foreign_inputs(system: &System, command: &Command) -> bool {
-    let events_of_service = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
+    // The service's own events come first, and then those of `outside` blocks.
+    let own_event_count = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
     let event = command.from.as_ref().and_then(|from| from.event);
-    !system.is_outside(command.entity) && event.is_none_or(|event| event.0 >= events_of_service)
+    !system.is_outside(command.entity) && event.is_none_or(|event| event.0 >= own_event_count)
 }
 
-/// Compares each tenant with that of the key, or else with the first.
+/// Writes the guard that some tenant differs from that of the key, or from the first if the key has none. Returns
+/// `None` if nothing is left to compare.
 fn guard_for(system: &System, command: &Command) -> Option<String> {
     let inputs = InputPart { steps: Vec::new(), text: "input".to_owned(), tests: String::new() };
     let mut tenants = Vec::new();
@@ -54,14 +57,15 @@ fn guard_for(system: &System, command: &Command) -> Option<String> {
     let own = tenants.get(of_key.unwrap_or(0))?;
 
     let mut cases = Vec::new();
-    for other in tenants.iter().filter(|other| other.steps != own.steps && !compares(command, own, other)) {
+    for other in tenants.iter().filter(|other| other.steps != own.steps && !already_compares(command, own, other)) {
         cases.push(format!("{}{}{} != {}", own.tests, other.tests, other.text, own.text));
     }
     if cases.is_empty() { None } else { Some(cases.join(" || ")) }
 }
 
-/// Returns true if a guard compares two inputs. A further outcome could then make a written one impossible.
-fn compares(command: &Command, one: &InputPart, other: &InputPart) -> bool {
+/// Returns true if a guard of the command compares two inputs already. The new guard leaves such a pair out: it comes
+/// first, so it could take all cases of the existing outcome, and make that impossible.
+fn already_compares(command: &Command, one: &InputPart, other: &InputPart) -> bool {
     let sides = [one, other].map(|part| Expr::Path(Path { root: Root::Input, steps: part.steps.clone() }));
     let is_comparison = |part: &Expr| match part {
         Expr::Compare(_, left, right) => sides.contains(left) && sides.contains(right),

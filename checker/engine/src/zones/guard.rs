@@ -21,9 +21,10 @@ const DAY: i64 = 86_400_000;
 pub(super) enum Unknown {
     /// The clock of an actor with this skew. Zones describe it exactly, and the other kinds by limits.
     Reading(i64),
-    /// `months(from, count)`
+    /// `months(from, count)`. An [`Offset`] is a variable plus the constant `by`.
     Months { from: Offset, count: i64 },
-    /// `next(from, period)`, at least two periods after `from`. `clock` is the variable of the step's clock.
+    /// `next(from, period)`: the first of `from`, `from + period`, ... that is after the step's clock, whose variable
+    /// is `clock`. The first two of these need no unknown. Of a later one, a zone knows only `0 < u - clock <= period`.
     Next { from: Offset, period: i64, clock: ZoneVariable },
     /// A sum that is no variable plus a constant.
     Sum(LinearSum),

@@ -57,6 +57,7 @@ impl Widening {
         }
 
         let horizon = self.learned.largest().saturating_mul(self.reach).min(MAX_HORIZON);
+        // After `paid = placed`, a comparison of `paid` also reads an age of `placed`.
         let mut ages = self.learned.ages_through_copies(horizon);
 
         // No constant says which ages of a related value matter, so all are kept up to the horizon.
@@ -78,6 +79,8 @@ impl Widening {
 
     /// Rounds each limit up to a multiple of the grain, or to one less. Without that, each strict comparison on a cycle
     /// would give a new zone, one millisecond from the last.
+    ///
+    /// With a grain of 10 ms, `<= 20` stays, and `<= 21` to `<= 29` all become `<= 29`, which is `< 30`.
     pub(super) fn round(&self, zone: &Zone) -> Zone {
         let grain = self.used.grain;
         zone.loosened(|Constraint { most, .. }| match most.rem_euclid(grain) {

@@ -22,6 +22,9 @@ use super::script::{SmtScript, is_among};
 use selvedge_spec::internal::places::ValuePlaces;
 use selvedge_spec::ir::EntityId;
 
+/// The functions of the world before the step have their plain names.
+const NO_SUFFIX: &str = "";
+
 impl<'a> SmtScript<'a> {
     /// Declares a world without any assumption about the values of its rows. With `rows`, the script is finite, and each
     /// entity has at most that number of rows.
@@ -59,8 +62,9 @@ impl<'a> SmtScript<'a> {
     /// Declares the sorts, the functions and the clock of a world. It names no key and no element.
     pub(super) fn with_declarations(mut self) -> Self {
         self.declare_tuples();
-        self.declare_functions("");
+        self.declare_functions(NO_SUFFIX);
         if self.has_lists {
+            // An integer identifies each list. This function gives its first element.
             self.text += &format!("(declare-fun {FIRST} (Int) Int)\n");
             self.text += RECORD_FUNCTIONS;
         }
@@ -83,7 +87,8 @@ impl<'a> SmtScript<'a> {
 
     fn with_list_laws(mut self) -> Self {
         self.assert_list_laws();
-        // The laws read every list, but only conditions and effects count as readers.
+        // `is_read` has to show the entities whose rows a condition or an effect reads, by which proofs skip questions.
+        // Encoding the laws has marked entities too.
         self.is_read.fill(false);
         self
     }

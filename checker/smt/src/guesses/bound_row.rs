@@ -113,6 +113,7 @@ impl BoundRow<'_> {
     /// Adds a presence test for each optional field along a path from a row of an entity.
     fn require_fields(self, entity: EntityId, path: &Path, usage: PathUse, tests: &mut Vec<Expr>) {
         let entity = self.system.entity(entity);
+        // A step to the key or the state leaves `field` at the key, which is never absent and so needs no test.
         let mut field = &entity.key;
         for (position, step) in path.steps.iter().enumerate() {
             field = match (step, self.system.underlying_kind(&field.ty)) {

@@ -38,8 +38,8 @@ impl<'a> ValueFlow<'a> {
         !self.ordered.contains(&class) && !self.pinned.contains(&class)
     }
 
-    /// Returns false for a comparison of two places that has no model in the declaration, and true for any other
-    /// condition. `a.x == a.y` needs both places in one class, and `a.x < a.y` also needs that class to be `ordered`.
+    /// Returns false for a comparison of two places that the declaration does not relate in that way, and true for any
+    /// other condition. `a.x == a.y` needs both places in one class. `a.x < a.y` also needs that class to be `ordered`.
     pub fn suggests(&self, condition: &Expr, roots: &PathRoots) -> bool {
         let Expr::Compare(order, left, right) = condition else { return true };
         let [Some(left), Some(right)] = [left, right].map(|side| place_of(self.places, side, roots)) else {
@@ -81,7 +81,8 @@ pub(super) fn end_of(places: &ValuePlaces<'_>, path: &Path, roots: &PathRoots) -
     if matches!(path.root, Root::Element(_)) { None } else { places.of_path(path, roots) }
 }
 
-/// Returns the roots of the condition of a rule.
+/// Says which entity `before` and `after` have in the condition of a rule, and which command `input` belongs to. Only
+/// a rule over steps has such roots.
 pub fn roots_of(rule: &Rule) -> PathRoots {
     match &rule.body {
         RuleBody::Step(body) => PathRoots::new(Some(body.entity), body.command),
@@ -89,7 +90,7 @@ pub fn roots_of(rule: &Rule) -> PathRoots {
     }
 }
 
-/// Returns the roots inside the quantifiers over some entities.
+/// Says which entities the variables have inside the quantifiers over some entities, outermost first.
 pub fn roots_within(entities: &[EntityId]) -> PathRoots {
     PathRoots { bound: entities.to_vec(), ..PathRoots::new(None, None) }
 }

@@ -1,6 +1,9 @@
 //! Lets the commands of both versions emit and receive the same messages, and pairs the old receivers with the new.
 //!
 //! A *receiver* is a command with `from`. A command that is given as a `usize` is an index into the [`Union`].
+//!
+//! An `outside` block declares the items of another service. A system lists these after its own items, and its
+//! `boundary` has the numbers of its own. It has no boundary if nothing is outside.
 
 use crate::migrate::events::{has_single_messages, with_new_events};
 use crate::migrate::union::Union;
@@ -30,8 +33,8 @@ pub(super) struct Receivers {
 /// - an old receiver of the outbox has no successor.
 pub(super) fn with_shared_messages(union: &Union<'_>) -> Option<SharedMessages> {
     let has_senders = union.system.command_with_sender().is_some();
-    // The entities from the boundary on count as outside. The union appends a removed entity, which would then count as
-    // outside too, and its messages would come in any order.
+    // The union appends a removed entity to all others, so it would lie beyond the boundary. It would count as outside,
+    // and its messages would come in any order.
     let has_misplaced_entity = union.new.boundary.is_some() && union.removes_entity();
     if !has_senders || has_misplaced_entity {
         return None;
@@ -86,8 +89,8 @@ fn receivers(union: &Union<'_>, system: &System) -> Option<Vec<Receivers>> {
 
 /// Returns true if a command comes from an event of the service, and not from one of an outside system.
 fn receives_from_outbox(system: &System, command: &Command) -> bool {
-    let service_events = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
-    command.from.as_ref().and_then(|from| from.event).is_some_and(|event| event.0 < service_events)
+    let own_event_count = system.boundary.map_or(system.events.len(), |boundary| boundary.events);
+    command.from.as_ref().and_then(|from| from.event).is_some_and(|event| event.0 < own_event_count)
 }
 
 /// Returns true if a new receiver has the name of an old one, addresses the same row, and is sent in the same way.

@@ -28,6 +28,7 @@ impl<'a> Union<'a> {
         let mut union = Self { old, new, conversions, options, offline, system, timers: Vec::new(), ids };
 
         union.system = with_old_items(&union);
+        // The timers become ordinary commands, because a `due` cannot say that it holds only while its version runs.
         for (index, command) in union.system.commands.iter_mut().enumerate() {
             union.timers.extend(command.due.take().map(|due| UnionTimer { command: index, due }));
         }
@@ -86,6 +87,7 @@ fn widen_columns(
         for old_type in old_field.map(|it| &it.ty).into_iter().chain(computed_types) {
             field.ty = types.merge(old_type, &field.ty).ok_or_else(|| kind_changes(field))?;
         }
+        // An old row lacks the value of a field that is new, and may lack that of one that was optional.
         field.optional |= old_field.is_none_or(|it| it.optional);
     }
     Ok(())
@@ -104,16 +106,19 @@ fn merge_entity(entity: &mut Entity, old: &Entity, conversion: &RowConversion) -
     let mut states = Vec::new();
     for (state, target) in old.states.iter().zip(&conversion.states) {
         let place = match *target {
-            Some(target) if !states.contains(&target) && !has_rival(entity, old, conversion, state, target) => target,
+            Some(target) if !states.contains(&target) && !is_reserved(entity, old, conversion, state, target) => target,
             Some(_) | None => append_state(entity, state),
         };
         states.push(place);
     }
+
+    // The second pass appends the old moves to the new ones.
     EntityPlace { id: conversion.new, fields, states, first_move: entity.moves.len() }
 }
 
-/// Returns true if the new state `target` has its name from another old state than this, which becomes it too.
-fn has_rival(entity: &Entity, old: &Entity, conversion: &RowConversion, state: &State, target: StateId) -> bool {
+/// Returns true if the id of the new state `target` is reserved for another old state than `state`. If the old `Draft`
+/// and `Open` both become `Open`, its id is reserved for the old `Open`.
+fn is_reserved(entity: &Entity, old: &Entity, conversion: &RowConversion, state: &State, target: StateId) -> bool {
     let name = &entity.state(target).name.text;
     let mut old_states = old.states.iter().zip(&conversion.states);
     state.name.text != *name && old_states.any(|(other, to)| other.name.text == *name && *to == Some(target))

@@ -76,8 +76,8 @@ impl AvoidedInvariants {
 impl MessageJudge<'_> {
     /// Proves some goals. Returns the proofs if an induction has run.
     ///
-    /// A goal gets a reason if the induction fails on it or cannot run. It gets none if it alone is left out of the
-    /// induction.
+    /// If the induction fails on a goal or cannot run, the reason goes into the goal's `failures`. If it runs for other
+    /// goals but leaves this one out, nothing is recorded.
     pub(in crate::migrate) fn prove(
         &self,
         claims: &mut [RuleClaim<'_>],
@@ -100,7 +100,8 @@ impl MessageJudge<'_> {
             record_induction(claim, &rules, &proofs);
         }
 
-        premises.add_proof(self.with_outside, &proofs);
+        let union = self.with_outside;
+        premises.add_proof(union, &proofs);
         // These invariants read messages or outside rows, as "each charge at the provider has an order" does. The
         // database has neither, so they cannot be tested.
         proofs.beyond_service.iter().for_each(|invariant| premises.assume(format!("`{invariant}`")));
@@ -109,7 +110,8 @@ impl MessageJudge<'_> {
 
     /// Runs one induction over the goals and the lemmas. Returns its rules, and the proofs with a result for each.
     fn induction(&self, claims: &[RuleClaim<'_>], inference: Inference) -> Result<(Vec<Rule>, Proofs), String> {
-        let mixed = MixedSystem::new(self.with_outside)?;
+        let union = self.with_outside;
+        let mixed = MixedSystem::new(union)?;
         let used = claims.iter().filter(|claim| ProofRole::of(claim) != ProofRole::Unused).filter_map(RuleClaim::rule);
         // `goals` leaves out a rule that reads a field which the step fills, or an input which the old command lacks. A
         // proof in the mixed system would not establish such a rule.
@@ -119,13 +121,13 @@ impl MessageJudge<'_> {
             return Err("it reads a field that the step fills, or an input that the old command lacks".to_owned());
         }
 
-        let avoided = AvoidedInvariants::choose(self.with_outside, claims);
+        let avoided = AvoidedInvariants::choose(union, claims);
         let task = ProofTask {
             inference,
             is_goal: &is_rule_of_goal,
-            is_costly: &|invariant| avoided.includes(self.with_outside, invariant),
+            is_costly: &|invariant| avoided.includes(union, invariant),
             // The mixed system does not model the filling of new fields, which could make such an invariant false.
-            is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(self.with_outside, invariant)),
+            is_forbidden: &|invariant| mixed.reads_filled_field(&Cone::of_condition(union, invariant)),
         };
         let proofs = self.engine.prove_with_messages(mixed.for_induction(rules.clone())?, task)?;
         Ok((rules, proofs))
@@ -136,14 +138,19 @@ impl MessageJudge<'_> {
 fn record_induction(claim: &mut RuleClaim<'_>, rules: &[Rule], proofs: &Proofs) {
     let Some(result) = result_for(claim.name(), rules, proofs) else { return };
 
+    // A proved lemma keeps its finding. It is only marked, which can spare it a later check.
     claim.is_inductive |= *result == Induction::Proved;
     if !is_goal(claim) {
         return;
     }
 
     // The verdict mentions the messages only if the proof assumes something about them or about outside rows.
-    let conclusion = if proofs.beyond_service.is_empty() { Conclusion::Established } else { established_with_messages };
-    claim.finding = ClaimEvidence::of_induction(result).map(conclusion);
+    let evidence = ClaimEvidence::of_induction(result);
+    claim.finding = if proofs.beyond_service.is_empty() {
+        evidence.map(Conclusion::Established)
+    } else {
+        evidence.map(established_with_messages)
+    };
     if let Induction::Failed { reason, .. } = result
         && !reason.is_empty()
     {

@@ -5,12 +5,12 @@
 //!
 //! For an entity `Order` with the key `id`:
 //!
-//! | columns | values repeat in | choice |
-//! |---|---|---|
-//! | `id,order_id,state` | `id` | `id` |
-//! | `id,order_id,state` | only `order_id` | `order_id`, with a doubt |
-//! | `id,order.id,state` | not `id` | `order.id`, with a doubt |
-//! | `id,ref,state` | only `ref` | `id`, with the rival `ref` |
+//! | columns | values repeat in | choice | the user |
+//! |---|---|---|---|
+//! | `id,order_id,state` | `id` | `id` | |
+//! | `id,order_id,state` | only `order_id` | `order_id` | is warned that `id` seems wrong |
+//! | `id,order.id,state` | not `id` | `order.id` | is warned that `id` seems wrong |
+//! | `id,ref,state` | only `ref` | `id` | is asked to choose between `ref` and `id` |
 
 use super::column::LogColumn;
 use super::field_column::within;
@@ -52,6 +52,7 @@ pub(super) fn choose<'a>(
         return Some(KeyChoice { column, doubt: None, rivals: Vec::new() });
     }
 
+    // A column such as `previous_id` has a value from before a change.
     let others: Vec<_> =
         unassigned.iter().filter(|column| column.name.starts_with(path) && !column.has_word(&EARLIER)).collect();
     let option_for = |column| column_option(key.name.as_str(), within(path, column));
@@ -110,10 +111,10 @@ fn rivals_of<'a>(log: &Log, chosen: &LogColumn, others: Vec<&'a LogColumn>, path
         return Vec::new();
     }
 
-    let (mut rivals, rest): (Vec<_>, Vec<_>) = others
-        .into_iter()
-        .filter(|column| column.name != chosen.name)
-        .partition(|column| column.is_called("id") && column.path() != path && has_state_at(log, column.path()));
+    let is_id_of_nested_row =
+        |column: &&LogColumn| column.is_called("id") && column.path() != path && has_state_at(log, column.path());
+    let not_chosen = others.into_iter().filter(|column| column.name != chosen.name);
+    let (mut rivals, rest): (Vec<_>, Vec<_>) = not_chosen.partition(is_id_of_nested_row);
     rivals.extend(rest.into_iter().filter(|column| may_be_key(column)));
     rivals
 }

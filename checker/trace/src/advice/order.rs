@@ -86,13 +86,14 @@ fn direction_of(log: &Log, layout: &Layout, time: Option<TimeColumn>) -> Directi
     let pairs = if is_within_rows { &layout.pairs } else { &neighbours };
     let trend = time.map(|time| Trend::of_instants(log, time.column, pairs)).unwrap_or_default();
 
-    let seems_backwards = match trend {
-        // There is no time, or it never changes.
-        Trend { rises: 0, falls: 0 } => has_falling_serial(log, &layout.key, &neighbours),
-        _ if is_within_rows => return direction_within_rows(trend),
-        // Lines of different rows are weaker evidence, so no pair may disagree.
-        Trend { rises, .. } => rises == 0,
-    };
+    let has_changing_time = trend.rises > 0 || trend.falls > 0;
+    if has_changing_time && is_within_rows {
+        return direction_within_rows(trend);
+    }
+
+    // Lines of different rows are weaker evidence, so no pair may disagree.
+    let seems_backwards =
+        if has_changing_time { trend.rises == 0 } else { has_falling_serial(log, &layout.key, &neighbours) };
     if seems_backwards { Direction::SeemsBackwards } else { Direction::AsRead }
 }
 

@@ -42,6 +42,7 @@ struct ChangeMarks<'m> {
 /// Reads the lines of one log.
 pub(crate) struct LineReader<'a> {
     reading: Reading<'a>,
+    /// The instants that the declaration computes, for example from `now`. They are rounded down to milliseconds.
     computed: ComputedInstants,
     /// The deviations from the wire format in all valid lines so far.
     pub(crate) passed_over: PassedOver,
@@ -92,7 +93,9 @@ impl<'a> LineReader<'a> {
 
         self.reading.mapping.rename_in_line(self.reading.system, &mut members);
         let Some(shape) = self.shape_with_key(&mut members, Form::Csv, &marks)? else {
-            let key = &self.reading.system.entity(self.reading.entity(None).unwrap_or(EntityId(0))).key.name;
+            // The message proposes the key of the entity that `--entity` names, or else of the first.
+            let entity = self.reading.entity(None).unwrap_or(EntityId(0));
+            let key = &self.reading.system.entity(entity).key.name;
             return Err(
                 format!("the header has no column for the key of a row: name it with `--column {key}=COLUMN`").into()
             );
@@ -126,7 +129,8 @@ impl<'a> LineReader<'a> {
         Ok(Some(line))
     }
 
-    /// Finds the place of the record, if the line itself has one. Adds a key if the log is that of one machine.
+    /// Finds the shape of the record, if the line itself has one. The log of a single `machine` needs no keys, so this
+    /// may add one: `state=Open` becomes `id=0 state=Open`. Fails if a record has a key and the earlier ones had none.
     fn shape_with_key(
         &mut self,
         members: &mut Members,

@@ -76,7 +76,10 @@ const FRESH_START_ODDS: u8 = 10;
 /// The work of drawing a policy, for each transition.
 const WORK_PER_TRANSITION: usize = 3;
 
-/// A search gives up after one in this many parts of its work in which the archive has gained nothing.
+/// The work that a swarm gets for each step of the guided search to which it belongs.
+const WORK_PER_GUIDED_STEP: usize = 4;
+
+/// A search gives up once it has spent `max_work / PATIENCE_SHARE` since the archive last gained something.
 const PATIENCE_SHARE: usize = 8;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -92,7 +95,7 @@ pub(crate) enum SwarmEffort {
 impl SwarmEffort {
     fn work(self) -> usize {
         match self {
-            Self::AfterSteps(steps) => 4 * steps,
+            Self::AfterSteps(steps) => WORK_PER_GUIDED_STEP * steps,
             Self::Usual => 10_000_000,
             Self::Last => 100_000_000,
         }
@@ -177,6 +180,7 @@ impl RandomRuns<'_, '_> {
         if !self.setting.needs_one_row() || self.evidence.fails_fast() {
             return;
         }
+        // This count is a part of the random seed, so the swarm makes other choices than earlier searches.
         self.corpus.searches += 1;
 
         let system = self.setting.declared_system;
@@ -189,6 +193,7 @@ impl RandomRuns<'_, '_> {
             let purpose = SwarmPurpose::ReachGoals(effort);
             let mut swarm = Swarm::new(self, program, margins, purpose, effort.work() / programs.len());
             swarm.search();
+            // The inference of invariants tests its guesses on the rows that the swarm has reached.
             swarm.keep_worlds(effort);
         }
     }
@@ -206,14 +211,15 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
             SwarmPurpose::ReachGoals(_) => OpenGoals::new(program.goals()),
             SwarmPurpose::FillArchive { .. } => OpenGoals::default(),
         };
+        let first_world = 0;
         Self {
             purpose,
             limits: PathLimits::new(runs.setting, program, purpose),
             work_of_leaps: 0,
-            policies: PolicySource::new(program, runs.random_inputs(), &runs.setting.simulation(0)),
+            policies: PolicySource::new(program, runs.random_inputs(), &runs.setting.simulation(first_world)),
             archive: RowArchive::new(program.state_count(), margins),
             accounts: BoundaryAccounts::new(margins),
-            seeds: vec![SwarmSeed::AfterRun(Run { first: 0, steps: Vec::new() })],
+            seeds: vec![SwarmSeed::AfterRun(Run { first: first_world, steps: Vec::new() })],
             plans: Vec::new(),
             open_goals,
             work: 0,
@@ -259,6 +265,7 @@ impl<'p, 'e, 'a> Swarm<'p, 'e, 'a> {
         self.work + work_of_rollout < self.max_work && self.runs.evidence.stop().is_none()
     }
 
+    /// Makes seeds of the runs that earlier methods have kept, such as the first run to each outcome in each state.
     fn add_known_runs(&mut self) {
         // The interpreter would take longer to repeat a long run than a rollout to find it again.
         let short = self.runs.runs_to_cells().filter(|run| run.steps.len() <= MAX_SHORT_PATH_STEPS);

@@ -162,6 +162,7 @@ impl<'a> RowTransition<'a> {
         let (id, from, outcome_id) = cell;
         let command = system.command(id);
         let outcome = command.outcome(outcome_id);
+        // Guards and assigned values read the row before the step, so every name for the row has the state `from`.
         let lowering = RowLowering::new(from, from);
 
         // The outcome's own guard must hold, and those of all earlier outcomes must not.
@@ -231,6 +232,7 @@ impl<'a> RowTransition<'a> {
     /// Returns the condition under which this transition gives a target its sought value; `None` if the target is not
     /// about it, or has no term.
     fn condition_for(&self, target: &RuleTarget<'_>) -> Option<RowCondition> {
+        // A target with `steps` is a rule over steps. Any other is about worlds.
         let about_row = match (target.steps, &target.condition) {
             (Some(steps), condition) if self.is_among(steps) => condition,
             // One row is enough to make `all` false, or `some` true.

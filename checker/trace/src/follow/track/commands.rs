@@ -40,7 +40,8 @@ impl Certainty {
 impl<'a> Tracker<'a> {
     /// Checks a command and its reply, and applies it if it is explained.
     pub(super) fn check_command(&mut self, exchange: &Exchange, branching: Branching) -> LineResult<'a> {
-        // A command begins a new step, so the rows that waited for the end of a step are stored.
+        // A sighting is a line of a row whose content was not known. It waits for the end of its step, and a command
+        // begins a new one.
         if self.pending.has_sightings() {
             self.store_pending_lines();
             self.record_world_rules();
@@ -72,7 +73,8 @@ impl<'a> Tracker<'a> {
         let traits = setup.explainer.traits(exchange.command);
         let knows_now = self.window.exact().is_some() || !traits.reads_clock;
         let can_interpret = self.knows_all_for(exchange) && knows_now && certainty == Certainty::Executed;
-        // The interpreter has no indexes. Where they can answer, it is only the fallback for an uncertain result.
+        // The symbolic way has indexes, which answer a guard such as a `count` without reading all rows. If a command
+        // uses them, the interpreter is only the fallback for a result that depends on something unknown.
         if can_interpret && !traits.is_indexed {
             return self.interpret(exchange);
         }
@@ -93,8 +95,13 @@ impl<'a> Tracker<'a> {
     /// cannot say that several rows depend on one command, which matters if a command or a rule relates them.
     fn needs_branches(&self) -> bool {
         let setup = self.setup;
-        setup.explainer.relates_rows()
-            || (setup.purpose != SearchPurpose::EachRow && setup.judge.relating().any(|rule| !rule.is_hazard))
+        if setup.explainer.relates_rows() {
+            return true;
+        }
+
+        // The declaration permits a hazard, so only the other rules count.
+        let judges_rules_over_several_rows = setup.purpose != SearchPurpose::EachRow;
+        judges_rules_over_several_rows && setup.judge.relating().any(|rule| !rule.is_hazard)
     }
 
     /// Counts a rejection as an assumption, if the line has no reply that shows it.
@@ -118,7 +125,8 @@ impl<'a> Tracker<'a> {
         self.assume_exchange(exchange)
     }
 
-    /// Applies a command that does not fit its row, as if the row could have had any content.
+    /// Applies a command that does not fit its row, as if the row could have had any content. With `--gaps`, missing
+    /// lines explain it if some content gives the logged reply: a `Gap`. Otherwise it stays unexplained: `Forced`.
     fn assume_exchange(&mut self, exchange: &Exchange) -> Acceptance {
         let system = self.setup.system;
         let key = exchange.key(system);

@@ -23,6 +23,7 @@ use serde_json::{Map, Value as Json};
 impl Decoder<'_> {
     /// Decodes a line such as `{"command": {"Pay": {"id": 7}}, "reply": ...}`. `text` is the object under `command`.
     pub(super) fn labelled_command(&mut self, text: &str, reply: Option<Member>) -> Result<LogRecord, Problem> {
+        // A text in exactly the wire format takes one pass. Any other is parsed, converted, and then decoded.
         let system = self.reading.system;
         if let Some((id, input)) = self.decode_strictly(text, |json| wire::decode_command(system, json)) {
             return self.exchange(id, input, reply);
@@ -44,7 +45,7 @@ impl Decoder<'_> {
         self.row_id(command.entity, &command.inputs[command.key_input], &inputs)
     }
 
-    /// Decodes a line such as `command=Pay id=7`, whose other members are the inputs.
+    /// Decodes an *activity*: a line such as `command=Pay id=7`, which names a command and has the inputs next to it.
     pub(super) fn activity(&mut self) -> Result<LogRecord, Problem> {
         let name = self.parts.take(LineKey::Command).map(|name| name.text()).unwrap_or_default();
         let Some(command) = self.reading.command(&name) else { return Err(self.unknown_activity(&name)) };
@@ -100,7 +101,8 @@ impl Decoder<'_> {
         near.filter(|near| *near != name).map_or_else(String::new, |near| format!(", did you mean `{near}`?"))
     }
 
-    /// Makes the record of a valid command, with its reply and its `effect`.
+    /// Makes the record of a valid command, with its reply. A line without a reply may have `"effect": "unknown"`,
+    /// which makes it *uncertain*: the command was sent, but perhaps not executed.
     fn exchange(&mut self, id: CommandId, input: Input, reply: Option<Member>) -> Result<LogRecord, Problem> {
         let command = self.reading.system.command(id);
         let entity = command.entity;
@@ -127,13 +129,15 @@ impl Decoder<'_> {
         Ok(LogRecord::Command(Exchange { command: id, entity, input, reply, is_uncertain, has_succeeded }))
     }
 
-    /// Reads an object with an outcome under another key than `reply`, such as `response`.
+    /// Reads a reply under another key than `reply`, as in `"response": {"outcome": ...}`. Fails if a declared outcome
+    /// stands anywhere else in the line, such as in a more deeply nested object.
     fn misplaced_reply(&mut self) -> Result<Option<Reply>, Flaw> {
         let Some((key, text)) = unread::object_with_outcome(&self.parts.others) else {
             unread::refuse_outcome(self.reading.system, &self.parts.others)?;
             return Ok(None);
         };
 
+        // The report lists the key as a spelling of `reply`, and not among the unknown keys.
         self.passed_over.keys.remove(&key);
         self.passed_over.note_spelling(&key, "reply");
         self.reply(&text).map(Some).map_err(|flaw| flaw.within(format_args!("`{key}`")))
