@@ -28,13 +28,16 @@ impl<'a> ValueClasses<'a> {
         // The values of the first rows must stay as they are declared, and the search renames all values but constants.
         for world in first {
             for (entity, row) in world.all_rows() {
+                // The places of an entity are consecutive, and begin with its key. `flatten` has a value for each.
+                let first_place = places.key(entity);
                 for (offset, value) in places.flatten(entity, row).iter().enumerate() {
-                    usage.constants[places.key(entity).plus(offset)].extend_from_slice(value.as_slice());
+                    usage.constants[first_place.plus(offset)].extend_from_slice(value.as_slice());
                 }
             }
         }
 
-        // A leader is the first place of its class, so the class exists before its other members are visited.
+        // `usage` has joined the places that meet, and names each class by its first place, the leader. So a class is
+        // numbered before its other members are visited.
         let mut index: PerPlace<usize> = PerPlace::default();
         let mut members_by_class: Vec<Vec<PlaceId>> = Vec::new();
         for place in places.all.ids().iter() {

@@ -35,12 +35,15 @@ impl ValueClasses<'_> {
                 parts.push(format!("{} of `{}`", plural(plan.rows[index], "row"), entity.name));
             }
         }
+        // If a rule reads `basis`, the row that the sender of a command saw, the search lets one command arrive late.
         if plan.basis.is_some() {
             parts.push("1 command in flight".to_owned());
         }
         let rows = if parts.is_empty() { "0 rows".to_owned() } else { parts.join(" and ") };
         let enough = if plan.has_cutoff { ", which is enough for any number" } else { "" };
+
         let computed = self.names(&|place| {
+            // Booleans and variants are `Exact` too, but are not worth naming.
             let is_computed = self.of(place).usage == ValueUse::Exact && self.of(place).sort == ValueSort::Int;
             is_computed && !self.is_sampled(place) && self.takes_part(plan, place)
         });

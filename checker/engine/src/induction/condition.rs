@@ -80,7 +80,8 @@ impl<'a> ConditionSolver<'a> {
     fn terms_of_values(&mut self, script: &mut SmtScript<'_>) -> Vec<(PlaceId, String)> {
         let places = script.places;
         let mut terms = Vec::new();
-        for (index, keys) in script.named.clone().iter().enumerate() {
+        let keys_by_entity = script.named.clone();
+        for (index, keys) in keys_by_entity.iter().enumerate() {
             for key in keys {
                 let mut read = |function| script.read(EntityId(index), function, key, Moment::Before);
                 if self.0.evaluate(&read(RowFunction::Exists)) == Some(1) {
@@ -96,7 +97,9 @@ impl<'a> ConditionSolver<'a> {
         terms
     }
 
-    /// Reads the values from the model. It leaves out the strings, which have only codes there.
+    /// Reads the values from the model. It leaves out whole records, whose fields have their own places, and the
+    /// `Unordered` values (strings, JSON and lists), which have only codes there. It also leaves out a number that its
+    /// field's type does not allow.
     fn values(&mut self, script: &mut SmtScript<'_>) -> Vec<(String, Value)> {
         let places = script.places;
         let mut values = Vec::new();
@@ -117,13 +120,15 @@ impl<'a> ConditionSolver<'a> {
     }
 }
 
-/// States that the only outcome of the only command answers, in a world that satisfies the facts.
+/// States that the only outcome of the only command answers, in a world that satisfies the facts. `rows` has the
+/// maximum number of rows of each entity, or is `None` for any number.
 fn encode<'a>(places: &'a ValuePlaces<'a>, rows: Option<&[usize]>) -> SmtScript<'a> {
     let mut script = SmtScript::new(places, rows);
     let scope = script.step((ONLY_COMMAND, ONLY_OUTCOME));
     script.assert_answers(ONLY_OUTCOME, &scope);
     for entity in (0..places.entities.len()).map(EntityId) {
-        let facts = script.facts(entity, true, Moment::Before);
+        let must_hold = true;
+        let facts = script.facts(entity, must_hold, Moment::Before);
         script.assert(&facts);
     }
     script.relate_sums();
@@ -138,6 +143,7 @@ fn without_lists(command: &Command, condition: &Expr) -> (Command, Expr) {
 
     let mut command = command.clone();
     for number in 0..atoms.replaced.len() {
+        // Any input serves as a template, and a command has at least one: its key.
         let mut input = Field { ty: Type::Bool, optional: false, ..command.inputs[0].clone() };
         input.name.text = format!("atom {number}");
         command.inputs.push(input);

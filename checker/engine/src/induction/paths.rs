@@ -1,4 +1,5 @@
-//! Asks the solver for paths (bounded model checking). It finds the values, and the coincidences of several rows, that no run has.
+//! Asks the solver for paths (bounded model checking). It finds the values, and the coincidences of several rows, that
+//! no run has.
 //!
 //! A path counts only by what its execution shows, so the encoding may leave out worlds or admit too many.
 //!
@@ -133,7 +134,8 @@ impl<'a> Prover<'_, 'a> {
         let with_logs = self.setting.system_with_logs;
         let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
         path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
-        let formula = path.script.condition(condition, true, &TermScope::world(Moment::Before));
+        let must_hold = true;
+        let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
         path.script.assert(&formula);
         if path.script.unsupported.is_some() {
             return Ok(None);

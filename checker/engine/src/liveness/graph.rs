@@ -8,7 +8,7 @@ use selvedge_spec::ir::{CLOCK_START, EntityId, RunBody, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The search for stems numbers pairs of a world and a flag in 32 bits, and needs one more number as a mark.
+/// The maximum number of worlds. The module `stems` needs two 32-bit numbers for each world, and one more as a mark.
 const MAX_WORLDS: u32 = u32::MAX / 2 - 1;
 
 /// The product of some state graphs, its *parts*. A world of the product is one world of each part, numbered as a
@@ -84,7 +84,7 @@ impl<'a> ProductGraph<'a> {
         })
     }
 
-    /// Appends the targets of these steps.
+    /// Appends the targets of the [`steps`](Self::steps) from a world. A single part lists them directly.
     pub(super) fn add_successors(&self, world: u32, successors: &mut Vec<u32>) {
         match self.parts {
             [part] if self.budget.admit_visit() => part.add_successors(world, successors),
@@ -105,7 +105,8 @@ impl<'a> ProductGraph<'a> {
         }
     }
 
-    /// Calls [`WorldGraph::classes`] if there is one part.
+    /// Returns a number for each world, such that the rule's conditions for a key have the same values in worlds with
+    /// the same number. Only a graph of one part may know such classes.
     pub(super) fn classes(&self, rule: &RunBody, key: Option<&Value>) -> Option<Vec<u32>> {
         if let [part] = self.parts { part.classes(rule, key) } else { None }
     }

@@ -24,7 +24,9 @@ impl<'a> RowLiveness<'a> {
     pub(crate) fn of(system: &'a System, index: usize) -> Option<Self> {
         let RuleBody::Run(body) = &system.rules[index].body else { return None };
         let reads_more = body.conditions().any(|condition| condition.relates_rows() || condition.reads_clock());
-        if reads_more || body.forever || !body.nested.is_empty() {
+        let has_several_leads_to = !body.nested.is_empty();
+        let needs_goal_forever = body.forever;
+        if reads_more || needs_goal_forever || has_several_leads_to {
             return None;
         }
         Some(Self {
@@ -37,7 +39,8 @@ impl<'a> RowLiveness<'a> {
         })
     }
 
-    /// Returns true if a row waits, given whether it did so before its last step.
+    /// Returns true if a row waits, given whether it did so before its last step. A condition that cannot be
+    /// evaluated neither starts nor prolongs a wait.
     pub(crate) fn waits(&self, world: &World, row: &Row, has_waited: bool) -> bool {
         let scope = Scope::world(self.system, world).with_bound_row(self.entity, row);
         scope.holds(self.goal).ok() == Some(false) && (has_waited || scope.holds(self.premise).ok() == Some(true))

@@ -2,6 +2,8 @@
 //! because nothing else does: for Z3 a length is any function of the text.
 //!
 //! For `len(input.name) <= 20`, texts of the type of `name` get the lengths 19, 20 and 21, as far as that type allows.
+//!
+//! `len(text)` has no variant of its own in `Expr`. It is an `Expr::Elements` that counts the characters as a list.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -19,8 +21,8 @@ const MAX_GUESSED: i64 = 256;
 /// The lengths that matter, each with the type of its texts.
 pub(super) struct TextLengths<'a> {
     system: &'a System,
-    /// The small constants of the whole declaration. They serve for a length that is compared with no constant. Such a
-    /// length is stored or compared with a field, and so can meet any of them later.
+    /// The small constants of the whole declaration, and 1. They serve for a length that is compared with no constant.
+    /// Such a length is stored or compared with a field, and so can meet any of them later.
     guessed: Vec<i64>,
     found: Vec<(&'a Type, i64)>,
 }
@@ -78,6 +80,7 @@ impl<'a> TextLengths<'a> {
         }
     }
 
+    /// Adds the lengths for a whole expression. `roots` has the entities and the command to which its paths refer.
     fn add(&mut self, expr: &Expr, roots: &PathRoots) {
         if expr.reads_elements() {
             self.add_part(expr, None, roots, &[]);
@@ -107,7 +110,7 @@ impl<'a> TextLengths<'a> {
 
     /// Adds for a type the lengths at and next to each constant of a comparison, or else of `guessed`.
     fn add_text(&mut self, ty: &'a Type, comparison: Option<&Expr>) {
-        // A reference is drawn as a key.
+        // The values of a reference are drawn from the type of its entity's key, so that type needs the lengths.
         if let Type::Ref(entity) = ty {
             return self.add_text(self.system.identity(*entity), comparison);
         }

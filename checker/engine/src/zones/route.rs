@@ -8,7 +8,8 @@ use super::input::ModelInput;
 use super::zone::Constraint;
 use std::rc::Rc;
 
-/// The number of choices of instants that are tried where one is not enough.
+/// The number of choices of instants that are tried where the first may miss a real run, as on a route that zones
+/// only approximate.
 pub(super) const MAX_ATTEMPTS: u64 = 40;
 
 /// A part of a route.
@@ -46,12 +47,12 @@ impl Route {
         self.legs.iter().filter_map(Leg::branch)
     }
 
-    /// Returns the first item on the route that zones only approximate.
+    /// Returns the command or rule of the first branch whose guard zones only approximate.
     pub(super) fn approximated(&self) -> Option<BranchOf> {
         self.branches().find(|branch| !branch.guard.is_exact()).map(|branch| branch.of)
     }
 
-    /// Returns the number of schedules that are worth trying.
+    /// Returns the number of choices of instants that are worth trying.
     pub(super) fn attempts(&self) -> u64 {
         if self.approximated().is_some() { MAX_ATTEMPTS } else { 1 }
     }
@@ -62,7 +63,7 @@ impl Route {
     }
 
     /// Says why a route leaves a claim open. The cause is a step that clamps or approximates a value, or else
-    /// `otherwise`.
+    /// `otherwise`. It ends a sentence that begins with "zones allow", so "they" in it are the zones.
     pub(super) fn doubt_or(&self, input: &ModelInput<'_>, claim: &str, otherwise: &str) -> String {
         let clamped = self.branches().find(|branch| branch.result.is_clamped).map(|branch| branch.of);
         let cause = match (clamped, self.approximated()) {

@@ -38,7 +38,8 @@ pub(super) struct Shape {
     pub(super) rows: World,
     /// The slots in ascending order, which is that of their variables.
     pub(super) slots: Vec<SlotId>,
-    /// The commands in flight, sorted. The placeholders of their bases are [forgotten](Placeholder::forget_all).
+    /// The commands in flight, sorted. Each has a `basis`, the row that its sender saw. Zones do not keep the instants
+    /// of that row, so its placeholders [stand for no variable](Placeholder::forget_all).
     pub(super) flights: Vec<InFlightCommand>,
 }
 
@@ -90,12 +91,13 @@ impl Shape {
     }
 
     fn value_at(&self, placeholder: Placeholder, point: &[i64]) -> Value {
+        // The placeholder comes from the rows of this shape, so it has a variable, and the 0 is never used.
         let number = self.variable_of(placeholder).map_or(0, |variable| point[variable]);
         if placeholder.is_instant { Value::instant(instant(number).into()) } else { Value::Int(number) }
     }
 }
 
-/// Converts the value of a variable to milliseconds since 1970.
+/// Converts the value of a variable, which counts from `CLOCK_START`, to milliseconds since 1970.
 pub(super) fn instant(value: i64) -> i64 {
     value.saturating_add(CLOCK_START)
 }

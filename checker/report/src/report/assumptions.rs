@@ -84,6 +84,7 @@ impl Report {
         let dependent: Vec<_> = self.rules.iter().filter(|rule| self.depends_on_bound(rule)).collect();
         let are_holding_liveness =
             dependent.iter().all(|it| it.kind == Kind::Eventually && it.verdict == Verdict::Holds);
+        // `unbounded` has the results of the methods that go beyond the bound, if any were applied.
         let has_stayed_within_bound = self.unbounded.is_none();
 
         if has_stayed_within_bound || !are_holding_liveness {
@@ -99,7 +100,8 @@ impl Report {
     fn depends_on_bound(&self, rule: &RuleReport) -> bool {
         match rule.verdict {
             Verdict::Holds => {
-                rule.kind != Kind::Builtin && !rule.kind.is_search() && !self.has_extent(rule, Extent::Unbounded)
+                let seeks_example = rule.kind.is_search();
+                rule.kind != Kind::Builtin && !seeks_example && !self.has_extent(rule, Extent::Unbounded)
             }
             // A finite counterexample stands by itself. A missing example or an endless run may be due to the bound.
             Verdict::Violated => rule.path.is_none() || rule.loop_from.is_some(),
@@ -113,9 +115,10 @@ impl Report {
     pub fn assumptions(&self) -> Vec<String> {
         let system = &self.declaration.system;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
-        let symmetry = self.orbits.map(|classes| {
-            let classes = grouped(classes);
-            format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {classes})")
+        // With symmetry reduction, `orbits` is the number of worlds that were visited in place of all.
+        let symmetry = self.orbits.map(|count| {
+            let count = grouped(count);
+            format!("worlds that differ only by swapped keys or values behave alike (symmetry reduction to {count})")
         });
         let start = self.early_clock_start().map(|start| format!("the clock starts at {}", instant_text(start)));
         start

@@ -179,24 +179,25 @@ impl<'a> RuleClaims<'a> {
         checklist: &mut Checklist,
         observer: MethodObserver<'_>,
     ) -> RuleFindings {
-        // There are two unions of the versions: that of their services, and one that also has their outside systems.
-        // The rules that need messages use the second, because a message can leave the service, and its answer come
-        // back.
+        // A union is one system with the items of both versions. The rules that need messages use one that also has the
+        // outside systems, because a message can leave the service, and its answer come back. It is `None` if those
+        // cannot be merged; the other rules do not need it.
         let declared = [old.system.as_declared(), self.new.system.as_declared()];
-        let conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
-        let with_outside = Union::new(declared, &conversions, self.options).ok();
+        let all_conversions = [&steps.conversions[..], &outside_conversions(declared)].concat();
+        let with_outside = Union::new(declared, &all_conversions, self.options).ok();
 
-        match Union::new([&old.system, &self.new.system], &steps.conversions, self.options) {
-            Ok(union) => {
-                let mut engine = MigrationEngine::new([old, self.new], &union, with_outside.as_ref(), observer);
+        let services = [&*old.system, &*self.new.system];
+        match Union::new(services, &steps.conversions, self.options) {
+            Ok(of_services) => {
+                let mut engine = MigrationEngine::new([old, self.new], &of_services, with_outside.as_ref(), observer);
                 self.decide(&mut engine);
                 self.add_premises_of_searches(&engine);
             }
             Err(reason) => {
                 // No system can hold the rows of both versions, so the claims stay open unless the new version alone
-                // refutes them. That check needs no conversions.
+                // refutes them. The engine for that check gets a union without conversions, which keeps the rows apart.
                 self.all.iter_mut().for_each(|claim| claim.failures.search = Some(reason.clone()));
-                let apart = Union::new([&old.system, &self.new.system], &[], self.options).expect("no rows are merged");
+                let apart = Union::new(services, &[], self.options).expect("no rows are merged");
                 let engine = MigrationEngine::new([old, self.new], &apart, None, observer);
                 self.check_new_version(&engine, TimersProof::Missing);
             }

@@ -108,6 +108,7 @@ impl<'a> Hints<'a> {
     pub(super) fn conclude(mut self, all_lines_parse: bool, has_unexplained_line: bool) -> Conclusion {
         if !self.questions.is_empty() {
             self.proposals.clear();
+            // A question about the column of the time can come with this suspicion, and raises no doubt itself.
             if self.is_read_backwards && has_unexplained_line {
                 self.doubt.get_or_insert_with(|| "the newest line seems to come first".to_owned());
             }

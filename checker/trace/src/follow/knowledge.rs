@@ -36,7 +36,7 @@ pub(crate) struct Knowledge<'a> {
     pub(crate) world: World,
     entities: Vec<EntityKnowledge>,
     pub(crate) indexes: Indexes<'a>,
-    /// The changes so far of which both states were known.
+    /// The number of times that rows have made each change of state, as far as both states were known.
     pub(crate) moves: Moves,
 }
 
@@ -55,12 +55,13 @@ struct EntityKnowledge {
     /// Known rows that the current line cannot read. They are only looked up and counted.
     parked: Map<Value, Arc<Row>>,
     partial: BTreeMap<Value, Rc<[Possibility]>>,
-    /// The `uid` with which a row was observed last.
+    /// The `uid` with which a row was observed last: an identity that the log's source gives it until it is deleted.
     uids: BTreeMap<Value, Rc<str>>,
 }
 
 impl EntityKnowledge {
-    /// Only an open entity lists absent keys. Dropping them makes those rows unknown, which accuses no line.
+    /// Remembers that a row is absent, which only an open entity needs. A full list is dropped. Its rows then become
+    /// unknown, which is safe: that makes no line unexplained.
     fn list_as_absent(&mut self, key: &Value) {
         if self.absent.len() == MAX_ABSENT {
             self.absent.clear();
@@ -142,6 +143,7 @@ impl<'a> Knowledge<'a> {
         match from.row(entity, key) {
             RowRef::Known(row) => self.put(entity, key, Some(row.clone())),
             RowRef::Absent => self.put(entity, key, None),
+            // All three are rows of which some part is not known.
             RowRef::Unknown | RowRef::Symbolic(_) | RowRef::Foreign(_) => {
                 self.replace(entity, key, Content::Partial(from.possibilities(system, entity, key)));
             }
@@ -264,6 +266,7 @@ impl<'a> Knowledge<'a> {
     pub(crate) fn open(&mut self, entity: EntityId) {
         let of_entity = &mut self.entities[entity.0];
         let was_fully_open = of_entity.is_open && of_entity.absent.is_empty();
+        // Some key was taken to be absent so far, and a result that relied on that is now out of date.
         if !was_fully_open {
             self.indexes.change_all();
         }

@@ -69,7 +69,12 @@ impl<'a> Selection<'_, 'a> {
     /// Makes claims of the guesses about each entity of which a script names a row.
     fn add_row_guesses(&mut self, script: &SmtScript<'_>) -> RowGuesses {
         let mut guesses = RowGuesses::default();
-        for entity in (0..script.named.len()).filter(|entity| !script.named[*entity].is_empty()).map(EntityId) {
+        for (index, named_keys) in script.named.iter().enumerate() {
+            if named_keys.is_empty() {
+                continue;
+            }
+
+            let entity = EntityId(index);
             for guess in self.candidates.with_aggregates(entity) {
                 guesses.with_aggregates.push(self.claims.add(guess));
             }

@@ -43,19 +43,19 @@ pub(super) struct EquationGuesser<'a> {
 impl EquationGuesser<'_> {
     /// Adds all kinds of conclusions to the table of an entity. `reached` has the worlds of the runs.
     pub(super) fn guess_all(&self, entity: EntityId, table: &mut ClauseTable<'_>, reached: &[TimedWorld]) {
-        let own = &self.vocabularies[entity.0];
+        let vocabulary = &self.vocabularies[entity.0];
         let rows_by_state = table.scopes();
-        let mut guessed = self.equations(own, &rows_by_state, |_product| true);
+        let mut guessed = self.equations(vocabulary, &rows_by_state, |_product| true);
 
-        guessed.speculative.extend(rings::guess(own, &rows_by_state));
+        guessed.speculative.extend(rings::guess(vocabulary, &rows_by_state));
         if self.is_wide() {
             guessed.speculative.extend(polyhedra::inequalities(self.system, entity));
             for subset in table.subsets_for_equations() {
-                guessed.speculative.extend(equations::of_own_numbers(own, subset));
+                guessed.speculative.extend(equations::of_own_numbers(vocabulary, subset));
             }
         }
         if self.speculation == Speculation::WideWithExtremes {
-            guessed.speculative.extend(own.extremes(&self.reached_rows(entity, reached)));
+            guessed.speculative.extend(vocabulary.extremes(&self.reached_rows(entity, reached)));
         }
         guessed.add_to(table);
     }
@@ -85,16 +85,16 @@ impl EquationGuesser<'_> {
     /// Guesses the linear equations of some rows, their halves, and the equations with a wanted product.
     fn equations(
         &self,
-        own: &Vocabulary<'_>,
+        vocabulary: &Vocabulary<'_>,
         rows_by_state: &[Vec<Scope<'_>>],
-        is_wanted: impl Fn(&Expr) -> bool,
+        is_wanted_product: impl Fn(&Expr) -> bool,
     ) -> Conclusions {
         let mut linear = Guesses::default();
-        equations::guess_for_rows(own, &self.vocabularies, rows_by_state, &|_| true, &mut linear);
+        equations::guess_for_rows(vocabulary, &self.vocabularies, rows_by_state, &|_term| true, &mut linear);
 
         let mut speculative: Vec<_> = linear.list.iter().flat_map(equations::halves).collect();
-        for product in own.products(self.is_wide()).iter().filter(|product| is_wanted(product)) {
-            speculative.extend(own.equations_with(product, rows_by_state));
+        for product in vocabulary.products(self.is_wide()).iter().filter(|product| is_wanted_product(product)) {
+            speculative.extend(vocabulary.equations_with(product, rows_by_state));
         }
         Conclusions { likely: linear.list, speculative }
     }

@@ -16,8 +16,9 @@ use std::collections::BTreeSet;
 /// Lists the clauses that hold in the observed rows of an entity, and have at most one premise, which is a *flag*: a
 /// test of a Boolean or an enum.
 pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId) -> Vec<Candidate> {
-    // The flags are the first premises of a space.
-    let flag_premises = first_premises(spaces.vocabularies()[entity.0].flags().len());
+    // The *space* of an entity numbers its possible premises and conclusions, and its premises begin with the flags.
+    let flag_count = spaces.vocabularies()[entity.0].flags().len();
+    let flag_premises = first_premises(flag_count);
     let clauses = spaces.clauses_of_entity(entity, flag_premises, &|conclusion| *conclusion != NO_ROWS);
 
     let table = spaces.table(SpaceId::of_entity(entity));
@@ -29,7 +30,8 @@ pub(super) fn of_observed_states(spaces: &mut ClauseSpaces<'_>, entity: EntityId
             _ => continue,
         };
         let condition = table.space.conclusions[clause.conclusion].clone();
-        // A premise counts only with enough observations, and if it does not read just what the conclusion does.
+        // A premise needs enough observations. One that reads the same fields as the conclusion, as in "an order with
+        // `is_express` has `is_express`", relates no fields to each other.
         let is_likely = match &premise {
             Some(premise) => clause.support >= MIN_SUPPORT && paths_of(premise) != paths_of(&condition),
             None => true,

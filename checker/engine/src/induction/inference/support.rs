@@ -79,7 +79,8 @@ impl<'a> Selection<'_, 'a> {
         }
 
         // The condition under which the step keeps the claim (its weakest precondition) is a source of further guesses.
-        // Only a given claim, or a guess that was itself derived so, has a generation, which counts these derivations.
+        // The generation limits chains of such guesses: it is 0 for a given claim, 1 for a guess from the precondition
+        // of that, and so on. Other guesses have none, and their preconditions are not used.
         if let Some(generation) = self.claims.generation(claim) {
             self.candidates.add_precondition(&self.claims[claim], step, generation);
         }
@@ -172,7 +173,7 @@ impl<'a> Selection<'_, 'a> {
         assumed: &[usize],
     ) -> Result<Option<ClaimSet>, String> {
         let script = self.claims[claim].broken_by(SmtScript::untyped(self.candidates.flow.places, None), step);
-        // The caller has a proof that uses a guess, so there is a script. Without one it would keep that proof.
+        // A script is missing only if the step does not concern the claim, and the caller asks about no such step.
         let Some(script) = script else { return Ok(None) };
         self.prove_without_guesses(session, &script, assumed)
     }

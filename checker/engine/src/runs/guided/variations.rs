@@ -1,7 +1,8 @@
 //! Makes new paths from kept ones at random, as the mutators of a fuzzer do: it extends a path, edits one of its steps,
 //! or leaves it to `random_repeats` to repeat some steps.
 //!
-//! Each step offers its path to the pool of kept paths.
+//! After each step, the path so far is *offered* to the pool, which decides whether to keep it. `adapt_and_offer` takes
+//! a step of another path, and first fits it to this one, such as by waiting until its timer is due.
 //!
 //! All of this only guesses, but moving a random draw changes the paths in reports.
 
@@ -21,6 +22,9 @@ const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];
 /// The commands that an extension tries to find one that changes something.
 const TRIES: usize = 4;
 
+/// The choices for the distance of an input from a boundary. Most hit it exactly.
+const BOUNDARY_OFFSETS: [i128; 6] = [0, 0, 0, 0, 1, -1];
+
 /// The maximum length of a path that is taken again from its start. A longer one is only extended.
 pub(super) const MAX_REPLAYED: usize = 200;
 
@@ -32,6 +36,7 @@ enum PathVariation {
     Extend,
 }
 
+/// The variations, each with its weight in the draw.
 const VARIATIONS: [(PathVariation, u8); 4] = [
     (PathVariation::Edit, 3),
     (PathVariation::RepeatStretch, 2),
@@ -50,6 +55,7 @@ enum PathEdit {
     VaryInput,
 }
 
+/// The edits, each with its weight in the draw.
 const EDITS: [(PathEdit, u8); 6] = [
     (PathEdit::InsertSteps, 1),
     (PathEdit::InsertCommand, 1),
@@ -130,7 +136,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let stored = own_numbers(command, input, world).map(|(_, number)| number.into());
         let numbers: Vec<i128> = self.guard_numbers[id.0].iter().copied().chain(stored).collect();
         if let Some(number) = self.inputs.random.choice(numbers) {
-            set_number(system, command, input, index, number + self.inputs.one_of(&[0, 0, 0, 0, 1, -1]));
+            set_number(system, command, input, index, number + self.inputs.one_of(&BOUNDARY_OFFSETS));
         }
     }
 
@@ -170,6 +176,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             PathEdit::Remove if rest.len() > 1 => {
                 rest.remove(0);
             }
+            // The distance is 0 if the path was kept for something that no number measures.
             PathEdit::ShiftNumber if kept.distance > 0 => self.shift_number(&mut rest[0], kept.distance),
             PathEdit::VaryInput | PathEdit::Remove | PathEdit::ShiftNumber => {
                 if let Some(step) = self.inputs.varied(&rest[..1], &path.end) {

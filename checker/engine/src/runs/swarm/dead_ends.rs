@@ -29,8 +29,8 @@ const WORK: usize = 2_000_000;
 /// The maximum number of commands before a fair rollout.
 const MAX_STEPS_TO_START: usize = 10_000;
 
-/// The maximum number of steps of a fair rollout.
-const MAX_FAIR_STEPS: usize = 500;
+/// A fair rollout is given up, without suspicion, after this many steps that have shown a new state or new margins.
+const MAX_STEPS_WITH_NEWS: usize = 500;
 
 /// A rollout seems to go in circles after this many steps without new margins.
 const MAX_IDLE_STEPS: usize = 50;
@@ -41,6 +41,7 @@ const MAX_SUSPECTS: usize = 4;
 impl RandomRuns<'_, '_> {
     /// Lists a few short runs after which a row seems to wait forever.
     pub(in crate::runs) fn runs_to_dead_ends(&mut self, rule: RowLiveness<'_>) -> Vec<Run> {
+        // A rollout has a single row, so it suits only a system in which each command and rule concerns one row.
         if !self.setting.needs_one_row() {
             return Vec::new();
         }
@@ -82,7 +83,7 @@ impl Swarm<'_, '_, '_> {
 
             self.work += std::mem::take(&mut rollout.work) + self.margins.count();
             let timed = rollout.row();
-            if seen.len() > MAX_FAIR_STEPS || !waiting.goes_on_in(timed) {
+            if seen.len() > MAX_STEPS_WITH_NEWS || !waiting.goes_on_in(timed) {
                 return None;
             }
             let state_and_margins = hash((timed.row.state, MarginValues::of(self.margins, timed).values));

@@ -90,7 +90,7 @@ impl<'p> Swarm<'p, '_, '_> {
         self.accounts.charge(&last_approached, current.rollout.work, &current.pace);
         self.work += current.rollout.work;
         if !current.has_added {
-            // No row names the plan as its origin.
+            // No archived row names the plan as its origin, so `store_plan` is undone.
             self.plans.pop();
         }
         current.has_added
@@ -135,8 +135,11 @@ impl<'p> Swarm<'p, '_, '_> {
     fn judge_leg(&mut self, current: &MeasuredRollout<'_>, leg_steps: usize) -> LegVerdict {
         let affordable = self.affordable_steps(current).min(current.steps_left());
         let mut in_reach: Vec<_> = current.pace.approached(leg_steps, affordable as u64).collect();
-        let nearing_goal = current.pace.approached(leg_steps, u64::MAX).find(|margin| self.margins.is_of_goal(*margin));
-        let too_far = nearing_goal.filter(|margin| !in_reach.contains(margin));
+
+        // Of the margins that shrink at all, only the first that belongs to a goal is considered for a leap.
+        let mut shrinking = current.pace.approached(leg_steps, u64::MAX);
+        let of_goal = shrinking.find(|margin| self.margins.is_of_goal(*margin));
+        let too_far = of_goal.filter(|margin| !in_reach.contains(margin));
 
         in_reach.retain(|margin| self.accounts.has_credit(*margin, self.work));
         if !in_reach.is_empty() {
@@ -148,10 +151,12 @@ impl<'p> Swarm<'p, '_, '_> {
         }
     }
 
-    /// Returns the further steps that a rollout may plan. It may double the work so far, so near boundaries come first.
+    /// Returns the further steps that a rollout may plan. They may cost as much as the whole search has spent so far,
+    /// so near boundaries come first.
     fn affordable_steps(&self, current: &MeasuredRollout<'_>) -> usize {
         let spent = self.work + current.rollout.work;
         let work_per_step = current.rollout.work.div_ceil(current.steps_taken());
-        spent.min(self.max_work.saturating_sub(spent)) / work_per_step
+        let work_left = self.max_work.saturating_sub(spent);
+        spent.min(work_left) / work_per_step
     }
 }

@@ -50,6 +50,7 @@ impl RowLowering {
             Expr::Is(path, is_some) => flag_is(RowNumber::Presence(source(path)?), *is_some == wanted),
             Expr::Elements(elements) => {
                 let test = self.test(elements, wanted)?.into();
+                // `first x in list` is `some` over a list that `test` cuts off after its first element.
                 let as_written = if elements.query == ListQuery::All { Junction::And } else { Junction::Or };
                 match as_written.for_value(wanted) {
                     Junction::And => RowCondition::AllElements(test),
@@ -114,6 +115,8 @@ impl RowLowering {
     }
 }
 
+/// Finds the place from which a path reads. The swarm has one row, so `self`, `after` and the variable of a rule's
+/// outermost quantifier (`Root::Bound(0)`) all name it.
 fn source(path: &Path) -> Option<ValueSource> {
     let (first, rest) = path.steps.split_first()?;
     let mut source = match (&path.root, first) {
@@ -154,7 +157,8 @@ impl Junction {
         }
     }
 
-    /// Joins conditions. Those without a parameter come first: if one of them decides, no input has to be sought.
+    /// Joins conditions. Those without a *parameter*, an input or `now`, come first: if one of them decides, no input
+    /// has to be sought.
     pub(super) fn join(self, parts: Vec<RowCondition>) -> RowCondition {
         let mut flat = Vec::new();
         for part in parts {

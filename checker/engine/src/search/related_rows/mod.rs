@@ -3,11 +3,11 @@
 //! It is a breadth-first search that finds the same worlds in the same order as [`BreadthFirst`](super::BreadthFirst).
 //! But a world is a string of bits, and the search looks its steps up instead of executing them.
 //!
-//! An *identity* is an entity with a key, whether such a row exists or not. Its *content* is the row, if it exists, and
+//! An *identity* names a row, such as `Seat[1]`, whether it exists or not. Its *content* is the row, if it exists, and
 //! the commands in flight to it. A world assigns a content to each identity. A *query* is a command of the bound or a
-//! rule, and its *key* is the data on which its answer depends.
+//! rule, and its *cache key* is the data on which its answer depends.
 //!
-//! For example, take a command `Book(1)` that reads and changes only `Booking[1]` and `Seat[1]`. Its key has the
+//! For example, take a command `Book(1)` that reads and changes only `Booking[1]` and `Seat[1]`. Its cache key has the
 //! contents of these two. The search executes it in the first world in which the booking is absent and the seat is
 //! free, and notes which bits flip. In every other world with these two contents, the step is a lookup and an XOR.
 //!
@@ -132,10 +132,10 @@ struct RelatedRows<'a> {
 }
 
 impl<'a> RelatedRows<'a> {
-    /// Creates a search that has found the first worlds.
-    fn new(task: &'a Task, keys: &BTreeSet<RowKey>, purpose: Purpose) -> Result<Self, Unfit> {
+    /// Creates a search that has found the first worlds. `row_keys` become its identities.
+    fn new(task: &'a Task, row_keys: &BTreeSet<RowKey>, purpose: Purpose) -> Result<Self, Unfit> {
         let examples = if purpose == Purpose::Examples { Some(Examples::default()) } else { None };
-        let mut executor = Executor::new(task, Identities::new(keys)?, examples);
+        let mut executor = Executor::new(task, Identities::new(row_keys)?, examples);
         let worlds = first_worlds(&mut executor)?;
         let keeps_edges = purpose != Purpose::Worlds && executor.rules.needs_edges;
         let cache = AnswerCache::new(executor)?;
@@ -171,12 +171,12 @@ fn first_worlds(executor: &mut Executor<'_>) -> Result<VisitedWorlds, Unfit> {
     let task = executor.task;
     let mut worlds = VisitedWorlds::new();
     for world in task.first_states() {
-        let known = executor.identities.content_count();
+        let contents_before = executor.identities.content_count();
         let rows = task.subject.observe(&world.store).map_err(|_| Unfit::System)?.rows;
         worlds.insert_first(executor.pack(&rows, &world)?.words());
 
-        // The step that produces a content checks its facts and its views. No step has produced those of a first world.
-        if executor.identities.content_count() > known {
+        // The facts and the views of a new content are checked by the step that produces it, but here there is no step.
+        if executor.identities.content_count() > contents_before {
             executor.check_world(world.store)?;
         }
     }

@@ -31,17 +31,17 @@ impl Grounder<'_> {
 
         for outcome in &command.outcomes {
             let holds = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
-            let mut of_guard = vec![state];
+            let mut of_guard = Vec::new();
             // The key decides a guard that reads only the addressed row.
             if let Some(guard) = outcome.guard.as_ref().filter(|guard| guard.relates_rows()) {
                 self.operands(guard, &mut of_guard);
                 of_order.push(holds);
             }
 
-            let of_effects = self.operands_of_effects(outcome, key);
+            let of_effects = self.operands_of_effects(outcome);
             let is_answering = self.branch(is_reached, holds, GroundTerm::FALSE);
-            probes.extend(self.conditional_probe(is_reached, &of_guard));
-            probes.extend(self.conditional_probe(is_answering, &of_effects));
+            probes.extend(self.conditional_probe(is_reached, state, &of_guard));
+            probes.extend(self.conditional_probe(is_answering, key, &of_effects));
 
             let fails = self.terms.apply(GroundOp::Not, &[holds]);
             is_reached = self.terms.apply(GroundOp::All, &[is_reached, fails]);
@@ -52,19 +52,24 @@ impl Grounder<'_> {
         probes
     }
 
-    /// Returns a probe that has these parts where a condition holds, and is absent elsewhere. The first part is the
-    /// state or the key. Alone, it would distinguish no more worlds than the key, so there is then no probe.
-    fn conditional_probe(&mut self, when: GroundTerm, parts: &[GroundTerm]) -> Option<GroundTerm> {
-        if parts.len() <= 1 {
+    /// Returns a probe that has `context` and `operands` where a condition holds, and is absent elsewhere. Without
+    /// operands there is no probe: the context is the state or the key, and distinguishes no more worlds than the key.
+    fn conditional_probe(
+        &mut self,
+        when: GroundTerm,
+        context: GroundTerm,
+        operands: &[GroundTerm],
+    ) -> Option<GroundTerm> {
+        if operands.is_empty() {
             return None;
         }
-        let parts = self.tuple(parts);
+        let parts = self.tuple(&[&[context], operands].concat());
         Some(self.branch(when, parts, GroundTerm::ABSENT))
     }
 
-    /// Lists the key, the operands of the numbers that an outcome computes, and those of the conditions of `also each`.
-    fn operands_of_effects(&mut self, outcome: &Outcome, key: GroundTerm) -> Vec<GroundTerm> {
-        let mut operands = vec![key];
+    /// Lists the operands of the numbers that an outcome computes, and those of the conditions of `also each`.
+    fn operands_of_effects(&mut self, outcome: &Outcome) -> Vec<GroundTerm> {
+        let mut operands = Vec::new();
         for source in outcome.own_sources() {
             if let ValueExpr::Number(number) = source {
                 self.operands(number, &mut operands);
@@ -86,7 +91,8 @@ impl Grounder<'_> {
             Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.operands(field, values)),
             Expr::Not(inner) | Expr::Convert(_, inner) => self.operands(inner, values),
             Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.operands(part, values)),
-            // Only the order of two values matters. That keeps the keys of rows out of the probe.
+            // For two paths, as in `a.owner == b.owner`, `<` and `==` decide every other comparison. The values
+            // themselves are often identifiers, each of which would cost another execution.
             Expr::Compare(_, left, right) if matches!((&**left, &**right), (Expr::Path(_), Expr::Path(_))) => {
                 let sides = [self.expr(left), self.expr(right)];
                 values.extend(

@@ -82,7 +82,8 @@ impl PageCheck {
     }
 }
 
-/// Returns true if the view with this index does not yet show what the rows contain.
+/// Returns true if the view with this index does not yet show what the rows contain. A view that the interpreter
+/// cannot evaluate is not behind, so its comparison is not skipped.
 fn is_behind(system: &System, view: usize, observed: &Observed) -> bool {
     let Ok(mut expected) = interpret::view_rows(system, &system.views[view], &observed.rows) else { return false };
     expected.sort();

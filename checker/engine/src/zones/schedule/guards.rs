@@ -24,29 +24,32 @@ pub(super) struct ValuesInStep {
 impl Schedule<'_> {
     /// Requires each constraint of a guard as soon as both its variables have a value, so that it guides the choices
     /// for later unknowns.
-    pub(super) fn require_guard(&mut self, guard: &Guard, way: Delivery) -> Option<ValuesInStep> {
+    pub(super) fn require_guard(&mut self, guard: &Guard, delivery: Delivery) -> Option<ValuesInStep> {
         let mut values = self.values.clone();
         values.require(&mut self.solver, guard.constraints.iter().filter(|it| values.knows(it)))?;
 
         let mut reading = values.of(NOW);
         for unknown in &guard.unknowns {
-            let value = self.choose_unknown(unknown, &values, way)?;
+            let value = self.choose_unknown(unknown, &values, delivery)?;
             if matches!(unknown, Unknown::Reading(_)) {
                 reading = value.clone();
             }
 
+            // The constraints know the unknown by its index among the values.
             let variable = values.0.len();
             values.0.push(value);
-            values.require(&mut self.solver, guard.constraints.iter().filter(|it| it.last_variable() == variable))?;
+            let newly_complete = guard.constraints.iter().filter(|it| it.last_variable() == variable);
+            values.require(&mut self.solver, newly_complete)?;
         }
         Some(ValuesInStep { values, reading })
     }
 
     /// Makes the choices that give an unknown an exact value in a step with this delivery, and returns that value.
-    fn choose_unknown(&mut self, unknown: &Unknown, values: &ShapeValues, way: Delivery) -> Option<LinearSum> {
+    /// It records these choices in `jumps`, so that they can be compared between the rounds of a cycle.
+    fn choose_unknown(&mut self, unknown: &Unknown, values: &ShapeValues, delivery: Delivery) -> Option<LinearSum> {
         match unknown {
             // A path has no step that is both late and skewed.
-            Unknown::Reading(skew) => self.skewed_reading(if way == Delivery::AtOnce { *skew } else { 0 }),
+            Unknown::Reading(skew) => self.skewed_reading(if delivery == Delivery::AtOnce { *skew } else { 0 }),
             Unknown::Months { from, count } => {
                 self.jumps.push(Jump::FixedOperands);
                 let from = self.solver.fix(values.of_offset(*from))?;
@@ -74,6 +77,8 @@ impl Schedule<'_> {
     }
 
     /// Chooses the number of periods that `next(from, period)` adds to get past `clock`, and returns its value.
+    /// For a period of 10 and a clock that is 25 after `from`, these are 3 periods. That number stays right while the
+    /// clock is 20 to 29 after `from`, which is then required.
     fn choose_next(&mut self, from: LinearSum, period: i64, clock: LinearSum) -> Option<LinearSum> {
         let elapsed = clock.minus(&from);
         let periods = i128::from(self.solver.choose(&elapsed).checked_div_euclid(period)?) + 1;

@@ -51,18 +51,19 @@ impl FollowedRoute {
     /// Lists the branches at the end of the route that may show an observation.
     pub(super) fn branches_showing(&self, model: &mut TimedModel<'_>, observation: Observation) -> Vec<Rc<Branch>> {
         let branches = model.branches(self.shape);
-        let parts: Vec<_> = branches.iter().filter_map(|it| PossibleBranch::in_zone(it, &self.zone)).collect();
+        let possible: Vec<_> = branches.iter().filter_map(|it| PossibleBranch::in_zone(it, &self.zone)).collect();
 
-        // A fault of the code shows only when a branch is executed.
+        // A violated built-in rule is a fault of the code, which shows only when a branch is executed. If the prober
+        // fails, no branch is suggested.
         if let Observation::Decides(rule) = observation
             && matches!(rule.rule(), RuleRef::Builtin(_))
         {
             let location = model.location(self.shape);
-            let faults = Prober::thorough(model.input).probe(model, &location, &parts).unwrap_or_default();
+            let faults = Prober::thorough(model.input).probe(model, &location, &possible).unwrap_or_default();
             return faults.into_iter().map(|fault| Rc::clone(fault.branch)).collect();
         }
 
-        parts.iter().map(|it| it.branch).filter(|branch| shows(model, branch, observation)).cloned().collect()
+        possible.iter().map(|it| it.branch).filter(|branch| shows(model, branch, observation)).cloned().collect()
     }
 }
 
@@ -70,7 +71,8 @@ impl FollowedRoute {
 pub(super) fn routes_along(model: &mut TimedModel<'_>, path: &UntimedPath) -> Vec<FollowedRoute> {
     let first = &model.first[path.first];
     let route = Route { first: path.first, legs: Vec::new() };
-    let start = FollowedRoute { route, shape: first.shape, zone: Zone::start().image(&first.values) };
+    let first_zone = Zone::start().image(&first.values);
+    let start = FollowedRoute { route, shape: first.shape, zone: first_zone };
 
     let mut routes = Vec::from_iter(start.wait(model));
     for UntimedStep { action, outcome } in &path.steps {

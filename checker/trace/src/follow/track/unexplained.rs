@@ -22,17 +22,22 @@ impl Tracker<'_> {
         let window = self.tied_windows.window_of(self.setup.system, line);
         let explainer = self.setup.explainer;
         let max_steps = self.setup.max_steps(line.number);
-        let unfinished_step = self.pending.step_lines().first();
+        // A step that changes several rows has a line for each. Some of them may have come, with others still missing.
+        let start_of_open_step = self.pending.step_lines().first();
 
+        // The first reason that applies is given.
         Some(match &line.record {
             LogRecord::Unreadable(_) => return None,
+            // The line also says what the row was before (`--before`), and the earlier lines have left another row.
             LogRecord::Row(seen)
                 if let Some(before) = &line.before
                     && let Some(chain) = self.broken_chain(seen, before) =>
             {
                 why::other_start(self.setup.system, seen, chain)
             }
-            _ if let Some(first_line) = unfinished_step => why::unfinished_step(explainer, &self.knowledge, first_line),
+            _ if let Some(first_line) = start_of_open_step => {
+                why::unfinished_step(explainer, &self.knowledge, first_line)
+            }
             LogRecord::Row(seen) => why::no_step(explainer, &self.knowledge, seen, window, max_steps),
             LogRecord::Command(exchange) => {
                 why::other_reply(explainer, &self.knowledge, exchange, window, self.knows_all_for(exchange))
@@ -42,6 +47,7 @@ impl Tracker<'_> {
 
     /// Accepts an unexplained line, so that later lines are checked against it.
     pub(crate) fn accept(&mut self, line: &LogLine) -> Acceptance {
+        // The line becomes the current one, and an open step ends with the lines that it has so far.
         self.turn_to(line);
         self.store_pending_lines();
         match &line.record {

@@ -94,10 +94,14 @@ impl Deviation {
     }
 }
 
-/// Describes a timer that becomes due only after the window of a line.
+/// Describes a timer that becomes due only after the window of a line, the span in which its step can have happened.
 fn early_timer(explainer: &Explainer, command: &Command, row: Option<&Row>, window: Window) -> Option<String> {
     let id = explainer.system.commands.iter().position(|declared| declared.name.text == command.name.text)?;
-    let due = interpret::due_at(explainer.system, CommandId(id), row?).ok()??;
+    let Ok(Some(due)) = interpret::due_at(explainer.system, CommandId(id), row?) else {
+        // The command is no timer of this row, or its instant cannot be computed.
+        return None;
+    };
+
     let gap = due - window.last;
     if gap <= 0 {
         return None;

@@ -1,7 +1,8 @@
 //! Visits and expands one level of the breadth-first search over a product.
 //!
-//! A *combination* has one *local world* of each component, and has a number. A set of combinations is a bitmap, of
-//! which threads claim one *block* after another.
+//! A *combination* has one *local world* of each component, and is numbered with these as its digits. With components
+//! of 3 and 5 local worlds, the combination (2, 1) is `2 + 1 * 3`. A set of combinations is a bitmap, of which threads
+//! claim one *block* after another.
 //!
 //! Relaxed atomics suffice: within a level bits are only set, `fetch_or` lets exactly one thread count each new
 //! combination, and all threads are joined before the next level.
@@ -67,7 +68,8 @@ impl LevelCounts {
 }
 
 impl Level<'_> {
-    /// Visits and expands the level on several threads, which claim blocks of the bitmap.
+    /// Visits and expands the level on several threads, which claim blocks of the bitmap. `visit` gets the depth, the
+    /// number of a combination, and its local worlds.
     pub(super) fn run(&self, threads: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
         let next_block = AtomicUsize::new(0);
         let work = || self.claim_blocks(&next_block, visit);
@@ -100,6 +102,7 @@ impl Level<'_> {
     fn run_block(&self, start: usize, visit: &(impl Fn(u32, u64, &[u32]) + Sync)) -> LevelCounts {
         let end = (start + BLOCK).min(self.bitmaps.current.len());
         let may_expand = self.may_expand && self.limits.is_over().is_none();
+        // It finds the digits of ascending numbers by adding with carry, which is cheaper than dividing.
         let mut odometer: Option<Odometer<'_>> = None;
         let mut counts = LevelCounts::default();
         for word in start..end {
@@ -109,9 +112,11 @@ impl Level<'_> {
                 bits &= bits - 1; // Clears the lowest bit.
                 let odometer = odometer.get_or_insert_with(|| Odometer::new(self.product, combination));
                 odometer.advance_to(combination);
-                visit(self.depth, combination, odometer.digits());
+
+                let local_worlds = odometer.digits();
+                visit(self.depth, combination, local_worlds);
                 if may_expand {
-                    counts.found += self.expand(combination, odometer.digits());
+                    counts.found += self.expand(combination, local_worlds);
                     counts.expanded += 1;
                 }
             }
@@ -123,6 +128,7 @@ impl Level<'_> {
     fn expand(&self, combination: u64, local_worlds: &[u32]) -> u64 {
         let mut found = 0;
         for (factor, local_world) in self.product.factors.iter().zip(local_worlds) {
+            // A step of one component changes one digit, so it adds a fixed offset to the number.
             for offset in factor.offsets(*local_world) {
                 if self.bitmaps.discover(combination.wrapping_add_signed(*offset)) {
                     found += 1;

@@ -53,9 +53,11 @@ pub(super) struct Reduction<'a> {
     images: ContentImages<'a>,
     /// The number of times that a block was halved, because finding representatives took too long.
     splits: usize,
-    /// The number of renamed worlds on which the module `code` has tested the code under check. It has a budget.
+    /// The number of *neighbours* on which the module `code` has tested the code under check, which it limits. These
+    /// are worlds that one swap or shift within a block makes of a tested world.
     tested_neighbours: usize,
-    /// The worlds whose representatives were learnt since the last [`Reduction::trim`].
+    /// The worlds for which the exact representative was computed since the last [`Reduction::trim`], so that this is
+    /// not done twice. Each is given by the contents of its rows.
     learnt: Set<Vec<ContentNumber>>,
 }
 
@@ -63,22 +65,25 @@ impl<'a> Reduction<'a> {
     /// Creates the reduction if a mode asks for it.
     fn new(task: &'a Task, mode: &SymmetryMode) -> Option<Self> {
         let SymmetryMode::On { splits } = *mode else { return None };
+        // The module `mode` reports why a task has no renamings, and does not turn the reduction on for it.
         let mut renamings = Renamings::new(task).ok()?;
         (0..splits).for_each(|_| renamings.split_largest_block());
         let images = ContentImages::new(task, renamings);
         Some(Self { images, splits, tested_neighbours: 0, learnt: Set::default() })
     }
 
-    /// Adds each key to which a renaming maps one of these keys. A search needs them as identities.
+    /// Adds each key to which a renaming maps one of these keys. A search has to know every key that a row can
+    /// have, also in an image.
     fn with_renamed_keys(&self, keys: &BTreeSet<RowKey>) -> BTreeSet<RowKey> {
         let mut keys = keys.clone();
         let renamings = &self.images.renamings;
+        // Every renaming is a sequence of these, so applying them again and again finds all keys.
         let generators = renamings.generators();
         let mut unvisited: Vec<RowKey> = keys.iter().cloned().collect();
         while let Some((entity, key)) = unvisited.pop() {
-            let shape = renamings.rows[entity.0].row_key();
-            for labels in &generators {
-                let renamed = (entity, renamings.renamed(shape, &key, labels));
+            let key_shape = renamings.rows[entity.0].row_key();
+            for generator in &generators {
+                let renamed = (entity, renamings.renamed(key_shape, &key, generator));
                 if keys.insert(renamed.clone()) {
                     unvisited.push(renamed);
                 }

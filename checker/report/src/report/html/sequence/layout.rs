@@ -5,13 +5,15 @@ use super::monospace::{chars_in, width_of};
 
 /// The space for the numbers of the steps, left of the lanes.
 pub(super) const GUTTER: usize = 24;
-/// The width that up to `FEW_LANES` lanes share, and the width of each if there are more.
-const NARROW: usize = 368;
+
+/// Up to this many lanes share `PHONE_WIDTH`. More lanes share `PAGE_WIDTH`, within the limits for one lane.
 const FEW_LANES: usize = 4;
-const LANE: usize = 124;
-/// Many lanes shrink to share the width of the page, as far as their headings stay legible.
-const WIDE: usize = 1_080;
+const PHONE_WIDTH: usize = 368;
+const PAGE_WIDTH: usize = 1_080;
+/// The limits for one of many lanes. The lower one keeps its heading legible.
 const NARROWEST_LANE: usize = 72;
+const WIDEST_LANE: usize = 124;
+
 /// The space between an element and its neighbour or the edge.
 pub(super) const PADDING: usize = 4;
 /// The least x of a text.
@@ -37,9 +39,9 @@ pub(super) struct TextRoom {
 impl<'a> Layout<'a> {
     pub(super) fn new(lanes: Vec<Lane<'a>>) -> Self {
         let lane_width = if lanes.len() <= FEW_LANES {
-            NARROW / lanes.len().max(1)
+            PHONE_WIDTH / lanes.len().max(1)
         } else {
-            (WIDE / lanes.len()).clamp(NARROWEST_LANE, LANE)
+            (PAGE_WIDTH / lanes.len()).clamp(NARROWEST_LANE, WIDEST_LANE)
         };
         Self { lanes, lane_width }
     }
@@ -50,7 +52,7 @@ impl<'a> Layout<'a> {
     }
 
     pub(super) fn width(&self) -> usize {
-        GUTTER + (self.lane_width * self.lanes.len()).max(NARROW) + PADDING
+        GUTTER + (self.lane_width * self.lanes.len()).max(PHONE_WIDTH) + PADDING
     }
 
     /// The position of a lane. One that the diagram lacks lies to the right of all others.
@@ -66,7 +68,8 @@ impl<'a> Layout<'a> {
         TextRoom { x, max_chars: chars_in(right - x).min(MAX_CHARS) }
     }
 
-    /// Writes the keys that are records as the headings of their lanes do.
+    /// Replaces in a text each key that is a record by the form in the heading of its lane. So the JSON (`row.wire`)
+    /// `{"tenant":"acme","id":7}` becomes `acme/7` (`row.key`).
     pub(super) fn with_plain_keys(&self, content: &str) -> String {
         let mut rows = Vec::new();
         for lane in &self.lanes {
@@ -77,7 +80,7 @@ impl<'a> Layout<'a> {
             }
         }
 
-        // A key can contain another.
+        // A key can contain another, so the longest is replaced first.
         rows.sort_by_key(|row| std::cmp::Reverse(row.wire.len()));
         rows.iter().fold(content.to_owned(), |content, row| content.replace(&row.wire, &row.key))
     }

@@ -21,6 +21,10 @@ const WAITING_LABEL_OVERHANG: usize = 80;
 const CHANNELS: usize = 4;
 const CHANNEL_GAP: usize = 4;
 
+/// The distance of the outermost channel from the widest box of a state, and its least distance from the lane's edge.
+const GAP_TO_STATE: usize = 6;
+const GAP_TO_EDGE: usize = 2;
+
 /// The additions for a message that a step has overtaken. Both are empty for any other message.
 #[derive(Default)]
 struct OvertakenMark {
@@ -53,8 +57,8 @@ impl SequenceDrawing<'_> {
         if left_of_channels > GUTTER { left_of_channels.min(beside_arrow) } else { beside_arrow }
     }
 
-    /// The arrow of a message that a step delivers, and its label.
-    pub(super) fn delivery(&mut self, flight_index: usize, step_index: usize, label_x: usize, to: usize) {
+    /// Draws the arrow of a message that a step delivers, and its label.
+    pub(super) fn delivery(&mut self, flight_index: usize, step_index: usize, label_x: usize, target_x: usize) {
         let flight = &self.flights[flight_index];
         let is_first = flight.deliveries.first() == Some(&step_index);
         let overtaking = if is_first { flight.overtaken_by(self.path, step_index) } else { None };
@@ -64,8 +68,8 @@ impl SequenceDrawing<'_> {
         let label = format!("{} of step {}{again}{words}", flight.message.event, flight.sent + 1);
         self.canvas.text(&format!("q-event{class}"), label_x, &label, Gap::HalfLine);
 
-        self.message_line(flight_index, class, Some(to));
-        self.canvas.tip(&format!("q-tip q-event{class}"), self.channel_x(flight_index), to);
+        self.message_line(flight_index, class, Some(target_x));
+        self.canvas.tip(&format!("q-tip q-event{class}"), self.channel_x(flight_index), target_x);
     }
 
     /// Returns the x of a message's channel. It lies on the side of the target, and outside the box of a state if the
@@ -73,7 +77,7 @@ impl SequenceDrawing<'_> {
     fn channel_x(&self, flight_index: usize) -> usize {
         let message = self.flights[flight_index].message;
         let earlier = self.flights[..flight_index].iter().filter(|other| other.message.origin == message.origin);
-        let outermost = (self.canvas.layout.lane_width / 2).min(STATE_WIDTH / 2 + 8) - 2;
+        let outermost = (self.canvas.layout.lane_width / 2 - GAP_TO_EDGE).min(STATE_WIDTH / 2 + GAP_TO_STATE);
         let distance = outermost - CHANNEL_GAP * (earlier.count() % CHANNELS);
 
         let from = self.x(Lane::Row(&message.origin));
@@ -96,7 +100,7 @@ impl SequenceDrawing<'_> {
         );
     }
 
-    /// The messages that no step has accepted. Their lines end in the air.
+    /// Draws the messages that no step has accepted. Their lines end in the air.
     pub(super) fn still_in_flight(&mut self) {
         let flights = self.flights;
         for (flight_index, flight) in flights.iter().enumerate().filter(|(_, flight)| !flight.is_accepted) {
