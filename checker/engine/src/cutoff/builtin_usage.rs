@@ -58,7 +58,7 @@ impl PlaceUsage<'_> {
                 // The rule compares the row before the step with the row after it.
                 None if rebuilt.is_checked => self.compare_writes(entity, rebuilt.outcome),
                 // The rule compares the payloads of two steps, and then what these steps write.
-                Some(emission) if has_rival(rebuilt, &outcomes) => {
+                Some(emission) if can_be_mistaken(rebuilt, &outcomes) => {
                     self.compare_payload(emission, &PathRoots::new(Some(entity), Some(rebuilt.id)));
                     self.compare_writes(entity, rebuilt.outcome);
                 }
@@ -97,23 +97,27 @@ fn outcomes_on(system: &System, entity: EntityId) -> Vec<RebuiltOutcome<'_>> {
     outcomes
 }
 
-/// Returns true if an outcome has a rival, and at least one of the two is not exempt.
-fn has_rival(outcome: &RebuiltOutcome<'_>, all: &[RebuiltOutcome<'_>]) -> bool {
-    all.iter().any(|rival| (outcome.is_checked || rival.is_checked) && are_rivals(outcome, rival))
+/// Returns true if a consumer could mistake an outcome for another, and at least one of the two is not exempt.
+fn can_be_mistaken(outcome: &RebuiltOutcome<'_>, all: &[RebuiltOutcome<'_>]) -> bool {
+    all.iter().any(|other| (outcome.is_checked || other.is_checked) && differ_behind_one_event(outcome, other))
 }
 
 /// Returns true if two outcomes emit the same event, but build its payload or write the row in different ways. Equal
 /// payloads may then come with different rows, which a consumer could not rebuild.
 ///
 /// For example, two outcomes emit `Priced` with the input `amount`. One stores it in `price`, and the other in `limit`.
-fn are_rivals(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
+fn differ_behind_one_event(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
     let left = first.outcome;
     let right = second.outcome;
     let (Some(left_event), Some(right_event)) = (&left.emits, &right.emits) else { return false };
+
+    // Values name inputs by index, so they compare only if the key is at the same index in both commands.
     let writes_alike = first.command.key_input == second.command.key_input
         && left_event.payload == right_event.payload
         && left.clears == right.clears
         && left.sets.len() == right.sets.len()
         && left.sets.iter().zip(&right.sets).all(|(one, other)| one.field == other.field && one.value == other.value);
-    left_event.event == right_event.event && left.effect.creates() == right.effect.creates() && !writes_alike
+    // A consumer knows whether the row existed, and so can distinguish a creation from any other change.
+    let look_alike = left_event.event == right_event.event && left.effect.creates() == right.effect.creates();
+    look_alike && !writes_alike
 }

@@ -30,13 +30,15 @@ impl Evidence<'_> {
         commands: &[(CommandId, Input)],
         issued_after: Option<usize>,
     ) -> bool {
+        // The number is an index into the commands in flight, and only one is ever issued.
+        let late = Delivery::Late(0);
         let mut actions = Vec::new();
         for index in 0..commands.len() {
             let last = commands.len() - 1;
             if issued_after == Some(index) {
                 actions.push(Action::send(CommandIndex::new(last), Delivery::Issued));
             }
-            let way = if issued_after.is_some() && index == last { Delivery::Late(0) } else { Delivery::AtOnce };
+            let way = if issued_after.is_some() && index == last { late } else { Delivery::AtOnce };
             actions.push(Action::send(CommandIndex::new(index), way));
         }
 
@@ -96,7 +98,7 @@ impl Evidence<'_> {
     /// Executes a path up to the first step that fails; `None` if the system under check cannot be started.
     fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
         let system = &self.setting.declaration.system;
-        // The system under check has no logs of messages.
+        // `first` may end with further entities that log messages, which `system` lacks. The copy leaves them out.
         let first = World::merge(system, [first]);
         let uses_subject = true;
         let (lockstep, world) = self.start(system, uses_subject, &path.commands, &first).ok()?;
@@ -109,7 +111,8 @@ impl Evidence<'_> {
             worlds.push(after.number);
             world = after.world;
         }
-        Some(ExecutedPath { path, graph: lockstep.finish().0, worlds })
+        let (graph, _stop) = lockstep.finish();
+        Some(ExecutedPath { path, graph, worlds })
     }
 }
 

@@ -145,7 +145,8 @@ impl Evidence<'_> {
         Ok(KeptInvariant { line, name, condition, is_lemma, is_proved: false, obstacle: None })
     }
 
-    /// Reads ` name: state, measure, ...;`. Returns the index of the rule, and the measures other than `state`.
+    /// Reads ` name: state, measure, ...;`. Returns the index of the rule, and its measures. The word `state` is left
+    /// out, because every rank has the row's state.
     fn read_rank(&self, text: &str) -> Result<(usize, Vec<String>), String> {
         let expected = "expected `rank name: state, measure, ...;`";
         let (name, measures) = text.strip_suffix(';').and_then(|text| text.split_once(':')).ok_or(expected)?;
@@ -172,7 +173,8 @@ impl Evidence<'_> {
                 let (id, input) = wire::decode_command(system, serde_json::json!({ name: inputs }))
                     .map_err(|error| error.to_string())?;
 
-                // Such a command could break a rule although no server sends it.
+                // No server sends a command that mixes the keys of several tenants (customers), but it could break a
+                // rule. One with `from` is safe, as a run executes it only if a message has these inputs.
                 if has_several_tenants(system, id, &input) && system.command(id).from.is_none() {
                     return Err("the inputs have several tenants".to_owned());
                 }

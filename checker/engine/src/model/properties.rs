@@ -24,7 +24,10 @@ pub(super) enum Condition<S> {
 
 type PropertyFn<S> = fn(&StoreModel<S>, &ModelState<S>) -> bool;
 
-/// Makes a square table of the instances of [`holds_at`] from a list of its indices.
+/// Makes a square table of the instances of [`holds_at`], so that 16 written indices give 256 functions.
+///
+/// `table!([0 1])` is `[[holds_at::<S, 0, 0>, holds_at::<S, 0, 1>], [holds_at::<S, 1, 0>, holds_at::<S, 1, 1>]]`. The
+/// first arm takes the list for both rows and columns, the second makes all rows, and the third makes one.
 macro_rules! table {
     ($indices:tt) => { table!($indices, $indices) };
     ([$($row:literal)*], $columns:tt) => { [$(table!($row, $columns)),*] };

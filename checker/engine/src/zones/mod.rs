@@ -115,6 +115,7 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
     let mut check = ZoneCheck::new(task, rules.count, shortcuts);
     let all_commands: Vec<usize> = (0..task.commands.len()).collect();
     let whole = ModelInput::new(task, &rules, &all_commands);
+    // If zones cannot start from the first worlds, `check` has noted the reason for its result.
     let Some(first) = check.read_first_rows(&whole) else { return Ok(check.finish()) };
 
     if shortcuts == Shortcuts::Usual
@@ -127,8 +128,9 @@ pub(crate) fn explore(task: &Task, shortcuts: Shortcuts) -> Result<Explored, Str
     if shortcuts != Shortcuts::None
         && let Ok(untimed) = WithoutClocks::new(&task.system)
     {
-        let work = if shortcuts == Shortcuts::Usual { without_clocks::SMALL_CHECK } else { 0 };
-        return without_clocks::explore(check, &whole, &first, &untimed, work);
+        // Zones get this much work before the search without clocks has its first turn.
+        let head_start = if shortcuts == Shortcuts::Usual { without_clocks::SMALL_CHECK } else { 0 };
+        return without_clocks::explore(check, &whole, &first, &untimed, head_start);
     }
 
     check.search(&whole, &first, WorkLimit::none())?;

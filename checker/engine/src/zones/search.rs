@@ -49,9 +49,11 @@ impl Precision<'_> {
     /// most branches that change nothing. Otherwise a command that does nothing before a deadline would make the search
     /// tell apart all distances to that deadline.
     fn keeps_comparisons_of(&self, result: &BranchResult) -> bool {
-        result.arrival.is_some()
-            || !result.declined.is_empty()
-            || result.observations.iter().any(|shown| shown.has_path() || self.doubted.contains(shown))
+        let changes_something = result.arrival.is_some();
+        let leaves_undecided = !result.declined.is_empty();
+        // The report prints a path to the observation, or an earlier search was too coarse for it.
+        let needs_precision = |shown: &Observation| shown.has_path() || self.doubted.contains(shown);
+        changes_something || leaves_undecided || result.observations.iter().any(needs_precision)
     }
 }
 
@@ -118,7 +120,7 @@ impl ZoneSearch {
         self.nodes.depth()
     }
 
-    /// Returns the route from a first world through a site.
+    /// Returns the route from a first world to a site: a node, and the branches from there to an observation.
     pub(super) fn route(&self, model: &mut TimedModel<'_>, site: &Site) -> Route {
         let mut route = self.nodes.route_to(model, site.node);
         route.legs.extend(site.branches.iter().cloned().map(Leg::Take));
@@ -163,7 +165,8 @@ impl Pass<'_, '_, '_> {
         let task = self.model.input.task;
         task.watch.begin(Stage::Worlds, None);
         for (index, first) in Rc::clone(&self.model.first).iter().enumerate() {
-            first.values.iter().for_each(|value| self.widening.learned.add_constant(value.by));
+            // Each variable starts at an offset, `variable + by`, whose constant widening has to know.
+            first.values.iter().for_each(|offset| self.widening.learned.add_constant(offset.by));
             self.arrive(&Zone::start(), first, NodeOrigin::First(index));
         }
 
@@ -216,7 +219,8 @@ impl Pass<'_, '_, '_> {
 
         for ProbeFault { rule, branch } in self.prober.probe(self.model, &location, &taken)? {
             // Only constants that the zones keep let a later search tell whether the fault is real.
-            self.widening.learned.add_branch(&location, branch, None);
+            let location_after = None;
+            self.widening.learned.add_branch(&location, branch, location_after);
             self.found.sight(Observation::Decides(rule), node, std::slice::from_ref(branch));
         }
 

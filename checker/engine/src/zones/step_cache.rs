@@ -28,8 +28,11 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The footprints of a model's commands.
+///
+/// A *command of the bound* is a declared command with values for its inputs, such as `Pay` for `Hold[2]`. Each `index`
+/// in this file is a position in their list, `Task::commands`.
 pub(super) struct StepCache {
-    /// For each declared command, the entities all of whose rows are in its footprint. So is the addressed row.
+    /// For each declared command, its [`related_entities`]. Its footprint has all their rows, and the addressed row.
     entities: Vec<BTreeSet<EntityId>>,
     /// For each command of the bound and each part so far, true if the part is in the footprint.
     is_inside: Vec<Vec<bool>>,
@@ -133,8 +136,10 @@ fn is_in_footprint(input: &ModelInput<'_>, index: usize, related: &BTreeSet<Enti
         ShapePart::Row(entity, row) => (*entity, &row.key),
         ShapePart::DueSince(timer) => {
             let timer = &input.timers[*timer];
-            // Each step decides anew which messages are owed.
-            if input.command(timer.index).inbox.is_some() {
+            // A delivery with a delay is a timer too. It is due while its message is *owed*: waits, and no other holds
+            // it back. Any step can change that.
+            let delivers_message = input.command(timer.index).inbox.is_some();
+            if delivers_message {
                 return true;
             }
             (timer.entity, timer.key)

@@ -86,6 +86,8 @@ pub fn lemma_parser<'s>(
     declaration: &Declaration,
     system: &'s System,
 ) -> impl Fn(&str) -> Result<Expr, String> + use<'s> {
+    // A lemma can use the constants of the declaration, so its parser needs the tokens. A text only becomes a
+    // `Declaration` if it has exactly one declaration, so reading it again finds that one.
     let found = source::declarations(&declaration.text, is_rust(&declaration.path));
     let tokens = found.ok().and_then(|mut found| found.pop()).unwrap_or_default();
     move |text| parse_lemma(tokens.clone(), system, text)

@@ -24,7 +24,8 @@ use selvedge_spec::ir::EntityId;
 /// comparisons grow with the cube of their number.
 const MAX_PARTS: usize = 6;
 
-/// The maximum number of limits on the counts of one entity that also limit its sums.
+/// The maximum number of count limits of one entity that also limit its sums. A *count limit* is a number of rows with
+/// which some condition compares a count, such as 6 in "there are at most 6 bills".
 const MAX_COUNT_LIMITS: usize = 3;
 
 impl SmtScript<'_> {
@@ -81,6 +82,7 @@ impl SmtScript<'_> {
     /// Asserts `0 <= rest`, and `term(k) <= rest` for each key that is not named, unless one of these terms is negative.
     fn limit_terms_by_rest(&mut self, entity: EntityId, rest: RestId) {
         let total = rest.total();
+        // `SUMMED` is the name of the solver's variable for `k`.
         let is_named = is_among(SUMMED, &self.named[entity.0]);
         let is_within = format!("(or {is_named} (<= {} {total}))", rest.term_of(SUMMED));
         let sort = key_sort(self.places, entity);
@@ -133,7 +135,7 @@ impl SmtScript<'_> {
     /// Asserts the pigeonhole principle for the limits of counts: if six bills add up to 1,200, one has at least 200.
     fn limit_sums_by_counts(&mut self, entity: EntityId, rests: &[RestId]) {
         let limits = self.sums.count_limits_of(entity).take(MAX_COUNT_LIMITS);
-        // The row of the step is often one of the counted, and is no part of the rest.
+        // The row of the step is named, and is often one of the six bills. The rest then has only five.
         let limits: Vec<_> = limits.flat_map(|limit| [limit, limit - 1]).collect();
         let (rests_of_counts, rests_of_sums): (Vec<RestId>, Vec<RestId>) =
             rests.iter().partition(|rest| self.sums.is_rest_of_count(**rest));

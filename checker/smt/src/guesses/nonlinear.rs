@@ -33,7 +33,7 @@ struct Factors {
 struct NumberAssignment {
     target: FieldId,
     /// True if the new value reads the old one, as in `total = self.total + self.dose`.
-    is_step: bool,
+    is_update: bool,
     /// The other fields of the row that it reads.
     sources: BTreeSet<FieldId>,
     reads_input: bool,
@@ -48,12 +48,12 @@ impl NumberAssignment {
         };
         let mut sources = BTreeSet::new();
         add_fields(&value, &Root::Row, &mut sources);
-        let is_step = sources.remove(&set.field);
-        Some(Self { target: set.field, is_step, sources, reads_input: value.reads_input() })
+        let is_update = sources.remove(&set.field);
+        Some(Self { target: set.field, is_update, sources, reads_input: value.reads_input() })
     }
 
-    fn steps_by_constant(&self) -> bool {
-        self.is_step && self.sources.is_empty() && !self.reads_input
+    fn updates_by_constant(&self) -> bool {
+        self.is_update && self.sources.is_empty() && !self.reads_input
     }
 }
 
@@ -66,11 +66,13 @@ impl Vocabulary<'_> {
             pairs.extend(counted_amounts(&outcomes).into_iter().take(MAX_PRODUCTS));
         }
 
+        // This is the number in any field, or the length of its list.
+        let number_in = |field| self.counter(field);
         let mut products = Vec::new();
         for Factors { amount, counter } in pairs {
             // The proof file could not state an equation that may need more than 128 bits.
             let fits = self.has_32_bits(amount) || self.has_32_bits(counter);
-            if fits && let (Some(amount), Some(counter)) = (self.counter(amount), self.counter(counter)) {
+            if fits && let (Some(amount), Some(counter)) = (number_in(amount), number_in(counter)) {
                 products.push(compute(Arithmetic::Mul, amount, counter));
             }
         }
@@ -138,13 +140,13 @@ impl Vocabulary<'_> {
 /// Pairs each amount of some outcomes with each of their counters.
 fn counted_amounts(outcomes: &[&Outcome]) -> Vec<Factors> {
     let sets: Vec<_> = outcomes.iter().flat_map(|outcome| &outcome.sets).filter_map(NumberAssignment::of).collect();
-    let stepped: BTreeSet<_> = sets.iter().filter(|set| set.is_step).map(|set| set.target).collect();
-    let counters: BTreeSet<_> = sets.iter().filter(|set| set.steps_by_constant()).map(|set| set.target).collect();
+    let updated: BTreeSet<_> = sets.iter().filter(|set| set.is_update).map(|set| set.target).collect();
+    let counters: BTreeSet<_> = sets.iter().filter(|set| set.updates_by_constant()).map(|set| set.target).collect();
 
-    // An amount goes into a stepped field, and is not stepped itself.
+    // An amount (`dose`) goes into a field that is updated from its old value (`total`), and is not such a field.
     let mut amounts = BTreeSet::new();
-    for set in sets.iter().filter(|set| stepped.contains(&set.target)) {
-        amounts.extend(set.sources.difference(&stepped).copied());
+    for set in sets.iter().filter(|set| updated.contains(&set.target)) {
+        amounts.extend(set.sources.difference(&updated).copied());
     }
 
     amounts.into_iter().flat_map(|amount| counters.iter().map(move |&counter| Factors { amount, counter })).collect()

@@ -85,7 +85,8 @@ impl Phases<'_> {
     /// The gates of each new command. `Written` is the only phase in which steps are judged while new code does not
     /// run.
     ///
-    /// They do not depend on the rules, because the rules are made first, and already have shifted ids.
+    /// Unlike those of old code, these gates cannot depend on the rules: a rule names an outcome of a new command by
+    /// its [shifted](Gates::shift) id, so the number of gates must be known before the rules are made.
     pub(super) fn gates_of_new_code(&self) -> Gates {
         Gates::with_ending_if(self.union.has_backfill())
     }
@@ -120,17 +121,17 @@ impl Phases<'_> {
     /// An induction starts from any world, so `with_assumptions` adds its second argument there: the constraints that
     /// the stored rows satisfy. A search visits only reachable worlds, and ignores that argument.
     fn runs(&self, executor: Executor) -> Expr {
-        let before_step = || self.with_assumptions(self.is_in([OLD]), &[&self.old_legal]);
+        let before_conversion = || self.with_assumptions(self.is_in([OLD]), &[&self.old_legal]);
         match executor {
             Executor::OldCode => {
-                let mut periods = vec![before_step()];
+                let mut periods = vec![before_conversion()];
                 if !self.union.offline {
                     periods.push(self.old_code_overlaps());
                 }
                 Expr::Any(periods)
             }
             Executor::NewCode => self.new_code_runs(),
-            Executor::Backfill => before_step(),
+            Executor::Backfill => before_conversion(),
         }
     }
 

@@ -97,6 +97,8 @@ impl RuleClaims<'_> {
             return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
         }
 
+        // Only the claim that the converted rows are legal has `single_rows`: the problems that the proofs about one
+        // row have left open. They replace the reasons of all other methods.
         let cause = match &claim.failures.single_rows {
             Some(problems) => problems.clone(),
             None => open_reasons(claim).join("; "),
@@ -130,6 +132,7 @@ fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
 
 /// Says why the methods with messages have not established a claim, if it needs them.
 fn reason_about_messages(claim: &RuleClaim<'_>) -> Option<String> {
+    // The *mixed* system has the messages and the commands of both versions. If it was tried, its failure says most.
     if let Some(failure) = &claim.failures.mixed {
         return Some(failure.clone());
     }

@@ -59,8 +59,8 @@ impl RuleClaims<'_> {
         }
     }
 
-    /// Takes inherited verdicts back after an unfinished check. Nothing has proved such a rule for the old version, so
-    /// its verdict needs a finished one.
+    /// Takes inherited verdicts back after an unfinished check. Nothing here has checked such a rule in the old
+    /// version, so only a finished check of the new version supports its verdict.
     fn reopen_inherited(&mut self, checked: &[usize], cause: &str) {
         for index in checked {
             let claim = &mut self.all[*index];
@@ -116,6 +116,7 @@ fn stop_of(report: &Report, engine: &MigrationEngine<'_>) -> Option<Stop> {
         return Some(stop);
     }
 
+    // A report has the reason for its early end only as text.
     let lacks_memory = report.incomplete.as_ref().is_some_and(|reason| reason.contains(Stop::Memory.reason()));
     if lacks_memory { Some(Stop::Memory) } else { None }
 }

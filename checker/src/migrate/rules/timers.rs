@@ -39,7 +39,8 @@ impl TimersProof {
 }
 
 impl RuleClaims<'_> {
-    /// Adds a finding unless the timers that the migration touches are proved to advance.
+    /// Adds a finding unless the *touched* timers are proved to advance: those that depend on something that the
+    /// migration changes.
     pub(super) fn judge_timers(&mut self, engine: &MigrationEngine<'_>) {
         let name = TimerRule::TimersAdvance.name();
         if self.is_migration_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
@@ -63,6 +64,7 @@ impl RuleClaims<'_> {
         let phases = Phases::new(engine.union, Purpose::Induction);
         let goals = phased(rules, &phases);
         let induction = PhasedInduction { engine, phases: &phases, goals: &goals, sources_of_goals: &[] };
+        // An error says why Z3 did not answer. The caller treats that like any other missing proof.
         let Ok(proofs) = induction.prove() else { return false };
 
         let is_proved = proofs.rules.iter().all(|result| *result == Induction::Proved);
@@ -84,7 +86,11 @@ fn advancing_timers(system: &System) -> Vec<Rule> {
         for outcome in command.outcome_ids().filter(|outcome| *outcome != Due::NOT_DUE) {
             let ends_timer = match command.outcome(outcome).effect {
                 Effect::Delete => true,
-                Effect::Move(id) => in_state(&due.condition, Some(system.entity(command.entity).move_(id).to)) == FALSE,
+                Effect::Move(id) => {
+                    let new_state = system.entity(command.entity).move_(id).to;
+                    let condition_there = in_state(&due.condition, Some(new_state));
+                    condition_there == FALSE
+                }
                 _ => false,
             };
             if ends_timer {

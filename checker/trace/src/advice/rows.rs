@@ -21,6 +21,7 @@ pub(super) fn guess_log_of_rows<'a>(
     hints: &mut Hints,
 ) -> Option<RelatedLines> {
     let reading = log.reading;
+    // These are the columns without a meaning so far. A guess removes those that it explains.
     let mut unassigned = Unassigned::all_of(log);
     if has_entity_column(log) {
         // In a log of several entities, a column such as `order` may be a field that refers to a row, and so is no key.
@@ -35,6 +36,7 @@ pub(super) fn guess_log_of_rows<'a>(
     if let Some(before) = before {
         unassigned.remove(before);
     }
+    // `layout` has the key and the pairs of consecutive lines. `row_path` is the prefix of the columns of the row.
     let (row_path, layout) = row_object::guess_row(log, entity, state, unassigned, hints);
     let layout = order::guess_order(log, layout, hints);
 

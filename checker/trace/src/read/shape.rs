@@ -26,6 +26,9 @@ pub(crate) enum RecordShape {
 impl RecordShape {
     /// The shape of a line without the mark of a deletion, or `None` if it has no record. `style` is that of the lines
     /// before it.
+    ///
+    /// The first shape that fits wins. An object under `command` or `row` is the surest sign. The other labels are the
+    /// weakest, and do not count in logfmt, where a line with just `deleted=3` is skipped.
     pub(crate) fn of(reading: Reading, members: &Members, form: Form, style: &LogStyle) -> Option<Self> {
         if has_labelled_object(members) {
             Some(Self::Labelled)
@@ -58,6 +61,7 @@ fn is_bare_row(reading: Reading, entity: &Entity, members: &Members, form: Form,
 
     // Many messages have an `id` and a `status`, so a row needs a declared state, or all its required fields.
     let has_fields = entity.fields.iter().all(|field| field.optional || table::has_field(system, field, members));
+    // The fields do not suffice in a log that has shown labelled records.
     reading.state(entity, &state.text()).is_some() || (has_fields && !style.has_labelled_records())
 }
 
@@ -67,7 +71,8 @@ fn is_activity(reading: Reading, members: &Members, form: Form) -> bool {
     reading.command(&name.text()).is_some() || form == Form::Csv || has_any_key(reading.system, members)
 }
 
-/// Returns true if a line has `deleted`, or a fragment of a record, such as a reply without its command.
+/// Returns true if a line has `deleted`, or a fragment of a record: a reply without its command, a label with `null`,
+/// or `"effect": "unknown"`, which marks a command that was sent and got no reply.
 fn has_other_label(members: &Members) -> bool {
     members.get("deleted").is_some()
         || members.has_object("reply")

@@ -48,15 +48,16 @@ fn cell(text: &str) -> String {
         return text.to_owned();
     }
 
-    // A spreadsheet that expects another separator begins a cell there, whatever the quotes say.
+    // A formula can start wherever a cell can. A spreadsheet that expects `;` as the separator begins a cell after it,
+    // whatever the quotes say, so `a;=1` becomes `"a;'=1"`. Spaces and quotes may come before the formula.
     let mut cell = String::from('"');
-    let mut may_begin = true;
+    let mut may_start_formula = true;
     for character in text.chars() {
-        if may_begin && "=+-@＝＋－＠".contains(character) {
+        if may_start_formula && "=+-@＝＋－＠".contains(character) {
             cell.push('\'');
         }
-        may_begin = matches!(character, ';' | '\t' | '\r' | '\n')
-            || (may_begin && (character.is_whitespace() || character == '"'));
+        may_start_formula = matches!(character, ';' | '\t' | '\r' | '\n')
+            || (may_start_formula && (character.is_whitespace() || character == '"'));
 
         if character == '"' {
             cell.push('"');

@@ -52,6 +52,9 @@ const COSTLY_EQUATION_PENALTY: usize = 4;
 /// The minimum support of a likely clause. With less, nearly every conclusion would hold.
 pub(super) const MIN_SUPPORT: usize = 4;
 
+/// The value that a conclusion has when its clause is assumed.
+const ASSUMED_VALUE: bool = true;
+
 /// The facts about a step and a claim on which the ranks depend.
 pub(super) struct ClauseRanking<'r, 'a> {
     pub(super) flow: &'r ValueFlow<'a>,
@@ -84,7 +87,7 @@ impl ClauseRanking<'_, '_> {
     pub(super) fn rank(&self, table: &ClauseTable<'_>, clause: &Clause) -> usize {
         let unread = table.space.entities.iter().filter(|entity| !self.is_read[entity.0]).count();
         let conclusion = &table.space.conclusions[clause.conclusion];
-        let lacks_witness = self.needs_witness && !asks_for_row(conclusion, true);
+        let lacks_witness = self.needs_witness && !asks_for_row(conclusion, ASSUMED_VALUE);
         let has_failed = self.failed_equations.contains(conclusion);
         base_rank(self.flow, table, clause, self.places)
             + FAILED_PENALTY * usize::from(has_failed)
@@ -118,7 +121,7 @@ fn base_rank(flow: &ValueFlow<'_>, table: &ClauseTable<'_>, clause: &Clause, of_
     if matches!(conclusion, Expr::Compare(Comparison::Ne, ..)) {
         rank += DISEQUALITY_PENALTY;
     }
-    if brings_rows(conclusion, true) {
+    if brings_rows(conclusion, ASSUMED_VALUE) {
         let is_equation = matches!(conclusion, Expr::Compare(Comparison::Eq, ..));
         rank += if is_equation { COSTLY_EQUATION_PENALTY } else { COSTLY_PENALTY };
     }

@@ -21,7 +21,8 @@ use std::mem::take;
 /// The rows of each entity.
 const ROWS: usize = 2;
 
-/// The work for one question. It is hardest to show that no claim breaks, and giving up has the same effect.
+/// The work that Z3 may spend on one question. The costliest answer is that no claim breaks, and little is lost if Z3
+/// gives up before it: the claims stay in both cases.
 const WORK: u64 = 400_000;
 
 /// The question whether one step breaks a claim that is assumed.
@@ -46,8 +47,8 @@ struct Screening<'s, 'a> {
     claims: &'s [InductiveClaim<'a>],
     /// For each claim, true until it is dropped.
     is_alive: Vec<bool>,
-    /// A small world, in which each claim is assumed under the switch with its index. The script has the declarations,
-    /// but not their text.
+    /// A small world that assumes each claim while its *switch*, a Boolean constant, is true. Its text is sent to the
+    /// solver once and is removed here, so a clone of this script collects only the text of one question.
     world: SmtScript<'a>,
 }
 
@@ -117,6 +118,8 @@ impl<'s, 'a> Screening<'s, 'a> {
         let mut is_alive: Vec<_> = claims.iter().map(|claim| claim.holds_at_first(setting)).collect();
 
         let rows = vec![ROWS; setting.system_with_logs.entities.len()];
+        // The world has the keys of one first world, and `rows` further keys. No integer is *opaque* (only tested for
+        // equality), so the solver chooses those in keys freely.
         let is_opaque = |_| false;
         let mut world = SmtScript::small(setting.places, &rows, &setting.first[..1], &is_opaque);
         for (index, claim) in claims.iter().enumerate() {
@@ -152,6 +155,7 @@ impl<'s, 'a> Screening<'s, 'a> {
 
         let mut concerned = Vec::new();
         for (index, claim) in self.claims.iter().enumerate() {
+            // A claim that was proved earlier is only assumed.
             if !self.is_alive[index] || claim.is_proved {
                 continue;
             }

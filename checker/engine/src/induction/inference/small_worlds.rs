@@ -4,6 +4,7 @@
 //! agrees with the guess "packed orders are paid", and that world does not. So the guess is assumed, and the solver is asked again.
 //!
 //! - A *claim* is a statement to prove, known by its index. A *guess* is a claim that may be an invariant.
+//! - A [`Question`] asks whether one step can break one claim, while some guesses are assumed.
 //! - A claim *excludes* the worlds in which it is false. `choice.rs` chooses the guesses that exclude one world.
 //! - A claim is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question.
 //!
@@ -37,7 +38,7 @@ pub(super) enum WorldSize {
 pub(super) enum SmallWorlds {
     /// No world is left.
     Excluded {
-        /// Claims that include enough of the costly guesses for that.
+        /// The costly guesses that were needed for that. The list may also have other claims, which mean nothing.
         enough: Vec<usize>,
     },
     /// Some world satisfies all guesses.
@@ -56,7 +57,8 @@ struct PosedQuestion<'q, 'a> {
 }
 
 impl<'a> Selection<'_, 'a> {
-    /// Adds guesses to a question until no small world has its step, or one satisfies them all.
+    /// Adds guesses to a question until its step breaks the claim in no small world, or such a world satisfies all
+    /// guesses.
     pub(super) fn exclude_worlds(
         &mut self,
         evidence: &Evidence<'a>,
@@ -100,6 +102,7 @@ impl<'a> Selection<'_, 'a> {
                 return Ok(SmallWorlds::Excluded { enough: self.needed_costly(session, &posed)? });
             }
 
+            // Each world counts against a budget. Its number also seeds the random steps from it.
             let seed = self.count_counterexample() as u64;
             let mut model = SolverModel::new(&mut session.solver, &mut posed.script);
             let now = model.instant(NOW).unwrap_or(evidence.setting.declared_system.clock_start);

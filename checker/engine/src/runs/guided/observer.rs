@@ -24,6 +24,8 @@ use std::collections::BTreeSet;
 /// A step that a simulation has just taken.
 pub(super) struct ObservedStep<'s, 'a> {
     pub(super) before: &'s World,
+    /// A wait has no command, and the delivery of a message can have several. The first is then taken as the command
+    /// of the step.
     pub(super) taken: &'s TakenStep,
     pub(super) after: &'s Simulation<'a>,
     /// The answer to the last earlier command that had an effect, if it is known.
@@ -33,9 +35,11 @@ pub(super) struct ObservedStep<'s, 'a> {
 /// The goals of the search, which decide the features that are worth recording.
 pub(super) struct Observer<'a> {
     system: &'a System,
-    /// The conditions of the rules and premises for which a path was sought when the search began. Features name their
-    /// conditions by address, so a target stays here after it is reached.
+    /// A *target* for each goal about a rule: a condition with the value that a path should give it, such as false for
+    /// an invariant, or true for a premise. Features name their conditions by address, so a target stays here after its
+    /// goal is reached.
     targets: Vec<RuleTarget<'a>>,
+    /// The goals that no path has reached yet.
     goals: Vec<PathGoal>,
     /// The commands and states of the missing outcomes that only a stored number holds back; see [`Self::look_ahead`].
     behind_limits: BTreeSet<(CommandId, StateId)>,
@@ -148,7 +152,7 @@ impl<'a> Observer<'a> {
         }
     }
 
-    /// Observes the guards of a command for a row, up to the first that holds.
+    /// Observes the guards of a command for a row, up to the first that holds or cannot be evaluated.
     fn observe_guards(&self, simulation: &Simulation<'_>, call: GuardCall<'_>, sightings: &mut Vec<Sighting>) {
         let GuardCall { id, input, row, context } = call;
         let command = self.system.command(id);
@@ -188,6 +192,7 @@ fn observe_target(
     sightings: &mut Vec<Sighting>,
 ) -> bool {
     let world = &step.after.world;
+    // A rule over steps is evaluated for each row of the step, and one over worlds once in each new world.
     let scopes = match target.steps {
         Some(body) => step_scopes(system, body, step.before, step.taken, world),
         None if step.taken.has_effect => vec![Scope::world(system, world)],

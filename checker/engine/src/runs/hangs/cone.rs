@@ -29,15 +29,17 @@ impl Cone {
         states: &BTreeSet<StateId>,
         mut fields: BTreeSet<FieldId>,
     ) -> Option<Self> {
+        // The rule is `all x in E: P leads to Q`. Its goal reads the row as `x`, the first bound variable.
         add_fields(rule.goal, &Root::Bound(0), &mut fields);
         for due in rule.timers().filter_map(|id| rule.system.command(id).due.as_ref()) {
             add_fields(&due.condition, &Root::Row, &mut fields);
         }
 
-        let commands: Vec<_> = commands.iter().map(|id| possible_outcomes(rule.system.command(*id), states)).collect();
+        let outcomes_by_command: Vec<_> =
+            commands.iter().map(|id| possible_outcomes(rule.system.command(*id), states)).collect();
         loop {
             let known = fields.len();
-            for outcomes in &commands {
+            for outcomes in &outcomes_by_command {
                 for expr in influences(outcomes, &fields) {
                     if expr.reads_clock() {
                         return None;
@@ -46,7 +48,7 @@ impl Cone {
                 }
             }
             if fields.len() == known {
-                let written = commands.iter().flatten().flat_map(|outcome| written(outcome));
+                let written = outcomes_by_command.iter().flatten().flat_map(|outcome| written(outcome));
                 return Some(Self { ignored: written.filter(|field| !fields.contains(field)).collect(), fields });
             }
         }

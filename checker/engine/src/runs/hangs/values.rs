@@ -1,8 +1,8 @@
 //! The inputs with which a command is tried in the search for a row that waits forever.
 //!
-//! A small type gives all its values, and a large one its boundary values. If no input of a complete list changes a
-//! row, the search takes the command to be disabled. So `is_complete` must be false whenever a value that matters is
-//! left out.
+//! An [`Input`] has a value for each *field* in `Command::inputs`. A field of a small type gets all its values, and one
+//! of a large type its boundary values. If no input of a complete list changes a row, the search takes the command to
+//! be disabled. So `is_complete` must be false whenever a value that matters is left out.
 
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_spec::internal::places::{ValueSort, number, sort_of};
@@ -78,7 +78,8 @@ struct FieldValues {
 }
 
 impl Values {
-    /// Takes the constants with their first multiples, and the ends of the fields' types; each also one more and one less.
+    /// Lists the inputs for a rule. The boundary values are these numbers, each with its two neighbours: 1, each
+    /// integer constant times 1, 2 and 3, and both ends of the type of each integer that the row stores.
     pub(super) fn new(rule: RowLiveness<'_>, constants: &[Value]) -> Self {
         let system = rule.system;
         let constants = constants.iter().filter(|it| matches!(it, Value::Int(_))).filter_map(number);
@@ -100,7 +101,7 @@ impl Values {
         values
     }
 
-    /// Lists the numbers for an input.
+    /// Lists the boundary values for the field of an input with this index; none unless it is an integer.
     pub(super) fn numbers_for(&self, system: &System, command: &Command, index: usize) -> Vec<i128> {
         let (ValueSort::Int, (low, high)) = sort_of(system, &command.inputs[index].ty) else { return Vec::new() };
         let mut seen = BTreeSet::new();
@@ -108,7 +109,7 @@ impl Values {
         all.filter(|number| (low..=high).contains(number) && seen.insert(*number)).collect()
     }
 
-    /// Lists combinations of values for the inputs of a command.
+    /// Lists combinations of values for the fields of a command's input.
     fn list_inputs(&self, system: &System, command: &Command) -> ListedInputs {
         let mut listed = ListedInputs { inputs: vec![Input(Vec::new())], is_complete: true };
         for index in 0..command.inputs.len() {
@@ -118,23 +119,24 @@ impl Values {
         listed
     }
 
-    /// Lists about `room` values for the input with an index. One that cannot affect the row gets a single value.
+    /// Lists about `room` values for the field with this index. One that cannot affect the row gets a single value.
     fn field_values(&self, system: &System, command: &Command, index: usize, room: usize) -> FieldValues {
-        let input = &command.inputs[index];
+        let declared = &command.inputs[index];
         let matters = affects_row(command, index);
-        let (sort, (low, high)) = sort_of(system, &input.ty);
+        let (sort, (low, high)) = sort_of(system, &declared.ty);
+        let sample = |position| nth(system, &declared.ty, position);
         let all_fit = matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int) && high - low < room as i128;
 
         let mut field = if index == command.key_input || !matters {
-            FieldValues { values: vec![Some(nth(system, &input.ty, 0))], is_complete: true }
+            FieldValues { values: vec![Some(sample(0))], is_complete: true }
         } else if all_fit {
             FieldValues { values: (low..=high).map(|number| Some(sort.value(number))).collect(), is_complete: true }
         } else {
             let boundaries = self.numbers_for(system, command, index).into_iter().map(|number| sort.value(number));
-            let samples = (0..2).map(|seed| nth(system, &input.ty, seed));
+            let samples = (0..2).map(sample);
             FieldValues { values: boundaries.chain(samples).take(room.max(2)).map(Some).collect(), is_complete: false }
         };
-        if input.optional && matters {
+        if declared.optional && matters {
             field.values.push(None);
         }
         field
@@ -149,9 +151,9 @@ fn deciding_expressions(command: &Command) -> impl Iterator<Item = Expr> {
     })
 }
 
-/// Returns true if a guard or an assignment reads an input.
+/// Returns true if a guard or an assignment reads the field of the input with this index.
 fn affects_row(command: &Command, index: usize) -> bool {
-    deciding_expressions(command).any(|expr| inputs_of(&expr).contains(&index))
+    deciding_expressions(command).any(|expr| input_fields_in(&expr).contains(&index))
 }
 
 /// Returns true if the key of a row can influence what a command does to it.
@@ -163,8 +165,8 @@ pub(super) fn reads_key(command: &Command) -> bool {
     reads_stored_key || affects_row(command, command.key_input)
 }
 
-/// Lists the inputs that an expression reads.
-fn inputs_of(expr: &Expr) -> BTreeSet<usize> {
+/// Lists the fields of the input that an expression reads, by their indices.
+fn input_fields_in(expr: &Expr) -> BTreeSet<usize> {
     let mut inputs = BTreeSet::new();
     expr.visit_paths(&mut |path| {
         if let (Root::Input, Some(Step::Input(index))) = (&path.root, path.steps.first()) {

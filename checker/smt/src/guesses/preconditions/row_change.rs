@@ -28,19 +28,20 @@ impl RowChange {
         Self::new(change, key, &[])
     }
 
-    /// Describes a change of the row with a key. For `also each c`, `bound` has one root, a free variable that stands
-    /// for any of the changed rows, and it replaces `c` in the assigned values. Otherwise `bound` is empty.
-    pub(super) fn new(change: &Change<'_>, key: Path, bound: &[Root]) -> Self {
+    /// Describes a change of the row with a key. `each_row` is empty, except for `also each c`. It then has one free
+    /// variable, which stands for any of the changed rows, and replaces `c` in the assigned values.
+    pub(super) fn new(change: &Change<'_>, key: Path, each_row: &[Root]) -> Self {
         let mut values = vec![(Slot::Key, Some(Expr::Path(key.clone())))];
         for set in change.sets {
-            let value = movable_value(&set.value).map(|value| out_of_quantifiers(&value, bound));
+            let value = movable_value(&set.value).map(|value| out_of_quantifiers(&value, each_row));
             values.push((Slot::Field(set.field), value));
         }
         values.extend(change.clears.iter().map(|field| (Slot::Field(*field), None)));
         Self { entity: change.entity, row: lookup(change.entity, &key), key, creates: change.effect.creates(), values }
     }
 
-    /// States before the step what some conditions say after it, if they read the changed row as `root`.
+    /// Rewrites conditions on the world after the step into conditions on the world before it. `root` is their name
+    /// for the changed row: `a` in the example above.
     pub(super) fn undo_in(&self, atoms: &[Expr], root: &Root) -> Vec<Expr> {
         let mut assignments = Substitution::default();
         for (slot, value) in &self.values {
@@ -68,6 +69,7 @@ pub(super) fn movable_value(value: &ValueExpr) -> Option<Expr> {
         ValueExpr::Number(number) if !number.is_condition() => (**number).clone(),
         ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => return None,
     };
-    let binds = expr.contains(Aggregate::is_number) || roots_in(&expr).iter().any(|it| matches!(it, Root::Element(_)));
-    if binds { None } else { Some(expr) }
+    let counts_or_sums = expr.contains(Aggregate::is_number);
+    let reads_list_element = roots_in(&expr).iter().any(|root| matches!(root, Root::Element(_)));
+    if counts_or_sums || reads_list_element { None } else { Some(expr) }
 }

@@ -103,6 +103,7 @@ fn is_plain_fact(condition: &Expr, read: &BTreeSet<FieldId>) -> bool {
         let first = path.steps.first();
         is_read &= matches!(first, Some(Step::Slot(Slot::Field(field))) if read.contains(field));
     });
+    // A length is encoded as a count of the elements that satisfy an empty condition.
     let looks_into_list = |part: &Expr| match part {
         Expr::Elements(it) => it.query != ListQuery::Count || it.condition != Expr::All(Vec::new()),
         _ => false,

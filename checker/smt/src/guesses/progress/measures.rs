@@ -165,7 +165,9 @@ pub(super) fn measure_of(system: &System, entity: EntityId, field: FieldId) -> O
     let path = column(ROW, Slot::Field(field));
     let name = &declared.name.text;
 
-    if matches!(system.underlying_type(&declared.ty), Type::List(_) | Type::Set(_)) && has_list_operations(system) {
+    // If the declaration never reads or edits the elements of any list, lengths are no measures.
+    let is_list = matches!(system.underlying_type(&declared.ty), Type::List(_) | Type::Set(_));
+    if is_list && has_list_operations(system) {
         let measure = Measure { text: format!("len({name})"), number: Elements::length(path).into() };
         return Some(FieldMeasure { measure, kind: MeasureKind::Length });
     }

@@ -50,6 +50,7 @@ impl std::error::Error for NoRoom {}
 impl Engine for Recorder {
     type Error = NoRoom;
 
+    /// Lists nothing. The recorder only carries out a plan, which was made from the rows of the declaration.
     fn list(&mut self) -> Result<Vec<Container>, NoRoom> {
         Ok(Vec::new())
     }
