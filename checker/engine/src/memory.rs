@@ -24,7 +24,10 @@ pub fn addressable_bytes() -> Option<u64> {
     let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
     let line = limits.lines().find_map(|line| line.strip_prefix("Max address space"))?;
     let limit: u64 = line.split_whitespace().next()?.parse().ok()?;
-    Some(limit.saturating_sub(RESERVED_BYTES).max(limit / 8))
+
+    // The reserve could take all of a small limit.
+    let least_share = limit / 8;
+    Some(limit.saturating_sub(RESERVED_BYTES).max(least_share))
 }
 
 /// A rough size in bytes of one field, or of one element of a list, in all copies that a search keeps of it.

@@ -63,6 +63,7 @@ fn warn_of_macro_errors(declaration: &Declaration) {
     let Ok(tokens) = source::tokens(&declaration.text) else { return };
     let is_expanded = true;
     let Examined { analysis, problems, .. } = examine(tokens, is_expanded);
+    // These are the codes of the checks that `is_expanded` adds: of the names and the traits of generated items.
     let codes = [Code::NameCollision.into(), Code::TypeMismatch.into()];
     for problem in problems.iter().filter(|problem| codes.contains(&problem.code)) {
         let (line, column) = analysis.spans.position(problem.at);

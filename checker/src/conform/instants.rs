@@ -10,7 +10,8 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-/// The instants of vectors, from 1970 to the year 9000. The libraries of other languages have all of them.
+/// The instants that a test vector may have, from 1970 to the year 9000. The implementation that gets the vector may be
+/// in another language, and the libraries of those have all of them.
 const USABLE: RangeInclusive<i64> = 0..=221_845_392_000_000;
 
 /// The milliseconds from the latest stored instant to the usual one of a step. So `now` equals no stored value.
@@ -26,6 +27,8 @@ pub(super) struct TimedStep {
 }
 
 /// Executes a command at each instant that is worth a test vector. `has_time` caches the slow `System::reads_clock`.
+///
+/// An instant at which the interpreter fails is left out, because there is no answer to expect.
 pub(super) fn steps(system: &System, has_time: bool, world: &World, id: CommandId, input: &Input) -> Vec<TimedStep> {
     let instants = if has_time {
         instants_to_try(system, world, system.command(id), input)
@@ -66,7 +69,10 @@ fn instants_to_try(system: &System, world: &World, command: &Command, input: &In
 pub(super) fn shape(system: &System, world: &World) -> World {
     fn ranked(value: &Value, instants: &BTreeSet<i64>) -> Value {
         match (value, value.millis()) {
-            (Value::Timestamp(_), Some(own)) => Value::instant(instants.range(..own).map(|_| 1).sum()),
+            (Value::Timestamp(_), Some(own)) => {
+                let earlier_count = instants.range(..own).map(|_| 1).sum();
+                Value::instant(earlier_count)
+            }
             (Value::Record(fields), _) => {
                 Value::Record(fields.iter().map(|field| field.as_ref().map(|it| ranked(it, instants))).collect())
             }
@@ -153,6 +159,7 @@ impl<'a> Turns<'a> {
                 self.add_for_rows(scope, rows.entity, &rows.condition);
             }
             Expr::Elements(over) => {
+                // Only a list has elements to bind. The path may also have no value here, or lead to a text.
                 let Ok(Some(Cow::Borrowed(Value::List(items)))) = scope.find(&over.list) else { return };
                 items.iter().for_each(|item| self.add(&scope.clone().with_element(item), &over.condition));
             }

@@ -70,6 +70,7 @@ pub(super) fn row_json(Versions { old, new }: Versions<'_>, system: &System, id:
 
     let mut json = match convert_row((system, entity), row, (old, old.entity(in_old))) {
         Some(as_old_row) => wire::encode_row(old, in_old, &as_old_row),
+        // The old declaration has no such row, as with a new state, so the row keeps its own form.
         None => wire::encode_row(system, id, row),
     };
     for field in paired(&old.entity(in_old).fields, &new.entity(in_new).fields, |field| field.wire.as_str()) {

@@ -11,13 +11,14 @@
 //! | triggers convert what old code writes | an old command leads from `Both` to `Written`, and the conversion on to `Converted` |
 //! | triggers convert what new code writes | nothing, because [`settled`] claims that they find nothing to convert |
 //!
-//! Rules are not judged in `Written`, which no transaction can see. `selvedge-sql-schema` refuses the conversions for
-//! which triggers that fire row by row could end otherwise than one conversion after the command.
+//! The phase `Written` is the moment between an old command and its triggers, and `Converted` the one after them. Rules
+//! are not judged in `Written`, which no transaction can see.
+//!
+//! Real triggers fire row by row, whereas the system converts all rows at once after the command. Where the two could
+//! give different results, `selvedge-sql-schema` refuses the conversion.
 //!
 //! All results have the ids of the [`Union`], in which new ids are valid as they are. [`Renumber`] translates the
 //! conditions and values of a conversion, which have old ids.
-//!
-//! A `RowConversion` describes the conversion of one entity. Its `sources` have an entry for each new field.
 
 use super::conversion::convert_addressed_row;
 use super::influence::Cone;
@@ -61,6 +62,7 @@ pub(super) fn row_commands(union: &Union<'_>, phased: &mut System, template: &Co
             let Target::Each { condition, .. } = change.target else { unreachable!("a conversion has conditions") };
             let guard = Some(Expr::All(vec![Expr::Exists(Root::Row, true), condition]));
             let mut outcome = Outcome { guard, effect: change.effect, sets: change.sets, ..otherwise.clone() };
+            // These outcomes share their name, and a number tells them apart on the wire.
             "converted".clone_into(&mut outcome.name.text);
             outcome.wire = format!("converted {}", command.outcomes.len());
             command.outcomes.push(outcome);
@@ -75,7 +77,9 @@ pub(super) fn row_commands(union: &Union<'_>, phased: &mut System, template: &Co
 pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
     let mut of_entities = Vec::new();
     for conversion in union.backfilled() {
-        let fields = (0..conversion.sources.len()).flat_map(|field| settled_field(union, conversion, FieldId(field)));
+        // `sources` has an entry for each field of the entity in the new version.
+        let new_fields = (0..conversion.sources.len()).map(FieldId);
+        let fields = new_fields.flat_map(|field| settled_field(union, conversion, field));
         let parts: Vec<_> = settled_states(union, conversion).into_iter().chain(fields).collect();
         if !parts.is_empty() {
             of_entities.push(all_rows(conversion.new, Expr::All(parts)));
@@ -154,7 +158,7 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
 }
 
 /// Guesses about the fields that are filled once, for the phases in which rows need not be legal in the new version:
-/// that they have their types, and that they still equal their defaults.
+/// that they have their types, and that they still equal their defaults, if these are computed and have no condition.
 pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
     let mut guesses = Vec::new();
     for conversion in union.backfilled() {

@@ -78,12 +78,15 @@ impl<'a> Evidence<'a> {
         let evidence = &self.rules[rule.0];
         let Some(stop_reason) = &evidence.stop else { return false };
 
+        // The reason begins with the text of the limit, and may go on to say why the search was so large.
+        let has_reached_limit_of_worlds = stop_reason.starts_with(Stop::Worlds.reason());
+        if has_reached_limit_of_worlds && self.adds_to_bounds() {
+            // The user meant that limit for the declared bounds, so it does not keep other methods from the rule.
+            return false;
+        }
+
         // An obstacle is a reason why the search would be no proof even without the limit.
-        let is_exhaustive = evidence.obstacles.is_empty();
-        // If declared bounds have been searched before, the user's limit of worlds was meant for those. The reason
-        // begins with the text of the limit, which the causes of the search's size may follow.
-        let is_limit_of_bounds = self.adds_to_bounds() && stop_reason.starts_with(Stop::Worlds.reason());
-        is_exhaustive && !is_limit_of_bounds
+        evidence.obstacles.is_empty()
     }
 
     /// Returns true if a rule has no proof, and a path may decide it.
@@ -187,6 +190,7 @@ impl<'a> Evidence<'a> {
         let rules = self.setting.declared_system.rules.iter().enumerate();
         let mut goals: Vec<_> = rules.filter_map(|(index, rule)| self.goal_of(index, rule, seeks_examples)).collect();
         if seeks_examples {
+            // These are the open liveness rules of one row whose premise no run has reached.
             goals.extend(self.liveness_without_premise().iter().map(|rule| PathGoal::Premise(rule.index)));
         }
         goals
@@ -194,7 +198,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns the goal of the declared rule at `index`, by the first three rows of the table at the top of this file.
     fn goal_of(&self, index: usize, rule: &Rule, seeks_examples: bool) -> Option<PathGoal> {
-        // Liveness, coverage and safety within named bounds have no condition that a path could be aimed at.
+        // No path can be aimed at liveness, at coverage or at a safety rule with `within`, so these get no goal here.
         searched_condition(rule)?;
 
         let id = RuleId::declared(index);

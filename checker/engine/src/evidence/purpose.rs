@@ -60,8 +60,8 @@ impl<'a> Evidence<'a> {
                 evidence.examine_subject()?;
                 evidence.read_proof_file();
                 evidence.select(selected);
-                if let Some(known) = supplements {
-                    evidence.add_to(known);
+                if let Some(report_on_bounds) = supplements {
+                    evidence.add_to(report_on_bounds);
                 }
             }
             Purpose::Violation { selected, sought } => {
@@ -78,7 +78,8 @@ impl<'a> Evidence<'a> {
                 evidence.sought = evidence.safety_rules(sought);
             }
             Purpose::Coverage => {
-                // No search follows, so the runs must not leave any goal to one.
+                // No search follows, so the runs must not leave any goal to one. Unlike `forgo_searches`, this does not
+                // ask for random runs that test the built-in rules.
                 evidence.searches_arrangements = false;
                 evidence.read_proof_file();
                 evidence.select(&is_about_coverage);
@@ -102,7 +103,8 @@ impl<'a> Evidence<'a> {
         self.subject = subject.describe();
 
         if !self.searches_arrangements {
-            // The text names the usual cause, even if the caller has forgone the searches.
+            // No search runs: the declaration has time, messages or `reads`, or the caller has forgone the searches.
+            // The text names the first cause in both cases.
             self.rules.iter_mut().for_each(|rule| rule.add_obstacle(TIME_OR_MESSAGES));
             return Ok(());
         }

@@ -43,6 +43,7 @@ fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, 
     while let Some(next) = waiting.iter().position(|hypothesis| can_help(hypothesis.claim, script)) {
         let Hypothesis { claim, switch } = waiting.remove(next);
         for moment in moments {
+            // The claim is left out if it has a construct without an encoding, or no formula for this moment.
             let Some(formula) = script.attempt(|script| claim.assumption_at(script, *moment)).flatten() else {
                 continue;
             };
@@ -52,13 +53,16 @@ fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, 
             }
         }
     }
+
+    // The laws of sums come last, because no key may be named after them.
     script.relate_sums();
 }
 
 /// Returns false for a claim about all rows of an entity that nothing reads, since it is true if there are no such
 /// rows. But a script in which just a few named keys can have rows (`is_finite`) gets every claim.
 fn can_help(claim: &InductiveClaim<'_>, script: &SmtScript<'_>) -> bool {
-    script.is_finite || claim.subject().is_none_or(|entity| script.is_read[entity.0])
+    let Some(quantified_entity) = claim.subject() else { return true };
+    script.is_finite || script.is_read[quantified_entity.0]
 }
 
 /// Asserts a formula under a new switch.

@@ -17,13 +17,14 @@ use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System, Type};
 
-/// The maximum number of times that one value occurs in a list that is read from a model, unless the declaration has a
-/// larger constant. Z3 chooses thousands where nothing depends on the number. Fewer do no harm, since such a world only
-/// suggests something.
+/// The number of times that one value may occur in a list that is read from a model. Z3 chooses thousands where nothing
+/// depends on the count. Cutting the list short does no harm, since such a world only suggests something.
+///
+/// A larger constant of the declaration may limit the length of the list, so [`max_occurrences`] allows more then.
 const MAX_OCCURRENCES: usize = 100;
 
 /// The greatest constant of a declaration that can raise [`MAX_OCCURRENCES`].
-const MAX_LENGTH: usize = 5_000;
+const MAX_LENGTH_CONSTANT: usize = 5_000;
 
 /// The solver's values for a script with finitely many rows.
 pub(super) struct SolverModel<'m, 's, 'p> {
@@ -128,8 +129,9 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         Some(values)
     }
 
-    /// Reads the list that has a number in the model. The model tells only how often each element occurs, and at most
-    /// which one is first. So the other elements are put in ascending order, and so are all elements of a set.
+    /// Reads the list at a place, whose value in the model is the mere label `list_number`. The model tells only how
+    /// often each element occurs, and at most which one is first. So the other elements are put in ascending order, and
+    /// so are all elements of a set.
     fn list(&mut self, place: PlaceId, list: &ListTerm, list_number: i128) -> Option<Value> {
         let places = self.script.places;
         let is_set = matches!(places.system.underlying_type(&places.all[place].ty), Type::Set(_));
@@ -162,6 +164,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     /// Converts a number of the model to a value of a type, and adds it to `numbers` if that is an integer.
     fn value(&mut self, ty: &Type, number: i128) -> Option<Value> {
         let (sort, (low, high)) = sort_of(self.script.places.system, ty);
+        // A record gets here only as an element of a list. Its number is then a code, like that of a string.
         if matches!(sort, ValueSort::Record | ValueSort::Unordered) {
             return self.value_of_code(ty, number);
         }
@@ -186,7 +189,8 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         if fits { Some(constant.clone()) } else { None }
     }
 
-    /// Returns the nth example that is no constant for the nth such code, so that equal codes give equal values.
+    /// Makes up a value for a code that stands for no constant. The first such code gets the first example of the type,
+    /// the second code the second, and so on. Equal codes get equal values. Examples that are constants are skipped.
     fn example_for_code(&mut self, ty: &Type, code: i128) -> Option<Value> {
         let system = self.system();
         let strings = &self.script.strings;
@@ -199,10 +203,10 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     }
 }
 
-/// Returns a number of elements that exceeds each limit of a declaration.
+/// Returns [`MAX_OCCURRENCES`], or a count that exceeds each constant that may limit the length of a list.
 fn max_occurrences(system: &System) -> usize {
     let numbers = constants_of(system).into_iter().filter_map(|constant| usize::try_from(number(&constant)?).ok());
-    numbers.filter(|limit| *limit <= MAX_LENGTH).map(|limit| limit + 1).fold(MAX_OCCURRENCES, usize::max)
+    numbers.filter(|limit| *limit <= MAX_LENGTH_CONSTANT).map(|limit| limit + 1).fold(MAX_OCCURRENCES, usize::max)
 }
 
 /// The terms for the value at one place.

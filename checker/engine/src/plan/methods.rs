@@ -24,8 +24,8 @@ pub(super) struct Methods<'e, 'a> {
     plan: PlanKind,
     /// True if the derived bound with one row has been searched to its end.
     pub(super) is_one_row_visited: bool,
-    /// The number of cells that runs had reached at the last search for hangs.
-    cells_for_hangs: Option<usize>,
+    /// The number of cells that runs had reached when `decide_liveness` last ended; `None` before that.
+    cells_at_last_hang_search: Option<usize>,
     /// The runs that earlier methods have found, on which later ones build.
     corpus: RunCorpus,
     searches: SearchRecords,
@@ -39,7 +39,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             evidence,
             plan,
             is_one_row_visited: false,
-            cells_for_hangs: None,
+            cells_at_last_hang_search: None,
             corpus: RunCorpus::default(),
             searches: SearchRecords::default(),
             #[cfg(feature = "solver")]
@@ -68,6 +68,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::LongCutoffs => self.searches.has_postponed() && evidence.stop().is_none(),
             ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
+            // The swarm is for declarations in which each command and each rule concerns only one row.
             ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
             ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
@@ -115,22 +116,26 @@ impl<'e, 'a> Methods<'e, 'a> {
         }
     }
 
+    /// Asks the solver for ranks, and then seeks hangs for the rules that have none.
     fn decide_liveness(&mut self) {
         self.use_solver(ProofMethod::Progress);
 
-        // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached.
+        // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached,
+        // so it is repeated only if there are new ones.
         for rule in self.evidence.open_row_liveness() {
             let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
-            let has_new_beginnings = match self.cells_for_hangs {
+            let has_new_beginnings = match self.cells_at_last_hang_search {
                 Some(known) => known < self.corpus.cell_count(),
-                // Where a rank has failed, the solver's turn has included a search for hangs, if one was possible.
+                // If the solver has found no rank, it has sought hangs from these cells already, where possible.
                 None => evidence.failed_induction.is_none(),
             };
             if evidence.rank.is_none() && has_new_beginnings {
-                self.runs().seek_hang(rule, None, &[]);
+                let solver = None;
+                let runs_to_try_first = &[];
+                self.runs().seek_hang(rule, solver, runs_to_try_first);
             }
         }
-        self.cells_for_hangs = Some(self.corpus.cell_count());
+        self.cells_at_last_hang_search = Some(self.corpus.cell_count());
     }
 
     fn search_arrangements(&mut self) {

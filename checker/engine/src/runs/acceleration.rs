@@ -220,7 +220,7 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         }
         // The clock stands still, so a computed instant is constant if its operands are.
         Expr::Time(_) => expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand)))),
-        // No round edits a list, so its length is constant.
+        // An empty `All` selects every element, as for a length. No round edits a list, so the result is constant.
         Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => {}
         Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..)
         | Expr::Literal(_)
@@ -242,9 +242,9 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         | Expr::Record(..) => return None,
     }
 
-    let mut result = Some(());
-    expr.for_each_child(|child, _| result = result.and_then(|()| add_branches(child, scope, branches)));
-    result
+    let mut are_all_added = true;
+    expr.for_each_child(|child, _| are_all_added = are_all_added && add_branches(child, scope, branches).is_some());
+    if are_all_added { Some(()) } else { None }
 }
 
 impl<'r> RowLine<'r> {

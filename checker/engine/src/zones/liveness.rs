@@ -8,6 +8,7 @@
 //! found at which the steps really execute. Until then it is a *doubt*, and a finer graph is tried.
 //!
 //! The search for cycles numbers both the nodes and the edges of the graph, so a `WorldId` here can be either.
+//! `nodes_among` and `edges_among` pick one kind, and `node_of` maps an edge to the node to which it leads.
 
 use super::branch::DeclinedItem;
 use super::control::WorkLimit;
@@ -25,7 +26,8 @@ use crate::search::Observation;
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RunBody;
 
-/// The precision of the first graph, which is the only one that has to be complete.
+/// The precision of the first graph, which is the only one that has to be complete. Its zones forget distances beyond
+/// `reach` times the largest constant, and their limits are rounded up. Both give fewer nodes.
 const COARSEST: GraphPrecision = GraphPrecision { reach: 2, rounds_limits: true };
 
 /// The precisions that are tried next, while a rule is in doubt.
@@ -38,7 +40,8 @@ const MAX_STARTS: usize = 8;
 /// The words for a counterexample that the zones allow, and that no execution has confirmed.
 pub(crate) const ENDLESS_RUN: &str = "an endless run that violates it";
 
-/// A finding for which no real run was found, and the reason that the report gives.
+/// A finding for which no real run was found, and the reason that the report gives. The finding is that a rule cannot
+/// be evaluated (`Fails`), that it is violated (`Decides`), or that it is not vacuous (`Exercises`).
 type RunDoubt = (Observation, String);
 
 /// The results of checking rules on one graph, apart from the real runs.
@@ -105,6 +108,7 @@ impl ZoneCheck<'_> {
 
             let graph = RunGraph::build(model, &open, precision, budget, work);
             let finer = self.check_graph(model, &graph, &open)?;
+            // A finer graph is optional. If a limit cuts it off, the earlier doubts stand, and no stop is recorded.
             if finer.stop.is_some() {
                 break;
             }
@@ -133,7 +137,9 @@ impl ZoneCheck<'_> {
             match find_runs(self.task, graph, body, &graph.demands(model, body)) {
                 Ok(found) => {
                     result.exercised.push((rule, graph.nodes_among(&found.starts).count() as u64));
-                    result.doubts.extend(self.confirm_runs(model, graph, rule, body, &found).err());
+                    if let Err(doubt) = self.confirm_runs(model, graph, rule, body, &found) {
+                        result.doubts.push(doubt);
+                    }
                 }
                 Err(RunSearchError::Stopped(limit)) => result.stop = Some(limit),
                 Err(RunSearchError::InvalidLasso(message)) => return Err(message),

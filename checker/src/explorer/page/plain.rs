@@ -127,7 +127,7 @@ pub(in super::super) fn wrong_condition(
     titled(session, "Invalid condition", from, condition, &body)
 }
 
-/// The page of a link to a path of another declaration or bound.
+/// The page of a link to a path of another declaration or bound. `steps` has the steps of the link, joined by dots.
 pub(in super::super) fn stale(session: &WebSession, steps: &str) -> Html {
     let count = if steps.is_empty() { 0 } else { steps.split('.').count() };
     let mut body = Html::default();
@@ -163,6 +163,7 @@ fn back(session: &WebSession, from: &[Action]) -> Html {
     back
 }
 
+/// A page with a heading. Its search form holds the world at the end of `from`, and the condition `sought`.
 fn titled(session: &WebSession, title: &str, from: &[Action], sought: &str, body: &Html) -> Html {
     let mut main = Html::default();
     main.raw("<main class=\"plain\"><section id=\"commands\"><h1>").text(title).raw("</h1>").add(body);

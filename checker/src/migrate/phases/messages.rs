@@ -1,14 +1,12 @@
 //! A phased system with messages and outside systems, for runs. Each of its runs is a real one, so it can refute a
 //! rule.
 //!
+//! The *step* of a migration converts the stored rows. A *receiver* is a command with `from`.
+//!
 //! An outside system sends its messages in any order and any number of times, so the old and the new receiver can each
 //! get theirs as they like. The outbox is stricter: it hands a message to one version, and keeps it until that accepts.
 //! So the two receivers become one command, which has the old outcomes before the step and the new ones after it, and
 //! rejects in between. That leaves out the runs in which an old worker takes such a message after the step.
-//!
-//! The *step* converts the stored rows. A *receiver* is a command with `from`. A *gate* is an extra first outcome,
-//! which answers while the code of its version does not run. Each command has a *plain gate*, which changes nothing.
-//! With a backfill, a new command has an *ending gate* before that, which ends the run.
 //!
 //! A command that is given as a `usize` is an index into the complete phased system. That begins with the commands of
 //! the union of both versions, so an index of the union is valid there too.
@@ -77,7 +75,13 @@ impl Phases<'_> {
         Ok(self.without_commands(self.system(rules)?, &removed))
     }
 
-    /// Joins two receivers that have got their gates. The new outcomes keep their positions, by which rules name them:
+    /// Joins two receivers that have got their gates.
+    ///
+    /// A *gate* is an extra first outcome, which answers while the code of its version does not run. Each command has a
+    /// *plain gate*, which changes nothing. With a backfill, a new command has an *ending gate* before that, which ends
+    /// the run. The gates of the old receiver, `old_gates`, are dropped.
+    ///
+    /// The new outcomes keep their positions, by which rules name them:
     ///
     /// ```text
     /// the ending gate of the new receiver, if it has one
@@ -105,6 +109,7 @@ impl Phases<'_> {
         // The plain gate answers when the new code does not run, and would swallow the message. With the opposite
         // condition added, it keeps its position and never answers.
         let disabled_gate = only_if(self.new_code_runs(), plain_gate);
+        // Only a search that assumes punctual timers adds anything to the test of the phase.
         let is_before_step = self.without_late_timers(self.is_in([OLD]));
 
         let mut outcomes = ending_gate.to_vec();
@@ -153,7 +158,8 @@ fn may_block_step(union: &Union<'_>, index: usize) -> bool {
     }
 
     let mut emissions = union.declared_command(index).outcomes.iter().flat_map(Outcome::emissions);
-    with_new_events(union, index).is_err() || emissions.any(|emission| loses_receiver(union, emission.event))
+    let has_message_without_new_equal = with_new_events(union, index).is_err();
+    has_message_without_new_equal || emissions.any(|emission| loses_receiver(union, emission.event))
 }
 
 /// Returns true if an old event has a receiver whose name no receiver of the new version has.

@@ -23,14 +23,20 @@ pub(in crate::report) fn blocked_messages(
 fn blocked_message(system: &System, now: i64, world: &World, delivery: &(CommandId, Input)) -> Option<String> {
     let (id, input) = delivery;
     let command = system.command(*id);
-    let inbox = command.inbox.as_ref().filter(|inbox| inbox.is_ordered() && !is_repeat(command, input))?;
-    let (error, _) = interpret::step_at(system, world, *id, input, now).ok()?.error?;
+    let inbox = command.inbox.as_ref()?;
+    // A repeat delivers a message that has been accepted before, and so waits no more.
+    if !inbox.is_ordered() || is_repeat(command, input) {
+        return None;
+    }
+    let step = interpret::step_at(system, world, *id, input, now).ok()?;
+    let (error, _) = step.error?;
 
     let call = command_text(system, *id, &interpret::declared_input(command, world, input));
     let event = &command.from.as_ref()?.name;
     let mut parts =
         vec![format!("the message `{event}` waits, because {call} rejects it with `{}`", system.errors[error.0].name)];
 
+    // The outbox executes the siblings of a command in the same transaction.
     let others = listed(siblings(system, command));
     if !others.is_empty() {
         parts.push(format!("which rolls back {others}"));

@@ -99,7 +99,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let RunStep::Command(id, input) = step else { return None };
         let system = self.runs.setting.declared_system;
         let row = addressed_row(system.command(*id), input, &simulation.world)?;
-        let due = due_at(system, *id, row).ok()??;
+        // There is nothing to wait for if the row has no such timer, or if its instant cannot be evaluated.
+        let Ok(Some(due)) = due_at(system, *id, row) else { return None };
         if due > simulation.now { Some(RunStep::Wait(due - simulation.now)) } else { None }
     }
 
@@ -111,6 +112,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return None;
         }
 
+        // All steps share one list, to save its allocation.
         let mut sightings = std::mem::take(&mut self.spare_sightings);
         let result = self.take_observed(path, step, &mut sightings);
         sightings.clear();
@@ -133,6 +135,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let may_reach_goal = self.observer.observe_step(&observed, sightings);
         self.budget.charge_sightings(sightings.len());
 
+        // A path may begin after a *leap*, which computes the row after many equal rounds of steps without taking them.
+        // Its unfolded length includes these steps.
         let length_with_step = path.unfolded_length() + 1;
         let gain = self.pool.best_gain(sightings, length_with_step);
         let news = StepNews {
@@ -153,7 +157,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         Some(news.result)
     }
 
-    /// Records the cells of a step as reached by a run. Returns true if any is new.
+    /// Records the cells of a step in the *corpus*, on which later methods build. Returns true if any is new.
     fn add_cells_to_corpus(&mut self, path: &Path<'a>, taken: &TakenStep) -> bool {
         // The corpus holds runs from a first world, and a path that begins after a leap has skipped steps.
         !path.begins_after_leap() && self.runs.corpus.add_cells(&taken.cells)

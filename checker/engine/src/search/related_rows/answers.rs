@@ -66,7 +66,8 @@ pub(super) struct GroundedQuery {
 /// The answer to a query.
 pub(super) struct Answer {
     pub(super) tally: QueryTally,
-    /// The identities that the declaration lets the command change; `None` if no outcome answers, or for other queries.
+    /// The identities, such as `Shelf[1]`, whose rows the declaration lets the command change; `None` if no outcome
+    /// answers, or for other queries.
     pub(super) touched: Option<IdentitySet>,
     /// The steps that change the world, in [`Executor::transitions`].
     pub(super) transitions: TransitionRange,
@@ -125,9 +126,12 @@ impl<'a> AnswerTable<'a> {
     fn term(&mut self, query: Query<'a>) -> GroundTerm {
         let Executor { task, rules, identities, examples, .. } = &self.executor;
         let mut grounder = Grounder::new(&task.system, identities, &mut self.terms);
-        // A stuttering step changes no row and emits no event, so its key could have just the values that it reads.
-        // But code under check may read more than its declaration. And `examples` keeps the world of each execution, to
-        // repeat it with clocks, which the terms lack. So both need the whole content of the addressed row in the key.
+
+        // A *stuttering* step changes no row and emits no event, so its key could have just the values that it reads.
+        // In two cases the key needs the whole *content* of the addressed row, with the commands in flight to it:
+        //
+        // - Code under check may read more than its declaration does.
+        // - `examples` keeps the world of each execution, to repeat it later with clocks. The terms have no clocks.
         let needs_each_content = self.checks_code || examples.is_some();
         let stuttering = if needs_each_content { StutteringKey::WholeRow } else { StutteringKey::UsedValues };
         let key = match query {
@@ -161,9 +165,9 @@ impl<'a> AnswerTable<'a> {
 
         let (key, probes) = self.terms.operands(value).split_first().expect("a term begins with its key");
         let has_new_probe = self.retests.add_probes(query, probes);
-        let next_answer = AnswerIndex(narrow(self.answers.len()));
-        let answer = *self.by_key.entry((query, *key)).or_insert(next_answer);
-        let has_new_key = answer == next_answer;
+        let unused_index = AnswerIndex(narrow(self.answers.len()));
+        let answer = *self.by_key.entry((query, *key)).or_insert(unused_index);
+        let has_new_key = answer == unused_index;
 
         if has_new_key {
             let new = self.execute(self.queries[query.0 as usize], id, world)?;
@@ -209,7 +213,8 @@ impl<'a> AnswerTable<'a> {
         Ok(Answer { tally, touched, transitions, expected })
     }
 
-    /// Returns the contents with which the code has given the outcome of an answer; all if there is no code to test.
+    /// Returns the contents of rows with which the code under check has already given the outcome of an answer. If
+    /// there is no such code, all contents count as tested.
     pub(super) fn tested(&self, answer: AnswerIndex) -> &ContentSet {
         match &self.get(answer).expected {
             Some(step) => self.retests.tested(step),

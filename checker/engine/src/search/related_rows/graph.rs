@@ -49,6 +49,7 @@ impl RelatedRows<'_> {
 
     /// Computes a value for each world.
     fn map_worlds<T>(&self, mut value: impl FnMut(&Unpacked) -> T) -> Vec<T> {
+        // One buffer, which begins as the empty world, serves all of them.
         let mut world = self.cache.identities().unpack(&[]);
         let values = (0..self.worlds.len()).map(|id| {
             self.cache.identities().unpack_into(self.worlds.get(id), &mut world);
@@ -99,6 +100,8 @@ impl WorldGraph for RelatedRows<'_> {
         identities.of_entity(entity).into_iter().map(|identity| identities.key_value(identity).clone()).collect()
     }
 
+    /// Returns the state of one row in each world. The search knows a row by its *identity*, such as `Seat[1]`, and a
+    /// world holds only the number of the row's *content*.
     fn states_of(&self, entity: EntityId, key: &Value) -> Vec<Option<StateId>> {
         let identities = self.cache.identities();
         let identity = identities.find(entity, key);
@@ -110,7 +113,7 @@ impl WorldGraph for RelatedRows<'_> {
     }
 
     /// Gives two worlds the same number if the conditions of the rule have the same values in both. The number is that
-    /// of a leaf in the decision diagram of these conditions.
+    /// of a leaf in the decision diagram of these conditions. Returns `None` if the search knows no row with the key.
     fn classes(&self, rule: &RunBody, key: Option<&Value>) -> Option<Vec<u32>> {
         let identities = self.cache.identities();
         let mut terms = Terms::new();
@@ -118,8 +121,8 @@ impl WorldGraph for RelatedRows<'_> {
             Some((entity, key)) => Some(identities.find(entity, key)?),
             None => None,
         };
-        let term = Grounder::new(&self.task.system, identities, &mut terms).obligation_key(rule, row);
-        let mut diagram = DecisionDiagram::new(&terms, term);
+        let conditions = Grounder::new(&self.task.system, identities, &mut terms).obligation_key(rule, row);
+        let mut diagram = DecisionDiagram::new(&terms, conditions);
         Some(self.map_worlds(|world| narrow(diagram.insert(&mut terms, identities, world))))
     }
 }

@@ -40,8 +40,8 @@ pub fn restate(system: &System) -> Vec<Restated> {
     let mut found = Restatement::new(system);
     for command in &system.commands {
         for (index, outcome) in command.outcomes.iter().enumerate() {
-            // The guards above an outcome decide when it answers, as much as its own.
-            // An outcome without writes gives no new viewpoint. The last outcome is taken anyway, to cover every guard.
+            // An outcome without writes gives no new viewpoint. The last one is taken anyway: each outcome brings the
+            // guards above it, so the last one covers them all.
             let is_last = index + 1 == command.outcomes.len();
             if is_last || !outcome.sets.is_empty() || !outcome.also.is_empty() {
                 found.add_outcome(command, outcome, &command.outcomes[..=index]);
@@ -86,7 +86,8 @@ impl Restatement {
         Self { entities: vec![Restated::default(); system.entities.len()] }
     }
 
-    /// Restates the assignments of an outcome, and the guards down to its own, for each row that it addresses.
+    /// Restates the assignments of an outcome, and the guards down to its own, for each row that it addresses. The
+    /// earlier guards count because they too decide when it answers.
     fn add_outcome(&mut self, command: &Command, outcome: &Outcome, up_to_outcome: &[Outcome]) {
         // This viewpoint reads `self` as `a`, the key in the input as the key of `a`, and an assigned input as its field.
         let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
@@ -149,8 +150,11 @@ impl Restatement {
         let Restated { conditions, of_rules, .. } = self.of(command.entity);
         for field in fields {
             let deadline = Expr::Path(column(ROW, Slot::Field(field)));
-            let timed = of_rules.iter().filter(|it| it.reads_clock() && !it.contains(|part| *part == deadline));
-            conditions.extend(timed.map(|condition| with_now(condition, &millis(deadline.clone()))));
+            for condition in &*of_rules {
+                if condition.reads_clock() && !condition.contains(|part| *part == deadline) {
+                    conditions.insert(with_now(condition, &millis(deadline.clone())));
+                }
+            }
         }
     }
 
@@ -190,6 +194,7 @@ impl Restatement {
             let restated = self.of(viewpoint.entity());
             match viewpoint.rewrite(atom, scope.depth) {
                 Some(Expr::In(ROW, states)) => _ = restated.state_sets.insert(states),
+                // The row of a guess always exists. `None` is an atom that this viewpoint cannot express.
                 Some(Expr::Exists(ROW, _)) | None => {}
                 Some(condition) => _ = restated.conditions.insert(condition),
             }

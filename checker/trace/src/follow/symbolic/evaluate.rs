@@ -157,14 +157,13 @@ impl<'a> TermEvaluator<'a> {
             Expr::Literal(literal) => (&Value::from(literal)).into(),
             Expr::Path(path) => self.path(path),
             Expr::Compare(comparison, left, right) => self.term(left).compare(*comparison, &self.term(right)),
-            Expr::Is(path, some) if let Some(value) = self.known_value(path) => Term::Bool(value.is_some() == *some),
-            Expr::Is(path, true) => self.path(path).equals(&Term::Absent).negated(),
-            Expr::Is(path, false) => self.path(path).equals(&Term::Absent),
+            Expr::Is(path, is_some) => self.has_presence(path, *is_some),
             Expr::In(root, states) => {
                 self.read(root, |row| Term::Bool(row.state().is_some_and(|state| states.contains(&state))))
             }
             Expr::Exists(root, exists) => self.read(root, |row| Term::Bool(row.state().is_some() == *exists)),
             Expr::Elements(elements) => self.over_elements(elements),
+            // `basis is gone` is about the time since the command was issued, which the evaluator does not know.
             Expr::Gone => Term::Unknown,
             Expr::Time(time) => self.instant(time),
             Expr::Not(inner) => self.holds(inner).negated(),
@@ -184,6 +183,15 @@ impl<'a> TermEvaluator<'a> {
         }
     }
 
+    /// Evaluates `path is some`, or `path is none` if `is_some` is false.
+    fn has_presence(&self, path: &Path, is_some: bool) -> Term {
+        if let Some(value) = self.known_value(path) {
+            return Term::Bool(value.is_some() == is_some);
+        }
+        let is_absent = self.path(path).equals(&Term::Absent);
+        if is_some { is_absent.negated() } else { is_absent }
+    }
+
     fn instant(&self, time: &Time) -> Term {
         let operator = match time {
             Time::Now => return self.now(),
@@ -193,6 +201,7 @@ impl<'a> TermEvaluator<'a> {
             Time::Next(..) => TimeOperator::Next,
         };
         let operands = time.operands().map(|operand| self.term(operand));
+        // `next(anchor, period)` is the first such instant after `now`, so its term has `now` as a further operand.
         let last_operand = if operator == TimeOperator::Next { Some(self.now()) } else { None };
         Term::time(operator, operands.chain(last_operand).collect())
     }
@@ -254,6 +263,7 @@ impl<'a> TermEvaluator<'a> {
         let Some(others) = self.others else { return Term::Unknown };
         let key = self.path(&lookup.key);
         if key.is_constant() {
+            // No row has a key that is absent, or a number beyond 64 bits.
             let Some(value) = key.value() else { return term_of(RowRef::Absent) };
             self.record(|| IndexSource::Row(lookup.entity, value.clone()));
             return unless_unknown(others.row(lookup.entity, &value));

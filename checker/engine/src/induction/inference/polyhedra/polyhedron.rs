@@ -10,6 +10,12 @@ use super::vector::unit;
 use super::work::Work;
 use std::rc::Rc;
 
+/// The estimated work of adding a variable, for each ray. The unit is about one operation on a vector.
+const WORK_PER_RAY: usize = 4;
+
+/// The estimated work of preparing a constraint. The cut counts its own.
+const WORK_PER_CONSTRAINT: usize = 8;
+
 /// A convex polyhedron. Copies share their cone until one of them changes.
 #[derive(Clone)]
 pub(super) struct Polyhedron<'w> {
@@ -32,7 +38,7 @@ impl<'w> Polyhedron<'w> {
 
     /// Adds a variable with any value, and returns it.
     pub(super) fn add_variable(&mut self) -> Affine {
-        self.work.add(4 * self.generators().rays.len());
+        self.work.add(WORK_PER_RAY * self.generators().rays.len());
         let variable = self.variable_count;
         self.variable_count += 1;
         Rc::make_mut(&mut self.cone).free(coordinate_of(variable));
@@ -82,7 +88,7 @@ impl<'w> Polyhedron<'w> {
 
     /// Adds the constraint `sum <= limit`, unless it overflows or is too costly.
     pub(super) fn keep_at_most(&mut self, sum: &Affine, limit: i64) {
-        self.work.add(8);
+        self.work.add(WORK_PER_CONSTRAINT);
         let Some(sum) = self.without_fixed_variables(sum) else { return };
         let Some(Inequality { direction, limit }) = sum.at_most(limit) else { return };
 
@@ -103,7 +109,9 @@ impl<'w> Polyhedron<'w> {
                 let variable = Affine::variable(index);
                 let (low, high) = self.range(&variable);
                 if low == high {
-                    rest = rest.plus_times(factor, &Affine::constant(low).minus(&variable)?)?;
+                    // Adding `factor * (low - variable)` cancels the variable, and leaves its value.
+                    let value_minus_variable = Affine::constant(low).minus(&variable)?;
+                    rest = rest.plus_times(factor, &value_minus_variable)?;
                 }
             }
         }
