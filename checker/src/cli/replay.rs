@@ -11,11 +11,11 @@ use std::path::Path;
 
 /// Replays a path; with `--promote`, also writes a test.
 pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let path = args.file.display().to_string();
+    let file = args.file.display().to_string();
     let bytes =
-        std::fs::read(&args.file).map_err(|error| CommandError::usage(format!("cannot read `{path}`: {error}")))?;
+        std::fs::read(&args.file).map_err(|error| CommandError::usage(format!("cannot read `{file}`: {error}")))?;
     let saved = SavedPath::read(&bytes, args.rule.as_deref())
-        .map_err(|error| CommandError::usage(format!("`{path}` cannot be replayed: {error}")))?;
+        .map_err(|error| CommandError::usage(format!("`{file}` cannot be replayed: {error}")))?;
 
     let target = match &args.against {
         Some(name) => targets.find(name)?,
@@ -25,7 +25,7 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
     let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
         Some((policy, bound)) => {
-            check_options(args)?;
+            reject_options_for_loop(args)?;
             controller::reconcile::replay(&target.declaration, *policy, bound, &saved)?
         }
     };
@@ -38,22 +38,22 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         return Ok(Exit::Violated);
     }
 
-    if let Some(path) = &args.promote {
+    if let Some(test_file) = &args.promote {
         let store = target.store().ok_or_else(|| {
             CommandError::usage(
                 "no code generated from this declaration is compiled in, so there is nothing to test".to_owned(),
             )
         })?;
-        let name = test_name(path)?;
+        let name = test_name(test_file)?;
         let test = promoted(&target.declaration, &saved, &replayed, store, &name);
-        output::write(path, &test)?;
-        output::print(&format!("Wrote the test {}.\n", path.display()))?;
+        output::write(test_file, &test)?;
+        output::print(&format!("Wrote the test {}.\n", test_file.display()))?;
     }
     Ok(Exit::Holds)
 }
 
 /// Rejects options that do not apply to a path of a controller's loop.
-fn check_options(args: &ReplayArgs) -> Result<(), CommandError> {
+fn reject_options_for_loop(args: &ReplayArgs) -> Result<(), CommandError> {
     if args.against.is_some() {
         let message = "a path of a controller's loop is replayed with the compiled controller";
         return Err(CommandError::usage(format!("{message}: omit `--against`")));
@@ -65,7 +65,7 @@ fn check_options(args: &ReplayArgs) -> Result<(), CommandError> {
     Ok(())
 }
 
-/// The name of the test, which is that of its file.
+/// The name of the test, which is that of its file. Fails if the file exists, or its name is not in snake case.
 fn test_name(path: &Path) -> Result<String, CommandError> {
     if path.exists() {
         let message = format!("`{}` already exists", path.display());

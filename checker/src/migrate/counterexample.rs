@@ -79,6 +79,7 @@ fn lines_of_loop(union: &Union<'_>, path: &[StepReport], loop_from: usize) -> Ve
 
 /// Describes a step; `None` for a change of the phase that the user would not notice.
 fn describe_step(union: &Union<'_>, step: &StepReport) -> Option<String> {
+    // The command that backfills one row has a sentence as its name, such as "the backfill converts Order".
     if step.command.starts_with(ROW_COMMAND) {
         return Some(step.command.clone());
     }

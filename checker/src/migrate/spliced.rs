@@ -57,10 +57,12 @@ struct Splicer<'a> {
 
 impl Splicer<'_> {
     fn runs(&self, path: &TimedRun) -> Vec<TimedRun> {
+        // The path as old code and as new code would execute it. Both keep the positions of its commands.
         let [old, new] = [CodeVersion::Old, CodeVersion::New].map(|executor| self.commands(path, executor));
         let step = vec![Some(self.advance()); ADVANCES];
         let run_of = |parts: [&[Option<TimedCommand>]; 3]| {
-            let executable = parts.into_iter().flatten().flatten();
+            let entries = parts.into_iter().flatten();
+            let executable = entries.filter_map(Option::as_ref);
             TimedRun { first: path.first, commands: executable.cloned().collect() }
         };
 
@@ -81,10 +83,14 @@ impl Splicer<'_> {
     /// Lists the places of the step, each as the number of commands before it, the latest first. A step that converts
     /// no row commutes with an unchanged command, so it is placed only after changed commands.
     fn places(&self, path: &TimedRun) -> Vec<usize> {
-        let converts = self.union.conversions.iter().any(|it| !it.defaults.is_empty() || !self.union.keeps_states(it));
-        let mut places: Vec<_> = (1..=path.commands.len()).rev().collect();
-        places.retain(|place| converts || self.is_changed(&path.commands[place - 1]));
+        let conversions = &self.union.conversions;
+        let fills_fields = conversions.iter().any(|conversion| !conversion.defaults.is_empty());
+        let converts_rows = fills_fields || !conversions.iter().all(|conversion| self.union.keeps_states(conversion));
 
+        let mut places: Vec<_> = (1..=path.commands.len()).rev().collect();
+        places.retain(|place| converts_rows || self.is_changed(&path.commands[place - 1]));
+
+        // Of too many places, evenly spaced ones remain.
         let distance = places.len().div_ceil(MAX_PLACES).max(1);
         places.into_iter().step_by(distance).collect()
     }

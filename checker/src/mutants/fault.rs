@@ -94,7 +94,8 @@ impl InterpreterFault {
         matches!(self, Self::OthersWritten(_) | Self::IdentitySkipped(_) | Self::AnswerForAnother(_))
     }
 
-    /// Spoils the `rows` after a step, if the fault concerns that step.
+    /// Spoils the `rows` after a step, if the fault concerns that step. `IdentitySkipped` and `AnswerForAnother` do
+    /// nothing here: `super::subject` executes their command with another key.
     pub(super) fn corrupt_rows(self, step: &FaultlessStep<'_>, rows: &mut World) {
         match self {
             Self::StateKept(outcome) if step.has_outcome(outcome) => restore_state(step, rows),

@@ -27,6 +27,7 @@ pub struct NamedSystem {
     pub(crate) main_bounds: &'static [&'static str],
 }
 
+// Released programs use these names.
 #[doc(hidden)]
 pub use {NamedSystem as Compiled, start_interpreted_session as steer_interpreted};
 
@@ -79,7 +80,8 @@ impl NamedSystem {
         Self { system, is_loop: false, group: None, is_example: false, main_bounds: &[] }
     }
 
-    /// The system of a generated store; `system!` fills in the arguments.
+    /// The system of a generated store; `system!` fills in the arguments. These are the name on the command line, the
+    /// path and the text of the file that declares the system, and the Rust path of `S`, such as `orders::Orders`.
     #[must_use]
     pub const fn of<S: Store + 'static>(
         name: &'static str,

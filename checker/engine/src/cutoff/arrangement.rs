@@ -96,12 +96,18 @@ impl ValueClasses<'_> {
         world
     }
 
+    /// Returns the place of the value at an offset in a [`FlatRow`]. The places of an entity are consecutive, and begin
+    /// with its key.
+    fn place_in_row(&self, entity: EntityId, offset: usize) -> PlaceId {
+        self.places.key(entity).plus(offset)
+    }
+
     /// Calls `visit` for each value that is present, with its place.
     pub(super) fn visit(&self, rows: &[FlatRow], visit: &mut dyn FnMut(PlaceId, &Value)) {
         for row in rows {
             for (offset, value) in row.values.iter().enumerate() {
                 if let Some(value) = value {
-                    visit(self.places.key(row.entity).plus(offset), value);
+                    visit(self.place_in_row(row.entity, offset), value);
                 }
             }
         }
@@ -111,7 +117,7 @@ impl ValueClasses<'_> {
     fn rewrite(&self, rows: &mut [FlatRow], new: &mut dyn FnMut(PlaceId, Value) -> Option<Value>) {
         for row in rows {
             for (offset, value) in row.values.iter_mut().enumerate() {
-                *value = value.take().and_then(|old| new(self.places.key(row.entity).plus(offset), old));
+                *value = value.take().and_then(|old| new(self.place_in_row(row.entity, offset), old));
             }
         }
     }

@@ -26,7 +26,8 @@ impl Cutoffs<'_, '_> {
             let usage = self.usage_for(rule);
             let names = classes.names(&|place| {
                 let class = classes.of(place);
-                class.supply.has_run_out() && is_compared(class, &usage) && classes.takes_part(plan, place)
+                let entity_has_rows = classes.takes_part(plan, place);
+                class.supply.has_run_out() && is_compared(class, &usage) && entity_has_rows
             });
             if !names.is_empty() {
                 let reason = format!("the search has too few different values for {names}; add examples after `like`");
@@ -38,7 +39,8 @@ impl Cutoffs<'_, '_> {
     /// Analyses what the commands, the views and one rule do with values.
     fn usage_for(&self, rule: RuleId) -> PlaceUsage<'_> {
         let declared = self.setting.declared_rule(rule).map_or(&[][..], std::slice::from_ref);
-        // `builtin` adds the comparisons of the built-in rules. Only this one compares two values of a world.
+        // `builtin` adds the comparisons of the built-in rules. Of these, only `events_rebuild_rows` compares two
+        // values of a world.
         let plan = SearchPlan { builtin: rule == Builtin::EventsRebuildRows.into(), ..SearchPlan::default() };
         PlaceUsage::new(self.setting.places, declared, &plan)
     }

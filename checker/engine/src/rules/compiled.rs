@@ -69,6 +69,7 @@ impl CompiledRules {
     pub(crate) fn is_violation(&self, rule: RuleId, is_error: bool) -> bool {
         let RuleRef::Declared(index) = rule.rule() else { return true };
         match self.kinds.get(index) {
+            // A *search* is a `reach` or a `hazard`, whose finding is an example.
             Some(Some(kind)) => is_error || !kind.is_search(),
             // The rule does not apply to the bound.
             Some(None) => false,
@@ -81,16 +82,18 @@ impl CompiledRules {
     pub(crate) fn violations(&self, graph: &StateGraph) -> impl Iterator<Item = (RuleId, Witness)> {
         (0..self.count).map(RuleId).filter_map(|rule| {
             let record = graph.record(rule);
-            let witness = record.meaningless.or(record.decided)?;
-            if self.is_violation(rule, record.meaningless.is_some()) { Some((rule, witness)) } else { None }
+            let evaluation_error = record.meaningless;
+            let witness = evaluation_error.or(record.decided)?;
+            if self.is_violation(rule, evaluation_error.is_some()) { Some((rule, witness)) } else { None }
         })
     }
 }
 
 fn premise_of(rule: &Rule) -> Expr {
+    let claims_that_body_holds = rule.kind != RuleKind::Never;
     match &rule.body {
-        RuleBody::World(body) => premise(body, rule.kind != RuleKind::Never),
-        RuleBody::Step(body) => premise(&body.condition, rule.kind != RuleKind::Never),
+        RuleBody::World(body) => premise(body, claims_that_body_holds),
+        RuleBody::Step(body) => premise(&body.condition, claims_that_body_holds),
         RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {
             Expr::Literal(Literal::Bool(true))
         }

@@ -275,10 +275,16 @@ impl StateGraph {
 /// The counts only explain why a search has reached a limit, so a sample of the worlds is enough.
 pub(crate) fn count_contents<T>(worlds: &[T], rows_of: fn(&T) -> Option<&World>) -> Vec<(EntityId, usize)> {
     const SAMPLE: usize = 20_000;
+    let sample = worlds.iter().step_by(worlds.len() / SAMPLE + 1);
     let mut distinct = BTreeSet::new();
-    distinct.extend(worlds.iter().step_by(worlds.len() / SAMPLE + 1).filter_map(rows_of).flat_map(World::all_rows));
+    distinct.extend(sample.filter_map(rows_of).flat_map(World::all_rows));
 
+    // The set is sorted by entity and key, so the contents of one identity are adjacent.
     let rows = Vec::from_iter(distinct);
     let identities = rows.chunk_by(|(entity, row), (next_entity, next)| entity == next_entity && row.key == next.key);
-    identities.map(|contents| (contents[0].0, contents.len() + 1)).collect()
+    let counts = identities.map(|contents| {
+        let (entity, _) = contents[0];
+        (entity, contents.len() + 1)
+    });
+    counts.collect()
 }

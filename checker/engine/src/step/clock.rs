@@ -21,6 +21,8 @@ use std::sync::Arc;
 
 /// Returns the instant at which a command is due for the row that it addresses. A message that is owed has no instant
 /// of its own, and counts as due from the start of the clock.
+///
+/// Returns `None` if the row does not exist or has no such timer, or if the timer reads an absent value.
 fn due_instant(system: &System, sent: &(CommandId, Input), rows: &World) -> Option<i64> {
     let (id, input) = sent;
     let command = system.command(*id);
@@ -39,7 +41,8 @@ pub(crate) fn first_due_since(system: &System, command: &(CommandId, Input), row
 }
 
 impl Lockstep {
-    /// Iterates over the commands that have a `delay`, each with its index and its limit.
+    /// Iterates over the commands that have a `delay`, each with its index and its *limit*: the longest time for which
+    /// it can stay due. That is the `delay`, plus the skew of the clock that it reads.
     fn delayed(&self) -> impl Iterator<Item = (usize, i64)> {
         let commands = self.commands.iter().enumerate();
         commands.filter_map(|(index, (id, _))| Some((index, self.rules.time.limits[id.0]?)))
@@ -52,7 +55,8 @@ impl Lockstep {
         known.map(|(_, since)| *since).or_else(|| first_due_since(&self.system, &self.commands[command], rows))
     }
 
-    /// Returns the last instant that a world can reach before a timer has to fire; `None` if there is no such limit.
+    /// Returns the last instant that a world can reach before a timer has to fire; `None` if there is no such limit,
+    /// or the rows cannot be read.
     #[must_use]
     pub fn deadline(&self, world: &SystemState) -> Option<i64> {
         let rows = self.subject.observe_at(&world.store, world.now()).ok()?.rows;
@@ -89,7 +93,8 @@ impl Lockstep {
     }
 
     /// Returns the clock after a command, which has led from the rows `before` to `store`. No time passes, but the
-    /// instants from which the timers are due can change.
+    /// instants from which the timers are due can change. If the rows before or after it could not be read, the clock
+    /// stays as it is.
     pub(super) fn clock_after(
         &self,
         world: &SystemState,
@@ -142,8 +147,13 @@ impl Lockstep {
             return;
         }
 
-        let due_in = |world| due_instant(&self.system, &self.commands[action.command as usize], &*graph.rows(world)?);
-        let is_stuck = due_in(witness.world).zip(due_in(to)).is_some_and(|(before, after)| after <= before);
+        let timer = &self.commands[action.command as usize];
+        let due_in = |world| due_instant(&self.system, timer, &*graph.rows(world)?);
+        let is_stuck = match (due_in(witness.world), due_in(to)) {
+            (Some(before), Some(after)) => after <= before,
+            _ => false,
+        };
+
         let rule = TimerRule::TimersAdvance.id(&self.system);
         graph.exercise(rule, witness.world);
         if is_stuck {

@@ -26,7 +26,8 @@ use std::collections::BTreeSet;
 
 /// A property of every fair run in which time passes without end.
 enum Demand<'a> {
-    /// The run does not stay on an edge. The search for cycles would let it stay in any vertex.
+    /// The run does not stay on an edge. The search for cycles treats both nodes and edges as *vertices*, and would
+    /// let a run stay in any of them.
     VisitsNodes,
     /// A millisecond passes again and again.
     TimePasses,

@@ -116,19 +116,20 @@ pub(super) struct Schedule<'a> {
 }
 
 impl<'a> Schedule<'a> {
-    /// Starts in a first world, with enough variables for these legs; `None` if they need too many.
+    /// Starts in a first world, with enough variables for these legs; `None` if they need too many. The number of the
+    /// `attempt` decides which values the solver prefers where it has to fix one; 0 takes the earliest.
     pub(super) fn new<'l>(
         model: &TimedModel<'a>,
         first: usize,
         legs: impl IntoIterator<Item = &'l Leg>,
         attempt: u64,
     ) -> Option<Self> {
+        // Each wait needs a variable, and so does each reading of a skewed clock. The constant 0 has one too.
         let variables = legs.into_iter().map(|leg| match leg {
             Leg::Wait => 1,
             Leg::Take(branch) => branch.guard.unknowns.iter().filter(|it| matches!(it, Unknown::Reading(_))).count(),
             Leg::Tick | Leg::Require(_) => 0,
         });
-        // Each wait and each skewed clock needs a variable, and the constant 0 has one too.
         let size = 1 + variables.sum::<usize>();
         if size > MAX_VARIABLES {
             return None;
@@ -167,7 +168,9 @@ impl<'a> Schedule<'a> {
                 }
                 Leg::Tick => self.values.0[NOW] = self.values.of(NOW).shifted(1),
                 Leg::Require(constraints) => {
-                    self.values.require(&mut self.solver, constraints.iter().filter(|it| self.values.knows(it)))?;
+                    // Leaving a constraint out can only give wrong instants, and only an executed run counts.
+                    let on_known_values = constraints.iter().filter(|constraint| self.values.knows(constraint));
+                    self.values.require(&mut self.solver, on_known_values)?;
                 }
                 Leg::Take(branch) => self.take(branch)?,
             }

@@ -55,7 +55,8 @@ impl SmtScript<'_> {
         if steps == 0 { NOW.to_owned() } else { format!("|{NOW} {steps}|") }
     }
 
-    /// Lets any time pass after the current step of a path. Returns the term for the later time.
+    /// Lets any time pass after the current step of a path. Returns the term for the later time, which is declared only
+    /// if the script encodes time.
     pub(crate) fn wait_after_step(&mut self) -> String {
         let earlier = Self::time_of_step(self.position.step());
         let later = Self::time_of_step(self.position.step() + 1);
@@ -66,7 +67,8 @@ impl SmtScript<'_> {
         later
     }
 
-    /// States that a timer is due no later after its step than before; `None` if the step is not that of a timer.
+    /// States that a timer is stuck: after its step the row still exists, satisfies the `when` of the timer, and is due
+    /// no later than before. Returns `None` if the command is no timer, or answers `not_due`.
     pub fn stays_due(&mut self, outcome: OutcomeId, before: &TermScope) -> Option<String> {
         let command = self.places.system.command(before.roots.command);
         let due = command.due.as_ref()?;
@@ -76,10 +78,10 @@ impl SmtScript<'_> {
 
         let after = &TermScope { moment: Moment::After, ..before.clone() };
         let exists = self.read(command.entity, RowFunction::Exists, &before.key, Moment::After);
-        let is_armed = self.condition(&due.condition, true, after);
+        let when_is_true = self.condition(&due.condition, true, after);
         let new_deadline = within_timestamps(&self.operand(&due.instant, after));
         let old_deadline = within_timestamps(&self.operand(&due.instant, before));
-        Some(and(&[exists, is_armed, format!("(<= {new_deadline} {old_deadline})")]))
+        Some(and(&[exists, when_is_true, format!("(<= {new_deadline} {old_deadline})")]))
     }
 }
 

@@ -27,6 +27,7 @@ pub struct Candidate {
     pub condition: Expr,
 }
 
+/// The rows of an entity that are in one of the `states` and satisfy the `premise`, such as the paid `Held` bookings.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct CandidateRows {
     pub entity: EntityId,
@@ -35,10 +36,13 @@ pub struct CandidateRows {
 }
 
 impl Candidate {
-    /// Returns the body of the rule that states the candidate.
+    /// Returns the body of the rule that states the candidate. With the condition `a.price > 0`, the paid `Held`
+    /// bookings give "each booking `a` that is `Held` and has `a.paid` has `a.price > 0`".
     pub fn invariant(&self, system: &System) -> Expr {
         let Some(CandidateRows { entity, premise, states }) = &self.rows else { return self.condition.clone() };
         let row = BoundRow { system, entity: *entity, depth: 0 };
+
+        // The selection also leaves out the rows that lack an optional value which the condition reads.
         let selection = row.selection(states, premise.as_ref().as_slice(), Some(&self.condition));
         Expr::Quantified { all: true, entity: *entity, body: implication(selection, &self.condition).into() }
     }

@@ -3,6 +3,9 @@
 //! `List` begins a *round*, and sets the world's `position` to the first command of the plan. `Issues` executes that
 //! command, or `Fails` loses it. Between any two acts, another actor's command `Happens`, or the user `Wants` another
 //! state. After the last command, `position` is `None` again, and the controller is between rounds.
+//!
+//! A plan is a list of *steps*, each a list of commands. If a command is lost or refused, the rest of its step is
+//! skipped, and the plan goes on with the next step.
 
 use super::Controller;
 use super::explore::Explorer;
@@ -25,6 +28,7 @@ impl<C: Controller> Explorer<'_, C> {
             None => &[LoopStep::List, LoopStep::Crash],
             Some(_) => &[LoopStep::Issues, LoopStep::Fails, LoopStep::Crash],
         };
+        // A loop can consist of independent parts, each with its own desired states. A run keeps to one part.
         let wants = self.part_of(world.wanted).filter_map(|wanted| u8::try_from(wanted).ok()).map(LoopStep::Wants);
         let happens = self.others.iter().map(|other| LoopStep::Happens(other.command));
         own.iter().copied().chain(wants).chain(happens).collect()
@@ -74,6 +78,7 @@ impl<C: Controller> Explorer<'_, C> {
     /// Executes a command of another actor. Returns `None` for a fault that the bound does not allow.
     fn after_other_actor(&mut self, world: &World, command: CommandNumber) -> Result<Option<World>, String> {
         let after = World { rows: self.rows.after(&world.rows, command)?, ..*world };
+        // A command that *continues* finishes work that was begun. Any other counts as a fault.
         let is_fault = self.continuing_commands().all(|continuing| continuing != command);
         Ok(if is_fault { self.with_one_more_fault(after) } else { Some(after) })
     }
@@ -95,6 +100,8 @@ impl<C: Controller> Explorer<'_, C> {
         }
 
         let after = self.begin_round(world, stale)?;
+
+        // The world remembers the stale listing during the plan, but only if a rule about the controller reads it.
         let has_plan = after.position.is_some();
         let planned_on = if has_plan && self.keeps_listing { Some(stale) } else { None };
         Ok(Some(World { planned_on, ..after }))

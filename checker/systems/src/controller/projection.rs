@@ -41,6 +41,7 @@ impl<C: Controller> Explorer<'_, C> {
         remembered: &dyn Fn(&C::Memory) -> String,
     ) -> Result<String, String> {
         let is_selected = |row: usize| rows.contains(&self.rows.text(row));
+        // A world has a code for the content of each row. The rows that are not selected become absent.
         let mut codes = [ABSENT; MAX_ROWS];
         for row in (0..self.rows.count()).filter(|row| is_selected(*row)) {
             codes[row] = world.rows[row];
@@ -53,10 +54,10 @@ impl<C: Controller> Explorer<'_, C> {
 
         // In the middle of a plan, `position` names the next command.
         let Some(position) = world.position else { return Ok(text) };
-        let ahead = self.plans.plan(position.plan).steps.iter().enumerate().skip(position.step.into());
-        for (index, step) in ahead {
-            let done = if index == usize::from(position.step) { position.command.into() } else { 0 };
-            let commands = step.commands[done..].iter().map(|number| self.rows.command(*number));
+        let current_step = usize::from(position.step);
+        for (index, step) in self.plans.plan(position.plan).steps.iter().enumerate().skip(current_step) {
+            let already_issued = if index == current_step { position.command.into() } else { 0 };
+            let commands = step.commands[already_issued..].iter().map(|number| self.rows.command(*number));
             for command in commands.filter(|command| is_selected(command.row)) {
                 let _ = write!(
                     text,

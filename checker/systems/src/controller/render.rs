@@ -36,6 +36,7 @@ impl<C: Controller> Explorer<'_, C> {
         for act in path.iter().chain(acts).copied() {
             // The bound on faults does not apply to a path that is already found.
             world_now.faults = 0;
+            // An act that changes nothing has no result, but is still shown.
             let after = self.execute(&world_now, act)?.unwrap_or(world_now);
             steps.push(self.describe_act(declaration, &world_now, act, &after)?);
             world_now = after;
@@ -65,7 +66,7 @@ impl<C: Controller> Explorer<'_, C> {
                 None => plain("Fail", agent, "there is nothing to fail".to_owned()),
             },
             LoopStep::Wants(wanted) => {
-                let name = &self.config.wanted[usize::from(wanted)].0;
+                let (name, _) = &self.config.wanted[usize::from(wanted)];
                 StepReport { wire: json!({ "Want": { "state": name } }), ..plain("Want", None, name.clone()) }
             }
             LoopStep::List => plain("Look", agent, self.planned(after)),
@@ -83,12 +84,14 @@ impl<C: Controller> Explorer<'_, C> {
         after: &World,
     ) -> Result<StepReport, String> {
         let named = self.rows.command(command);
+        let commands = [(named.id, named.input.clone())];
         let taken = PathStep {
             before: Arc::new(self.rows.world(&before.rows)?),
+            // The index is one into `commands`.
             act: state_graph::Action { command: 0, way: Delivery::AtOnce },
             after: Some(Arc::new(self.rows.world(&after.rows)?)),
         };
-        let mut steps = describe_path(declaration, &[(named.id, named.input.clone())], &[taken]);
+        let mut steps = describe_path(declaration, &commands, &[taken]);
         steps.pop().ok_or_else(|| "a path of one step has one step".to_owned())
     }
 

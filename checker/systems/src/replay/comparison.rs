@@ -33,7 +33,7 @@ pub(super) fn compare_step(
     }
     departures.extend(difference_in_rows(&current, saved));
 
-    // Only the saved text of a delivery says that it is a repeat.
+    // Only the saved text of a delivery says that it is a repeat, in words after the command. So that text is shown.
     if saved.command.starts_with(&current.command) {
         current.command.clone_from(&saved.command);
     }
@@ -59,6 +59,8 @@ fn difference_in_rows(current: &StepReport, saved: &SavedStep) -> Option<String>
     if !is_same {
         return Some("the changed fields differ from the saved ones".to_owned());
     }
+
+    // The files of earlier releases do not list other rows, so a missing list is no difference.
     let differ = saved.others.is_some() && serde_json::to_value(&current.others).ok() != saved.others;
     if differ { Some("the changes of other rows differ from the saved ones".to_owned()) } else { None }
 }

@@ -18,21 +18,14 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
         let _ = writeln!(out, "The path ends here: {ends}.");
     }
 
-    let departing = replayed.steps.iter().position(|step| !step.departures.is_empty());
     let count = saved.steps.len();
-    match saved.loop_from {
-        Some(start) if replayed.ends.is_none() && start + 1 == count => {
-            let _ = writeln!(out, "Step {count} repeats forever.");
-        }
-        Some(start) if replayed.ends.is_none() && start < count => {
-            let _ = writeln!(out, "Steps {} to {count} repeat forever.", start + 1);
-        }
-        Some(_) if replayed.ends.is_none() => {
-            let _ = writeln!(out, "From here on nothing changes.");
-        }
-        _ => {}
+    if let Some(loop_from) = saved.loop_from
+        && replayed.ends.is_none()
+    {
+        let _ = writeln!(out, "{}", cycle_text(loop_from, count));
     }
 
+    let departing = replayed.steps.iter().position(|step| !step.departures.is_empty());
     let _ = match departing {
         Some(index) => {
             writeln!(out, "The file is stale: step {} of {count} is the first with another result.", index + 1)
@@ -45,6 +38,15 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
     out
 }
 
+/// The sentence about an endless run of `count` steps, of which the first `loop_from` precede the cycle.
+fn cycle_text(loop_from: usize, count: usize) -> String {
+    match count.saturating_sub(loop_from) {
+        0 => "From here on nothing changes.".to_owned(),
+        1 => format!("Step {count} repeats forever."),
+        _ => format!("Steps {} to {count} repeat forever.", loop_from + 1),
+    }
+}
+
 fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
     let reported = &step.told;
     let _ = writeln!(out, "{number}. {}", reported.command);
@@ -55,11 +57,11 @@ fn render_step(out: &mut String, number: usize, step: &ReplayedStep) {
         Some(Late::Lands) => "delivered late, ",
         Some(Late::Issued) | None => "",
     };
-    let _ = match reported.passes_ms {
-        Some(_) => writeln!(out, "   {}", reported.outcome),
-        None => {
-            writeln!(out, "   {}: {late}{skew}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to))
-        }
+    let is_wait = reported.passes_ms.is_some();
+    let _ = if is_wait {
+        writeln!(out, "   {}", reported.outcome)
+    } else {
+        writeln!(out, "   {}: {late}{skew}{}{taken}", reported.outcome, state_change(&reported.from, &reported.to))
     };
 
     for change in &reported.all_changes() {

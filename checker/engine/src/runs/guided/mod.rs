@@ -82,6 +82,7 @@ struct GuidedSearch<'s, 'e, 'a> {
     pool: Pool<'a>,
     milestones: MilestoneQueue,
     purpose: SearchPurpose,
+    /// The leaps made so far. A path that begins after one has its index.
     leaps: Vec<Leap<'a>>,
     /// True if a second row of an entity would show nothing that the first cannot.
     is_one_row_enough: bool,
@@ -135,9 +136,11 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     /// Returns a search that has tried the runs to all known cells.
     fn begin_search(&mut self, purpose: SearchPurpose, max_work: usize) -> GuidedSearch<'_, 'e, 'a> {
-        let seeds = self.short_runs();
+        let known_runs = self.short_runs();
         let inputs = self.random_inputs();
+        // The count goes into the random seed, so the next search draws other inputs.
         self.corpus.searches += 1;
+
         let observer = Observer::new(self.evidence, &inputs.constants);
         let budget = WorkBudget::new(self.setting.declared_system, max_work);
         let mut search = GuidedSearch {
@@ -155,8 +158,10 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
             spare_sightings: Vec::new(),
             effective_steps: 0,
         };
+
+        // The *style* has the numbers of keys and the weights of commands with which inputs are drawn.
         search.inputs.change_style();
-        seeds.iter().for_each(|run| search.try_run(run));
+        known_runs.iter().for_each(|run| search.try_run(run));
         search
     }
 }
@@ -171,6 +176,7 @@ impl GuidedSearch<'_, '_, '_> {
             {
                 self.take_turn(milestone);
                 self.work_of_milestones += self.budget.spent() - work_before;
+                // The budget ends early after much work without progress. A milestone counts as progress.
                 self.budget.note_progress();
             } else {
                 let Some(kept) = self.pool.choose(&mut self.inputs.random) else { return };

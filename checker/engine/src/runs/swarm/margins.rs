@@ -44,7 +44,7 @@ impl Margins {
         margin < self.of_goals
     }
 
-    /// Evaluates a margin for a row. A result beyond 64 bits saturates.
+    /// Evaluates a margin for a row. A result beyond 64 bits saturates, at the same distance from 0 on both sides.
     pub(super) fn value(&self, margin: usize, timed: &TimedRow) -> i64 {
         let scope = RowScope::new(&timed.row.fields, &[], timed.now);
         let [left, right] = &self.sides[margin];
@@ -107,12 +107,12 @@ impl MarginList {
         }
     }
 
-    /// Lists the margins that read a field which a transition writes; all of them if it leaves no row.
+    /// Lists the margins that read a field which a transition writes; all of them if no row exists after it.
     fn affected_by(&self, transition: &RowTransition<'_>) -> Vec<usize> {
         let written: BTreeSet<_> = transition.written_fields().collect();
+        let leaves_no_row = transition.to.is_none();
         let is_changed = |margin: &usize| {
-            transition.to.is_none()
-                || self.sides[*margin].iter().flat_map(RowNumber::fields).any(|it| written.contains(&it))
+            leaves_no_row || self.sides[*margin].iter().flat_map(RowNumber::fields).any(|it| written.contains(&it))
         };
         (0..self.sides.len()).filter(is_changed).collect()
     }

@@ -24,7 +24,8 @@ pub(super) struct UntimedTask {
     pub(super) task: Task,
     /// For each command, the index of the real one, which has no choice.
     real_commands: Vec<usize>,
-    /// For the index of each liveness rule, an added rule that seeks a world in which an obligation starts.
+    /// For the index of each liveness rule, an added rule that seeks a world in which an *obligation* starts: the
+    /// premise of the liveness rule holds, and its goal does not yet.
     obligation_rules: BTreeMap<usize, RuleId>,
 }
 
@@ -42,13 +43,14 @@ pub(super) struct UntimedStep {
 }
 
 impl UntimedTask {
-    /// Creates the task that checks the declared rules with these indices, up to the first violation.
+    /// Creates the task that checks the declared rules with these indices, up to the first violation and
+    /// within a limit on its memory.
     pub(super) fn new(
         real: &Task,
-        first: &[World],
+        first_worlds: &[World],
         untimed: &WithoutClocks,
         rules: &BTreeSet<usize>,
-        bytes: u64,
+        max_bytes: u64,
     ) -> Result<Self, String> {
         let (system, obligation_rules) = system_for_rules(untimed, rules);
         let system = Arc::new(system);
@@ -56,8 +58,9 @@ impl UntimedTask {
         let commands: Arc<[_]> = commands.into();
         let subject = subject_like(real, &system, &commands);
 
-        let limits = Limits { bytes: Some(bytes), fail_fast: true, ..real.limits };
-        let mut task = Task { system, commands, first: subject.start_all(first)?, subject, limits, ..real.clone() };
+        let limits = Limits { bytes: Some(max_bytes), fail_fast: true, ..real.limits };
+        let first = subject.start_all(first_worlds)?;
+        let mut task = Task { system, commands, subject, first, limits, ..real.clone() };
 
         // An expression over time may be all that tells two keys apart. The steps of both keys must then be repeated
         // with clocks, so neither may be left out as symmetric.
@@ -158,7 +161,8 @@ fn forbid_symmetry(task: &mut Task) {
     task.no_symmetry = true;
 }
 
-/// Returns a condition on a world that keeps a liveness rule without nested premises from being vacuous.
+/// Returns the condition that an obligation starts in a world: for `p leads to q` it is `!q && p`, for some row if the
+/// rule is about an entity. Such a world keeps the rule from being vacuous. The rule must not have several `leads to`.
 fn obligation_starts(rule: &RunBody) -> Expr {
     let is_pending = not(rule.goal.clone());
     let body = Expr::All([is_pending].into_iter().chain(rule.premise.clone()).collect());

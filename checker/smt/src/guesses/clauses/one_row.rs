@@ -29,6 +29,7 @@ pub(super) fn space(
     let roots = roots_within(&entities);
 
     let mut guesses = Guesses::default();
+    // The first conclusion is `false`, which says that no row satisfies the premises.
     guesses.add([NO_ROWS]);
     own.guess(all, breadth, &mut guesses);
     // The list of guesses has a limit, so a full one may lack some.
@@ -65,10 +66,11 @@ fn positions_relative_to_counter(conclusion: &Expr, settings: &Settings) -> Vec<
 }
 
 impl Vocabulary<'_> {
-    /// Lists the values of the Booleans and enums of a row.
+    /// Lists a condition for each value of each Boolean and enum of a row, such as `a.paid` and `!a.paid`.
     pub fn flags(&self) -> Vec<Expr> {
         let mut flags = flags_of(self.row.system, self.row.entity, &ROW).concat();
-        flags.retain(|flag| !matches!(flag, Expr::Is(..)));
+        let tests_presence = |flag: &Expr| matches!(flag, Expr::Is(..));
+        flags.retain(|flag| !tests_presence(flag));
         flags
     }
 
@@ -85,10 +87,14 @@ impl Vocabulary<'_> {
         for flag in flags_of(self.row.system, self.row.entity, &ROW).concat() {
             add_new(&mut premises, flag);
         }
+
+        // The state of each named row.
         for link in &self.links {
             let states = self.row.system.entity(link.entity).state_ids();
             premises.extend(states.map(|state| Expr::In(lookup(link.entity, &link.key), [state].into())));
         }
+
+        // The guards, assignments and rules of the declaration, restated as conditions on this row.
         let is_simple = |it: &&Expr| {
             !it.contains(|part| is_aggregate(part) || matches!(part, Expr::Quantified { .. } | Expr::Exists(..)))
         };
@@ -96,6 +102,7 @@ impl Vocabulary<'_> {
             add_new(&mut premises, condition.clone());
             add_new(&mut premises, negated(condition.clone()));
         }
+
         if self.has_lists && kinds == PremiseKinds::ExtendedWithLists {
             self.premises_about_lists().into_iter().for_each(|premise| add_new(&mut premises, premise));
         }

@@ -2,7 +2,7 @@
 //!
 //! A *witness* is an expression over the row that is tried as the value of an input, to show that some input enables
 //! the command. For the guard `input.n <= self.open`, they are 1, 0, the limits of the type, `self.open`,
-//! `self.open - 1` and `self.open + 1`. A missing witness only costs proofs. `all([])` is true, and `any([])` is false.
+//! `self.open - 1` and `self.open + 1`. A missing witness only costs proofs.
 
 use super::inputs::{input_of, reads_input, searched_list};
 use crate::guesses::terms::{add_new, column, compare, int};
@@ -35,6 +35,7 @@ impl<'s> CommandInput<'s> {
         let operands = self.compared_operands(guards_and_changes);
         let is_string = *self.system.underlying_type(self.ty()) == Type::String;
         match sort_of(self.system, self.ty()) {
+            // These values are numbered from 0, and all of them are tried.
             (ValueSort::Bool | ValueSort::Enum, (low, high)) => (low..=high).filter_map(constant).collect(),
             (ValueSort::Int, range) => {
                 // `input.n + self.used <= self.limit` needs the witness `self.limit - self.used`.
@@ -95,12 +96,13 @@ impl<'s> CommandInput<'s> {
         **element == *self.ty() && !field.optional
     }
 
-    /// Returns the condition that a value is within the type of the input.
+    /// Returns the condition that a value is within the type of the input. Only an integer has limits; for any other
+    /// type it is `all([])`, which is true.
     pub(super) fn admits(self, value: &Expr) -> Expr {
         let (ValueSort::Int, (low, high)) = sort_of(self.system, self.ty()) else { return all([]) };
         let keeps = |order, limit| match constant(limit) {
             Some(limit) => compare(order, value, &limit),
-            // No literal can state the limit, so the witness is given up.
+            // No literal can state the limit, so the condition is false, and the witness is given up.
             None => any([]),
         };
         all([keeps(Comparison::Ge, low), keeps(Comparison::Le, high)])

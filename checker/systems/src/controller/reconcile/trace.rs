@@ -52,7 +52,7 @@ impl AgentTrace {
         }
     }
 
-    /// The result as text.
+    /// The result as text. `log` is the name of the log.
     #[must_use]
     pub fn text(&self, log: &str) -> String {
         let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
@@ -75,7 +75,7 @@ impl AgentTrace {
         text
     }
 
-    /// The result as JSON.
+    /// The result as JSON. `log` is the name of the log.
     #[must_use]
     pub fn json(&self, log: &str) -> String {
         let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;

@@ -26,8 +26,12 @@ impl<'a> ChangeCause<'a> {
         self.command.outcome(self.outcome_id)
     }
 
-    /// The meaning of an unknown part in a condition on this cause. If all rows are known and the command has no list,
-    /// terms can express the whole step, so such a part is no excuse. Without `rows`, the other rows are unknown.
+    /// Says how the solver must treat a `Term::Unknown` in a condition on this cause. Without `rows`, the other rows
+    /// are unknown.
+    ///
+    /// Usually such a term stands for something that the log does not show, so the condition may hold. But if all rows
+    /// are known and the command has no list, terms can express the whole step. Then it comes from a failed evaluation,
+    /// and does not show that the condition can hold.
     pub(crate) fn unknown_parts(&self, rows: Option<&Knowledge>) -> UnknownParts {
         let is_determined = !self.has_lists && rows.is_some_and(Knowledge::knows_all);
         if is_determined { UnknownParts::ProveNothing } else { UnknownParts::MayHold }

@@ -35,7 +35,7 @@ impl Tracker<'_> {
         }
     }
 
-    /// Returns both states if a line claims another old row than the earlier lines have left.
+    /// Returns the state that the earlier lines have left and the claimed one, if a line claims another old row.
     pub(super) fn broken_chain(&self, seen: &ObservedRow, before: &ClaimedBefore) -> Option<BrokenChain> {
         // Steps without a line may have changed the row in between.
         if self.setup.max_steps(self.line) > 1 {
@@ -76,6 +76,7 @@ impl Tracker<'_> {
         let ObservedRow { entity, key, .. } = seen;
         let Some(state) = before.state() else { return };
         match self.last_shown(seen) {
+            // The log has left out the creation of the row. That is noted for the report, and the claim is adopted.
             RowRef::Absent if system.entity(*entity).is_initial(state) => self.setup.lacks_creations.set(true),
             RowRef::Unknown => {}
             RowRef::Absent | RowRef::Known(_) | RowRef::Symbolic(_) | RowRef::Foreign(_) => return,
@@ -84,8 +85,11 @@ impl Tracker<'_> {
         if let ClaimedBefore::Row(row) = before
             && row.key == *key
         {
-            return self.knowledge.put(*entity, key, Some(Row::clone(row)));
+            self.knowledge.put(*entity, key, Some(Row::clone(row)));
+            return;
         }
+
+        // Only the state is usable, so the row may have any content in that state.
         let any_content = anything(system, *entity, key);
         let in_claimed_state = any_content.iter().filter(|content| content.row().state() == Some(state));
         self.knowledge.put_one_of(system, *entity, key, in_claimed_state.cloned().collect());

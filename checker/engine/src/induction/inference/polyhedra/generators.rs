@@ -22,6 +22,12 @@ pub(super) type Interval = (i64, i64);
 /// numerator of its value at that vertex.
 pub(super) const DENOMINATOR: usize = 0;
 
+/// The estimated [`Work`] of a range, apart from that for each ray. Its unit is about one operation on a vector.
+const WORK_PER_RANGE: usize = 2;
+
+/// The estimated [`Work`] of the image of one generator, apart from that for each sum.
+const WORK_PER_IMAGE: usize = 8;
+
 /// Returns the coordinate of the cone that belongs to a variable of the polyhedron.
 pub(super) fn coordinate_of(variable: usize) -> usize {
     variable + 1
@@ -44,7 +50,7 @@ impl Generators {
     /// Returns the limits of a sum at the integer points. These are its extremes at the vertices, rounded inward: a sum
     /// that runs from 1.5 to 4.5 has the range (2, 4).
     pub(super) fn range(&self, sum: &Affine, work: &Work) -> Interval {
-        work.add(2);
+        work.add(WORK_PER_RANGE);
         if let Some(constant) = sum.as_constant() {
             return (constant, constant);
         }
@@ -102,7 +108,7 @@ impl Generators {
     /// Maps each point to the values that some sums have there, so that variable `n` of the result is sum `n`. Returns
     /// `None` after an overflow.
     pub(super) fn image(&self, sums: &[Affine], work: &Work) -> Option<Self> {
-        work.add((self.lines.len() + self.rays.len()) * (sums.len() + 8));
+        work.add((self.lines.len() + self.rays.len()) * (sums.len() + WORK_PER_IMAGE));
         Some(Self { lines: images(&self.lines, sums)?, rays: images(&self.rays, sums)? })
     }
 }

@@ -44,17 +44,22 @@ fn check_reduction(task: &Task) -> Result<(), Vec<String>> {
     if let Some(reason) = need_for_all_worlds(task) {
         return Err(vec![reason]);
     }
+
+    // An obstacle says why the keys of an entity are not all interchangeable. Other renamings may remain.
     let (count, mut obstacles) = match Renamings::new(task) {
         Ok(renamings) => (renamings.count(), renamings.obstacles),
         Err(reason) => return Err(vec![reason]),
     };
-    if count == 1 {
+    let has_only_identity = count == 1;
+    if has_only_identity {
         if obstacles.is_empty() {
             obstacles.push("the bound has no keys to swap".to_owned());
         }
         return Err(obstacles);
     }
-    if count < MIN_RENAMINGS && !task.symmetry {
+
+    let is_requested = task.symmetry;
+    if count < MIN_RENAMINGS && !is_requested {
         obstacles.push(format!("`--symmetry` would visit at most {count} times fewer worlds, and each takes longer"));
         return Err(obstacles);
     }
