@@ -57,6 +57,8 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
     let watch = &signals.watch();
 
     let survey = with_progress(&declaration.system.name.text, args, watch, |observer| {
+        // A rule that is violated without any fault would kill every mutant. With `--bound`, only violations within it
+        // matter, and the survey looks for those itself.
         if args.bound.is_none() {
             require_no_violation(&declaration, threads, watch)?;
         }
@@ -67,13 +69,16 @@ pub(super) fn mutants(args: &MutantsArgs, targets: Targets<'_>) -> Result<Exit, 
         }
     })?;
 
+    // The survey also kills a mutant that merely differs from the declaration. This second pass tells which of the
+    // killed mutants a declared rule finds too.
     let mut options = Options { bound: args.bound.clone(), watch: Arc::clone(watch), ..Options::default() };
     options.unbounded.enabled = args.unbounded;
     let declared_rules = with_progress("the declared rules alone", args, watch, |observer| {
         OwnRules::of(&declaration, &survey, options, threads, observer)
     })?;
-    drop(signals);
 
+    // From here on, Ctrl-C ends the process at once.
+    drop(signals);
     output::print(&match args.format {
         OutputFormat::Text => mutants::text_with(&survey, declared_rules.as_ref(), args.verbose),
         OutputFormat::Json => mutants::json_with(&survey, declared_rules.as_ref()),

@@ -38,9 +38,9 @@ pub(super) fn command<'a>(
     };
 
     let Versions { old, new } = comparison.versions;
-    let subject = ComparedItem::Command(id_in(old, before), id_in(new, before));
-    let goal = conditions.as_ref().ok().map(|conditions| &conditions.breaks);
-    settle(comparison, subject, goal, &proofs, notes);
+    let item = ComparedItem::Command(id_in(old, before), id_in(new, before));
+    let break_condition = conditions.as_ref().ok().map(|conditions| &conditions.breaks);
+    settle(comparison, item, break_condition, &proofs, notes);
 }
 
 /// The two conditions for the prover.
@@ -79,7 +79,8 @@ fn conditions_of_change(versions: Versions<'_>, before: &Command, after: &Comman
 
 /// The id of the command with this one's name, which the system must have.
 fn id_in(system: &System, command: &Command) -> CommandId {
-    CommandId(system.commands.iter().take_while(|other| other.name.text != command.name.text).count())
+    let index = system.commands.iter().position(|other| other.name.text == command.name.text);
+    CommandId(index.expect("only commands that both versions have are compared"))
 }
 
 pub(super) fn view_rows<'a>(
@@ -130,21 +131,22 @@ fn normal_filter(versions: Versions<'_>, system: &System, view: &View) -> Result
     view.filter.as_ref().map_or(Ok(TRUE), |filter| translator.condition(filter))
 }
 
-/// Notes what the proofs establish, and searches for examples of what they leave open. `goal` is the condition under
-/// which a command breaks clients, if the subject is a command and has a translation.
+/// Notes what the proofs establish, and searches for examples of what they leave open. `break_condition` guides that
+/// search. Only a command has one, and only if [`conditions_of_change`] has succeeded.
 fn settle<'a>(
     comparison: &VersionComparison<'a>,
-    subject: ComparedItem<'a>,
-    goal: Option<&Expr>,
+    item: ComparedItem<'a>,
+    break_condition: Option<&Expr>,
     proofs: &ChangeProofs,
     notes: &mut Notes,
 ) {
+    // A search adds its examples to the notes, and returns the reason why it ended.
     let search = |sought: Sought, notes: &mut Notes| -> String {
-        DifferenceSearch::new(comparison, subject, sought).run(goal, &proofs.hints(), notes)
+        DifferenceSearch::new(comparison, item, sought).run(break_condition, &proofs.hints(), notes)
     };
 
     match (&proofs.breaks, &proofs.accepts) {
-        // Nothing has changed.
+        // Nothing has changed. The report names the more powerful means of the two proofs.
         (ProofResult::Never(means), ProofResult::Never(other_means)) => {
             notes.grounds = Grounds::Proof(*means.max(other_means));
         }
@@ -153,7 +155,7 @@ fn settle<'a>(
             notes.grounds = Grounds::Proof(*means);
             search(Sought::CompatibleChange, notes);
             if notes.changes.is_empty()
-                && let ComparedItem::Command(old_id, _) = subject
+                && let ComparedItem::Command(old_id, _) = item
             {
                 let name = &comparison.versions.old.command(old_id).name;
                 notes.fits(format!("`{name}` may accept what was rejected, although no example was found"), None);

@@ -138,7 +138,7 @@ impl<'a> DiffClaim<'a> {
     }
 
     /// Returns true if the two declarations show each change of this part. Any other part needs a proof.
-    fn is_read_off(&self) -> bool {
+    fn is_evident_from_declarations(&self) -> bool {
         match self {
             Self::Behaviour(..) | Self::ViewRows(..) => false,
             Self::Context
@@ -159,7 +159,7 @@ impl<'a> DiffClaim<'a> {
 
     pub(super) fn examine(&self, comparison: &mut VersionComparison<'a>) -> Notes {
         let versions = comparison.versions;
-        let grounds = if self.is_read_off() { Grounds::Declarations } else { Grounds::Missing };
+        let grounds = if self.is_evident_from_declarations() { Grounds::Declarations } else { Grounds::Missing };
         let mut notes = Notes::new(self.concern(), grounds);
 
         match self {

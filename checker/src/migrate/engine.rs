@@ -60,6 +60,11 @@ pub(super) struct NewVersionCheck {
     pub(super) proof_file: Option<String>,
 }
 
+/// Returns true for the hidden rule that holds the `until` of a bound, without which its runs would not end there.
+fn stands_for_until(rule: &Rule) -> bool {
+    rule.end_of_runs().is_some()
+}
+
 fn reason(error: &CommandError) -> String {
     error.message.trim_start_matches("error: ").to_owned()
 }
@@ -149,6 +154,7 @@ impl<'a> MigrationEngine<'a> {
         Ok(self.declaration(system))
     }
 
+    /// Builds a [phased system](Self::phased) with these rules, and searches it.
     pub(super) fn search(
         &self,
         phases: &Phases<'_>,
@@ -197,8 +203,8 @@ impl<'a> MigrationEngine<'a> {
             plan = plan.keeping_proofs(keeper);
         } else {
             // Only built-in rules are asked for. The check would still prove the declared rules and their invariants,
-            // as lemmas, so these are removed.
-            declaration = with_kept_paths_only(with_rules(&declaration, &|rule| rule.end_of_runs().is_some()));
+            // as lemmas. So the rules are removed, and the proof file keeps only its paths.
+            declaration = with_kept_paths_only(with_rules(&declaration, &stands_for_until));
         }
         plan.check_interpreted(&declaration, &self.remaining_options(None)).map_err(|error| reason(&error))
     }
@@ -212,6 +218,7 @@ impl<'a> MigrationEngine<'a> {
         let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
         system.bounds = vec![system.bounds.swap_remove(chosen)];
         system.rules.retain(|rule| rule.is_decided_within(chosen));
+        // `within` has indices of bounds, and the chosen one is now the first.
         for rule in system.rules.iter_mut().filter(|rule| !rule.within.is_empty()) {
             rule.within = vec![0];
         }

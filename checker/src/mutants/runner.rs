@@ -38,6 +38,7 @@ pub(super) fn holds(
 ) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
     let mut options = CheckOptions { threads: Some(threads), ..check_options(within, watch) };
+    // One violation is enough. But with time, `fail_fast` would repeat the search at several depths.
     options.limits.fail_fast = !declaration.system.uses_time();
     let report = check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
@@ -74,6 +75,7 @@ impl MutantRunner<'_> {
         let mut proofs = Vec::new();
         for within in &within_each {
             match compare(within, &MutatedSystem::new(within, mutant), MAX_STEPS, self.watch) {
+                // Each pair is a world of the system, and the world of the mutant after the same commands.
                 ComparisonResult::Equal { pairs } => proofs.push(Proof { bound: within.name.clone(), worlds: pairs }),
                 ComparisonResult::Unfinished => {}
                 ComparisonResult::Differs { depth, places } => {
@@ -89,7 +91,7 @@ impl MutantRunner<'_> {
         if proofs.is_empty() {
             return Ok(MutantResult::Undecided { bound: last_name(&within_each) });
         }
-        // The fault may lie in a command that was never sent.
+        // The fault may lie in a command that the user's bound leaves out, and that was therefore never sent.
         if bounds.given.leaves_out_commands() && !self.is_proved_equivalent(mutant) {
             return Ok(MutantResult::Undecided { bound: bounds.given.name.clone() });
         }

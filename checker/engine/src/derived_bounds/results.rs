@@ -25,6 +25,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
     evidence.found.moves.extend(&reached.moves);
     evidence.found.states.extend(&reached.states);
 
+    // `rules_of` lists all rules, the built-in ones too, in the order of their ids.
     for (index, info) in rules_of(system).iter().enumerate() {
         let id = RuleId(index);
         let Some(rule) = report.rules.iter().find(|rule| rule.name == info.name) else { continue };
@@ -34,11 +35,11 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
             continue;
         }
         if rule.path.is_some() && evidence.accepts_path(id) {
-            evidence.rules[index].from_derived_bound = Some(rule.clone());
-            evidence.rules[index].path_origin = Some(FOUND_IN_BOUND);
-        } else if rule.verdict == Verdict::Holds && evidence.rules[index].is_inductive {
-            // Induction has proved the rule, and the bound shows that its premise occurs.
-            evidence.found.rulings[index].exercised += rule.worlds_exercised.min(1);
+            evidence.rules[id.0].from_derived_bound = Some(rule.clone());
+            evidence.rules[id.0].path_origin = Some(FOUND_IN_BOUND);
+        } else if rule.verdict == Verdict::Holds && evidence.rules[id.0].is_inductive {
+            // Induction has proved the rule, which is vacuous unless its premise occurs. One such world is enough.
+            evidence.found.rulings[id.0].exercised += rule.worlds_exercised.min(1);
         }
     }
 }
@@ -54,15 +55,17 @@ pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, r
         return;
     }
 
-    for (index, rule) in system.rules.iter().enumerate() {
+    for (declared_index, rule) in system.rules.iter().enumerate() {
         let holds = report.rules.iter().any(|it| it.name == rule.name.text && it.verdict == Verdict::Holds);
-        if holds && evidence.is_open(index) && is_about_any_row(system, rule) {
-            let id = RuleId::declared(index);
+        if holds && evidence.is_open(declared_index) && is_about_any_row(system, rule) {
+            let id = RuleId::declared(declared_index);
             let grounds = vec![format!(
                 "visited all {} that one row can reach with any input, which is enough for any number",
                 plural(report.worlds, "world")
             )];
+            // The proof replaces the obstacles that earlier methods have met.
             evidence.rules[id.0] = RuleEvidence { grounds, ..RuleEvidence::default() };
+            // The verdict was `Holds` and not `Vacuous`, so the premise occurs.
             evidence.found.rulings[id.0].exercised += 1;
         }
     }

@@ -39,14 +39,14 @@ pub(super) fn fair_components(
     fair
 }
 
-/// A shortcut for the most common component, a single world. A run that stays there takes no step, so it is unfair if
-/// the world enables the command of any constraint.
+/// A shortcut for the most common component, a single world. The graph has only steps to other worlds, so a run that
+/// stays there takes none. It is unfair if the world enables the command of any constraint.
 fn is_unfair_stuttering(graph: &ProductGraph<'_>, component: &[u32], constraints: &FairnessConstraints<'_>) -> bool {
     let [world] = *component else { return false };
     graph.steps(world).any(|step| constraints.executed_by(step).next().is_some())
 }
 
-/// Returns the status of a cycle through all worlds and all inner steps of a component.
+/// Returns the status of a cycle through all worlds and all inner steps of a component, whose worlds are sorted.
 fn status_of(graph: &ProductGraph<'_>, component: &[u32], constraints: &FairnessConstraints<'_>) -> FairnessStatus {
     let mut status = FairnessStatus::new(constraints);
     if constraints.is_empty() {

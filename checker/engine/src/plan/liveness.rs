@@ -136,6 +136,7 @@ impl PlanRun<'_> {
         }
     }
 
+    /// Returns true if the results within derived bounds become verdicts. Otherwise only their paths count.
     fn decides_in_derived_bounds(&self) -> bool {
         self.declaration.system.bounds.is_empty()
     }
@@ -143,17 +144,20 @@ impl PlanRun<'_> {
     /// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
     fn search_joint_bounds(&self, runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
         let mut bounds = joint_bounds(runs).into_iter();
-        // A small budget is enough, because the bounds of the single rules take over if it runs out.
-        let narrow = self.search_for_cycles(runs.evidence, bounds.next()?, SMALL_FOR_LIVENESS)?;
+        let narrow_bound = bounds.next()?;
+        let with_second_rows = bounds.next();
 
-        let room = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
-        let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(room) / WIDER_FACTOR;
+        // A small budget is enough, because the bounds of the single rules take over if it runs out.
+        let narrow = self.search_for_cycles(runs.evidence, narrow_bound, SMALL_FOR_LIVENESS)?;
+
+        let large_limit = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
+        let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(large_limit) / WIDER_FACTOR;
         if narrow.count(Verdict::Violated) > 0 || !narrow.is_complete() || !can_afford_wider {
             return Some(narrow);
         }
 
         // This search is expected to end within the large budget.
-        let wider = bounds.next().and_then(|bound| self.search_for_cycles(runs.evidence, bound, LARGE_FOR_LIVENESS));
+        let wider = with_second_rows.and_then(|bound| self.search_for_cycles(runs.evidence, bound, LARGE_FOR_LIVENESS));
         let is_no_worse = |wider: &SearchedBound| {
             wider.count(Verdict::Violated) > 0
                 || wider.is_complete() && wider.count(Verdict::Incomplete) <= narrow.count(Verdict::Incomplete)
@@ -232,7 +236,8 @@ impl PlanRun<'_> {
         };
 
         let report = self.search_derived(&bound, options)?;
-        // A check that is restricted to proofs reports a counterexample from here only as a result within the bound.
+        // A check that is restricted to proofs takes no path as evidence. It shows a counterexample only through the
+        // returned report, as a result within this bound.
         if self.mode.uses_all_methods() {
             take_paths(evidence, &bound, &report);
         }

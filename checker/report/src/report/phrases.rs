@@ -64,8 +64,9 @@ pub(super) fn reason(report: &Report, rule: &RuleReport) -> String {
     if !rule.detail.is_empty() && rule.verdict != Verdict::Holds {
         return rule.detail.clone();
     }
-    let within =
-        if report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some()) { " within the bound" } else { "" };
+    // A verdict without a scope of its own is about the bound of the report.
+    let is_about_bound = report.scope(&rule.name).is_none_or(|scope| scope.bound.is_some());
+    let within = if is_about_bound { " within the bound" } else { "" };
     match rule.verdict {
         Verdict::Holds => String::new(),
         Verdict::Vacuous => format!("It was never exercised{within}."),
@@ -147,7 +148,7 @@ impl Report {
     pub(super) fn unmet(&self) -> Vec<&RuleReport> {
         let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
         let mut rules: Vec<&RuleReport> = self.rules.iter().filter(is_unmet).collect();
-        rules.sort_by_key(|rule| (std::cmp::Reverse(rule.verdict), rule.kind == Kind::Builtin));
+        rules.sort_by_key(|rule| (rule.verdict == Verdict::Vacuous, rule.kind == Kind::Builtin));
         rules
     }
 
@@ -176,6 +177,7 @@ pub(super) fn complete(report: &Report) -> String {
 /// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
 pub(super) fn sizes(report: &Report) -> String {
     if report.has_no_bound() {
+        // Without a bound, `bound_says` is a summary of the proofs.
         let proved = report.bound_says.trim_end_matches('.');
         return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
     }
@@ -189,7 +191,8 @@ pub(super) fn sizes(report: &Report) -> String {
     )
 }
 
-/// Splits a text at pairs of backticks. Each part comes with true if it is code.
+/// Splits a text at pairs of backticks. Each part comes with true if it is code. From a pair that is blank, or that a
+/// further backtick follows, the rest is plain text.
 #[must_use]
 pub fn code_spans(mut text: &str) -> Vec<(bool, &str)> {
     let mut parts = Vec::new();

@@ -161,7 +161,7 @@ fn result(report: &Report, rule: &RuleReport, index: usize) -> Option<Value> {
             "message": { "text": "the rule" },
             "physicalLocation": physical(report, &report.rule_line(rule)),
         }],
-        // Version 1 is the same for two systems that violate one built-in rule.
+        // `v1` is the same for two systems that violate one built-in rule. `v2` tells them apart.
         "partialFingerprints": {
             "selvedgeRule/v1": format!("{id}/{}", report.bound),
             "selvedgeRule/v2": format!("{}/{}/{} {}", report.system, report.bound, rule.kind.word(), rule.name),

@@ -45,12 +45,14 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
         Err(refused) => return publish_errors(args.format, &files, refused),
     };
     targets.iter().for_each(|target| super::lint::warn(&target.declaration));
+    // A loop has no proofs, so a check without a bound skips it unless the user names it.
     if options.unbounded.enabled && uses_default_targets(args) {
         targets.retain(|target| !target.is_loop());
     }
     validate(args, &targets)?;
 
     let checks: Vec<_> = targets.iter().flat_map(|target| checks_of(args, target, &options)).collect();
+    // An overview describes each built-in example in a sentence, if all of them are checked in their usual bounds.
     let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
     let destination = ReportDestination { args, files: &files, output, has_captions, watch: &options.watch };
 
@@ -65,6 +67,7 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
         }
     }
 
+    // From here on, Ctrl-C ends the process at once.
     drop(signals);
 
     // The proofs are kept even if a report cannot be written.
@@ -99,6 +102,7 @@ fn validate(args: &CheckArgs, targets: &[CliTarget]) -> Result<(), CommandError>
         }
         require_rules(&target.declaration, &args.rule)?;
         if args.keep_proofs {
+            // A proof file that exists but cannot be read must not be overwritten.
             proof_text(&target.declaration).map_err(CommandError::usage)?;
         }
         warn_of_damaged_proofs(target, args.format);

@@ -41,7 +41,8 @@ fn related_changes_differ(system: &System, old: &RelatedResult<'_>, new: &Relate
         }
         // Some row is selected by only one of them, or by both and changed differently.
         (Target::Each { condition: old_selects, .. }, Target::Each { condition: new_selects, .. }) => {
-            let changed = all([old_selects.clone(), rows_differ(system, &Root::Bound(0), &old.row, &new.row)]);
+            let quantified_row = Root::Bound(0);
+            let changed = all([old_selects.clone(), rows_differ(system, &quantified_row, &old.row, &new.row)]);
             some_row(entity, any([differ(old_selects.clone(), new_selects.clone()), changed]))
         }
         // A key is not compared with a condition.
@@ -97,10 +98,11 @@ fn values_differ(system: &System, ty: &Type, old: &WrittenValue, new: &WrittenVa
     if old == new {
         return FALSE;
     }
-    let content_differs = match (system.underlying_kind(ty), system.underlying_type(ty)) {
-        (Some(TypeKind::Record(fields)), _) => fields_differ(system, fields, &old.parts(fields), &new.parts(fields)),
-        // Conditions cannot compare these.
-        (Some(TypeKind::External(_)), _) | (_, Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
+    let content_differs = match system.underlying_kind(ty) {
+        Some(TypeKind::Record(fields)) => fields_differ(system, fields, &old.parts(fields), &new.parts(fields)),
+        // Conditions cannot compare external types, JSON or collections.
+        Some(TypeKind::External(_)) => TRUE,
+        _ if matches!(system.underlying_type(ty), Type::Json | Type::List(_) | Type::Set(_)) => TRUE,
         _ => match old.scalar().zip(new.scalar()) {
             Some((old, new)) if old.is_condition() || new.is_condition() => differ(old, new),
             Some((old, new)) => compare(Comparison::Ne, old, new),
@@ -111,6 +113,7 @@ fn values_differ(system: &System, ty: &Type, old: &WrittenValue, new: &WrittenVa
 }
 
 impl WrittenValue {
+    /// States that the value `is some`.
     fn is_present(&self) -> Expr {
         match self {
             Self::Read { path, optional: true } => Expr::Is(path.clone(), true),
@@ -141,6 +144,7 @@ impl WrittenValue {
                 path: Path { root: root.clone(), steps: [steps, &[Step::Field(index)][..]].concat() },
                 optional: field.optional,
             },
+            // The fields of an absent record are absent. A constant, a number or a list has no fields to take apart.
             Self::Absent | Self::Value(_) | Self::List(..) => self.clone(),
         }
     }

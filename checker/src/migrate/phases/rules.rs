@@ -1,13 +1,13 @@
 //! The rules of a phased system.
 //!
-//! A *phased system* executes old commands, then the *step* that converts the stored rows, and then new commands. Each
-//! command has *gates*: extra first outcomes, which answer while its code does not run and shift the ids of the
-//! declared outcomes.
+//! A *phased system* executes old commands, then the *migration step* that converts the stored rows, and then new
+//! commands. Any other *step* is the execution of a command. Each command has *gates*: extra first outcomes, which
+//! answer while its code does not run and shift the ids of the declared outcomes.
 //!
 //! ```text
-//! Old --step--> Converted --commit--> Both --the old code stops--> New
-//!                   ^                  |
-//!                   +---- Written <----+
+//! Old --migration step--> Converted --commit--> Both --the old code stops--> New
+//!                             ^                  |
+//!                             +---- Written <----+
 //! ```
 //!
 //! Old code runs in `Old` and `Both`, and new code in `Both` and `New`. Offline there is no `Both`, and the commit
@@ -15,9 +15,9 @@
 //! writes (`Written`), triggers convert its rows (`Converted`), and that commits.
 //!
 //! The commit needs *legal* rows, which satisfy the constraints of the new schema (`new_legal`). With an illegal row
-//! the step fails, and nobody ever sees that world.
+//! the migration step fails, and nobody ever sees that world.
 //!
-//! Each rule of the new version is restricted to the time after the step. For example, `always P` becomes
+//! Each rule of the new version is restricted to the time after the migration step. For example, `always P` becomes
 //! `always (is_judged_world implies P)`.
 
 use super::advance::{BOTH, CONVERTED, NEW, SWITCHED_OUTCOME, WRITTEN, advance_command};
@@ -30,7 +30,7 @@ use selvedge_spec::internal::not;
 use selvedge_spec::ir::{CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody};
 
 impl Phases<'_> {
-    /// A rule of the new version, restricted to the time from the step on.
+    /// A rule of the new version, restricted to the time from the migration step on.
     pub(in crate::migrate) fn rule(&self, rule: &Rule) -> Rule {
         let name = rule.name.as_str();
         let restricted = |kind, body| Rule { kind, body, within: Vec::new(), ..rule.clone() };
@@ -51,12 +51,13 @@ impl Phases<'_> {
         always(name, self.is_judged_world(), claim)
     }
 
-    /// The condition that the invariants of the new version apply. It holds at least where the step has succeeded.
+    /// The condition that the invariants of the new version apply. It holds at least where the migration step has
+    /// succeeded.
     pub(in crate::migrate) fn is_judged_world(&self) -> Expr {
-        // An induction also judges the worlds in which the step fails. That proves more, and is simpler for the solver.
-        // It is too much only with `--unproved`, by which the user accepts such worlds.
-        let includes_failed_steps = self.purpose == Purpose::Induction && !self.union.options.unproved;
-        if includes_failed_steps { self.is_in([CONVERTED, BOTH, NEW]) } else { self.step_has_succeeded() }
+        // An induction also judges the worlds in which the migration step fails. That proves more, and is simpler for
+        // the solver. It is too much only with `--unproved`, by which the user accepts such worlds.
+        let includes_failed_migrations = self.purpose == Purpose::Induction && !self.union.options.unproved;
+        if includes_failed_migrations { self.is_in([CONVERTED, BOTH, NEW]) } else { self.step_has_succeeded() }
     }
 
     /// The condition, on the world after a command, that the rules over steps apply to that command.
@@ -98,8 +99,8 @@ impl Phases<'_> {
         restricted
     }
 
-    /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the step fails on an
-    /// illegal row never starts that code, so it counts as having reached the goal.
+    /// Lets the conditions of a rule about runs hold only while the new code runs. A run in which the migration step
+    /// fails on an illegal row never starts that code, so it counts as having reached the goal.
     fn while_new_code_runs(&self, run: &RunBody) -> RunBody {
         let mut restricted = run.clone();
         let nested = restricted.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
@@ -107,8 +108,8 @@ impl Phases<'_> {
             *condition = Expr::All(vec![self.new_code_runs(), condition.clone()]);
         }
 
-        let step_has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        restricted.goal = Expr::Any(vec![restricted.goal, step_has_failed]);
+        let migration_has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
+        restricted.goal = Expr::Any(vec![restricted.goal, migration_has_failed]);
         restricted
     }
 
@@ -122,7 +123,8 @@ impl Phases<'_> {
         let advance = advance_command(self.union);
         fair.push(weak(advance));
         // With a backfill, the phase can go round `Both`, `Written`, `Converted` for ever, and so keeps advancing. The
-        // old code can stop only in `Both`, which is not always the phase, so that needs strong fairness.
+        // old code stops by the outcome `switched`. That is enabled in `Both`, but not throughout the loop, so it needs
+        // strong fairness.
         if self.union.has_backfill() {
             fair.push(Fairness { strong: true, outcome: Some(SWITCHED_OUTCOME), ..weak(advance) });
         }
@@ -156,7 +158,7 @@ impl Phases<'_> {
         namesake(self.union, declared).ok().flatten()
     }
 
-    /// The rule that the step makes every row legal, and that old commands keep it so.
+    /// The rule that the migration step makes every row legal, and that old commands keep it so.
     pub(in crate::migrate) fn legal_rows(&self, name: &str) -> Rule {
         always(name, self.is_in([CONVERTED, BOTH]), self.new_legal.clone())
     }

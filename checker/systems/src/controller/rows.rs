@@ -6,11 +6,12 @@
 //!
 //! `row` is the index of an identity, such as the container `a`. A *code* numbers the contents that this row has had.
 //! A *kind* numbers contents without their key, so two containers that differ only in their ids have the same kind.
+//! A controller sees only the *listed* rows: those that the system's first view shows.
 
 use super::identity::{Answer, Content, Identity, NO_KIND};
 use super::world::{ABSENT, Code, Codes, CommandNumber, MAX_ROWS};
 use selvedge::{Store, wire};
-use selvedge_spec::interpret::wire as oracle;
+use selvedge_spec::interpret::wire as interpreter_wire;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, StateId, System};
 use std::collections::BTreeMap;
@@ -27,7 +28,7 @@ pub(super) struct DecodedCommand<K> {
 /// A covered cell: command, state (`None` if absent), outcome.
 pub(super) type Cell = (CommandId, Option<StateId>, OutcomeId);
 
-/// The rows of a loop.
+/// The rows that the commands of a controller and of its environment have addressed so far.
 pub(super) struct Rows<S: Store> {
     system: Arc<System>,
     identities: Vec<Identity<S>>,
@@ -54,7 +55,7 @@ impl<S: Store> Rows<S> {
             return Ok(*number);
         }
 
-        let (id, input) = oracle::decode_command(&self.system, &json)
+        let (id, input) = interpreter_wire::decode_command(&self.system, &json)
             .map_err(|error| format!("a command is not as declared: {error}, in {json}"))?;
         let row = self.intern_identity(id, &input)?;
         let number =
@@ -68,7 +69,7 @@ impl<S: Store> Rows<S> {
     fn intern_identity(&mut self, id: CommandId, input: &Input) -> Result<usize, String> {
         let command = self.system.command(id);
         let key = input.0[command.key_input].as_ref().ok_or("a command names no row")?;
-        let json = oracle::encode_value(&self.system, &command.inputs[command.key_input].ty, key);
+        let json = interpreter_wire::encode_value(&self.system, &command.inputs[command.key_input].ty, key);
         let text = json.as_str().map_or_else(|| json.to_string(), str::to_owned);
 
         let is_addressed = |identity: &Identity<S>| identity.entity == command.entity && identity.text == text;
@@ -98,7 +99,7 @@ impl<S: Store> Rows<S> {
         self.commands.len()
     }
 
-    /// The row with this identity, if some command addresses it.
+    /// The row whose key is this text, if some command addresses it.
     pub(super) fn row(&self, text: &str) -> Option<usize> {
         self.identities.iter().position(|identity| identity.text == text)
     }
@@ -108,7 +109,7 @@ impl<S: Store> Rows<S> {
         self.identities.len()
     }
 
-    /// The identity of a row as people write it.
+    /// The key of a row as people write it.
     pub(super) fn text(&self, row: usize) -> &str {
         &self.identities[row].text
     }
@@ -117,20 +118,20 @@ impl<S: Store> Rows<S> {
     ///
     /// # Errors
     /// If the generated code and the interpreter differ.
-    pub(super) fn step(&mut self, rows: &Codes, number: CommandNumber) -> Result<(Codes, Answer), String> {
+    pub(super) fn step(&mut self, codes: &Codes, number: CommandNumber) -> Result<(Codes, Answer), String> {
         let row = self.command(number).row;
-        let answer = match self.identities[row].answers.get(&(rows[row], number)) {
+        let answer = match self.identities[row].answers.get(&(codes[row], number)) {
             Some(answer) => *answer,
-            None => self.execute_and_cache(row, rows[row], number)?,
+            None => self.execute_and_cache(row, codes[row], number)?,
         };
-        let mut after = *rows;
+        let mut after = *codes;
         after[row] = answer.after;
         Ok((after, answer))
     }
 
     /// Executes a command, and returns only the rows after it.
-    pub(super) fn after(&mut self, rows: &Codes, number: CommandNumber) -> Result<Codes, String> {
-        let (after, _) = self.step(rows, number)?;
+    pub(super) fn after(&mut self, codes: &Codes, number: CommandNumber) -> Result<Codes, String> {
+        let (after, _) = self.step(codes, number)?;
         Ok(after)
     }
 
@@ -153,10 +154,10 @@ impl<S: Store> Rows<S> {
         interpret::apply(&mut expected, &step);
 
         let reply = wire::to_value(&store.execute(typed.clone())).map_err(|error| error.to_string())?;
-        let reply = oracle::decode_reply(&self.system, &reply).map_err(|error| error.to_string())?;
+        let reply = interpreter_wire::decode_reply(&self.system, &reply).map_err(|error| error.to_string())?;
 
         if reply.outcome != step.outcome || self.decoded(store)? != expected {
-            let command = oracle::encode_command(&self.system, *id, input);
+            let command = interpreter_wire::encode_command(&self.system, *id, input);
             return Err(format!("the generated code and the interpreter differ: {command}"));
         }
         Ok(step.outcome)
@@ -184,6 +185,7 @@ impl<S: Store> Rows<S> {
             }
             kind.push_str(&format!("{name} {json}"));
         }
+        // Kinds count from 1, because `NO_KIND` is 0.
         let next = u16::try_from(self.kinds.len() + 1).unwrap_or(u16::MAX);
         *self.kinds.entry(kind).or_insert(next)
     }
@@ -193,7 +195,7 @@ impl<S: Store> Rows<S> {
         for (name, json) in store.rows() {
             let entity = self.system.entities.iter().position(|entity| entity.name.text == name);
             let entity = EntityId(entity.ok_or_else(|| format!("a row of an undeclared entity `{name}`"))?);
-            let row = oracle::decode_row(&self.system, entity, &json).map_err(|error| error.to_string())?;
+            let row = interpreter_wire::decode_row(&self.system, entity, &json).map_err(|error| error.to_string())?;
             world.put(entity, row);
         }
         Ok(world)
@@ -204,26 +206,26 @@ impl<S: Store> Rows<S> {
         &self.identities[row].content(code).store
     }
 
-    /// The rows that the first view shows; all others become absent.
-    pub(super) fn listed(&self, rows: &Codes) -> Codes {
+    /// The listed rows; all others become absent.
+    pub(super) fn listed(&self, codes: &Codes) -> Codes {
         let mut listed = [ABSENT; MAX_ROWS];
         for (row, identity) in self.identities.iter().enumerate() {
-            if identity.content(rows[row]).is_listed {
-                listed[row] = rows[row];
+            if identity.content(codes[row]).is_listed {
+                listed[row] = codes[row];
             }
         }
         listed
     }
 
-    /// A store that holds those of these rows that the first view shows.
-    pub(super) fn listed_store(&self, rows: &Codes) -> Result<S, String> {
-        self.store(&self.listed(rows))
+    /// A store that holds those of these rows that are listed.
+    pub(super) fn listed_store(&self, codes: &Codes) -> Result<S, String> {
+        self.store(&self.listed(codes))
     }
 
     /// A store that holds all these rows.
-    pub(super) fn store(&self, rows: &Codes) -> Result<S, String> {
+    pub(super) fn store(&self, codes: &Codes) -> Result<S, String> {
         let mut store = S::default();
-        for (identity, code) in self.identities.iter().zip(rows) {
+        for (identity, code) in self.identities.iter().zip(codes) {
             for (name, json) in identity.content(*code).store.rows() {
                 store.load(name, &json).map_err(|error| format!("a row cannot be read back: {error}"))?;
             }
@@ -232,15 +234,15 @@ impl<S: Store> Rows<S> {
     }
 
     /// The rows as a world of the interpreter.
-    pub(super) fn world(&self, rows: &Codes) -> Result<World, String> {
-        self.decoded(&self.store(rows)?)
+    pub(super) fn world(&self, codes: &Codes) -> Result<World, String> {
+        self.decoded(&self.store(codes)?)
     }
 
     /// The contents of the listed rows without their identities, sorted.
-    pub(super) fn kinds(&self, rows: &Codes) -> [u16; MAX_ROWS] {
+    pub(super) fn kinds(&self, codes: &Codes) -> [u16; MAX_ROWS] {
         let mut kinds = [NO_KIND; MAX_ROWS];
         for (row, identity) in self.identities.iter().enumerate() {
-            let content = identity.content(rows[row]);
+            let content = identity.content(codes[row]);
             kinds[row] = if content.is_listed { content.kind } else { NO_KIND };
         }
         kinds.sort_unstable();

@@ -21,6 +21,10 @@ use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
+/// The evidence that the log as a whole can establish entries. Without it, the finding that every entry gets which no
+/// line has refuted, such as *not examined* after an interruption.
+type WholeLogOrFinding = Result<WholeLog, Finding>;
+
 /// The checklist before the log is read. It has every rule already, so that a forgotten one cannot pass.
 pub(crate) struct Claims {
     list: Checklist,
@@ -71,9 +75,11 @@ pub(crate) struct CheckedLog<'a> {
 }
 
 impl CheckedLog<'_> {
-    fn finding_for_rule(&self, id: usize, whole: &Result<WholeLog, Finding>) -> Finding {
+    fn finding_for_rule(&self, id: usize, whole: &WholeLogOrFinding) -> Finding {
         let rule = &self.system.rules[id];
         let standing = self.standings.get(id);
+        // The subject is what the rule is evaluated on: each row, each step, or the world. A log cannot break a rule
+        // that has none.
         let Some(subject) = RuleSubject::of(rule) else {
             let is_eventually = rule.kind == RuleKind::Eventually;
             return left_out(if is_eventually {
@@ -109,7 +115,7 @@ impl CheckedLog<'_> {
     }
 
     /// Adds an entry for each timer, and for each message that has a delay.
-    fn add_delays(&self, list: &mut Checklist, whole: &Result<WholeLog, Finding>) {
+    fn add_delays(&self, list: &mut Checklist, whole: &WholeLogOrFinding) {
         for (index, command) in self.system.commands.iter().enumerate() {
             let id = CommandId(index);
             // Most messages have no delay, and then there is nothing to claim.
@@ -180,11 +186,13 @@ impl CheckedLog<'_> {
         None
     }
 
+    /// Returns true if some line shows a row instead of a command. `has_steps_without_command` is narrower: it ignores
+    /// the lines that only confirm the commands above them.
     fn has_row_lines(&self) -> bool {
         self.coverage.commands < self.traced.read
     }
 
-    fn add_order_of_messages(&self, list: &mut Checklist, whole: &Result<WholeLog, Finding>) {
+    fn add_order_of_messages(&self, list: &mut Checklist, whole: &WholeLogOrFinding) {
         if !self.system.commands.iter().any(has_own_event) {
             return;
         }

@@ -88,7 +88,8 @@ impl<'a> Chronology<'a> {
         let Position::Before(latest) = position else { return None };
         self.goes_back |= line.may_tie;
         let whose = if self.are_rows_related { "line, and the rows depend on each other" } else { "line of its row" };
-        if line.span > 0 {
+        let has_only_date = line.span > 0;
+        if has_only_date {
             return Some(format!("its date is earlier than that of a previous {whose}: sort the log by `at`"));
         }
         Some(format!("its timestamp {at} is earlier than {latest}, that of a previous {whose}: sort the log by `at`"))

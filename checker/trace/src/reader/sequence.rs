@@ -24,6 +24,7 @@ impl LogReader<'_> {
 
         if !matches!(line.record, LogRecord::Unreadable(_)) {
             self.count_line(&line);
+            // A line that only shows a row may stand for steps that have no line of their own.
             self.note_hidden_steps(&line);
             if let Err(MissingInstant) = self.timeline.windows.place(&mut line) {
                 let problem = "it has no `at`, and the declaration reads `now`";
@@ -64,7 +65,7 @@ impl LogReader<'_> {
     }
 
     /// Hands a line or a tie to the searches. Overdue timers and messages are sought before it, on the old rows, and
-    /// after it, on the new ones.
+    /// after it, on the new ones. `search.certain()` gives these rows, if the lines so far have only one explanation.
     fn add_to_searches(&mut self, lines: &[Rc<LogLine>]) {
         let mut overdue = self.timeline.take_overdue_before(&lines[0], self.search.certain());
         overdue.extend(self.messages.take_overdue_before(&lines[0]));
@@ -93,7 +94,8 @@ impl LogReader<'_> {
 fn share_window(lines: &mut [LogLine], positions: &[usize]) {
     let window = lines[positions[0]].window;
     let has_only_rows = positions.iter().all(|position| matches!(lines[*position].record, LogRecord::Row(_)));
-    if has_only_rows && positions.len() > 1 && window != Window::ALL {
+    let limits_instants = window != Window::ALL;
+    if has_only_rows && positions.len() > 1 && limits_instants {
         for position in positions {
             lines[*position].window = window;
             lines[*position].shares_window = true;

@@ -13,7 +13,8 @@ use selvedge_spec::ir::{Change, Effect, RelatedChange, Slot, StateId, Target};
 /// The changes of all rows that an `also` may name.
 pub(super) struct RelatedWrites {
     pub(super) writes: Vec<RowWrite>,
-    /// The values that the `also` reads, and that these changes may lack.
+    /// Further values on which the result of the `also` depends, and which may occur in none of the `writes`. The cache
+    /// key of the step needs them too.
     pub(super) other_reads: Vec<GroundTerm>,
 }
 
@@ -30,6 +31,7 @@ impl Grounder<'_> {
                 RelatedWrites { writes, other_reads }
             }
             Target::Each { entity, condition } => {
+                // Each identity gets a write, which applies if its row exists and satisfies the condition.
                 let writes = self.each_row(*entity, |this, row, exists| {
                     let condition = this.expr(condition);
                     let when = this.branch(exists, condition, GroundTerm::FALSE);
@@ -40,6 +42,7 @@ impl Grounder<'_> {
         }
     }
 
+    /// Grounds the change that an `also` makes to one identity, with the values that it sends in events.
     fn related_write(&mut self, also: &RelatedChange, identity: Identity, when: GroundTerm) -> RowWrite {
         let sent = also.emits.iter().flat_map(|emission| &emission.payload).map(|value| self.value(value)).collect();
         RowWrite { sent, ..self.write(also.change(), identity, when) }

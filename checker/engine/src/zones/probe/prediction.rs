@@ -27,6 +27,7 @@ pub(super) struct ExecutedPoint<'a, 'm> {
     pub(super) point: &'a [i64],
     /// The world of the point, and those after the steps.
     pub(super) graph: &'a StateGraph,
+    /// An extra row in all these worlds, which no step may change. Branches do not know of it.
     pub(super) bystander: Option<&'a Bystander>,
 }
 
@@ -52,6 +53,7 @@ impl ExecutedPoint<'_, '_> {
             return false;
         }
 
+        // The arrival is the predicted world: its shape, and each variable as an old one plus a constant.
         let expected = match &branch.result.arrival {
             // After symmetry reduction the rows have other keys than the executed ones, so they cannot be compared.
             Some(arrival) if arrival.has_renamed_keys() => return true,
@@ -60,6 +62,7 @@ impl ExecutedPoint<'_, '_> {
                 let rows = self.model.shapes.get(arrival.shape).rows_at(&values);
                 Some(Arc::new(with_bystander(rows, self.bystander)))
             }
+            // The branch predicts no change, so the rows are those of the world in which the step has started.
             None => self.graph.rows(ORIGIN),
         };
         self.graph.rows(after.number) == expected

@@ -9,7 +9,8 @@
 //! | the guard `paid <= placed + 5s` | the constant 5s, and that both places are *related* to another value |
 //! | the effect `expires = placed + 10s` | the constant 10s, and that comparisons of `expires` also read `placed` |
 //!
-//! A missed constant only makes zones larger, so it cannot hide a run.
+//! The search tells ages apart only up to a *horizon*, which is a multiple of the largest constant. A missed constant
+//! only makes zones larger, so it cannot hide a run.
 
 use super::constants::ReadAges;
 use crate::zones::branch::{Arrival, Branch};
@@ -70,11 +71,14 @@ impl LearnedConstants {
         std::mem::take(&mut self.has_news)
     }
 
-    /// Notes that a zone of this location was restricted by a constraint.
+    /// Notes that a zone of this location was restricted by the constraint `left - right <= most`.
     pub(in crate::zones) fn add_constraint(&mut self, at: &TimedLocation, constraint: Constraint) {
         let Constraint { left, right, most } = constraint;
-        // Telling apart all distances up to an end of the range of `Timestamp` could take billions of zones.
-        if most.abs() > MAX_SHIFT && (left == ZERO || right == ZERO) {
+        // The variable `ZERO` is always 0, so a difference to it limits the other variable alone.
+        let limits_one_variable = left == ZERO || right == ZERO;
+        // So large a limit is an end of the range of `Timestamp`. Telling apart all distances up to it could take
+        // billions of zones.
+        if limits_one_variable && most.abs() > MAX_SHIFT {
             return;
         }
 
@@ -139,6 +143,7 @@ impl LearnedConstants {
 
     /// Notes the constants and the copies by which a step gives each stored variable of the location `to` its value.
     fn add_assignments(&mut self, at: &TimedLocation, arrival: &Arrival, to: &TimedLocation) {
+        // Each assignment is `target = value.variable + value.by`. Stored variables follow `ZERO` and `NOW`.
         for (value, target) in arrival.values.iter().zip(&to.places).skip(FIRST_SLOT) {
             // This is an end of the range of `Timestamp`. As in `add_constraint`, it must not set the horizon.
             if value.variable == ZERO && value.by.abs() > MAX_SHIFT {

@@ -28,7 +28,8 @@ pub const NO_ROWS: Expr = Expr::Any(Vec::new());
 /// The clauses over different rows of some entities.
 #[derive(Clone, PartialEq)]
 pub struct ClauseSpace {
-    /// The entity of each row. Premises and conclusions read the row at index `i` as `Root::Bound(i)`.
+    /// The entity of each row. Each gets a quantifier, the first one outermost. So the index of a row is the *depth* of
+    /// its quantifier, and premises and conclusions read it as `Root::Bound(depth)`.
     pub entities: Vec<EntityId>,
     pub premises: Vec<Expr>,
     pub conclusions: Vec<Expr>,
@@ -93,7 +94,8 @@ impl ClauseSpace {
             for earlier in (0..depth).filter(|earlier| self.entities[*earlier] == *entity) {
                 parts.push(compare(Comparison::Ne, &key(earlier), &key(depth)));
             }
-            parts.extend(BoundRow { system, entity: *entity, depth }.selection(&states[depth], &[], None));
+            let is_in_its_states = BoundRow { system, entity: *entity, depth }.selection(&states[depth], &[], None);
+            parts.extend(is_in_its_states);
         }
         parts
     }

@@ -60,7 +60,8 @@ impl WitnessCase {
 /// 2. Its values have their types. `admits` tests the range of an integer. Any other witness is a variant or a Boolean,
 ///    an element of a list of that type, or a text with which the outcome compares the input.
 /// 3. The outcome answers it. That is `guards_of`, in which every input must be replaced. The row alone has to decide
-///    the result, so the guards may read no other row, and the clock only in a way that settles.
+///    the result, so the guards may read no other row, and the clock only so that their result stops changing
+///    once all deadlines have passed.
 /// 4. The row changes. One of the conditions of `changes_of` holds, with the same witnesses.
 ///
 /// A value without a witness is read by neither the guards nor the remaining changes, so any will do.

@@ -24,32 +24,36 @@ pub(super) fn changes_of(system: &System, command: &Command, id: OutcomeId) -> V
         Effect::Delete => vec![all([])],
         Effect::Move(taken) => vec![not(Expr::In(Root::Row, [entity.move_(taken).to].into()))],
         Effect::Update => Vec::new(),
+        // The conditions are about an existing row, and these effects change none.
         Effect::Create | Effect::CreateIn(_) | Effect::Keep | Effect::Reject { .. } => return Vec::new(),
     };
 
     let is_set = |field| outcome.sets.iter().any(|set| set.field == field);
     let cleared = outcome.clears.iter().filter(|field| !is_set(**field));
-    changes.extend(cleared.map(|field| Expr::Is(column(Root::Row, Slot::Field(*field)), true)));
-    changes.extend(outcome.sets.iter().filter_map(|set| differs(system, entity.field(set.field), set)));
+    changes.extend(cleared.map(|field| is_some(column(Root::Row, Slot::Field(*field)))));
+    changes.extend(outcome.sets.iter().filter_map(|set| assignment_changes(system, entity.field(set.field), set)));
     changes.retain(|change| !change.relates_rows() && !change.reads_clock());
     changes
 }
 
 /// Returns a condition that implies that an assignment changes its field.
-fn differs(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
+fn assignment_changes(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
     let path = column(Root::Row, Slot::Field(set.field));
     let stored = Expr::Path(path.clone());
-    let is_scalar = matches!(sort_of(system, &field.ty).0, ValueSort::Bool | ValueSort::Enum | ValueSort::Int)
+    let (sort, _) = sort_of(system, &field.ty);
+    let is_scalar = matches!(sort, ValueSort::Bool | ValueSort::Enum | ValueSort::Int)
         || *system.underlying_type(&field.ty) == Type::String;
 
-    let differs = match &set.value {
-        ValueExpr::Absent => return Some(Expr::Is(path, true)),
+    let content_differs = match &set.value {
+        ValueExpr::Absent => return Some(is_some(path)),
         // The source may be absent too.
         ValueExpr::Path(_) if field.optional => return None,
+        // A Boolean that is computed by a condition: exactly one of the old and the new value is true.
         ValueExpr::Number(condition) if condition.is_condition() => {
             let condition = (**condition).clone();
             any([all([stored.clone(), not(condition.clone())]), all([not(stored), condition])])
         }
+        // The solver knows the length of a list only if the system has operations on lists.
         value if is_empty_list(value) && has_list_operations(system) => {
             compare(Comparison::Gt, &Elements::length(path.clone()).into(), &int(0))
         }
@@ -57,7 +61,15 @@ fn differs(system: &System, field: &Field, set: &Assignment) -> Option<Expr> {
         value if is_scalar => compare(Comparison::Ne, &stored, &as_operand(value)?),
         _ => return None,
     };
-    Some(if field.optional { any([Expr::Is(path, false), differs]) } else { differs })
+    Some(if field.optional { any([is_none(path), content_differs]) } else { content_differs })
+}
+
+fn is_some(path: Path) -> Expr {
+    Expr::Is(path, true)
+}
+
+fn is_none(path: Path) -> Expr {
+    Expr::Is(path, false)
 }
 
 fn is_empty_list(value: &ValueExpr) -> bool {

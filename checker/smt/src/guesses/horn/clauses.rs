@@ -11,9 +11,11 @@ use selvedge_spec::ir::{Change, CommandId, Effect, Expr, FieldId, ListEdit, Outc
 
 /// A statement about each row of an entity.
 pub enum RowGoal<'g> {
+    /// Each row satisfies this condition.
     Condition(Expr),
     /// The steps that a rule selects give its condition this value.
     Step(&'g StepBody, bool),
+    /// Each element of a list in the row is at least, or at most, a constant.
     Elements(ElementLimit),
 }
 
@@ -34,7 +36,7 @@ pub(super) struct DeclaredChange<'s> {
 }
 
 impl<'s> RowTuple<'s> {
-    /// Returns clauses that can be satisfied if a goal is true.
+    /// Returns the clauses of both kinds for a goal. Each may assume the `known` facts.
     pub fn clauses(&self, known: &RowFacts, goal: &RowGoal<'_>) -> Vec<HornClause> {
         let mut clauses = Vec::new();
         for declared in self.declared_changes() {
@@ -47,6 +49,7 @@ impl<'s> RowTuple<'s> {
                 // A creation starts from no row, so no invariant of the row could help to exclude a violation.
                 Effect::Create | Effect::CreateIn(_) => clauses.push(step.into_transition()),
                 Effect::Keep | Effect::Reject { .. } => clauses.extend(violations(goal, &step, &declared)),
+                // No row results. A violation by the deletion gets no clause, which can only make the guess too weak.
                 Effect::Delete => {}
             }
         }

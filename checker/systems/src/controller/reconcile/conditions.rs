@@ -76,6 +76,7 @@ pub(super) fn has_beyond_wanted(seen: &Seen<'_, Agent>, is_counted: fn(&Containe
 /// The listed containers, by what the plan does to them.
 struct PlanEffect {
     ended: Vec<Container>,
+    /// The containers that the plan does not end.
     left: Vec<Container>,
 }
 
@@ -90,7 +91,7 @@ impl PlanEffect {
         &'a self,
         desired: &'a DesiredState,
     ) -> impl Iterator<Item = (&'a Container, &'a WorkloadSpec)> {
-        self.ended.iter().filter_map(|container| Some((container, slot_of(desired, container)?)))
+        self.ended.iter().filter_map(|container| Some((container, spec_of_slot(desired, container)?)))
     }
 }
 
@@ -126,7 +127,7 @@ pub(super) fn loses_the_healthy(
 }
 
 /// The spec whose slots include the container's.
-fn slot_of<'d>(desired: &'d DesiredState, container: &Container) -> Option<&'d WorkloadSpec> {
+fn spec_of_slot<'d>(desired: &'d DesiredState, container: &Container) -> Option<&'d WorkloadSpec> {
     desired.workloads.iter().find(|spec| (0..spec.replicas).any(|slot| is_labelled_for(container, spec, slot)))
 }
 

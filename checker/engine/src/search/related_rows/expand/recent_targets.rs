@@ -2,7 +2,8 @@
 //! many successors, because most commands commute.
 //!
 //! A dropped step is never the first to its target. So if only first steps matter, the result does not depend on which
-//! steps are dropped. Targets are compared by their hashes, which is exact only for worlds of one word.
+//! steps are dropped. Targets are compared by their hashes, so the caller may use this only if each world is packed
+//! into one `u64`: no two such worlds have the same hash.
 
 use crate::search::related_rows::chunk::{FoundStep, HashedStep};
 use crate::search::related_rows::shard::WorldHash;
