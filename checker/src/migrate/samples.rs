@@ -14,6 +14,8 @@ use std::sync::Arc;
 /// The maximum number of strings or instants that follow the constants. It only limits the size of a bound.
 const MAX_FILLERS: u8 = 4;
 
+const MILLIS_PER_DAY: i64 = 86_400_000;
+
 /// Values to try, the most promising first.
 #[derive(Default)]
 pub(super) struct SampleValues {
@@ -28,8 +30,9 @@ impl SampleValues {
         let mut samples = Self { numbers: [numbers, &[1, 2]].concat(), ..Self::default() };
         if versions.iter().any(|system| system.reads_clock()) {
             let start = versions[0].clock_start.min(versions[1].clock_start);
-            // Instants of 1970 would all lie in the past.
-            [-1, 1].into_iter().for_each(|days| samples.add(Value::instant((start + days * 86_400_000).into())));
+            // The instants that fill up are days of 1970, which would all lie in the past.
+            samples.add(Value::instant((start - MILLIS_PER_DAY).into()));
+            samples.add(Value::instant((start + MILLIS_PER_DAY).into()));
         }
 
         let rules = versions.iter().flat_map(|system| &system.rules).flat_map(rule_conditions);
@@ -41,6 +44,7 @@ impl SampleValues {
 
     fn add(&mut self, value: Value) {
         match value {
+            // A guard such as `amount > 5` has different results for 5 and 6.
             Value::Int(number) => self.numbers.extend([number, number.saturating_add(1)]),
             Value::Text(text) => self.texts.push(text),
             Value::Timestamp(instant) => self.instants.push(instant),

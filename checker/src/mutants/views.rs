@@ -22,6 +22,7 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
     if let Some(filter) = &view.filter {
         mutants.push(with_filter(index, "view-filter", &format!("{}/all", view.name), None));
         for GuardRewrite { operator, words, changed } in rewrites(system, view.entity, None, filter) {
+            // `words` names the changed part of the filter, and may be empty.
             let place = format!("{}/{operator}/{words}", view.name);
             mutants.push(with_filter(index, "view-filter", place.trim_end_matches('/'), Some(changed)));
         }
@@ -31,8 +32,8 @@ fn view_mutants(system: &System, index: usize, view: &View) -> Vec<Mutant> {
 }
 
 /// The mutant in which the view at `index` has this filter.
-fn with_filter(index: usize, operator: &'static str, place: &str, filter: Option<Expr>) -> Mutant {
-    Mutant::declared(operator, place, move |system| system.views[index].filter.clone_from(&filter))
+fn with_filter(index: usize, fault: &'static str, place: &str, filter: Option<Expr>) -> Mutant {
+    Mutant::declared(fault, place, move |system| system.views[index].filter.clone_from(&filter))
 }
 
 /// For each state, the view leaves out the rows in that state.

@@ -114,10 +114,13 @@ impl LogLine {
     /// The other step was no later than its `at`. So only this line's lateness matters: the gap must be greater.
     pub(crate) fn is_clearly_after(&self, other: &Self, system: &System) -> bool {
         let gap = self.at.zip(other.at).map(|(at, other)| at.as_millisecond() - other.as_millisecond());
-        let tolerance = (self.lag - self.span).max(LEAST_TOLERANCE);
-        // A date may mean the start of its day. But of two dates the later counts as later, although their days touch.
-        let span = if other.span == 0 { self.span } else { 0 };
-        gap.is_some_and(|gap| gap > tolerance + span) && self.record.row(system) == other.record.row(system)
+        let stated_tolerance = self.lag - self.span;
+        // A line with only a date may be from the start of its day, a whole `span` before `at`. That is ignored if the
+        // other line has only a date too: 4 May then counts as after 3 May, although the two days touch.
+        let other_has_time_of_day = other.span == 0;
+        let span = if other_has_time_of_day { self.span } else { 0 };
+        let lateness = stated_tolerance.max(LEAST_TOLERANCE) + span;
+        gap.is_some_and(|gap| gap > lateness) && self.record.row(system) == other.record.row(system)
     }
 }
 
@@ -127,9 +130,11 @@ pub(crate) fn positions_by_row<'l>(system: &System, lines: impl Iterator<Item = 
     let mut rows: Vec<Vec<usize>> = Vec::new();
     for (position, line) in lines.enumerate() {
         let index = *indexes.entry(line.record.row(system)).or_insert(rows.len());
-        match rows.get_mut(index) {
-            Some(positions) => positions.push(position),
-            None => rows.push(vec![position]),
+        let is_new_row = index == rows.len();
+        if is_new_row {
+            rows.push(vec![position]);
+        } else {
+            rows[index].push(position);
         }
     }
     rows

@@ -71,10 +71,11 @@ impl<'a> ConcretePath<'a> {
     /// Appends a command whose values refer to the current arrangement.
     pub(super) fn push(&mut self, command: CommandId, input: &[Option<Value>]) {
         let classes = self.classes;
+        let first_input = classes.places.commands[command.0].start;
         let mut input = input.to_vec();
         for (offset, value) in input.iter_mut().enumerate() {
             let Some(value) = value else { continue };
-            let place = classes.places.commands[command.0].start.plus(offset);
+            let place = first_input.plus(offset);
             if classes.of(place).usage == ValueUse::Copied {
                 self.copied += 1;
                 *value = classes.places.example(place, self.copied);
@@ -105,6 +106,7 @@ impl<'a> ConcretePath<'a> {
         let real = if self.classes.all[class].usage == ValueUse::Ordered {
             RealValue::Ordered(self.add_to_chains(class, value))
         } else {
+            // The pool suffices for all rows and one command, unless the type has too few values.
             RealValue::Equated(self.unused_value(class).unwrap_or(value).clone())
         };
         self.variables.push(PathVariable { class, current: Some(value.clone()), real });

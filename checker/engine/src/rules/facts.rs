@@ -49,6 +49,7 @@ pub(crate) fn is_one_of(known: &Known, value: &Value) -> bool {
         (Known::Record(facts), Value::Record(fields)) => {
             facts.iter().zip(fields.iter()).all(|(fact, field)| holds(fact, field.as_ref()))
         }
+        // `Known::Any` allows every value, and a fact says nothing about a value of another type.
         _ => true,
     }
 }

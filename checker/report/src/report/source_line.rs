@@ -40,6 +40,7 @@ impl Report {
 
     /// The line that decides a step; `None` if no outcome answered.
     pub(super) fn step_line(&self, step: &StepReport) -> Option<SourceLine<'_>> {
+        // `step.line` is a text such as `order.life:12`.
         let (_, line) = step.line.rsplit_once(':')?;
         Some(SourceLine { path: &self.path, line: line.parse().ok()?, text: step.source.clone() })
     }

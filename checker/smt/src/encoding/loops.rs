@@ -87,6 +87,7 @@ impl<'a> SmtScript<'a> {
 
         let mut writes = Vec::new();
         for set in strides {
+            // Only a number can have a stride.
             let ValueExpr::Number(value) = &set.value else { continue };
             // The value reads the rows at the end of the path so far, but the inputs of the step that is repeated.
             let after = self.with_inputs_of(step.index, |script| script.after_rounds(value, rounds, answer));
@@ -102,7 +103,8 @@ impl<'a> SmtScript<'a> {
         });
     }
 
-    /// Encodes a value with a stride, in which that stride is multiplied by a number of rounds.
+    /// Encodes a value with a stride, in which that stride is multiplied by a number of rounds:
+    /// `min(self.tries + 1, 5)` becomes `min(self.tries + 1 * rounds, 5)`. The first operands lead down to the field.
     fn after_rounds(&mut self, value: &Expr, rounds: &str, answer: &PossibleAnswer) -> String {
         let Expr::Arithmetic(operation, inner, operand) = without_conversions(value) else {
             return self.operand(value, &answer.scope);
@@ -110,7 +112,7 @@ impl<'a> SmtScript<'a> {
         let inner = self.after_rounds(inner, rounds, answer);
         let operand = match operation {
             Arithmetic::Add | Arithmetic::Sub => self.total_stride(operand, rounds, answer),
-            // A limit or a modulus applies once, to the total.
+            // A limit or a modulus applies once, to the total. A value with `*` or `/` here has no stride.
             Arithmetic::Min | Arithmetic::Max | Arithmetic::Rem | Arithmetic::Mul | Arithmetic::Div => {
                 self.operand(operand, &answer.scope)
             }
@@ -130,6 +132,8 @@ impl<'a> SmtScript<'a> {
         if let Some(guard) = &self.places.system.command(answer.command).outcome(answer.outcome).guard {
             guard.visit(&mut |part| constants.extend(limit_of(stride, part)));
         }
+
+        // The total is arbitrary if nothing is skipped. Otherwise the stride has to be one of the constants.
         let total = self.constant();
         let mut cases = vec![format!("(= {rounds} 0)"), format!("(not {})", answer.is_taken)];
         for constant in constants.into_iter().map(integer) {

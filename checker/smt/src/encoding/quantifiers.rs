@@ -62,8 +62,8 @@ impl SmtScript<'_> {
             format!("({connective} {exists} {})", body(script, key))
         };
         if self.ranges_over_named_keys(quantifier) {
-            // A caller skips a claim that reads no change of the step. `read` notes such a reading, but without a named key
-            // it is never called. So assume that there is one.
+            // A proof skips a claim if `reads_changes` stays false, since the step cannot break it. `read` sets that
+            // flag, but is never called if no key is named. So set it for any claim about the world after the step.
             self.reads_changes |= moment == Moment::After;
         }
         self.quantify_keys(entity, quantifier, &instance)
@@ -106,6 +106,7 @@ impl SmtScript<'_> {
     /// Left to itself, Z3 picks triggers that miss a needed row, or that fire without end.
     pub(crate) fn with_trigger(&self, formula: &str, entity: EntityId, key: &str) -> String {
         let name = self.name(entity, RowFunction::Exists);
+        // `basis` reads a second world, in which the command was issued. A test of existence there is a trigger too.
         let issued = if self.has_basis { format!(" :pattern ((|{name}{ISSUED}| {key}))") } else { String::new() };
         format!("(! {formula} :pattern ((|{name}| {key})){issued})")
     }

@@ -20,6 +20,7 @@ pub(in crate::migrate) fn first_worlds(
     purpose: Purpose,
 ) -> Vec<Start> {
     let entity = phase_entity(union);
+    // Every run begins in the phase of the old commands.
     let phase = FirstRow { entity, key: Literal::Int(PHASE_KEY), states: vec![OLD], fields: Vec::new() };
 
     let mut old_starts: Vec<Vec<_>> = Vec::new();
@@ -48,7 +49,9 @@ fn renumbered_row(union: &Union<'_>, phased: &System, old: &FirstRow) -> FirstRo
     let old_entity = union.old.entity(old.entity);
     let entity = ids.entity_in_union(old.entity);
 
-    let mut fields = vec![vec![None]; phased.entity(entity).fields.len()];
+    // Each field of a first row has a list of alternative values.
+    let only_absent = vec![None];
+    let mut fields = vec![only_absent; phased.entity(entity).fields.len()];
     for (index, (values, field)) in old.fields.iter().zip(&old_entity.fields).enumerate() {
         let values = values.iter().map(|value| Some(renumber.literal_of(&field.ty, value.as_ref()?)));
         fields[ids.field_in_union(old.entity, FieldId(index)).0] = values.collect();
@@ -78,9 +81,10 @@ fn choices_of_added_rows(union: &Union<'_>, choice: BoundChoice, purpose: Purpos
 
 /// The rows of the added tables in each first world of the new version that has some.
 fn declared_added_rows(union: &Union<'_>, choice: BoundChoice) -> Vec<AddedRows> {
-    let added: Vec<_> = union.entered_by_hand().filter(|entity| !union.has_old_rows(*entity)).collect();
+    let created_by_no_command = union.entered_by_hand();
+    let added: Vec<_> = created_by_no_command.filter(|entity| !union.has_old_rows(*entity)).collect();
 
-    // A bound that is made up takes these rows from a declared one too.
+    // If the choice is a small bound that nobody has declared, this is the bound of `--bound`, or else the first.
     let new_bound = union.assuming_bounds(choice).new;
     let starts = new_bound.into_iter().flat_map(|bound| &bound.start);
     let choices = starts.map(|start| start.rows.iter().filter(|row| added.contains(&row.entity)).cloned().collect());

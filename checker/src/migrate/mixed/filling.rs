@@ -23,7 +23,8 @@ pub(super) fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool 
     let is_kept = |field: FieldId| conversion.sources[field.0].is_some();
     let is_satisfied = |field: FieldId| new.field(field).optional || is_kept(field) || filled.contains(&field);
 
-    let has_initial_state = conversion.states[union.old.entity(conversion.old).initial.0] == Some(new.initial);
+    let old_initial = union.old.entity(conversion.old).initial;
+    let has_initial_state = conversion.states[old_initial.0] == Some(new.initial);
     let fills_only_new_fields = !filled.iter().copied().any(is_kept);
     let has_every_required_field = (0..conversion.sources.len()).map(FieldId).all(is_satisfied);
     has_initial_state && union.keeps_states(conversion) && fills_only_new_fields && has_every_required_field
@@ -36,7 +37,11 @@ pub(super) fn filled_fields(conversion: &RowConversion) -> BTreeSet<FieldId> {
 
 /// Gives a row that an old command creates a value in each required new field. No proof reads it, so any will do.
 pub(super) fn add_placeholders(union: &Union<'_>, entity: EntityId, effect: &Effect, sets: &mut Vec<Assignment>) {
-    for conversion in union.conversions.iter().filter(|it| effect.creates() && it.new == entity) {
+    if !effect.creates() {
+        return;
+    }
+
+    for conversion in union.conversions.iter().filter(|it| it.new == entity) {
         for field in filled_fields(conversion) {
             let declared = union.new.entity(entity).field(field);
             if !declared.optional {

@@ -3,10 +3,8 @@
 //! A *scope* is a column such as `tenant`, within whose values a key is unique. For example, if two lines have the same
 //! `id` and differ in `tenant`, a key of text gets `--column id=tenant+id`.
 //!
-//! Besides a proposed option, a guess can give the user two kinds of hint. A *question* withdraws all proposals, and is
-//! shown only if some line is unreadable or unexplained. A *doubt* keeps the check from establishing anything, even if
-//! all lines fit. A report shows one doubt: the first, unless `overriding_doubt` replaces it. A text that must have
-//! both effects is given as both.
+//! Besides a proposed option, a guess can give the user two kinds of hint. A *question* withdraws all proposals. A
+//! *doubt* keeps the check from establishing anything.
 //!
 //! `key` is the declared key. `path` is that of the object which has it, such as `row.`, or empty for the line itself.
 
@@ -63,15 +61,16 @@ fn guess_record_key<'a>(
 ) -> Vec<&'a LogColumn> {
     let system = log.reading.system;
     let stored_names = table::stored_parts(system, key);
-    let whole = log.reading.mapping.column(key.name.as_str()).unwrap_or(&key.wire);
+    let record_name = log.reading.mapping.column(key.name.as_str()).unwrap_or(&key.wire);
 
     let mut columns = Vec::new();
     for (index, part) in record_fields(system, &key.ty).iter().enumerate() {
         let name = format!("{}.{}", key.name, part.name);
+        // The user's column comes first, then that of a nested object, and then that of the declaration's `table`.
         let known = log
             .named_by_user(&name)
             .pop()
-            .or_else(|| log.find(&format!("{path}{whole}.{}", part.wire)))
+            .or_else(|| log.find(&format!("{path}{record_name}.{}", part.wire)))
             .or_else(|| log.find(stored_names.get(index)?));
         columns.push(known.or_else(|| take_similar_column(log, &name, part, path, unassigned, hints)));
     }
@@ -95,10 +94,12 @@ fn guess_plain_key<'a>(
         guess_resource_key(log, hints)
     } else if let Some(choice) = key_column::choose(log, entity, key, path, known, unassigned) {
         if let Some(doubt) = choice.doubt {
+            // A report shows only one doubt, and this one replaces any earlier one.
             hints.overriding_doubt(doubt);
         }
         if !choice.rivals.is_empty() {
-            hints.ask_which_column(name, &[&choice.rivals[..], &[choice.column]].concat());
+            let equally_likely = [&choice.rivals[..], &[choice.column]].concat();
+            hints.ask_which_column(name, &equally_likely);
         }
         with_scope(log, key, path, choice.column, unassigned, hints)
     } else {
@@ -142,6 +143,7 @@ fn with_scope<'a>(
         "one key has several values of `{}`: choose one with `--where`, or add {key_option} if that is one row",
         scope.name.escape_debug()
     );
+    // A question is shown only if some line is unreadable or unexplained. The doubt counts even if all lines fit.
     hints.overriding_doubt(question.clone());
     hints.ask(question);
     vec![column]

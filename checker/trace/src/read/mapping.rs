@@ -126,6 +126,7 @@ impl Mapping {
         let named = self.columns.iter().map(|pair| &pair.text).chain(&self.before);
         let selecting = self.conditions.iter().map(|condition| &condition.column);
         let tested = selecting.chain(self.deletions.iter().map(|pair| &pair.name));
+        // `namespace+name` joins two columns, unless one column has that very name.
         let paths = named.chain(tested).flat_map(|text| text.split('+').chain([text.as_str()]));
         paths.flat_map(first_key_and_whole).any(|name| is_same_name(name, column))
     }

@@ -37,10 +37,11 @@ pub(crate) fn rename<'a>(entity: &'a Entity, members: &mut Members<'a>, mapping:
         return;
     }
     let fields = || entity.fields.iter().chain([&entity.key]);
-    let pairs = fields().filter_map(|field| Some((&*field.wire, column(field)?)));
+    let field_columns = fields().filter_map(|field| Some((&*field.wire, column(field)?)));
+    let names_with_columns = field_columns.chain(state_column(entity).map(|column| ("state", column)));
 
     let mut found: Vec<(Cow<str>, Member)> = Vec::new();
-    for (name, column) in pairs.chain(state_column(entity).map(|column| ("state", column))) {
+    for (name, column) in names_with_columns {
         // The table may store the field `a` in a column `b`, while `b` is a field too. A line that has `a` itself is
         // then in the wire format, and its `b` is that other field.
         let is_wire = members.get(name).is_some() && fields().any(|field| is_field(column, field));
@@ -60,7 +61,7 @@ pub(crate) fn take_record(system: &System, field: &Field, members: &mut Members)
     let cells: Vec<_> = columns.iter().filter_map(|(part, name)| Some((*part, members.take(name)?))).collect();
     let is_flat_export = columns.iter().all(|(_, name)| name.contains('.'));
     if is_flat_export {
-        // These columns replace a column with the declared name, such as the own `id` of a history table.
+        // Columns such as `address.city` replace a column `address`, if the line has that too.
         members.0.retain(|(key, _)| !is_field(key, field));
     }
     if field.optional && cells.iter().all(|(_, cell)| cell.is_null()) {
@@ -89,7 +90,7 @@ fn has_columns(members: &Members, names: &[String]) -> bool {
     !names.is_empty() && names.iter().all(|name| members.get(name).is_some())
 }
 
-/// The columns of a record that a table stores field by field.
+/// The columns of a record that a table stores field by field. The list is empty for any other field.
 pub(crate) fn stored_parts(system: &System, field: &Field) -> Vec<String> {
     let prefix = column(field).unwrap_or(field.name.as_str());
     let parts = record_fields(system, &field.ty).iter().zip(field.column.iter().flat_map(|mapping| &mapping.parts));

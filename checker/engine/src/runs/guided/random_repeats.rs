@@ -23,6 +23,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let Range { start: from, end: to } = self.random_range(run.steps.len());
 
         let before = self.replayed(run.beginning, &run.steps[..from]).end;
+        // The new path begins with all steps up to the end of the stretch, and so has its first round already.
         let mut path =
             if to == run.steps.len() { kept.clone() } else { self.replayed(run.beginning, &run.steps[..to]) };
         let mut stretch = self.random_stretch(&before, &run.steps[from..to], &path.end);
@@ -44,7 +45,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         from..to
     }
 
-    /// Appends the steps of another path. The rows that it creates early are shared, and the later ones are new.
+    /// Appends another path of the pool: its steps up to a random position once, with their keys as they are, and the
+    /// rest as a repeated stretch. Does nothing if the chosen path is too long to be replayed.
     pub(super) fn splice(&mut self, kept: &Path<'a>) {
         let Some(other) = self.pool.choose(&mut self.inputs.random).filter(|it| it.path.length <= MAX_REPLAYED) else {
             return;
@@ -77,7 +79,8 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         }
     }
 
-    /// Repeats a stretch with a random patience. Sometimes that is just above a constant, which may limit a count.
+    /// Repeats a stretch until a random number of consecutive rounds have made no progress. Sometimes that number is
+    /// one more than a constant of the declaration, which may limit a count.
     fn repeat_often(&mut self, path: &mut Path<'a>, stretch: &mut Stretch<'a>) {
         let mut idle_rounds = self.inputs.one_of(&IDLE_ROUNDS);
         if self.inputs.one_in(16) {

@@ -58,6 +58,7 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
         let looked_at = finding.as_ref().map_or(search.worlds.len(), |finding| finding.world + 1) as usize;
         let is_complete = search.expanded == search.worlds.len();
         let path = finding.map(|finding| search.actions_to(&finding)).transpose()?;
+        // This search stores each world as rows that it has read, so none is unread.
         Ok(SearchResult { path, looked_at, is_complete, meaningless, unread: 0 })
     })
 }
@@ -115,6 +116,7 @@ impl RelatedRows<'_> {
 
     /// Finds the nearest world that satisfies a condition.
     fn seek_world(&mut self, condition: &mut CachedCondition<'_>) -> Result<Option<RuleFinding>, Unfit> {
+        // This buffer is overwritten for each world.
         let mut world = self.unpacked(0);
         let mut examined = 0;
         loop {
@@ -135,8 +137,12 @@ impl RelatedRows<'_> {
 
     /// Lists the actions of a shortest path to a finding.
     fn actions_to(&mut self, finding: &RuleFinding) -> Result<Vec<Action>, Unfit> {
+        // If a step cannot be found again, the search without a cache takes over.
         let steps = self.path_to_finding(finding).ok_or(Unfit::System)?;
-        let first_world = self.steps_to(finding.world).first().map_or(finding.world, |(from, _)| *from);
+        let first_world = match self.steps_to(finding.world).first() {
+            Some((from, _)) => *from,
+            None => finding.world,
+        };
         // If the bound has several first worlds, a path begins by choosing one.
         let choice = if self.task.first.len() > 1 { Some(Action::start_in(first_world)) } else { None };
         Ok(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect())

@@ -41,9 +41,11 @@ impl Clamping {
             return Err(NoValue::Undecidable("it computes an instant that is more than 1,000 years away"));
         }
 
+        // The instant as `variable + by`. The variable is `ZERO` for the start of the clock, `NOW`, a stored value, or
+        // an intermediate result such as that of `months`.
         let offset = symbolic.case.offset(&instant)?;
-        // The variables after those of the shape stand for intermediate results, such as that of `months`.
-        let is_copy = offset.by == 0 && offset.variable < symbolic.shape.size();
+        let is_intermediate = offset.variable >= symbolic.shape.size();
+        let is_copy = offset.by == 0 && !is_intermediate;
         let is_near_clock = matches!(offset.variable, ZERO | NOW);
         // A copy is as far within the range as its source. The clock, and its start, are more than `MAX_SHIFT` from
         // both ends.

@@ -47,7 +47,8 @@ pub(super) struct UntimedOutline {
 }
 
 impl UntimedOutline {
-    /// Searches with this memory, and adds the real runs to a check. Returns `None` if zones have to do everything.
+    /// Searches from the worlds `first` within `bytes` of memory, and adds the real runs to a check. Returns `None` if
+    /// zones have to do everything.
     ///
     /// # Errors
     /// If a search contradicts itself or the interpreter.
@@ -60,6 +61,7 @@ impl UntimedOutline {
     ) -> Result<Option<Self>, String> {
         let mut rules = DividedRules::new(input, untimed);
         loop {
+            // There is no round if no rule is left to search, and zones must run anyway.
             let Some(round) = rules.begin_round(check) else { return Ok(None) };
 
             let task = UntimedTask::new(input.task, first, untimed, rules.searched(), bytes)?;
@@ -127,6 +129,7 @@ impl UntimedOutline {
         search: &mut ExampleSearch<'_>,
         examples: &Examples,
     ) -> Result<(), String> {
+        // First follow the path to each world that shows the observation, now with clocks.
         let mut missed = Vec::new();
         for (observation, worlds) in examples.observed.iter().filter(|(it, _)| self.possible.contains(it)) {
             if !worlds.iter().any(|world| paths.confirm_example(search, world, *observation)) {
@@ -134,6 +137,7 @@ impl UntimedOutline {
             }
         }
 
+        // Where that fails and a verdict depends on it, search zones with the commands of the first of these paths.
         for (observation, world) in missed {
             if self.explored.stop.is_none() && paths.check.needs_real_runs_for(&BTreeSet::from([observation])) {
                 paths.search_near_example(search, world, observation)?;
@@ -170,7 +174,8 @@ fn possible_observations(
     possible
 }
 
-/// Returns the number of worlds that have exercised each built-in or searched rule, and 0 for the others.
+/// Returns the number of worlds that have exercised each built-in or searched rule. If there are timers, all worlds
+/// count for the rule that time passes. The other rules get 0.
 fn exercise_counts(input: &ModelInput<'_>, explored: &Explored, searched: &BTreeSet<usize>) -> Vec<u64> {
     let mut counts = vec![0; input.rules.count];
     let builtin = Builtin::ALL.iter().map(|rule| RuleId::from(*rule));

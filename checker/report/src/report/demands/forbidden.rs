@@ -11,6 +11,9 @@ use selvedge_spec::ir::{
     Step, System, ValueExpr,
 };
 
+/// The variable of a rule's outermost quantifier, which is the row that the rule is about.
+const ROW_OF_RULE: Root = Root::Bound(0);
+
 /// The known parts of a row.
 #[derive(Clone, Copy)]
 struct KnownRow<'a> {
@@ -35,7 +38,8 @@ pub(super) fn breaks_rule(system: &System, id: CommandId, outcome: OutcomeId) ->
 
 impl<'a> KnownRow<'a> {
     fn breaks_rule(self, system: &System) -> bool {
-        system.rules.iter().filter(|rule| rule.within.is_empty()).any(|rule| {
+        let mut rules_of_all_bounds = system.rules.iter().filter(|rule| rule.within.is_empty());
+        rules_of_all_bounds.any(|rule| {
             let RuleBody::World(Expr::Quantified { all, entity, body }) = &rule.body else { return false };
             let breaking_value = match (rule.kind, all) {
                 (RuleKind::Always, true) => false,
@@ -50,7 +54,7 @@ impl<'a> KnownRow<'a> {
     /// Evaluates a condition on the row; `None` if the result depends on more.
     fn value_of(self, condition: &Expr) -> Option<bool> {
         match condition {
-            Expr::In(Root::Bound(0), states) => Some(states.contains(&self.state?)),
+            Expr::In(root, states) if *root == ROW_OF_RULE => Some(states.contains(&self.state?)),
             Expr::Not(inner) => self.value_of(inner).map(|value| !value),
             Expr::All(parts) => all_of(parts.iter().map(|part| self.value_of(part))),
             Expr::Any(parts) => any_of(parts.iter().map(|part| self.value_of(part))),
@@ -63,14 +67,14 @@ impl<'a> KnownRow<'a> {
         }
     }
 
-    /// Returns the value of a literal, or of a field into which the outcome writes one. `Bound(0)` is the rule's row.
+    /// Returns the value of a literal, or of a field into which the outcome writes one.
     fn constant<'e>(self, operand: &'e Expr) -> Option<&'e Literal>
     where
         'a: 'e,
     {
         match operand {
             Expr::Literal(literal) => Some(bare(literal)),
-            Expr::Path(path) if path.root == Root::Bound(0) => {
+            Expr::Path(path) if path.root == ROW_OF_RULE => {
                 let [Step::Slot(Slot::Field(field))] = path.steps[..] else { return None };
                 let written = self.sets.iter().find(|set| set.field == field)?;
                 if let ValueExpr::Literal(literal) = &written.value { Some(bare(literal)) } else { None }

@@ -25,7 +25,8 @@ fn table(command: &Command, entity: &Entity, printer: &Printer<'_>) -> String {
     let head = ["Outcome", "When", "The row", "Event or error", "Answers in"];
     let mut table = HtmlTable::new("decisions stacked", &format!("Outcomes of {}", command.name), head);
     for (index, outcome) in command.outcomes.iter().enumerate() {
-        let row_effects = printer.row_effects(outcome, true);
+        let with_values = true;
+        let row_effects = printer.row_effects(outcome, with_values);
         // The full list begins with the effects on the row, which have a column of their own.
         let message = codes(printer.effects_in_full(outcome).into_iter().skip(row_effects.len()));
         table.row(
@@ -47,6 +48,7 @@ fn row_change(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String 
         Effect::Reject { .. } => return "unchanged".to_owned(),
         Effect::Move(id) => format!(" to {}", text(&entity.state(entity.move_(*id).to).name.text)),
         Effect::Create => format!(" in {}", text(&entity.state(entity.initial).name.text)),
+        // The printed effect `create in Paid` names its state already.
         Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete => String::new(),
     };
     let mut lines = effects.iter().map(|effect| code(effect));
@@ -67,6 +69,7 @@ fn places(entity: &Entity, command: &Command, outcome: OutcomeId) -> String {
     let names: Vec<String> =
         absent.into_iter().chain(states.map(|state| text(&entity.state(state).name.text))).collect();
 
+    // `absent` can only come first. Without it, as many names as states are all states.
     let is_every_state = names.len() == entity.states.len() && names.first().is_some_and(|name| name != "absent");
     if is_every_state && names.len() > 2 { "every state".to_owned() } else { names.join(", ") }
 }

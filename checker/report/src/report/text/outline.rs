@@ -132,6 +132,7 @@ fn outline_rule(report: &Report, rule: &RuleReport) -> OutlinedRule {
         verdict: rule.verdict.word(),
         name: kind_and_name(rule),
         extent: Page::new(UNBROKEN).extent(report, rule),
+        // A rule with a path has its remarks there instead.
         remarks: if steps_of(rule).is_some() { Vec::new() } else { lines(|page| page.remarks(report, rule)) },
     }
 }

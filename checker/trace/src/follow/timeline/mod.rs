@@ -1,5 +1,4 @@
-//! Follows the time of a log, and finds overdue timers. A log may fit several runs, and the `rows` are `None`
-//! unless all of these agree on them.
+//! Follows the time of a log, and finds overdue timers.
 //!
 //! `windows` says when the steps of a line may have read the clock. `instants` says how far a timestamp may be from
 //! the truth, for example by the *skew* of an actor's clock.
@@ -42,8 +41,8 @@ pub(crate) struct Timeline<'a> {
 }
 
 impl<'a> Timeline<'a> {
-    /// Delays are watched only if the log has all steps in their order. `tolerance` is the time by which a timestamp
-    /// may be later than its step.
+    /// Watches each timer for which a bound states a delay, but only if the log has all steps in their order.
+    /// `tolerance` is the time by which a timestamp may be later than its step.
     pub(crate) fn new(system: &'a System, options: TraceOptions, tolerance: i64) -> Self {
         let is_complete = options.is_complete();
         let commands =
@@ -65,6 +64,8 @@ impl<'a> Timeline<'a> {
 
     /// Finds the timers that have not fired in time before a command. Only a log of commands shows every step, so
     /// only there does the lack of a line prove that a timer has not fired.
+    ///
+    /// A log may fit several runs, and `old_rows` is `None` unless all of these agree on the rows before the line.
     pub(crate) fn take_overdue_before(&mut self, line: &LogLine, old_rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let LogRecord::Command(_) = line.record else { return found };
@@ -80,6 +81,8 @@ impl<'a> Timeline<'a> {
 
     /// Updates the timers of a line's row, and describes those that are overdue. A row that is only observed may have
     /// changed long before its next line, so its timer is overdue only if a line shows that it is still pending.
+    ///
+    /// `new_rows` is `None` unless all runs that fit the log agree on the rows after the line.
     pub(crate) fn add_line(&mut self, line: &LogLine, new_rows: Option<&Knowledge>) -> Vec<String> {
         let mut found = Vec::new();
         let Some(now) = LineInstant::of(self.system, line) else { return found };
@@ -98,7 +101,7 @@ impl<'a> Timeline<'a> {
         found
     }
 
-    /// Computes a timer from its row. If a line sets a timer that is due already, its delay counts from that line.
+    /// Computes a timer from its row.
     fn update(&mut self, timer: &RowTimer, line: u64, now: LineInstant, rows: Option<&Knowledge>) {
         let RowTimer { command, key } = timer;
         let entity = self.system.command(*command).entity;
@@ -107,13 +110,16 @@ impl<'a> Timeline<'a> {
             self.unknown.get_or_insert(line);
         }
 
+        // The timer is dropped if its row is unknown or absent, has no such timer, or lacks a value that it reads.
         let row = rows.and_then(|rows| rows.world.row(entity, key));
         let due = row.and_then(|row| interpret::due_at(self.system, *command, row).ok()?);
         let Some(due) = due else { return self.deadlines.remove(timer) };
 
         let is_unchanged = self.deadlines.get(timer).is_some_and(|deadline| deadline.due == due);
         if !is_unchanged {
-            let limit = self.watched[command].limit(due.max(now.latest));
+            // If a line sets a timer that is due already, its delay counts from that line.
+            let delay_start = due.max(now.latest);
+            let limit = self.watched[command].limit(delay_start);
             self.deadlines.set(timer, Deadline { due, limit });
         }
     }

@@ -47,6 +47,7 @@ impl<'a> Tracker<'a> {
     /// date, so rules over steps can be evaluated afterwards.
     pub(super) fn world_failures(&mut self) -> Failures<'a> {
         let mut failures = Vec::new();
+        // A log may have two searches: one follows each row alone, and one all rows, for the rules that relate them.
         if self.setup.purpose.has_all_rows() {
             self.setup.judge.prepare(&mut self.knowledge, self.line);
             self.setup.judge.world(self.line, &self.knowledge, &mut failures);
@@ -155,7 +156,7 @@ impl<'a> Tracker<'a> {
     /// Records a failure as an unknown value, as a deferred breach, or as a breach of this explanation.
     pub(super) fn record_one(&mut self, failure: RuleFailure, doubt: Option<Doubt>) {
         let RuleFailure { rule, is_broken, row } = failure;
-        // A log may have two searches, one of each row alone and one for the rules that relate rows.
+        // If the log has two searches, each rule is reported by only one of them.
         if !self.setup.purpose.reports_on(rule) {
             return;
         }
@@ -178,6 +179,7 @@ impl<'a> Tracker<'a> {
             recorded.rows.extend(row);
         }
 
+        // This is remembered even after the breach is reported. A hazard is permitted, so it does not count.
         if !rule.is_hazard {
             self.first_breach.get_or_insert(FirstBreach { rule: rule.id, line: self.line });
         }

@@ -1,7 +1,7 @@
-//! The conditions under which one candidate step explains the lines that are `shown`, and needs no further line.
+//! The conditions under which one candidate step explains some lines of a log, and needs no further line.
 //!
-//! `knowledge` has the rows before the step. A row is *settled* if it is shown, or the step leaves it as it was. Each
-//! condition is a `Term` over the inputs of the command, which the log does not show.
+//! A row is *settled* if one of these lines shows it, or the step leaves it as it was. Each condition is a `Term` over
+//! the inputs of the command, which the log does not show.
 
 use crate::follow::explain::{ChangeCause, own_change};
 use crate::follow::knowledge::Knowledge;
@@ -12,12 +12,16 @@ use selvedge_spec::ir::{EntityId, RelatedChange, Target};
 
 /// An outcome on one addressed row, with any input.
 pub(super) struct AssumedStep<'a> {
+    /// The rows before the step, as far as they are known.
     pub(super) knowledge: &'a Knowledge<'a>,
+    /// The rows after the step, as the lines show them.
     pub(super) shown: &'a [ObservedRow],
+    /// The command and its outcome.
     pub(super) cause: &'a ChangeCause<'a>,
     pub(super) evaluator: TermEvaluator<'a>,
     /// `None` if the key is one that no line has shown.
     pub(super) addressed_key: Option<Value>,
+    /// The addressed row before the step, with the condition under which it has that content.
     pub(super) addressed_content: &'a Possibility,
 }
 
@@ -46,9 +50,10 @@ impl AssumedStep<'_> {
         let mut untouched = Term::Bool(before == after);
         let mut changed = Vec::new();
         for also in outcome.also.iter().filter(|also| also.entity() == entity) {
-            let Selection { is_selected, in_clause } = self.evaluator.select(also, &key.into(), before.into());
+            let Selection { is_selected, in_clause: also_evaluator } =
+                self.evaluator.select(also, &key.into(), before.into());
             untouched = untouched.and(|| is_selected.clone().negated());
-            changed.push(is_selected.and(|| in_clause.when_leaves(also.change(), before.into(), after)));
+            changed.push(is_selected.and(|| also_evaluator.when_leaves(also.change(), before.into(), after)));
         }
         Term::any(changed.into_iter().chain([untouched]))
     }
@@ -86,21 +91,21 @@ impl AssumedStep<'_> {
 
         if let Target::One(lookup) = &also.target {
             let key = self.evaluator.path(&lookup.key);
-            if let Some(key) = key.value() {
-                return self.when_settled(entity, &key);
+            if let Some(constant_key) = key.value() {
+                return self.when_settled(entity, &constant_key);
             }
             if also.effect.creates() {
                 // A created row needs a line, so the key must be that of a shown row.
                 let shown = self.shown.iter().filter(|seen| seen.entity == entity);
                 let is_shown = shown.map(|seen| key.equals(&(&seen.key).into()));
-                let is_unlisted_row = if knows_all_rows { Term::Bool(false) } else { Term::Unknown };
-                return Term::any(is_shown.chain([is_unlisted_row]));
+                let is_unknown_row = if knows_all_rows { Term::Bool(false) } else { Term::Unknown };
+                return Term::any(is_shown.chain([is_unknown_row]));
             }
         }
 
         // The clause may select any row that exists.
-        let listed_are_settled = self.knowledge.world.rows(entity).map(|row| self.when_settled(entity, &row.key));
-        let unlisted_are_settled = if knows_all_rows { Term::Bool(true) } else { Term::Unknown };
-        Term::all(listed_are_settled.chain([unlisted_are_settled]))
+        let known_are_settled = self.knowledge.world.rows(entity).map(|row| self.when_settled(entity, &row.key));
+        let others_are_settled = if knows_all_rows { Term::Bool(true) } else { Term::Unknown };
+        Term::all(known_are_settled.chain([others_are_settled]))
     }
 }

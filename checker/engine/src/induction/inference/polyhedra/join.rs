@@ -20,7 +20,11 @@ use std::collections::BTreeSet;
 /// factors.
 const FAR: i64 = 1 << 30;
 
-/// Builds and joins the regions of one analysis.
+/// The work that is charged for testing whether one update conserves a sum, roughly in operations on vectors.
+const WORK_PER_UPDATE: usize = 8;
+
+/// Builds and joins the regions of one analysis. It takes a set of rows as the [`Generators`] of a polyhedron: its
+/// vertices, and the rays and lines along which it has no end.
 pub(super) struct Joiner<'s, 'a> {
     steps: &'s Steps<'a>,
     /// Each region gets a limit in the directions of these thresholds, if its rows have one.
@@ -82,7 +86,7 @@ impl<'s, 'a> Joiner<'s, 'a> {
     /// Returns true if a sum is *conserved*: some step changes its variables, but not its value. `spent + credit` is
     /// conserved by a step with `spent += 250` and `credit -= 250`. Such a sum is likely to stay within limits.
     fn is_conserved(&self, sum: &Direction) -> bool {
-        self.steps.work.add(8 * self.updates.len());
+        self.steps.work.add(WORK_PER_UPDATE * self.updates.len());
         self.updates.iter().any(|after| {
             let changes_part = sum.terms().any(|(variable, _)| after[variable] != Affine::variable(variable));
             changes_part && sum.substituted(after).as_ref() == Some(sum)

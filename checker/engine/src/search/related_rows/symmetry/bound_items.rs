@@ -93,7 +93,7 @@ impl<'a> BoundItems<'a> {
         }
     }
 
-    /// Lists the values of each sort.
+    /// Lists the values of each sort. A sort is identified by the number of its first key, field or input.
     pub(super) fn occurrences(&self) -> BTreeMap<PlaceNumber, Occurrences> {
         let mut sorts: BTreeMap<PlaceNumber, Occurrences> = BTreeMap::new();
         for (index, item) in self.items.iter().enumerate() {
@@ -123,7 +123,9 @@ impl<'a> BoundItems<'a> {
         };
 
         let mut partition = Partition { blocks: Vec::new(), obstacle: None };
+        // No more than `MAX_ATOMS` values can be renamed, so the others join no block.
         for value in values.keys().take(MAX_ATOMS) {
+            // A value that an expression singles out, such as the 1 of `Seat[1]`, joins none either.
             match limits.expression_about(value) {
                 Some(expression) => partition.note_obstacle(expression),
                 None => partition.add(value, difference),
@@ -132,12 +134,14 @@ impl<'a> BoundItems<'a> {
         partition
     }
 
-    /// Names an item that a swap of two values maps to something that the bound lacks, if there is one.
+    /// Names an item that a swap of two values maps to something that the bound lacks, if there is one. The text
+    /// begins a sentence that goes on with "tells keys of ... apart".
     fn changed_by_swap(&self, sort: PlaceNumber, values: &Occurrences, left: &Value, right: &Value) -> Option<String> {
         let mut items = values[left].iter().chain(&values[right]).map(|index| &self.items[*index]);
         let changed = items.find(|item| !self.all.contains(&self.swapped(item, sort, left, right)))?;
         Some(match changed.kind {
             BoundItemKind::Command(id) => format!("the bound of `{}`", self.system.command(id).name),
+            // Messages lie in hidden rows, their slots, which are part of a first world too.
             BoundItemKind::FirstWorld if self.system.commands.iter().any(|command| command.inbox.is_some()) => {
                 "the slot that each message has, or `start` in the bound,".to_owned()
             }

@@ -34,7 +34,8 @@ pub(super) const RENAMED: WorldId = WorldId::MAX;
 const MAX_NEIGHBOURS: usize = 50_000;
 
 impl Reduction<'_> {
-    /// Fills the cache for a representative, and tests the code under check if that executes something.
+    /// Fills the cache for a representative, and tests the code under check if that executes something. A `world`
+    /// has one number for each possible row, which stands for its content.
     pub(super) fn fill_and_test_code(
         &mut self,
         cache: &mut AnswerCache<'_>,
@@ -43,7 +44,9 @@ impl Reduction<'_> {
         scope: QueryScope,
     ) -> Result<(), Unfit> {
         let source = fill_and_check(cache, id, world, scope)?;
-        if source == AnswerSource::Executed && cache.answers.checks_code && scope == QueryScope::All {
+        // There is no code to test if the interpreter itself is checked. After a limit, the scope has no commands.
+        let can_test_code = cache.answers.checks_code && scope == QueryScope::All;
+        if source == AnswerSource::Executed && can_test_code {
             // Representatives are numbered in the order of their discovery.
             let classes_so_far = id as usize;
             self.test_renamed_worlds(cache, world, MAX_NEIGHBOURS + classes_so_far)?;
@@ -85,6 +88,7 @@ impl Reduction<'_> {
         world: &[ContentNumber],
         renaming: &Labels,
     ) -> Result<Option<Vec<ContentNumber>>, Unfit> {
+        // `image` only looks up the renamed content of each row, so `learn` has to compute these first.
         self.images.learn(&mut cache.executor_mut().identities, world, renaming)?;
         let renamed = self.images.image(world, renaming).ok_or(Unfit::System)?;
         match fill_and_check(cache, RENAMED, &renamed, QueryScope::All)? {
