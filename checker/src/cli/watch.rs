@@ -19,7 +19,8 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
         return Err(CommandError::usage(message));
     }
     loop {
-        // The targets are read first, so a change of what they include is not missed.
+        // A target is read before `sources_of` looks at it. If it is edited in between to include another file, its
+        // snapshot is out of date, and the check runs again.
         let mut snapshots: Vec<_> = args.targets.iter().map(PathBuf::from).map(FileSnapshot::take).collect();
         snapshots.extend(args.targets.iter().flat_map(|target| sources_of(target)).map(FileSnapshot::take));
 
@@ -35,10 +36,13 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
     }
 }
 
-/// The file with the declaration of a target, which a Rust file may include, and the proof file of a valid one.
+/// Lists the file with the declaration of a target, and its proof file if the declaration is valid. The first is not
+/// the target itself if that is a Rust file with `lifecycle!(file = "...")`.
 fn sources_of(target: &str) -> Vec<PathBuf> {
-    match Declaration::examine(target, false) {
+    let colour = false;
+    match Declaration::examine(target, colour) {
         Ok(declaration) => vec![PathBuf::from(&declaration.path), proof_path(&declaration)],
+        // The first error names the file.
         Err(refused) => refused.errors.into_iter().take(1).map(|error| error.path.into()).collect(),
     }
 }

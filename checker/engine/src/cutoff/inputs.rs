@@ -22,23 +22,36 @@ use selvedge_spec::ir::CommandId;
 /// The maximum number of inputs that the search tries for one command in one arrangement.
 const MAX_INPUTS: usize = 50_000;
 
+/// The values that are already chosen for the first places of a command.
+#[derive(Clone, Copy)]
+struct EarlierValues<'v> {
+    /// The place of `values[0]`. Each further value belongs to the next place.
+    first: PlaceId,
+    values: &'v [Option<Value>],
+}
+
 impl ValueClasses<'_> {
     /// Lists an input for each way in which a command's values can relate to each other, to the stored values and to
     /// the constants; `None` if there are too many.
     pub(super) fn inputs(&self, command: CommandId, rows: &[FlatRow]) -> Option<Vec<FlatValues>> {
         let places = self.places.commands[command.0];
         // For each class that is ordered or equated, the stored values that are no constants.
-        let stored = self.symbolic_values(rows);
+        let stored_by_class = self.symbolic_values(rows);
 
         // Each pass extends every partial input by each choice for one more place.
         let mut inputs: Vec<FlatValues> = vec![Vec::new()];
         for place in places.iter() {
-            if self.of(place).usage == ValueUse::Ordered && self.of(place).inputs_per_command > MAX_ORDERED {
+            let class = self.of(place);
+            let has_too_many_orders = class.usage == ValueUse::Ordered && class.inputs_per_command > MAX_ORDERED;
+            if has_too_many_orders {
                 return None;
             }
-            for earlier in &std::mem::take(&mut inputs) {
-                for value in self.choices(place, places.start, earlier, &stored[self.index[place]]) {
-                    inputs.push([earlier.as_slice(), &[value]].concat());
+
+            let class_index = self.index[place];
+            for partial in &std::mem::take(&mut inputs) {
+                let earlier = EarlierValues { first: places.start, values: partial };
+                for value in self.choices(place, earlier, &stored_by_class[class_index]) {
+                    inputs.push([partial.as_slice(), &[value]].concat());
                 }
                 if inputs.len() > MAX_INPUTS {
                     return None;
@@ -63,34 +76,36 @@ impl ValueClasses<'_> {
         if twin == *input { None } else { Some(twin) }
     }
 
-    /// Lists the values to try at a place, given the `earlier` values of the same command, which begin at `first`.
+    /// Lists the values to try at a place, given the `earlier` values of the command and the `stored` ones of its
+    /// class.
     ///
     /// Any real input equals a constant, a stored value or an earlier input, or lies in a gap between them. One choice
     /// for each of these cases therefore reaches every arrangement that some input reaches.
-    fn choices(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> FlatValues {
+    fn choices(&self, at: PlaceId, earlier: EarlierValues<'_>, stored: &[Value]) -> FlatValues {
         let place = &self.places.all[at];
         let class = self.of(at);
         // The fields of an absent record are absent too.
-        if place.parent.is_some_and(|record| earlier[record.offset_from(first)] != Some(PRESENT)) {
+        if place.parent.is_some_and(|record| earlier.values[record.offset_from(earlier.first)] != Some(PRESENT)) {
             return vec![None];
         }
 
         let values = match class.usage {
             ValueUse::Copied => vec![self.places.example(at, at.seed())],
             ValueUse::Equated => {
-                let mut values = self.values_to_equal(at, first, earlier, stored);
+                let mut values = self.values_to_equal(at, earlier, stored);
                 // One value that is not in use stands for any other.
                 let unused = class.supply.pool().iter().find(|value| !values.contains(value));
                 values.extend(unused.cloned());
                 values
             }
             ValueUse::Ordered => {
-                let mut values = self.values_to_equal(at, first, earlier, stored);
+                let mut values = self.values_to_equal(at, earlier, stored);
                 class.add_midpoints(&mut values);
                 values
             }
             ValueUse::Exact => match &class.supply {
-                ValueSupply::Samples { inputs, values } if inputs.contains(&at) => values.clone(),
+                // Only the places with too many values are sampled. Any other gets each value of its type.
+                ValueSupply::Samples { inputs: sampled, values } if sampled.contains(&at) => values.clone(),
                 _ => (place.range.0..=place.range.1).map(|number| class.sort.value(number)).collect(),
             },
         };
@@ -108,13 +123,12 @@ impl ValueClasses<'_> {
     }
 
     /// Lists the constants, the stored values and the earlier inputs of the class of a place, sorted.
-    fn values_to_equal(&self, at: PlaceId, first: PlaceId, earlier: &[Option<Value>], stored: &[Value]) -> Vec<Value> {
+    fn values_to_equal(&self, at: PlaceId, earlier: EarlierValues<'_>, stored: &[Value]) -> Vec<Value> {
         let mut values = self.of(at).constants.clone();
         stored.iter().for_each(|value| insert_sorted(&mut values, value.clone()));
-        for (offset, value) in earlier.iter().enumerate() {
-            if let Some(value) = value
-                && self.index[first.plus(offset)] == self.index[at]
-            {
+        for (offset, value) in earlier.values.iter().enumerate() {
+            let is_of_same_class = self.index[earlier.first.plus(offset)] == self.index[at];
+            if is_of_same_class && let Some(value) = value {
                 insert_sorted(&mut values, value.clone());
             }
         }

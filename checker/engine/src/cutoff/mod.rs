@@ -73,18 +73,22 @@ impl<'e, 'a> Cutoffs<'e, 'a> {
 
     /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
     pub(crate) fn search_postponed(&mut self) {
-        while let Some((index, mut plan)) = self.records.next_postponed() {
+        while let Some((postponed, mut plan)) = self.records.next_postponed() {
             plan.may_be_postponed = false;
-            // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
-            // coverage is still missing.
-            plan.builtin &= self.setting.options.unbounded.enabled || !self.evidence.coverage_goals().is_empty();
+
+            // `plan.builtin` stands for all built-in rules, and `plan.rules` has the declared ones. The built-in rules
+            // were tested with samples. That is enough unless the user asks for proofs, or some coverage is missing.
+            let demands_proofs = self.setting.options.unbounded.enabled;
+            let lacks_coverage = || !self.evidence.coverage_goals().is_empty();
+            plan.builtin &= demands_proofs || lacks_coverage();
             plan.rules.retain(|index| {
                 let rule = RuleId::declared(*index);
                 self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
             });
 
             if plan.builtin || !plan.rules.is_empty() {
-                self.records.withdraw(index, &plan, &mut self.evidence.rules);
+                // The new results for these rules replace those of the postponed search.
+                self.records.withdraw(postponed, &plan, &mut self.evidence.rules);
                 self.search_and_record(plan);
             }
         }

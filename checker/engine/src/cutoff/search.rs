@@ -79,7 +79,7 @@ impl From<SearchStop> for SearchBreak {
     }
 }
 
-/// The result of a step, unless it has led to a world that an earlier step from the same world has reached.
+/// The result of a step from a representative. A step that leads to a world which its graph has already gets none.
 enum StepResult {
     NewWorld {
         /// The index among the executed commands.
@@ -145,6 +145,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         end
     }
 
+    /// Expands the queue in order. The `in_check` of a rule is its ID in the evidence, which has all rules of the
+    /// check.
     fn expand_all(&mut self, rules: &[PlannedRule], limits: StepLimits) -> Result<(), SearchBreak> {
         let steps_before = self.evidence.found.steps;
         while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(self.expanded) {
@@ -180,8 +182,9 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     fn evaluate_remaining_starts(&mut self, rules: &[PlannedRule]) -> Result<(), SearchBreak> {
         let starts = self.reached.partition_point(|arrangement| arrangement.depth == 0);
         for index in self.expanded..starts {
-            // No path has two steps yet, and only one with a step can get shorter.
-            if rules.iter().all(|rule| self.evidence.path_length(rule.in_check) != Some(1)) {
+            // Only first worlds have been expanded, so the paths of this search have at most one step.
+            let may_get_shorter = rules.iter().any(|rule| self.evidence.path_length(rule.in_check) == Some(1));
+            if !may_get_shorter {
                 break;
             }
             let rows = self.reached[index].rows.clone();
@@ -275,8 +278,10 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     fn inputs(&self, rows: &[FlatRow]) -> Result<Vec<(CommandId, FlatValues)>, SearchStop> {
         let mut all = Vec::new();
         for (index, command) in self.system.commands.iter().enumerate() {
-            // The declared rules of this plan need no row of the entity. The built-in rules judge every command.
-            if self.plan.rows[command.entity.0] == 0 && !self.plan.builtin {
+            // A plan that decides the built-in rules needs every command, even one of an entity for which it has no
+            // rows.
+            let is_needed = self.plan.builtin || self.plan.rows[command.entity.0] > 0;
+            if !is_needed {
                 continue;
             }
             let Some(inputs) = self.classes.inputs(CommandId(index), rows) else {

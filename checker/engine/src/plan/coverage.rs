@@ -14,10 +14,13 @@ use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 
 /// Returns true if a complete search has left something unreached, and nothing else has made the check fail for good.
+///
+/// A violation is *final* if no further evidence can lift it. A `reach` may still get an example beyond the bound.
 pub(super) fn lacks_coverage(report: &Report) -> bool {
+    let has_executed_command = report.steps > 0;
     report.rules.iter().any(|rule| rule.verdict == Verdict::Vacuous)
         && report.verdict != Verdict::Incomplete
-        && report.steps > 0
+        && has_executed_command
         && !has_final_violation(report)
 }
 
@@ -84,8 +87,8 @@ impl PlanRun<'_> {
     }
 }
 
-/// Lets the `report` of a check with `--unbounded` take the outcomes and premises that only `recheck` has reached, which
-/// is the check of the declared bounds after it.
+/// Adds to the `report` of a check with `--unbounded` the outcomes and premises that only `recheck` has reached. That
+/// is the report on the declared bounds, which are checked afterwards.
 pub(super) fn take_coverage_of(recheck: &Report, report: &mut Report) {
     let holds_in_recheck = |name: &str| find(recheck, name).is_some_and(|rule| rule.verdict == Verdict::Holds);
     let completed = report.rules.iter().filter(|rule| lacks_only_paths(report, rule) && holds_in_recheck(&rule.name));
@@ -99,7 +102,9 @@ pub(super) fn take_coverage_of(recheck: &Report, report: &mut Report) {
         report.coverage.clone_from(&recheck.coverage);
         report.cells.clone_from(&recheck.cells);
     }
-    if !report.rules.iter().any(|rule| matches!(finding_of(report, rule), Finding::NotExamined { .. })) {
+
+    let has_open_rule = report.rules.iter().any(|rule| matches!(finding_of(report, rule), Finding::NotExamined { .. }));
+    if !has_open_rule {
         report.incomplete = None;
     }
 }

@@ -31,7 +31,6 @@ mod sources;
 mod verdict;
 
 pub use refutation::RefutationPlan;
-use std::collections::BTreeSet;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, ProofMethod, interpreter};
@@ -40,6 +39,7 @@ use crate::report::Report;
 use crate::report::internal::open_rules;
 use crate::rules::rules_of;
 use selvedge_spec::spelling::nearest;
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// A check with every method, as `selvedge check` runs it: all declared bounds, random runs, derived bounds and proofs.
@@ -136,17 +136,24 @@ impl<'a> CheckPlan<'a> {
         make: MakeSubject<'_>,
     ) -> Result<Report, CommandError> {
         require_rules(declaration, self.rules)?;
-        if let Some(name) = &options.bound
-            && let Ok((bound, _)) = declaration.bound(Some(name))
-        {
-            let mut selected = declaration.system.rules.iter().filter(|rule| self.rules.contains(&rule.name.text));
-            if let Some(rule) = selected.find(|rule| !rule.is_decided_within(bound)) {
-                let problem = format!("the rule `{}` does not apply within the bound `{name}`", rule.name);
-                return Err(CommandError::usage(format!("{problem}: choose a bound that its `within` names")));
-            }
+        if let Some(name) = &options.bound {
+            self.require_rules_to_apply_within(declaration, name)?;
         }
 
         run::check(self, declaration, options, make)
+    }
+
+    /// Refuses a rule that is selected by name, if its `within` leaves out the bound of this name.
+    fn require_rules_to_apply_within(self, declaration: &Declaration, name: &str) -> Result<(), CommandError> {
+        // An unknown bound is reported by the step that searches it.
+        let Ok((bound, _)) = declaration.bound(Some(name)) else { return Ok(()) };
+
+        let mut selected = declaration.system.rules.iter().filter(|rule| self.rules.contains(&rule.name.text));
+        if let Some(rule) = selected.find(|rule| !rule.is_decided_within(bound)) {
+            let problem = format!("the rule `{}` does not apply within the bound `{name}`", rule.name);
+            return Err(CommandError::usage(format!("{problem}: choose a bound that its `within` names")));
+        }
+        Ok(())
     }
 
     fn omits(self, method: ProofMethod) -> bool {

@@ -83,8 +83,13 @@ impl MethodResult<'_> {
         self.is(Verdict::Violated) && self.result.path.is_some()
     }
 
+    /// Returns true for a result of a `reach` or a `hazard`.
+    fn seeks_example(&self) -> bool {
+        self.result.kind.is_search()
+    }
+
     fn is_example(&self) -> bool {
-        self.is(Verdict::Holds) && self.result.kind.is_search()
+        self.is(Verdict::Holds) && self.seeks_example()
     }
 }
 
@@ -104,8 +109,8 @@ pub(super) fn answer<'r>(
     };
     let mut answer = decisive?.clone();
 
-    // The report on an attempt has its own proofs already.
-    let can_be_proved = !answer.is(Verdict::Violated) && !answer.result.kind.is_search();
+    let can_be_proved = !answer.is(Verdict::Violated) && !answer.seeks_example();
+    // Only an answer from the search of a bound lacks the proofs. The report on an attempt has its own already.
     if answer.source == Source::MainBound && can_be_proved {
         match reports.proof_status(&answer.result) {
             ProofStatus::Proved(attempt) => add_proof(&mut answer, attempt),

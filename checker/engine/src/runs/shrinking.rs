@@ -10,15 +10,15 @@ use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of variants of one run.
-const MAX_VARIANTS: usize = 16;
+/// The number of variants of one run after which no further step is varied.
+const ENOUGH_VARIANTS: usize = 16;
 
 impl RandomRuns<'_, '_> {
     /// Lists runs in which one input is lowered to a number in the guards of its command.
     pub(crate) fn with_lower_numbers(&self, run: &Run) -> Vec<Run> {
         let run = self.without_idle_steps(run.clone());
-        let regular = with_largest_strides(self.setting.declared_system, run.clone());
-        [run, regular].iter().flat_map(|run| self.lowered(run)).collect()
+        let uniform = with_largest_inputs(self.setting.declared_system, run.clone());
+        [run, uniform].iter().flat_map(|run| self.lowered(run)).collect()
     }
 
     /// Lists the variants in which one number of one step is lowered, in that step and in all that equal it.
@@ -30,7 +30,7 @@ impl RandomRuns<'_, '_> {
         let mut variants = Vec::new();
         for step in &run.steps {
             let RunStep::Command(id, input) = step else { continue };
-            if variants.len() >= MAX_VARIANTS || !seen.insert((id, input)) {
+            if variants.len() >= ENOUGH_VARIANTS || !seen.insert((id, input)) {
                 continue;
             }
             for (index, number) in number_inputs(system.command(*id), input) {
@@ -58,9 +58,9 @@ fn with_step_replaced(run: &Run, old: &RunStep, new: &RunStep) -> Run {
     Run { first: run.first, steps: steps.cloned().collect() }
 }
 
-/// Gives each step the largest input that its command has for the same row. With chunks of several sizes, a run would
-/// hardly meet a lowered total exactly.
-fn with_largest_strides(system: &System, mut run: Run) -> Run {
+/// Gives each step the largest input that its command has for the same row in this run: chunks of 3, 5 and 4 bytes all
+/// get 5. With chunks of several sizes, a run would hardly meet a lowered total exactly.
+fn with_largest_inputs(system: &System, mut run: Run) -> Run {
     let row_of = |id: CommandId, input: &Input| (id, input.0[system.command(id).key_input].clone());
     let mut largest: BTreeMap<_, Input> = BTreeMap::new();
     for step in &run.steps {

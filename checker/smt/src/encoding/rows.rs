@@ -1,4 +1,7 @@
 //! Encodes what is known of every row without a rule: its types, and the facts of its state.
+//!
+//! A *place* is a key, a field or an input, also within a record. A row has two terms for it: `Has` says whether there
+//! is a value, and `At` gives it. `has_value(formula, false)` is the negation of a formula.
 
 use super::formula::Moment;
 use super::quantifiers::Quantifier;
@@ -71,13 +74,17 @@ impl SmtScript<'_> {
 
     /// States that one row satisfies the facts of its state.
     pub fn facts_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
-        let first = self.places.field(entity, FieldId(0));
+        let first_field = self.places.field(entity, FieldId(0));
         let row = RowTerm { entity, key, moment };
         let state = self.of_row(row, RowFunction::State);
         let mut cases = Vec::new();
         for (index, facts) in self.places.system.entity(entity).facts.iter().enumerate() {
+            // A state in which no row can be has no facts. It gets no case, so the formula excludes it.
             if let Some(facts) = facts {
-                cases.push(and(&[format!("(= {state} {index})"), self.facts_of_fields(row, first, &facts.fields)]));
+                cases.push(and(&[
+                    format!("(= {state} {index})"),
+                    self.facts_of_fields(row, first_field, &facts.fields),
+                ]));
             }
         }
         or(&cases)
@@ -98,7 +105,7 @@ impl SmtScript<'_> {
                     or(&in_ranges.collect::<Vec<_>>())
                 }
                 Known::Enum(variants) => is_among(&value, &variants.iter().map(usize::to_string).collect::<Vec<_>>()),
-                Known::Record(fields) => self.facts_of_fields(row, place.plus(1), fields),
+                Known::Record(fields) => self.facts_of_fields(row, self.places.record_field(place, 0), fields),
             };
             parts.push(match fact.presence {
                 Presence::Absent => has_value(has, false),

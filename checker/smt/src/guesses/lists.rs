@@ -52,7 +52,8 @@ impl Vocabulary<'_> {
             if let Some(number) = as_number(system, Expr::Path(element(OUTER)), list.element_type) {
                 self.guess_first_element(&list.path, &number, guesses);
                 // Most numbers begin at 0, so a list of their earlier values does too.
-                if let (0, _) = number.range {
+                let (least, _) = number.range;
+                if least == 0 {
                     guesses.add([contains(&list.path, OUTER, &int(0))]);
                 }
             }
@@ -93,8 +94,8 @@ impl Vocabulary<'_> {
         conditions
     }
 
-    /// Lists conditions on the row that an element of this type names: it exists, it is not in some state, or it names
-    /// this row in turn.
+    /// Lists conditions on the row whose key an element is, such as `Seat[e]`: it exists, it is not in some state, or
+    /// it refers back to this row, as in `Seat[e].booking == a.id`.
     fn conditions_on_named_row(&self, element_type: &Type) -> Vec<Expr> {
         let BoundRow { system, entity, .. } = self.row;
         let Type::Ref(target) = element_type else {
@@ -108,7 +109,8 @@ impl Vocabulary<'_> {
         let mut conditions = vec![Expr::Exists(row.clone(), true)];
         conditions.extend(system.entity(*target).state_ids().map(|state| not(Expr::In(row.clone(), [state].into()))));
         for (path, field) in fields_of(system, *target, &row) {
-            if field.ty == Type::Ref(entity) && path.steps.len() == 1 {
+            let is_within_record = path.steps.len() > 1;
+            if field.ty == Type::Ref(entity) && !is_within_record {
                 let mut parts = vec![Expr::Exists(row.clone(), true)];
                 if field.optional {
                     parts.push(Expr::Is(path.clone(), true));
@@ -142,8 +144,8 @@ impl Vocabulary<'_> {
         }
     }
 
-    /// Lists conditions on the lists of a row that may be premises: a variant occurs or does not, or a counter covers the whole
-    /// list.
+    /// Lists conditions on the lists of a row that may be the `p` of a guess `p implies q`: a list has a variant or
+    /// lacks it, or an integer of the row is at least the length of a list.
     pub(super) fn premises_about_lists(&self) -> Vec<Expr> {
         let BoundRow { system, entity, .. } = self.row;
         let mut premises = Vec::new();
@@ -169,7 +171,8 @@ impl Vocabulary<'_> {
     }
 }
 
-/// Lists the sum of each list of numbers in a row, and the count of each variant in a list of enums.
+/// Lists the sum of each list of numbers other than durations in a row, and the count of each variant in a list of
+/// enums.
 pub(super) fn sums_of_lists(system: &System, entity: EntityId) -> Vec<RowValue> {
     let mut sums = Vec::new();
     for RowList { path: list, element_type } in lists_of(system, entity, &ROW) {
@@ -202,14 +205,14 @@ pub(super) fn lists_of_numbers(own: &Vocabulary<'_>) -> Vec<Path> {
     summed.collect()
 }
 
-/// Returns an expression as a number of a type, if conditions compute with that.
+/// Pairs an expression with its type; `None` unless that is a type of numbers.
 fn as_number(system: &System, expr: Expr, ty: &Type) -> Option<RowValue> {
     let (sort, range) = sort_of(system, ty);
     let value = RowValue { expr, ty: Some(ty.clone()), sort, range, is_identity: matches!(ty, Type::Ref(_)) };
     if value.is_number() { Some(value) } else { None }
 }
 
-/// States `value in list` inside `depth` conditions on elements.
+/// States `value in list` as `some x in list: x == value`. `depth` is that of `x`: [`OUTER`] or [`INNER`].
 fn contains(list: &Path, depth: usize, value: &Expr) -> Expr {
     over(ListQuery::Some, list, compare(Comparison::Eq, &Expr::Path(element(depth)), value))
 }
@@ -232,10 +235,12 @@ fn lists_of<'s>(system: &'s System, entity: EntityId, root: &Root) -> Vec<RowLis
     lists
 }
 
+/// Returns true unless the values of a type are records, lists, sets or JSON.
 fn is_scalar(system: &System, ty: &Type) -> bool {
     let (sort, _) = sort_of(system, ty);
     match sort {
         ValueSort::Bool | ValueSort::Enum | ValueSort::Int | ValueSort::Instant => true,
+        // Texts share the sort `Unordered` with lists, sets and JSON.
         ValueSort::Record | ValueSort::Unordered => *system.underlying_type(ty) == Type::String,
     }
 }

@@ -8,7 +8,8 @@
 //! ```
 //!
 //! The cone begins with `balance`, and [`Cone::closed`] adds `limit`. `Rename` does nothing to it, so the versions of a
-//! migration may differ in that command. All ids are those of the [`Union`] of both versions.
+//! migration may differ in that command. All ids are those of the [`Union`], one system with the entities
+//! and commands of both versions.
 //!
 //! This file has the cone as a set, and the ways to begin one.
 //!
@@ -113,6 +114,7 @@ impl<'a> Cone<'a> {
                     self.add_writes_of_fair(command);
                 }
             }
+            // The rules about coverage have no condition.
             RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
         }
     }
@@ -150,7 +152,7 @@ impl<'a> Cone<'a> {
         self.columns.iter().map(|(entity, _)| *entity)
     }
 
-    /// Adds what the conversion of the stored rows reads.
+    /// Adds what the conversion of the stored rows reads: to split a state, to choose a default, or to compute one.
     pub(super) fn add_conversions(&mut self) {
         for conversion in self.union.conversions {
             let values = conversion.defaults.iter().filter_map(|default| match &default.value {
@@ -158,9 +160,13 @@ impl<'a> Cone<'a> {
                 DefaultValue::Constant(_) => None,
             });
             let conditions = conversion.defaults.iter().filter_map(|default| default.condition.as_ref());
-            for expr in conversion.splits.iter().map(|split| &split.condition).chain(conditions).chain(values) {
-                let expr = Renumber::of_conversion(self.union, conversion).expr(expr);
-                self.add_expr(&expr, &PathRoots::new(Some(conversion.new), None).bind(conversion.new));
+            let splits = conversion.splits.iter().map(|split| &split.condition);
+
+            // These expressions read the converted row as the outermost bound one.
+            let scope = PathRoots::new(Some(conversion.new), None).bind(conversion.new);
+            for with_old_ids in splits.chain(conditions).chain(values) {
+                let with_union_ids = Renumber::of_conversion(self.union, conversion).expr(with_old_ids);
+                self.add_expr(&with_union_ids, &scope);
             }
         }
     }

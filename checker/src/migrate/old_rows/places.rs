@@ -1,7 +1,10 @@
-//! Finds the old row or the old value that a path of a phased system names before the rows are converted.
+//! Finds the row or the value of the old version that a path names before a migration converts the rows.
 //!
-//! Arguments have the ids of the union of both versions, and results those of the old version. A method returns `None`
-//! if the old version cannot express something. The *phase* is an extra row that no database has.
+//! The path belongs to a system with the entities and fields of both versions, their *union*, and with an extra row for
+//! the *phase* of the migration, which no database has. For example, `o.total` becomes the same path with the ids of
+//! the old version, and `o.fee` is absent if `fee` is new.
+//!
+//! A method returns `None` if the old version cannot express something.
 
 use super::{OldBinding, OldRows, TRUE, number};
 use crate::migrate::legal::computed_key;
@@ -12,7 +15,7 @@ use selvedge_spec::storage::record_fields;
 pub(super) enum OldRow {
     /// A row of an old entity.
     Stored(Root, EntityId),
-    /// A row of the entity of the phase. It exists if this condition holds, which says that its key is 1.
+    /// A row of the entity of the phase. It exists if this condition holds, which says that its key is [`PHASE_KEY`].
     Phase(Expr),
     /// A row of a new entity.
     Missing,
@@ -40,16 +43,18 @@ impl<'a> OldRows<'a> {
         match root {
             Root::Bound(depth) => Some(self.bound_row(*depth)),
             Root::Other(lookup) => self.looked_up_row(lookup),
+            // An input, a key and an element are no rows, and the others exist only in a step.
             Root::Input | Root::Row | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => {
                 None
             }
         }
     }
 
+    /// Returns the row of the quantifier at a depth. The outermost has the depth 0.
     fn bound_row(&self, depth: usize) -> OldRow {
         let OldBinding::Stored(old_entity) = self.bound[depth] else { return OldRow::Phase(TRUE) };
 
-        // The result has no quantifier for the phase, so such outer ones do not count.
+        // Quantifiers over the phase are dropped: in `all p in Phase: all o in Order: ...`, `o` gets the depth 0.
         let old_depth = self.bound[..depth].iter().filter(|outer| **outer != OldBinding::Phase).count();
         OldRow::Stored(Root::Bound(old_depth), old_entity)
     }
@@ -63,6 +68,7 @@ impl<'a> OldRows<'a> {
         let Some(old_entity) = self.union.ids.old_entity(lookup.entity) else { return Some(OldRow::Missing) };
 
         let old_key = self.expr(&union_key)?;
+        // The key of a lookup has to be a path, so `computed_key` wraps any other expression in one.
         let key = if let Expr::Path(path) = old_key { path } else { computed_key(old_entity, old_key) };
         Some(OldRow::Stored(Root::Other(Lookup { entity: old_entity, key }.into()), old_entity))
     }
@@ -88,6 +94,7 @@ impl<'a> OldRows<'a> {
         Some(place)
     }
 
+    /// Takes the first step of a path, from a row or from an element of a list.
     fn place_at_root(&self, root: &Root, step: Step) -> Option<OldPlace<'a>> {
         if let Root::Element(depth) = root {
             return Some(OldPlace::after_one_step(root.clone(), step, self.elements[*depth]));
@@ -112,6 +119,7 @@ impl<'a> OldRows<'a> {
         }
     }
 
+    /// Takes a further step, to a field of a record.
     fn place_in_record(&self, record: OldValue<'a>, step: Step) -> Option<OldPlace<'a>> {
         let old = self.union.old;
         let Step::Field(union_index) = step else { return None };

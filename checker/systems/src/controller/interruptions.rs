@@ -64,6 +64,7 @@ impl<C: Controller> Explorer<'_, C> {
 
             let issued = self.issue(&rows, position)?;
             open.push(PartialRound { rows: issued.rows, next: issued.next, acts: round.acts_with(LoopStep::Issues) });
+            // A step of the plan can have several commands. One that fails skips the rest of its step.
             open.push(PartialRound {
                 rows,
                 next: self.plans.next_step(position),
@@ -73,6 +74,7 @@ impl<C: Controller> Explorer<'_, C> {
         Ok(None)
     }
 
+    /// Lets the loop settle after an interruption, and returns true if it then has another end than `undisturbed`.
     fn ends_differently(
         &mut self,
         interrupted: IdleState,
@@ -80,6 +82,7 @@ impl<C: Controller> Explorer<'_, C> {
         considered: Interruptions,
     ) -> Result<bool, String> {
         let converged = self.settle(interrupted)?;
+        // `kinds` has the contents of the listed rows, so ends that differ only in their keys are the same.
         if converged.end == undisturbed.end && converged.kinds == undisturbed.kinds {
             return Ok(false);
         }

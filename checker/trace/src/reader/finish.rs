@@ -89,9 +89,11 @@ impl LogReader<'_> {
         coverage.has_exported_lines = self.lines.is_export();
         coverage.deviating_keys = self.counter.deviating_keys();
 
+        // The number of deviating rows whose findings may change if the log is sorted.
         let unsorted = self.counter.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
         coverage.needs_sorting = self.chronology.goes_back || unsorted > 0;
-        coverage.deviates_only_unsorted = unsorted > 0 && unsorted == coverage.deviating_keys.len();
+        let deviating = coverage.deviating_keys.len();
+        coverage.deviates_only_unsorted = deviating > 0 && unsorted == deviating;
     }
 }
 
@@ -104,13 +106,17 @@ pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) 
     let LogReader { mut traced, coverage, search, mut lines, header, sample, timeline, messages, counter, .. } = reader;
 
     traced.summary = counter.finish(&search.last_rows(), &search.totals().moves);
+    // The unread columns of a CSV file are reported like unknown keys of JSON, provided that some line was valid.
     if traced.read > 0 {
-        header.iter().flat_map(Header::unread_columns).for_each(|column| lines.passed_over.note_key(column));
+        for column in header.iter().flat_map(Header::unread_columns) {
+            lines.passed_over.note_key(column);
+        }
     }
     traced.summary.notes = lines.selection.idle_conditions();
     traced.summary.notes.extend(coverage.notes(reading.system));
 
-    if may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty() {
+    let may_be_misread = may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty();
+    if may_be_misread {
         advise(&sample, reading, options, &coverage, &mut traced);
     }
 

@@ -29,6 +29,7 @@ pub(super) fn lifecycle(out: &mut String, system: &System, id: EntityId, totals:
         }
         diagram.edges.push(edge);
     }
+    // The first nodes are the states, in declared order.
     for (node, total) in diagram.nodes.iter_mut().zip(&totals.states) {
         node.name = format!("{} · {}", total.state, grouped(total.rows));
     }
@@ -88,7 +89,7 @@ fn take_merged_edges(diagram: &mut Diagram) -> Vec<Edge> {
     let mut edges: Vec<Edge> = Vec::new();
     for edge in std::mem::take(&mut diagram.edges) {
         let unnamed = if diagram.nodes[edge.to].kind == NodeKind::End { "delete" } else { "create" };
-        let name = edge.step.as_deref().and_then(|label| label.split(" [").next()).unwrap_or(unnamed).to_owned();
+        let name = edge.step.as_deref().map_or(unnamed, without_guard).to_owned();
         match edges.iter_mut().find(|merged| (merged.from, merged.to) == (edge.from, edge.to)) {
             Some(merged) => merged.step = merged.step.take().map(|first| format!("{first}, {name}")),
             None => edges.push(Edge { step: Some(name), ..edge }),
@@ -97,10 +98,17 @@ fn take_merged_edges(diagram: &mut Diagram) -> Vec<Edge> {
     edges
 }
 
-/// The node of a state, or that of an absent row, which is added if the diagram lacks it.
+/// Shortens the label `pay [total > 0]` to `pay`.
+fn without_guard(label: &str) -> &str {
+    label.split_once(" [").map_or(label, |(name, _)| name)
+}
+
+/// Returns the index of the node of a state, or of the node for an absent row, which is added if the diagram lacks it.
 fn find_or_add_node(diagram: &mut Diagram, state: Option<StateId>, absent: NodeKind) -> usize {
-    let found = state.map(|state| state.0).or_else(|| diagram.nodes.iter().position(|node| node.kind == absent));
-    found.unwrap_or_else(|| {
+    if let Some(StateId(index)) = state {
+        return index;
+    }
+    diagram.nodes.iter().position(|node| node.kind == absent).unwrap_or_else(|| {
         diagram.nodes.push(Node { kind: absent, name: String::new(), docs: String::new() });
         diagram.nodes.len() - 1
     })

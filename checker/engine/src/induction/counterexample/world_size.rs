@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 /// The maximum number of rows of each entity that a step and a claim name in a small world.
 const MAX_NAMED: usize = 3;
 
-/// Returns the rows that a script needs, with `spare` further ones of each entity that is not a log of messages. The
-/// script asks for a step that breaks the claim among any number of rows.
+/// Returns the number of rows of each entity that a script needs. The script asks for a step that breaks the claim
+/// among any number of rows. Each entity gets `spare` further rows, except for the hidden ones that stand for messages.
 pub(in crate::induction) fn rows_for_step(
     script: &SmtScript<'_>,
     claim: &InductiveClaim<'_>,
@@ -40,6 +40,7 @@ pub(in crate::induction) fn rows_for_step(
 /// Collects the entities that a script or a claim reads, and all to which references lead from these.
 fn involved_entities(script: &SmtScript<'_>, claim: &InductiveClaim<'_>) -> BTreeSet<EntityId> {
     let entities = || (0..script.places.system.entities.len()).map(EntityId);
+    // A claim about steps has no entities of its own (`None`), because they depend on the step.
     let mut involved = claim.entities().unwrap_or_default();
     involved.extend(entities().filter(|entity| script.is_read[entity.0]));
 

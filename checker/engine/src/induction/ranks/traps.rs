@@ -68,13 +68,16 @@ impl<'q, 'a> TrapSolver<'q, 'a> {
         }
     }
 
-    /// Returns a set with a sample of some rows. It has a part for each state and each value of the small fields, which
-    /// is described by the guesses that all its rows satisfy.
+    /// Returns the set from which a trap is grown. It contains evenly spaced ones of these rows.
+    ///
+    /// The set has a part for each state and each value of the fields with few values, such as Booleans and enums. A
+    /// part is described by the guesses that all its rows satisfy.
     fn set_around(&self, rows: &[Row]) -> Regions<'a> {
         let rule = self.rule;
         let read = rule.read_fields();
         let guesses = [facts_of_rows(rule.system, rule.entity, &read, rows), self.guesses.to_vec()].concat();
-        let small_fields = flags(rule.system, rule.entity, &read, Vec::new());
+        let further_conditions = Vec::new();
+        let small_fields = flags(rule.system, rule.entity, &read, further_conditions);
 
         let mut set = Regions::new(rule, small_fields, guesses);
         rows.iter().step_by(rows.len().div_ceil(MAX_FIRST_ROWS)).for_each(|row| set.add_row(row));
@@ -96,7 +99,8 @@ fn like_row(rule: RowLiveness<'_>, row: &Row, fields: &BTreeSet<FieldId>) -> Exp
     Expr::All(parts)
 }
 
-/// A solver that has failed answers no here. The next task of the plan reports that.
+/// If Z3 fails, these methods return `false` or `None`, which claims nothing. The next task of the plan reports the
+/// failure.
 impl HangSolver for TrapSolver<'_, '_> {
     /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is [like this one](like_row).
     fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool {

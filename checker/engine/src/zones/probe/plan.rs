@@ -3,6 +3,9 @@
 //! A *branch* is one case of a step, a rule or the views, such as `Pay` where `now <= expires`. A search meets it in
 //! many *zones*, which are sets of *points*: values of `now` and of the stored instants. It is usually enough to
 //! execute the branch in the first of these zones. It is then *tested*.
+//!
+//! A model is *large* once it has many branches. It then copies a branch to all worlds that agree in the rows which the
+//! step reads, instead of computing it again.
 
 use crate::state_graph::Delivery;
 use crate::task::Task;
@@ -75,9 +78,11 @@ impl ProbePlan {
     /// Returns true if executing a branch can test something.
     fn can_show_fault(&self, model: &TimedModel<'_>, location: &TimedLocation, branch: &Branch) -> bool {
         match branch.of {
-            // Neither a declared rule nor putting a command in flight runs the code under check.
+            // A declared rule does not run the code under check.
             BranchOf::Rule(_) => false,
+            // Nor does a command that is only issued, to be executed by a later step.
             BranchOf::Command(_) => branch.way != Delivery::Issued,
+            // This branch checks the rows and the views of a world.
             // If the interpreter is under check, its views cannot differ from the expected ones, and each row was
             // checked after the step that wrote it. So once a model is large, only its first worlds are executed.
             BranchOf::Rows => !self.is_interpreted || model.was_small_at(branch) || location.is_first,
@@ -86,8 +91,8 @@ impl ProbePlan {
 
     /// Returns a number that branches share if it is enough to execute one of them.
     fn number_of(&self, branch: &Branch) -> usize {
-        // A large model copies a branch to all worlds that agree in the rows which the declaration reads. The
-        // interpreter reads no other rows, so it treats all copies alike. Generated code might not.
+        // The copies of a branch in a large model share their `original_id`. They differ only in rows that the
+        // declaration does not read there, so the interpreter treats them alike. Generated code might not.
         if self.is_interpreted { branch.original_id } else { branch.id }
     }
 }

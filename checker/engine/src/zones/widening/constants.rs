@@ -35,7 +35,7 @@ pub(super) struct ReadAges {
     pub(super) older_than: Option<i64>,
     /// The largest `c` of a comparison `age <= c`; `None` if there is no such comparison.
     pub(super) at_most: Option<i64>,
-    /// True if the value is compared with another stored one, or enters a value that zones approximate.
+    /// True if the value is compared with another stored one, as in `paid <= placed + 5s`, or added up with others.
     pub(super) is_related: bool,
 }
 
@@ -123,10 +123,8 @@ impl WideningConstants {
         }
 
         // The limit is tightest where the younger variable has its least age.
-        let allowed_age = match least_age(zone, younger) {
-            NO_LEAST_AGE => NO_LEAST_AGE,
-            youngest => add(by, youngest),
-        };
+        let youngest = least_age(zone, younger);
+        let allowed_age = if youngest == NO_LEAST_AGE { NO_LEAST_AGE } else { add(by, youngest) };
         let largest_constant = self.ages_of(at, older).older_than;
         let limit_is_beyond_constants = exceeds(allowed_age, largest_constant);
         let is_already_older = exceeds(least_age(zone, older), largest_constant);
@@ -138,6 +136,7 @@ impl WideningConstants {
         variable != NOW && exceeds(least_age(zone, variable), self.ages_of(at, variable).at_most)
     }
 
+    /// Returns the comparisons of a variable's place. A place beyond the end of `ages` has none.
     fn ages_of(&self, at: &TimedLocation, variable: ZoneVariable) -> ReadAges {
         self.ages.get(at.places[variable]).copied().unwrap_or_default()
     }

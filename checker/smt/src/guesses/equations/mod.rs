@@ -1,9 +1,9 @@
 //! Finds the linear equations and the congruences that some numbers satisfy in all observed worlds.
 //!
 //! Each observation is a vector of these numbers, and the equations are the null space of the vectors. So no template
-//! limits their factors or the number of their terms.
-//!
-//! The polyhedral analysis sees one row, so it cannot express a sum over rows, which most counters need.
+//! limits their factors or the number of their terms. For example, the observations `(1, 2)`, `(2, 4)` and `(5, 10)` of
+//! `a.pairs` and `a.shoes` suggest `a.shoes == 2 * a.pairs`. A number can also be a count or a sum over other rows,
+//! which most counters need.
 //!
 //! Each number is a *column*, and a *table* is a list of columns among which equations are sought. A row *names*
 //! another if it has the key of that row, as a booking does with `Room[a.room]`. A *guess* is a condition that may be
@@ -30,7 +30,10 @@ use tables::{Column, MAX_COLUMNS, by_state, own_columns, wider_tables};
 use writing::equation;
 
 /// Guesses equations between the numbers of a row, those of a row that it names, and the aggregates over the rows that
-/// name it. `states` has the observations for each state.
+/// name it.
+///
+/// `own` has the values that a condition can read in that row, and `all` has them for each entity. `states` has the
+/// observations for each state. Only the numbers that `is_wanted` accepts are used.
 pub fn guess_for_rows(
     own: &Vocabulary<'_>,
     all: &[Vocabulary<'_>],
@@ -47,6 +50,7 @@ pub fn guess_for_rows(
     let own_table = only_wanted(own_columns(own));
     guesses.add(equations(own, &own_table, states));
     for table in wider_tables(own, all).into_iter().map(only_wanted) {
+        // Each of these tables includes the own columns, and may have no others that are wanted.
         if table.len() > own_table.len() {
             guesses.add(equations(own, &table, states));
         }
@@ -121,7 +125,7 @@ pub(crate) fn congruence(number: &Expr, values: &BTreeSet<i64>) -> Option<Expr> 
     let first = *values.first()?;
     let distances = values.iter().map(|value| i128::from(*value) - i128::from(first));
     let modulus = i64::try_from(distances.fold(0, greatest_common_divisor)).ok()?;
-    // Any two values share a remainder.
+    // Any two values share a remainder modulo their distance, so that suggests nothing.
     if values.len() < 3 || !(2..=MAX_FACTOR).contains(&modulus) {
         return None;
     }

@@ -91,9 +91,9 @@ fn wrong_change_of_known_row(
         return deviation;
     }
 
-    // Where no step is possible, the row has to be as it was.
-    let has_no_step = max_steps == 0 || !is_move_declared;
-    if has_no_step
+    // In a log of commands, only their lines take steps. Without a step, a row has to be as it was.
+    let must_be_unchanged = max_steps == 0 || !is_move_declared;
+    if must_be_unchanged
         && let Some(old) = knowledge.world.row(entity, key)
         && let Some(new) = &seen.row
         && old.state == new.state
@@ -105,6 +105,7 @@ fn wrong_change_of_known_row(
 }
 
 /// Adds the outcome that comes closest to explaining the change of a known row, with the reason why it does not.
+/// `closest` is `None` if no outcome has a reason that can be named.
 fn with_closest_cause(
     mut deviation: Deviation,
     system: &System,
@@ -134,6 +135,7 @@ fn with_changed_fields(mut deviation: Deviation, system: &System, old: &Row, new
         let _ = write!(deviation.why.found, "; `{}` was {was} and is now {is}", field.name);
     }
 
+    // A logger that takes `at` after the step makes the stored instants seem too early. `--tolerance` is for that.
     deviation.is_slightly_early = max_steps == 0
         && system.reads_clock()
         && !changed.is_empty()
@@ -183,12 +185,16 @@ pub(crate) fn unfinished_step(explainer: &Explainer, knowledge: &Knowledge, firs
     Deviation::new(explainer.system, first.entity, &first.key, format!("only a part of the step {names}"), found)
 }
 
-/// The possible next states of a row.
+/// The possible next states of a row, each with the outcomes that lead there.
 fn possible_next_states(explainer: &Explainer, entity: EntityId, before: Option<StateId>) -> Vec<Instead> {
     let mut ways: Vec<Instead> = Vec::new();
-    let answers =
-        |cause: &&ChangeCause| cause.via_also.is_some() || cause.command.answers.at(before).contains(&cause.outcome_id);
-    for cause in explainer.causes(entity).iter().filter(answers) {
+    for cause in explainer.causes(entity) {
+        // A command answers by the state of the row that it addresses. That is not the row which an `also` changes.
+        let can_apply = cause.via_also.is_some() || cause.command.answers.at(before).contains(&cause.outcome_id);
+        if !can_apply {
+            continue;
+        }
+
         let Some(to) = state_name_after(explainer.system, cause.change, before) else { continue };
         match ways.iter_mut().find(|way| way.to == to) {
             Some(way) => way.by.push(outcome_name(cause)),

@@ -1,7 +1,7 @@
 //! Finds the record in a line of JSON or logfmt: a command, a row or a deletion.
 //!
 //! A *wrapper* is a key under which a logger puts the program's output. A line without a record is *ordinary*. It is
-//! skipped, so a line that only seems to have a record is refused.
+//! skipped. That must not happen to a damaged record, so a line that only seems to have one is refused.
 //!
 //! Each of these lines has the same record:
 //!
@@ -39,6 +39,7 @@ struct Wrapping<'m> {
 impl<'a> LineReader<'a> {
     /// Reads a line of a file without a header.
     pub(crate) fn read(&mut self, number: u64, text: &str) -> LineRecord {
+        // This is a short cut for a line that is exactly in the wire format, as most are.
         let Some((record, at)) = plain::read(self.reading, text) else {
             return self.read_within(number, text, &Wrapping::default());
         };
@@ -48,7 +49,7 @@ impl<'a> LineReader<'a> {
         Ok(Some(self.line(number, record, at)))
     }
 
-    /// Reads a line, or the text in one of its wrappers.
+    /// Reads a line, or the text in one of its wrappers. Its *members* are its keys with their values.
     fn read_within<'m>(&mut self, number: u64, text: &'m str, wrapping: &Wrapping<'m>) -> LineRecord
     where
         'a: 'm,
@@ -62,10 +63,12 @@ impl<'a> LineReader<'a> {
         if depth == 0 && !self.selection.admit(&members)? {
             return Ok(None);
         }
-        // The options name the marks as the log does, so they are taken before any key is renamed.
+        // The marks are the columns of `--deletion` and `--before`. These options name them as the log does, so they
+        // are taken before any key is renamed.
         let marks = self.take_marks(&mut members);
         self.normalise(&mut members, form, &wrapping.about_record);
 
+        // The record is among the members themselves, or else inside a wrapper, or there is none.
         if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
             return self.decode(number, members, shape, form, &marks);
         }
@@ -82,7 +85,8 @@ impl<'a> LineReader<'a> {
     where
         'a: 'm,
     {
-        // In logfmt, `at` is often the level. It goes first, because `--column` may give its name to another key.
+        // In logfmt, `at` is often the level, as in `at=info`. It is dropped first, because `--column` may give its
+        // name to another key.
         if form == Form::Logfmt && members.get("at").is_some_and(|at| at.text().chars().all(char::is_alphabetic)) {
             members.take("at");
         }

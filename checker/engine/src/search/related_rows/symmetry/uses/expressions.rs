@@ -9,6 +9,8 @@
 //! | `a.owner == 1` | `Sorts::pin` | the constant keeps its name |
 //! | `a.owner < b.owner`, or any other | `Sorts::fix` | no value of these places is renamed |
 //!
+//! An expression that cannot be analysed is stored in `unknown`, which rules out the reduction as a whole.
+//!
 //! A parameter `text` quotes the expression, which the report shows as the reason.
 
 #![deny(clippy::wildcard_enum_match_arm)]
@@ -122,6 +124,7 @@ impl<'a> ValueUses<'a> {
                 let inner = scope.bind(rows.entity);
                 self.condition(&rows.condition, &inner);
                 let values = self.path(path, &inner);
+                // A sum computes with the values. `unique` only tests them for equality with each other.
                 if Aggregate::is_number(expr) {
                     self.sorts.fix(&values, &text);
                 }
@@ -185,10 +188,13 @@ impl<'a> ValueUses<'a> {
             Root::Row | Root::Before | Root::After | Root::Basis => scope.entity.map(|entity| &self.rows[entity.0]),
             Root::Bound(depth) => scope.bound.get(*depth).map(|entity| &self.rows[entity.0]),
             Root::Element(depth) => scope.elements.get(*depth),
+            // `Worker[input.worker]`
             Root::Other(lookup) => {
                 self.lookup(lookup, scope);
                 Some(&self.rows[lookup.entity.0])
             }
+            // A key that is constant, computed or built of fields, such as the 1 of `Room[1]`. The path reads only
+            // that.
             Root::Key(entity, key) => {
                 self.copy_key(&self.key(*entity), key, scope);
                 Some(&self.rows[entity.0])
@@ -200,7 +206,7 @@ impl<'a> ValueUses<'a> {
         })
     }
 
-    /// Relates a key that is not read as a whole, or a field of it, to the places of the keys of its entity.
+    /// Equates the expression of a `Root::Key` with the places of its entity's keys, field by field for a record.
     fn copy_key(&mut self, target: &ValueShape, key: &'a Expr, scope: &UseScope<'a>) {
         let Expr::Record(_, fields) = key else {
             let value = self.value(key, scope);
@@ -214,6 +220,7 @@ impl<'a> ValueUses<'a> {
         }
     }
 
+    /// Records that a lookup compares the value of its path with the keys of its entity.
     pub(super) fn lookup(&mut self, lookup: &'a Lookup, scope: &UseScope<'a>) {
         let Lookup { entity, key } = lookup;
         let value = self.path(key, scope);
