@@ -51,7 +51,7 @@ struct Reservations {
 
 /// The most that a search can show.
 #[derive(Clone, Copy, PartialEq)]
-enum Purpose {
+enum SearchAim {
     /// It proves its rules if it is complete.
     Proof,
     /// It can only find violations, because it lacks a cutoff or has samples. Its rules have an obstacle for that.
@@ -113,7 +113,7 @@ impl<'a> Cutoffs<'_, 'a> {
         let has_samples = obstruct_for_samples(plan, &classes, reservations);
         self.obstruct_for_too_few_values(plan, &classes);
 
-        let purpose = if plan.has_cutoff && !has_samples { Purpose::Proof } else { Purpose::Trial };
+        let purpose = if plan.has_cutoff && !has_samples { SearchAim::Proof } else { SearchAim::Trial };
         let limits = StepLimits {
             max_steps: self.max_steps(purpose),
             postponement: self.postponement(plan, &classes, &system, purpose),
@@ -132,7 +132,7 @@ impl<'a> Cutoffs<'_, 'a> {
         self.evidence.found.worlds += reached.len() as u64;
         self.evidence.found.depth = self.evidence.found.depth.max(reached.last().map_or(0, |last| last.depth));
         #[cfg(feature = "solver")]
-        if purpose == Purpose::Proof && stop.is_none() && self.setting.options.unbounded.certificate {
+        if purpose == SearchAim::Proof && stop.is_none() && self.setting.options.unbounded.certificate {
             self.certify(plan, &classes, reached);
         }
         self.conclude(plan, &classes, exploration, purpose, reservations)
@@ -146,8 +146,8 @@ impl<'a> Cutoffs<'_, 'a> {
     }
 
     /// Returns the steps after which a search gives up. A proof has no such limit if the user has set one of their own.
-    fn max_steps(&self, purpose: Purpose) -> u128 {
-        if purpose == Purpose::Trial {
+    fn max_steps(&self, purpose: SearchAim) -> u128 {
+        if purpose == SearchAim::Trial {
             return TRIAL_STEPS;
         }
 
@@ -164,11 +164,11 @@ impl<'a> Cutoffs<'_, 'a> {
         plan: &SearchPlan,
         classes: &ValueClasses<'_>,
         system: &System,
-        purpose: Purpose,
+        purpose: SearchAim,
     ) -> Postponement {
         if !plan.may_be_postponed {
             Postponement::Never
-        } else if purpose == Purpose::Proof && classes.stores_far_counts(plan) {
+        } else if purpose == SearchAim::Proof && classes.stores_far_counts(plan) {
             Postponement::IfCounting
         } else if self.is_smaller_with_samples(plan, classes, system) {
             Postponement::IfLong
@@ -212,7 +212,7 @@ impl<'a> Cutoffs<'_, 'a> {
         plan: &SearchPlan,
         classes: &ValueClasses<'_>,
         exploration: Exploration,
-        purpose: Purpose,
+        purpose: SearchAim,
         reservations: &mut Reservations,
     ) -> SearchEnd {
         let Exploration { reached, stop, .. } = exploration;
@@ -222,7 +222,7 @@ impl<'a> Cutoffs<'_, 'a> {
             Some(SearchStop::TooManySteps(limit)) => {
                 // A trial has an obstacle already. A postponed proof gets one here too, which `search_postponed`
                 // removes before it repeats the search.
-                if purpose == Purpose::Proof {
+                if purpose == SearchAim::Proof {
                     reservations
                         .obstacles
                         .push(format!("the search is not complete{}", classes.causes_of_size(&reached)));

@@ -21,7 +21,7 @@ use super::basis::{Basis, copy_as_basis};
 use super::chains::NarrowGap;
 use super::classes::ValueClasses;
 use super::plan::{PlannedRule, SearchPlan};
-use super::step_limits::{GiveUp, SearchProgress, StepLimits};
+use super::step_limits::{CauseOfGivingUp, CutoffProgress, StepLimits};
 use crate::evidence::Evidence;
 use crate::limits::Stop;
 use crate::rules::RuleId;
@@ -159,9 +159,9 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             }
 
             let steps = self.evidence.found.steps - steps_before;
-            let progress = SearchProgress { steps, expanded: self.expanded, reached: self.reached.len() };
+            let progress = CutoffProgress { steps, expanded: self.expanded, reached: self.reached.len() };
             if let Some(cause) = limits.cause_to_give_up(progress, || self.declared_rules_have_paths()) {
-                self.is_postponed = cause == GiveUp::Postponed;
+                self.is_postponed = cause == CauseOfGivingUp::Postponed;
                 return Err(limits.stop().into());
             }
 

@@ -43,7 +43,7 @@ pub(super) enum Postponement {
 
 /// The cause for which a search gives up.
 #[derive(PartialEq)]
-pub(super) enum GiveUp {
+pub(super) enum CauseOfGivingUp {
     /// It has taken more than `max_steps`.
     OverLimit,
     /// The condition of its [`Postponement`] holds.
@@ -54,7 +54,7 @@ pub(super) enum GiveUp {
 
 /// The work that a search has done so far.
 #[derive(Clone, Copy)]
-pub(super) struct SearchProgress {
+pub(super) struct CutoffProgress {
     pub(super) steps: u128,
     /// The number of arrangements in which these steps were taken.
     pub(super) expanded: usize,
@@ -62,7 +62,7 @@ pub(super) struct SearchProgress {
     pub(super) reached: usize,
 }
 
-impl SearchProgress {
+impl CutoffProgress {
     /// Estimates the steps for expanding all reached arrangements; `None` if it is too early to tell.
     fn expected_steps(self) -> Option<u128> {
         if self.steps <= TRIAL_STEPS {
@@ -77,22 +77,22 @@ impl StepLimits {
     /// Returns `None` if a search can go on. `all_have_paths` tells whether each of its declared rules has a path.
     pub(super) fn cause_to_give_up(
         self,
-        progress: SearchProgress,
+        progress: CutoffProgress,
         all_have_paths: impl Fn() -> bool,
-    ) -> Option<GiveUp> {
+    ) -> Option<CauseOfGivingUp> {
         if progress.steps > self.max_steps {
-            return Some(GiveUp::OverLimit);
+            return Some(CauseOfGivingUp::OverLimit);
         }
 
         let expected = progress.expected_steps();
         let is_long = expected.is_some_and(|expected| expected > SHORT_SEARCH_STEPS);
         let is_far_too_long = expected.is_some_and(|expected| expected / 2 > self.max_steps);
         match self.postponement {
-            Postponement::IfLong if is_long => Some(GiveUp::Postponed),
-            Postponement::IfCounting if progress.steps > COUNTING_SEARCH_STEPS => Some(GiveUp::Postponed),
+            Postponement::IfLong if is_long => Some(CauseOfGivingUp::Postponed),
+            Postponement::IfCounting if progress.steps > COUNTING_SEARCH_STEPS => Some(CauseOfGivingUp::Postponed),
             // Going on could only shorten the paths, or test the built-in rules further. While a declared rule has no
             // path, the search uses all its steps, because it may still find one.
-            Postponement::Never if is_far_too_long && all_have_paths() => Some(GiveUp::Hopeless),
+            Postponement::Never if is_far_too_long && all_have_paths() => Some(CauseOfGivingUp::Hopeless),
             Postponement::IfLong | Postponement::IfCounting | Postponement::Never => None,
         }
     }

@@ -26,7 +26,7 @@ pub(super) fn counter_beyond(system: &System, commands: &BTreeSet<CommandId>, wo
     let mut conditions = Vec::new();
     for counter in counters_of(system, commands) {
         let seen = counter.sizes_in(worlds);
-        let allowed = Sizes { least: seen.least - MARGIN, greatest: seen.greatest + MARGIN };
+        let allowed = CounterSizes { least: seen.least - MARGIN, greatest: seen.greatest + MARGIN };
         conditions.extend(counter.some_row_is_outside(allowed));
     }
     any_of(conditions)
@@ -71,13 +71,13 @@ fn is_computed(value: &ValueExpr) -> bool {
 
 /// A range of sizes, including both ends.
 #[derive(Clone, Copy)]
-struct Sizes {
+struct CounterSizes {
     least: i128,
     greatest: i128,
 }
 
 enum CounterKind {
-    Number { of_type: Sizes },
+    Number { of_type: CounterSizes },
     List,
 }
 
@@ -94,7 +94,7 @@ impl<'s> Counter<'s> {
         let declared = system.entity(entity).field(field);
         let (sort, (least, greatest)) = sort_of(system, &declared.ty);
         let kind = match sort {
-            ValueSort::Int => CounterKind::Number { of_type: Sizes { least, greatest } },
+            ValueSort::Int => CounterKind::Number { of_type: CounterSizes { least, greatest } },
             // Strings have this sort too, but no command computes one.
             ValueSort::Unordered => CounterKind::List,
             ValueSort::Bool | ValueSort::Enum | ValueSort::Instant | ValueSort::Record => return None,
@@ -102,31 +102,31 @@ impl<'s> Counter<'s> {
         Some(Self { entity, field, declared, kind })
     }
 
-    fn possible_sizes(&self) -> Sizes {
+    fn possible_sizes(&self) -> CounterSizes {
         match self.kind {
             CounterKind::Number { of_type } => of_type,
-            CounterKind::List => Sizes { least: 0, greatest: i128::MAX },
+            CounterKind::List => CounterSizes { least: 0, greatest: i128::MAX },
         }
     }
 
     /// Returns the range of the sizes in some worlds. If no row has a value, the counter is taken to start at 0, or
     /// where its type begins if that is higher.
-    fn sizes_in(&self, worlds: &[World]) -> Sizes {
+    fn sizes_in(&self, worlds: &[World]) -> CounterSizes {
         let mut seen = BTreeSet::new();
         for row in worlds.iter().flat_map(|world| world.rows(self.entity)) {
             seen.extend(row.fields[self.field.0].as_ref().and_then(size_of_value));
         }
 
         if let (Some(&least), Some(&greatest)) = (seen.first(), seen.last()) {
-            return Sizes { least, greatest };
+            return CounterSizes { least, greatest };
         }
         let start = self.possible_sizes().least.max(0);
-        Sizes { least: start, greatest: start }
+        CounterSizes { least: start, greatest: start }
     }
 
     /// Builds a condition such as `some r in Page: r.generation < -1 || r.generation > 2`; `None` if no size can be
     /// outside the `allowed` ones.
-    fn some_row_is_outside(&self, allowed: Sizes) -> Option<Expr> {
+    fn some_row_is_outside(&self, allowed: CounterSizes) -> Option<Expr> {
         let is_below = self.passes_limit(Comparison::Lt, allowed.least);
         let is_above = self.passes_limit(Comparison::Gt, allowed.greatest);
         let mut body = any_of(is_below.into_iter().chain(is_above).collect())?;

@@ -13,7 +13,7 @@ const COVERAGE: [Builtin; 4] =
     [Builtin::EveryOutcomeReached, Builtin::EveryMoveReached, Builtin::EveryStateReached, Builtin::EveryCellReached];
 
 /// A set of rules, as a test of their names.
-pub(crate) type RuleSet<'r> = &'r dyn Fn(&str) -> bool;
+pub(crate) type RuleFilter<'r> = &'r dyn Fn(&str) -> bool;
 
 /// The question that a caller wants the methods to answer.
 ///
@@ -23,16 +23,16 @@ pub(crate) type RuleSet<'r> = &'r dyn Fn(&str) -> bool;
 pub(crate) enum Purpose<'r> {
     /// A verdict on each selected rule.
     Check {
-        selected: RuleSet<'r>,
+        selected: RuleFilter<'r>,
         /// The report on the declared bounds, if the check is to seek only what that lacks.
         supplements: Option<&'r Report>,
         /// True if random runs take the place of the exhaustive searches of a few rows (`cutoff`).
         omits_searches: bool,
     },
     /// A run on which a mutant breaks a rule.
-    Violation { selected: RuleSet<'r>, sought: RuleSet<'r> },
+    Violation { selected: RuleFilter<'r>, sought: RuleFilter<'r> },
     /// A run on which generated code differs from its declaration.
-    Comparison { selected: RuleSet<'r>, sought: RuleSet<'r> },
+    Comparison { selected: RuleFilter<'r>, sought: RuleFilter<'r> },
     /// Runs to all outcomes, moves and states.
     Coverage,
     /// The results of the induction alone, without a report.
@@ -43,7 +43,7 @@ pub(crate) enum Purpose<'r> {
 
 impl<'r> Purpose<'r> {
     /// Seeks the violation of some rules, and skips no other.
-    pub(crate) fn violation_of(sought: RuleSet<'r>) -> Self {
+    pub(crate) fn violation_of(sought: RuleFilter<'r>) -> Self {
         Self::Violation { selected: &|_| true, sought }
     }
 }
@@ -123,7 +123,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Skips the rules that are not selected.
-    fn select(&mut self, is_selected: RuleSet<'_>) {
+    fn select(&mut self, is_selected: RuleFilter<'_>) {
         let rules = rules_of(self.setting.declared_system);
         for (rule, evidence) in rules.iter().zip(&mut self.rules) {
             evidence.is_skipped |= !is_selected(&rule.name);

@@ -67,7 +67,7 @@ enum Inductive<'a> {
 
 /// A change of the world that may break a claim.
 #[derive(Clone, Copy)]
-enum Transition {
+enum WorldChange {
     Step(StepId),
     /// Time passes without a command.
     Waiting,
@@ -253,8 +253,8 @@ impl<'a> Prover<'_, 'a> {
             }
 
             let name = match transition {
-                Transition::Step(step) => self.step_name(step),
-                Transition::Waiting => "waiting".to_owned(),
+                WorldChange::Step(step) => self.step_name(step),
+                WorldChange::Waiting => "waiting".to_owned(),
             };
             // Refuting the script shows that the transition keeps the claim.
             if let Some(refutation) = refute(solver, &broken, all, index)? {
@@ -263,12 +263,12 @@ impl<'a> Prover<'_, 'a> {
             }
 
             return Ok(match transition {
-                Transition::Step(step) => {
+                WorldChange::Step(step) => {
                     // The scripts that infer invariants and show a step have no basis.
                     let shown_step = if broken.has_basis { None } else { Some(step) };
                     failure(format!("Z3 could not prove that `{name}` keeps the rule"), shown_step)
                 }
-                Transition::Waiting => {
+                WorldChange::Waiting => {
                     let kept = "the rule stays true while time passes, however late the timers are";
                     failure(format!("Z3 could not prove that {kept}"), None)
                 }
@@ -288,8 +288,8 @@ impl<'a> Prover<'_, 'a> {
 fn ways_to_break<'s>(
     claim: &InductiveClaim<'_>,
     world: &SmtScript<'s>,
-) -> impl Iterator<Item = (Transition, SmtScript<'s>)> {
-    let waiting = claim.broken_by_waiting(world).map(|script| (Transition::Waiting, script));
+) -> impl Iterator<Item = (WorldChange, SmtScript<'s>)> {
+    let waiting = claim.broken_by_waiting(world).map(|script| (WorldChange::Waiting, script));
     let steps = claim.steps(world.places.system).into_iter();
-    steps.filter_map(|step| Some((Transition::Step(step), claim.broken_by(world.clone(), step)?))).chain(waiting)
+    steps.filter_map(|step| Some((WorldChange::Step(step), claim.broken_by(world.clone(), step)?))).chain(waiting)
 }

@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 
 /// The meaning of the number of a constraint.
 #[derive(Clone, Copy)]
-enum Constraint {
+enum FairnessConstraint {
     /// The declared assumption with an index, for the row with a number. One about all rows together uses only the row
     /// 0.
     Command { assumption: usize, row: usize },
@@ -102,25 +102,25 @@ impl<'a> FairnessConstraints<'a> {
     }
 
     /// Numbers a constraint. Those about commands come first.
-    fn number_of(&self, constraint: Constraint) -> usize {
+    fn number_of(&self, constraint: FairnessConstraint) -> usize {
         match constraint {
-            Constraint::Command { assumption, row } => assumption * self.row_count + row,
-            Constraint::Recurrence(pair) => self.command_constraint_count() + pair,
+            FairnessConstraint::Command { assumption, row } => assumption * self.row_count + row,
+            FairnessConstraint::Recurrence(pair) => self.command_constraint_count() + pair,
         }
     }
 
     /// Inverts [`Self::number_of`].
-    fn with_number(&self, number: usize) -> Constraint {
+    fn with_number(&self, number: usize) -> FairnessConstraint {
         match number.checked_sub(self.command_constraint_count()) {
-            None => Constraint::Command { assumption: number / self.row_count, row: number % self.row_count },
-            Some(pair) => Constraint::Recurrence(pair),
+            None => FairnessConstraint::Command { assumption: number / self.row_count, row: number % self.row_count },
+            Some(pair) => FairnessConstraint::Recurrence(pair),
         }
     }
 
     pub(super) fn is_strong(&self, number: usize) -> bool {
         match self.with_number(number) {
-            Constraint::Command { assumption, .. } => self.assumptions[assumption].strong,
-            Constraint::Recurrence(_) => true,
+            FairnessConstraint::Command { assumption, .. } => self.assumptions[assumption].strong,
+            FairnessConstraint::Recurrence(_) => true,
         }
     }
 
@@ -134,7 +134,7 @@ impl<'a> FairnessConstraints<'a> {
             let covering = self.assumptions.iter().enumerate().filter(move |(_, fair)| covers(fair, command, outcome));
             covering.map(move |(assumption, fair)| {
                 let row = if fair.any_row { 0 } else { addressed_row };
-                self.number_of(Constraint::Command { assumption, row })
+                self.number_of(FairnessConstraint::Command { assumption, row })
             })
         })
     }
@@ -147,7 +147,7 @@ impl<'a> FairnessConstraints<'a> {
             executed.for_each(|number| enabled[number] = true);
         }
         for (pair, roles) in self.recurrences.iter().enumerate() {
-            enabled[self.number_of(Constraint::Recurrence(pair))] = roles[world as usize].is_request;
+            enabled[self.number_of(FairnessConstraint::Recurrence(pair))] = roles[world as usize].is_request;
         }
         enabled
     }
@@ -201,7 +201,7 @@ impl FairnessStatus {
 
         for (pair, roles) in constraints.recurrences.iter().enumerate() {
             if roles[world as usize].is_response {
-                self.0[constraints.number_of(Constraint::Recurrence(pair))] = Status::Satisfied;
+                self.0[constraints.number_of(FairnessConstraint::Recurrence(pair))] = Status::Satisfied;
             }
         }
     }

@@ -7,7 +7,7 @@
 //! | `BoundsThenProofs` | none | the chosen bound | the results of the further bounds and of the attempts |
 //! | `OneBound` | `--bound` | the chosen bound | the names of the rules that an attempt has refuted |
 //! | `ProofsThenBounds` | `--unbounded` | the attempt | the results of the recheck |
-//! | `OnlyProofs` | both | the attempt | none, and it loses the rules that claim only other bounds |
+//! | `OnlyProofs` | both | the attempt | none |
 //!
 //! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
 //! need no bound. The *recheck* is a check without `--unbounded`, for the rules about which the bounds may say more.
@@ -94,10 +94,7 @@ impl PlanRun<'_> {
                 }
                 report
             }
-            Mode::OnlyProofs => {
-                self.leave_out_claims_of_other_bounds(&mut main);
-                main
-            }
+            Mode::OnlyProofs => main,
         }
     }
 
@@ -141,20 +138,11 @@ impl PlanRun<'_> {
             if find(report, &info.name).is_some_and(is_refuted) {
                 continue;
             }
-            list_as_not_applicable(report, &info.name);
+            report.rules.retain(|rule| rule.name != info.name);
+            report.findings.retain(|hazard| hazard.name != info.name);
+            report.not_applicable.retain(|name| *name != info.name);
+            report.not_applicable.push(info.name.clone());
             Omissions::of_mut(report).unselected_rules.push(info.name);
-        }
-    }
-
-    /// Lists a rule as not applicable if its `within` lacks the chosen bound. The methods without a bound may have an
-    /// example for it, but that need not lie in the bounds that it names, and this mode searches none of them.
-    fn leave_out_claims_of_other_bounds(&self, report: &mut Report) {
-        let Ok((chosen, _)) = self.declaration.bound(self.options.bound.as_deref()) else { return };
-        for rule in &self.declaration.system.rules {
-            let has_example = find(report, rule.name.as_str()).is_some_and(|it| it.verdict == Verdict::Holds);
-            if has_example && !rule.is_decided_within(chosen) {
-                list_as_not_applicable(report, rule.name.as_str());
-            }
         }
     }
 
@@ -169,14 +157,6 @@ impl PlanRun<'_> {
             *reason += &format!("; `--unbounded` shows a path that breaks `{}`", rule.name);
         }
     }
-}
-
-/// Withdraws the result of a rule.
-fn list_as_not_applicable(report: &mut Report, rule: &str) {
-    report.rules.retain(|result| result.name != rule);
-    report.findings.retain(|hazard| hazard.name != rule);
-    report.not_applicable.retain(|name| name != rule);
-    report.not_applicable.push(rule.to_owned());
 }
 
 /// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.

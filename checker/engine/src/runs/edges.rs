@@ -18,7 +18,7 @@ const VARIED_STEPS: usize = 4;
 const MAX_STEPS: usize = 20_000;
 
 /// The outcomes of the last step of a run, with their states; `None` if that step is not possible.
-type Answer = Option<Vec<Cell>>;
+type LastCells = Option<Vec<Cell>>;
 
 /// Two neighbouring numbers, of which only one gets the answer of the original run.
 struct AnswerEdge {
@@ -46,7 +46,7 @@ impl Bisection<'_, '_> {
         steps
     }
 
-    fn answer(&mut self, number: i128) -> Answer {
+    fn answer(&mut self, number: i128) -> LastCells {
         self.steps_taken += self.steps.len();
         let mut simulation = self.before.clone();
         let mut last = None;

@@ -45,7 +45,7 @@ pub(crate) const ENDLESS_RUN: &str = "an endless run that violates it";
 type RunDoubt = (Observation, String);
 
 /// The results of checking rules on one graph, apart from the real runs.
-struct GraphResult {
+struct ZoneGraphResult {
     nodes: usize,
     /// The limit that has ended the construction of the graph, or a search for cycles in it.
     stop: Option<Stop>,
@@ -93,7 +93,7 @@ impl ZoneCheck<'_> {
         model: &mut TimedModel<'_>,
         rules: &[RunRule<'_>],
         work: &mut WorkLimit,
-        coarsest: GraphResult,
+        coarsest: ZoneGraphResult,
     ) -> Result<Vec<RunDoubt>, String> {
         let budget = refinement_budget(coarsest.nodes);
         let mut doubts = coarsest.doubts;
@@ -124,9 +124,9 @@ impl ZoneCheck<'_> {
         model: &TimedModel<'_>,
         graph: &RunGraph,
         rules: &[RunRule<'_>],
-    ) -> Result<GraphResult, String> {
+    ) -> Result<ZoneGraphResult, String> {
         let mut result =
-            GraphResult { nodes: graph.nodes.len(), stop: graph.stop, doubts: Vec::new(), exercised: Vec::new() };
+            ZoneGraphResult { nodes: graph.nodes.len(), stop: graph.stop, doubts: Vec::new(), exercised: Vec::new() };
         for &RunRule { index, body } in rules {
             let rule = RuleId::declared(index);
             if let Some(text) = graph.declined.get(&DeclinedItem::Rule(rule)) {

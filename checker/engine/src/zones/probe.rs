@@ -27,7 +27,7 @@ use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::step::Lockstep;
 use plan::{ProbePlan, ProbePoints, Probing};
-use prediction::{ExecutedPoint, ExecutedStep};
+use prediction::{ExecutedBranch, ExecutedPoint};
 use ranges::ranges;
 use selvedge_spec::interpret::{Row, World};
 use selvedge_spec::ir::{EntityId, ExemptPart, System};
@@ -63,7 +63,7 @@ struct Trial<'a, 'b, 'm> {
 }
 
 /// The result of executing branches at one point.
-enum Execution<'b> {
+enum ProbeResult<'b> {
     /// They violate no built-in rule there.
     Passed,
     /// They violate these rules. The point may be unreachable, so they are executed again in the next zone.
@@ -165,13 +165,13 @@ impl<'a> Prober<'a> {
         let mut is_tested = true;
         for preference in points {
             match self.execute(trial, *preference)? {
-                Execution::Passed => {}
-                Execution::Faults(found) => {
+                ProbeResult::Passed => {}
+                ProbeResult::Faults(found) => {
                     faults.extend(found);
                     is_tested = false;
                 }
-                Execution::NoLegalPoint => is_tested = false,
-                Execution::Refused => self.was_refused = true,
+                ProbeResult::NoLegalPoint => is_tested = false,
+                ProbeResult::Refused => self.was_refused = true,
             }
         }
 
@@ -182,11 +182,11 @@ impl<'a> Prober<'a> {
     }
 
     /// Executes branches at one point of a zone.
-    fn execute<'b>(&mut self, trial: &Trial<'_, 'b, '_>, preference: Preference) -> Result<Execution<'b>, String> {
+    fn execute<'b>(&mut self, trial: &Trial<'_, 'b, '_>, preference: Preference) -> Result<ProbeResult<'b>, String> {
         let Trial { model, location, zone, branches } = *trial;
         let task = self.input.task;
         let Some(zone) = zone.clone().within(&ranges(&task.system, &model.shapes, location)) else {
-            return Ok(Execution::NoLegalPoint);
+            return Ok(ProbeResult::NoLegalPoint);
         };
 
         let point = zone.point(|low, high| self.chooser.prefer(preference, low, high));
@@ -196,7 +196,7 @@ impl<'a> Prober<'a> {
         }
 
         let Some(store) = task.subject.restore(&with_bystander(rows, self.bystander.as_ref())) else {
-            return Ok(Execution::Refused);
+            return Ok(ProbeResult::Refused);
         };
         let world = SystemState::at(store, instant(point[NOW]));
         self.lockstep.start_at(&world);
@@ -209,11 +209,11 @@ impl<'a> Prober<'a> {
         }
         let faults: Vec<_> = rules.filter_map(|rule| ProbeFault::of(rule, &graph, branches)).collect();
         if !faults.is_empty() {
-            return Ok(Execution::Faults(faults));
+            return Ok(ProbeResult::Faults(faults));
         }
 
         ExecutedPoint { model, point: &point, graph: &graph, bystander: self.bystander.as_ref() }.verify(&steps)?;
-        Ok(Execution::Passed)
+        Ok(ProbeResult::Passed)
     }
 
     /// Executes the command of a branch, with the skew that its clock has at a point. Returns `None` for a branch
@@ -224,11 +224,11 @@ impl<'a> Prober<'a> {
         location: &TimedLocation,
         branch: &'b Branch,
         point: &[i64],
-    ) -> Option<ExecutedStep<'b>> {
+    ) -> Option<ExecutedBranch<'b>> {
         let BranchOf::Command(index) = branch.of else { return None };
         let clock = branch.guard.clock_variable(location.shape.size());
         let action = Action::send(CommandIndex::new(index), Delivery::with_skew(point[clock] - point[NOW]));
-        Some(ExecutedStep { branch, after: self.lockstep.step_from(ORIGIN, world, action)? })
+        Some(ExecutedBranch { branch, after: self.lockstep.step_from(ORIGIN, world, action)? })
     }
 }
 

@@ -21,7 +21,7 @@ const MAX_STEPS: usize = 100;
 type Worlds = (ShapeId, Zone);
 
 /// A step on the way from the start of a search to its current worlds.
-struct TakenStep {
+struct StepOnWay {
     from: Worlds,
     branch: Rc<Branch>,
 }
@@ -47,7 +47,7 @@ impl Standstills {
     fn search(
         &mut self,
         model: &mut TimedModel<'_>,
-        path: &mut Vec<TakenStep>,
+        path: &mut Vec<StepOnWay>,
         shape: ShapeId,
         zone: &Zone,
     ) -> Option<Vec<Rc<Branch>>> {
@@ -68,7 +68,7 @@ impl Standstills {
         let mut found = None;
         for branch in model.branches(shape).iter().filter(|branch| fires_prompt_timer(input, branch)) {
             let Some((next_shape, next_zone)) = branch.successor(shape, allowed) else { continue };
-            path.push(TakenStep { from: here.clone(), branch: Rc::clone(branch) });
+            path.push(StepOnWay { from: here.clone(), branch: Rc::clone(branch) });
             found = self.search(model, path, next_shape, &next_zone);
             path.pop();
             if found.is_some() {
@@ -81,7 +81,7 @@ impl Standstills {
     }
 }
 
-fn branches_of<'s>(steps: impl Iterator<Item = &'s TakenStep>) -> Vec<Rc<Branch>> {
+fn branches_of<'s>(steps: impl Iterator<Item = &'s StepOnWay>) -> Vec<Rc<Branch>> {
     steps.map(|step| Rc::clone(&step.branch)).collect()
 }
 

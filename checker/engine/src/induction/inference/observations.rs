@@ -57,7 +57,7 @@ impl RowChoice {
     }
 }
 
-pub(super) struct Observation {
+pub(super) struct ObservedRows {
     pub(super) rows: RowChoice,
     /// The premises that the rows satisfy.
     pub(super) premises: Premises,
@@ -66,7 +66,7 @@ pub(super) struct Observation {
 /// The observations whose rows are in the same states.
 #[derive(Default)]
 pub(super) struct StateGroup {
-    observations: Vec<Observation>,
+    observations: Vec<ObservedRows>,
     /// A cache with the failures of each conclusion that was asked for, by its index.
     failures: BTreeMap<usize, SeenFailures>,
 }
@@ -88,11 +88,11 @@ impl SeenFailures {
 }
 
 impl StateGroup {
-    pub(super) fn add(&mut self, observation: Observation) {
+    pub(super) fn add(&mut self, observation: ObservedRows) {
         self.observations.push(observation);
     }
 
-    pub(super) fn observations(&self) -> &[Observation] {
+    pub(super) fn observations(&self) -> &[ObservedRows] {
         &self.observations
     }
 
@@ -114,7 +114,7 @@ impl StateGroup {
 
         // Once all allowed premises together are refuted, so is each subset, and the other observations can wait.
         while !failures.refute(allowed) {
-            let Some(Observation { rows, premises }) = self.observations.get(failures.examined) else {
+            let Some(ObservedRows { rows, premises }) = self.observations.get(failures.examined) else {
                 return smallest_beyond(&failures.premises, allowed, max_size);
             };
             failures.examined += 1;

@@ -11,7 +11,7 @@
 //! These sets are cached: a conclusion is evaluated only when asked for, which is why queries take `&mut self`.
 //! Conclusions are only ever appended, because the cache refers to them by position.
 
-use super::observations::{Observation, RowChoice, StateGroup, TimedWorld, has_rows, spread};
+use super::observations::{ObservedRows, RowChoice, StateGroup, TimedWorld, has_rows, spread};
 use super::premises::{NO_PREMISES, Premises, is_subset, singleton};
 use selvedge_smt::guesses::clauses::{ClauseSpace, NO_ROWS};
 use selvedge_smt::guesses::terms::not;
@@ -80,7 +80,7 @@ impl<'a> ClauseTable<'a> {
 
     fn add(&mut self, rows: RowChoice) {
         let premises = self.satisfied_premises(&self.scope_of(&rows));
-        self.groups.entry(rows.states()).or_default().add(Observation { rows, premises });
+        self.groups.entry(rows.states()).or_default().add(ObservedRows { rows, premises });
     }
 
     fn scope_of<'s>(&'s self, rows: &'s RowChoice) -> Scope<'s> {
@@ -129,7 +129,7 @@ impl<'a> ClauseTable<'a> {
         subsets
     }
 
-    fn scopes_where(&self, is_wanted: &dyn Fn(&Observation) -> bool) -> Vec<Scope<'_>> {
+    fn scopes_where(&self, is_wanted: &dyn Fn(&ObservedRows) -> bool) -> Vec<Scope<'_>> {
         let all = self.groups.values().flat_map(StateGroup::observations);
         let wanted = spread(all.filter(|seen| is_wanted(seen)).collect(), MAX_COMBINED_OBSERVATIONS);
         wanted.map(|seen| self.scope_of(&seen.rows)).collect()

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// An edge, as positions in a list of nodes.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Edge {
+struct EdgeByPosition {
     from: usize,
     to: usize,
 }
@@ -45,7 +45,7 @@ pub(super) fn components<'a>(
         let (before, after) = values.split_at(terms_before.len());
         let from = position_of(before)?;
         let to = position_of(after)?;
-        if !edges.insert(Edge { from, to }) {
+        if !edges.insert(EdgeByPosition { from, to }) {
             return Err(Abort::GaveUp);
         }
 
@@ -57,11 +57,11 @@ pub(super) fn components<'a>(
 }
 
 /// Groups the nodes that lead to each other. There are few, so the transitive closure is fast enough.
-fn strongly_connected(nodes: &[Node], edges: &BTreeSet<Edge>) -> Vec<Vec<Node>> {
+fn strongly_connected(nodes: &[Node], edges: &BTreeSet<EdgeByPosition>) -> Vec<Vec<Node>> {
     let all = 0..nodes.len();
     let mut leads: Vec<Vec<_>> = all
         .clone()
-        .map(|from| all.clone().map(|to| from == to || edges.contains(&Edge { from, to })).collect())
+        .map(|from| all.clone().map(|to| from == to || edges.contains(&EdgeByPosition { from, to })).collect())
         .collect();
     for over in all.clone() {
         for from in all.clone() {

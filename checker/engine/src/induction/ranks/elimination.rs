@@ -98,22 +98,27 @@ pub(super) enum EliminationEnd<'p> {
 
 /// The results for the components that were examined so far.
 #[derive(Default)]
-struct Findings<'p> {
+struct ComponentResults<'p> {
     rank: Vec<&'p Measure>,
     stuck: Vec<Vec<Node>>,
 }
 
 impl<'p, 'a> Elimination<'p, 'a> {
     pub(super) fn run(mut self) -> Result<EliminationEnd<'p>, Abort> {
-        let mut findings = Findings::default();
+        let mut findings = ComponentResults::default();
         self.eliminate(&self.wait.waiting.nodes(), &Eventually::default(), &mut findings)?;
 
-        let Findings { rank, stuck } = findings;
+        let ComponentResults { rank, stuck } = findings;
         Ok(if stuck.is_empty() { EliminationEnd::Proved { rank } } else { EliminationEnd::Stuck { components: stuck } })
     }
 
     /// Applies fairness or a rank to each component of some nodes, and starts again with what is left of that component.
-    fn eliminate(&mut self, nodes: &[Node], known: &Eventually, findings: &mut Findings<'p>) -> Result<(), Abort> {
+    fn eliminate(
+        &mut self,
+        nodes: &[Node],
+        known: &Eventually,
+        findings: &mut ComponentResults<'p>,
+    ) -> Result<(), Abort> {
         let wait = self.wait;
         let steps_left = |questions: &mut RowQuestions<'a>| wait.remainder(&mut questions.formulas, nodes, known).step;
 

@@ -62,7 +62,7 @@ impl From<String> for Abort {
     }
 }
 
-enum Answer {
+enum ExampleAnswer {
     /// The solver has proved that there is no example.
     Impossible,
     /// It has an example, or has given up.
@@ -133,28 +133,29 @@ impl<'a> RowQuestions<'a> {
         }
 
         let mut answer = self.ask(&and(parts), terms, QUESTION_WORK)?;
-        if self.budget.splits_hard_questions && matches!(answer, Answer::Possible { needs_more_work: true, .. }) {
+        if self.budget.splits_hard_questions && matches!(answer, ExampleAnswer::Possible { needs_more_work: true, .. })
+        {
             answer = self.ask_in_cases(parts, terms)?;
         }
         match answer {
-            Answer::Impossible => Ok(None),
-            Answer::Possible { values: Some(values), .. } => Ok(Some(values)),
-            Answer::Possible { values: None, .. } => Err(Abort::GaveUp),
+            ExampleAnswer::Impossible => Ok(None),
+            ExampleAnswer::Possible { values: Some(values), .. } => Ok(Some(values)),
+            ExampleAnswer::Possible { values: None, .. } => Err(Abort::GaveUp),
         }
     }
 
     /// Asks about one outcome at a time, which is far easier than all at once. The cases cover all steps.
-    fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<Answer, String> {
+    fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<ExampleAnswer, String> {
         for case in self.formulas.step.cases() {
             let answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
-            if matches!(answer, Answer::Possible { .. }) {
+            if matches!(answer, ExampleAnswer::Possible { .. }) {
                 return Ok(answer);
             }
         }
-        Ok(Answer::Impossible)
+        Ok(ExampleAnswer::Impossible)
     }
 
-    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<Answer, String> {
+    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<ExampleAnswer, String> {
         let assertion = format!("(push)\n(assert {formula})\n");
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
@@ -162,12 +163,12 @@ impl<'a> RowQuestions<'a> {
         self.solver.check_time()?;
 
         let answer = match verdict {
-            SolverAnswer::Unsat => Answer::Impossible,
+            SolverAnswer::Unsat => ExampleAnswer::Impossible,
             // After `unknown` the solver mostly has a world that satisfies all but the laws of lists.
             SolverAnswer::Sat | SolverAnswer::Unknown => {
                 let needs_more_work = verdict == SolverAnswer::Unknown && self.solver.has_used_up_work()?;
                 let terms: Vec<_> = terms.iter().map(String::as_str).collect();
-                Answer::Possible { values: self.solver.evaluate_all(&terms), needs_more_work }
+                ExampleAnswer::Possible { values: self.solver.evaluate_all(&terms), needs_more_work }
             }
         };
         self.solver.execute("(pop)")?;

@@ -21,12 +21,12 @@ pub(super) enum PathExecution<'a> {
 }
 
 /// The size of a path. Of a long one, it is often enough to execute the last step.
-pub(super) enum PathSize<'a> {
+pub(super) enum PathToExecute<'a> {
     Short,
     Long { before_last_step: Simulation<'a> },
 }
 
-impl<'a> PathSize<'a> {
+impl<'a> PathToExecute<'a> {
     /// Measures a path that is about to take another step.
     pub(super) fn before_step(path: &Path<'a>) -> Self {
         if path.length > MAX_SHORT_PATH_STEPS { Self::Long { before_last_step: path.end.clone() } } else { Self::Short }
@@ -39,7 +39,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         &self,
         path: &Path<'a>,
         news: StepNews,
-        size: PathSize<'a>,
+        size: PathToExecute<'a>,
     ) -> Option<PathExecution<'a>> {
         // Rows of a new shape may come from an `also` that has moved other rows to another state. Only the execution
         // tells which moves it has taken.
@@ -56,10 +56,10 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             return Some(PathExecution::SinceLeap);
         }
         Some(match size {
-            PathSize::Long { before_last_step } if !news.may_reach_goal => {
+            PathToExecute::Long { before_last_step } if !news.may_reach_goal => {
                 PathExecution::LastStepFrom(before_last_step)
             }
-            PathSize::Long { .. } | PathSize::Short => PathExecution::Whole,
+            PathToExecute::Long { .. } | PathToExecute::Short => PathExecution::Whole,
         })
     }
 

@@ -4,7 +4,7 @@
 
 use super::GuidedSearch;
 use super::features::Feature;
-use super::milestones::{Milestone, Progress};
+use super::milestones::{Milestone, MilestoneProgress};
 use super::next_steps::NextStepRepeats;
 use super::pool::{ListedPath, Path};
 use std::rc::Rc;
@@ -26,22 +26,22 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
         let feature = milestone.feature;
 
         match milestone.progress {
-            Progress::NewOutcome => {
+            MilestoneProgress::NewOutcome => {
                 self.try_other_inputs_and_rows(&path);
                 self.try_next_steps(&path, NextStepRepeats::Once);
             }
             // A stored number is positive for the first time, or in a new order with another. A next step that counts
             // towards a limit is then repeated until it has passed that limit.
-            Progress::NewNumber => {
+            MilestoneProgress::NewNumber => {
                 self.try_other_inputs_and_rows(&path);
                 self.try_next_steps(&path, NextStepRepeats::PastLimit);
             }
-            Progress::CloserToOutcome => {
+            MilestoneProgress::CloserToOutcome => {
                 self.try_to_flip_condition(feature, &path);
                 self.try_other_settings_if_stuck(feature, &path);
                 self.try_next_steps(&path, NextStepRepeats::Once);
             }
-            Progress::CloserInRule => {
+            MilestoneProgress::CloserInRule => {
                 self.try_to_flip_condition(feature, &path);
                 self.try_next_steps(&path, NextStepRepeats::Once);
             }

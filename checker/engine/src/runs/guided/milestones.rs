@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The progress that makes a path a milestone.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Progress {
+pub(super) enum MilestoneProgress {
     /// An outcome has answered in a new state, or after another outcome than before.
     NewOutcome,
     /// A stored number is positive for the first time, or in a new order with another.
@@ -23,7 +23,7 @@ pub(super) enum Progress {
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Milestone {
     pub(super) feature: Feature,
-    pub(super) progress: Progress,
+    pub(super) progress: MilestoneProgress,
 }
 
 impl Milestone {
@@ -35,11 +35,11 @@ impl Milestone {
 
         let (progress, is_reached) = match sighting.feature.kind {
             // A cell is an outcome together with the state in which it answers, or with the outcome before it.
-            FeatureKind::Cell => (Progress::NewOutcome, is_new_effect),
-            FeatureKind::Number => (Progress::NewNumber, is_new_effect),
+            FeatureKind::Cell => (MilestoneProgress::NewOutcome, is_new_effect),
+            FeatureKind::Number => (MilestoneProgress::NewNumber, is_new_effect),
             // A part of a guard is a `Goal` while its command has an unreached outcome, and otherwise only a `Guard`.
-            FeatureKind::Goal(_) => (Progress::CloserToOutcome, gain.is_new_or_closer()),
-            FeatureKind::Rule => (Progress::CloserInRule, gain.is_new_or_closer() && is_comparison_of_numbers),
+            FeatureKind::Goal(_) => (MilestoneProgress::CloserToOutcome, gain.is_new_or_closer()),
+            FeatureKind::Rule => (MilestoneProgress::CloserInRule, gain.is_new_or_closer() && is_comparison_of_numbers),
             // The pool keeps the paths to these features too, but they get no turn.
             FeatureKind::Guard | FeatureKind::Rows => return None,
         };
@@ -52,7 +52,10 @@ impl Milestone {
     }
 
     fn priority(self, pool: &Pool<'_>) -> TurnPriority {
-        TurnPriority { is_outcome: self.progress == Progress::NewOutcome, path_length: self.best_path(pool).length }
+        TurnPriority {
+            is_outcome: self.progress == MilestoneProgress::NewOutcome,
+            path_length: self.best_path(pool).length,
+        }
     }
 
     /// Returns true if the turns of two milestones would vary the same path in the same way.

@@ -22,7 +22,7 @@ use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, StateId, StepBody, S
 use std::collections::BTreeSet;
 
 /// A step that a simulation has just taken.
-pub(super) struct ObservedStep<'s, 'a> {
+pub(super) struct SimulatedStep<'s, 'a> {
     pub(super) before: &'s World,
     /// A wait has no command, and the delivery of a message can have several. The first is then taken as the command
     /// of the step.
@@ -104,7 +104,7 @@ impl<'a> Observer<'a> {
 
     /// Appends the sightings of a step that has been taken. Returns true if it raises an *alarm*: it seems to decide an
     /// open rule, or to reach a missing premise. Each target counts its alarms, and raises at most [`MAX_HITS`].
-    pub(super) fn observe_step(&mut self, step: &ObservedStep<'_, '_>, sightings: &mut Vec<Sighting>) -> bool {
+    pub(super) fn observe_step(&mut self, step: &SimulatedStep<'_, '_>, sightings: &mut Vec<Sighting>) -> bool {
         sightings.extend(step.taken.cells.iter().map(|cell| StepFact::Outcome(*cell).sighting()));
         if step.taken.has_effect {
             self.rows.observe_world(&step.after.world, sightings);
@@ -126,7 +126,7 @@ impl<'a> Observer<'a> {
         raises_alarm
     }
 
-    fn observe_addressed_row(&self, step: &ObservedStep<'_, '_>, sightings: &mut Vec<Sighting>) {
+    fn observe_addressed_row(&self, step: &SimulatedStep<'_, '_>, sightings: &mut Vec<Sighting>) {
         let Some((id, input)) = step.taken.commands.first() else { return };
         let command = self.system.command(*id);
         let Some(row) = addressed_row(command, input, &step.after.world) else { return };
@@ -188,7 +188,7 @@ fn guards_in(command: &Command, state: Option<StateId>) -> impl Iterator<Item = 
 fn observe_target(
     system: &System,
     target: &RuleTarget<'_>,
-    step: &ObservedStep<'_, '_>,
+    step: &SimulatedStep<'_, '_>,
     sightings: &mut Vec<Sighting>,
 ) -> bool {
     let world = &step.after.world;
@@ -210,7 +210,7 @@ fn observe_target(
 
 /// Returns the outcomes of a step and of the one before it, if both are of one command. A parser has one command, and
 /// its depth shows only in the order of its outcomes.
-fn outcome_pair(step: &ObservedStep<'_, '_>) -> Option<StepFact> {
+fn outcome_pair(step: &SimulatedStep<'_, '_>) -> Option<StepFact> {
     let (command, _, earlier) = step.previous_cell?;
     let (later_command, _, later) = *step.taken.cells.first()?;
     if command == later_command { Some(StepFact::OutcomePair { command, earlier, later }) } else { None }

@@ -8,10 +8,10 @@
 //! A path counts for a verdict only once it is *executed* on the system under check.
 
 use super::GuidedSearch;
-use super::execution::{PathExecution, PathSize};
+use super::execution::{PathExecution, PathToExecute};
 use super::features::{FeatureKind, Sighting};
 use super::milestones::Milestone;
-use super::observer::ObservedStep;
+use super::observer::SimulatedStep;
 use super::pool::{Gain, Path, PathBeginning};
 use crate::runs::stored::addressed_row;
 use crate::simulation::{Run, RunStep, Simulation, TakenStep};
@@ -126,12 +126,12 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             self.observer.observe_command(&path.end, *id, input, sightings);
         }
         let world_before = path.end.world.clone();
-        let size = PathSize::before_step(path);
+        let size = PathToExecute::before_step(path);
 
         // From here until `append`, `path.end` is one step ahead of the steps and the length of the path.
         let taken = path.end.take(&step)?;
         let observed =
-            ObservedStep { before: &world_before, taken: &taken, after: &path.end, previous_cell: path.last_cell };
+            SimulatedStep { before: &world_before, taken: &taken, after: &path.end, previous_cell: path.last_cell };
         let may_reach_goal = self.observer.observe_step(&observed, sightings);
         self.budget.charge_sightings(sightings.len());
 

@@ -30,7 +30,7 @@ pub(super) struct Cycle<'c> {
     pub(super) cells: &'c [Option<Cell>],
 }
 
-pub(super) enum CycleFairness {
+pub(super) enum HangFairness {
     Fair,
     /// A fair run has to take this step at some time.
     Owes(RunStep),
@@ -46,19 +46,19 @@ enum Enabledness {
 }
 
 impl HangSearch<'_, '_, '_> {
-    pub(super) fn fairness_of(&mut self, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
+    pub(super) fn fairness_of(&mut self, cycle: Cycle<'_>, cone: &Cone) -> HangFairness {
         // A running timer fires at some time, and the cycle does not show what happens then.
         if cycle.rows.iter().any(|row| self.rule.timers().any(|timer| self.may_be_running(timer, row))) {
-            return CycleFairness::Unknown;
+            return HangFairness::Unknown;
         }
 
         for fair in self.rule.fair {
             match self.meets(fair, cycle, cone) {
-                CycleFairness::Fair => {}
+                HangFairness::Fair => {}
                 other => return other,
             }
         }
-        CycleFairness::Fair
+        HangFairness::Fair
     }
 
     /// Returns true if a timer is set for a row, or if its deadline cannot be evaluated.
@@ -70,9 +70,9 @@ impl HangSearch<'_, '_, '_> {
     }
 
     /// Tells whether a cycle satisfies one assumption.
-    fn meets(&mut self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> CycleFairness {
+    fn meets(&mut self, fair: &Fairness, cycle: Cycle<'_>, cone: &Cone) -> HangFairness {
         if self.executes(fair, cycle, cone) {
-            CycleFairness::Fair
+            HangFairness::Fair
         } else if fair.strong {
             self.meets_strong_by_disabling(fair, cycle.rows, cone)
         } else {
@@ -101,31 +101,31 @@ impl HangSearch<'_, '_, '_> {
     }
 
     /// Judges a cycle that does not execute the commands of a strong assumption. It is fair if every row disables them.
-    fn meets_strong_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> CycleFairness {
+    fn meets_strong_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> HangFairness {
         let mut unknown = Vec::new();
         for row in rows {
             match self.enabledness(fair, row, cone) {
                 Enabledness::Disabled => {}
-                Enabledness::EnabledBy(step) => return CycleFairness::Owes(step),
+                Enabledness::EnabledBy(step) => return HangFairness::Owes(step),
                 Enabledness::Unknown => unknown.push(row),
             }
         }
 
         unknown.dedup();
         if unknown.len() <= MAX_ASKED_ROWS && unknown.iter().all(|row| self.is_proved_disabled(fair, row, cone)) {
-            CycleFairness::Fair
+            HangFairness::Fair
         } else {
-            CycleFairness::Unknown
+            HangFairness::Unknown
         }
     }
 
     /// Judges a cycle that does not execute the commands of a weak assumption. It is fair if some row disables them.
-    fn meets_weak_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> CycleFairness {
+    fn meets_weak_by_disabling(&mut self, fair: &Fairness, rows: &[Row], cone: &Cone) -> HangFairness {
         let mut first_enabled = None;
         let mut unknown = Vec::new();
         for row in rows {
             match self.enabledness(fair, row, cone) {
-                Enabledness::Disabled => return CycleFairness::Fair,
+                Enabledness::Disabled => return HangFairness::Fair,
                 Enabledness::EnabledBy(step) => first_enabled = first_enabled.or(Some(step)),
                 Enabledness::Unknown => unknown.push(row),
             }
@@ -133,9 +133,9 @@ impl HangSearch<'_, '_, '_> {
 
         unknown.dedup();
         if unknown.iter().take(MAX_ASKED_ROWS).any(|row| self.is_proved_disabled(fair, row, cone)) {
-            return CycleFairness::Fair;
+            return HangFairness::Fair;
         }
-        first_enabled.map_or(CycleFairness::Unknown, CycleFairness::Owes)
+        first_enabled.map_or(HangFairness::Unknown, HangFairness::Owes)
     }
 
     /// Returns true if there is a solver, and it proves that no input enables the commands of an assumption in a row.

@@ -12,7 +12,7 @@
 //! no timer leaves. Only the solver can tell. Giving up is always safe, since it only loses a counterexample.
 
 use super::cone::Cone;
-use super::cycle::CycleFairness;
+use super::cycle::HangFairness;
 use super::cycle_finder::CycleFinder;
 use super::tail::{Tail, WaitEnded};
 use super::walk::RowWalk;
@@ -73,9 +73,9 @@ impl<'a> HangSearch<'_, '_, 'a> {
                 RoundsEnd::DependsOnClock | RoundsEnd::OutOfRounds => break,
             };
             match self.fairness_of(tail.cycle_from(start), &cone) {
-                CycleFairness::Fair => return Some(self.hang_with_cycle(&tail, start, &round, cone)),
-                CycleFairness::Owes(step) if !round.contains(&step) => round.push(step),
-                CycleFairness::Owes(_) | CycleFairness::Unknown => break,
+                HangFairness::Fair => return Some(self.hang_with_cycle(&tail, start, &round, cone)),
+                HangFairness::Owes(step) if !round.contains(&step) => round.push(step),
+                HangFairness::Owes(_) | HangFairness::Unknown => break,
             }
         }
 
@@ -133,7 +133,7 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let states = cycle.rows.iter().map(|row| row.state).collect();
         let whole = self.cone(round, &states, RepeatedFields::All);
         let is_exact = cycle.rows.first() == cycle.rows.last()
-            && whole.is_some_and(|whole| matches!(self.fairness_of(cycle, &whole), CycleFairness::Fair));
+            && whole.is_some_and(|whole| matches!(self.fairness_of(cycle, &whole), HangFairness::Fair));
 
         let mut run = self.stem_to(tail, start);
         let stem = run.steps.len();

@@ -91,7 +91,7 @@ impl<'p> Rollout<'p> {
     /// Takes one transition as the only step of a new rollout, even if it changes nothing. Returns `None` if no input
     /// for it was found.
     pub(super) fn take_only_step(&mut self, entry: &PolicyEntry) -> Option<RolloutStep<'_>> {
-        debug_assert!(self.change.applied_transition().is_none(), "an earlier step would have to be committed");
+        assert!(self.change.applied_transition().is_none(), "an earlier step would have to be committed");
         if self.apply(entry) { Some(self.finish_step(entry.transition)) } else { None }
     }
 

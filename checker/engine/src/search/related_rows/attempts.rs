@@ -13,7 +13,7 @@ use crate::search::related_rows::batch::BatchBuffers;
 use crate::search::related_rows::identities::RowKey;
 use crate::search::related_rows::symmetry::{SymmetryMode, SymmetryResult};
 use crate::search::related_rows::unfit::Unfit;
-use crate::search::related_rows::{Purpose, RelatedRows};
+use crate::search::related_rows::{RelatedRows, WantedResult};
 use crate::task::Task;
 use selvedge_spec::ir::{Command, Effect, EntityId, Lookup, RelatedChange, Root, Step, Target};
 use std::collections::BTreeSet;
@@ -29,7 +29,7 @@ pub(super) struct FinishedSearch<'a> {
 }
 
 /// Visits all worlds, beginning in this mode. Returns `None` if the system does not fit this search.
-pub(super) fn search_all(task: &Task, purpose: Purpose, mut mode: SymmetryMode) -> Option<FinishedSearch<'_>> {
+pub(super) fn search_all(task: &Task, purpose: WantedResult, mut mode: SymmetryMode) -> Option<FinishedSearch<'_>> {
     with_all_identities(task, |keys| {
         loop {
             match attempt(task, keys, purpose, &mut mode) {
@@ -74,7 +74,7 @@ fn copies_inputs_from_row(command: &Command) -> bool {
 fn attempt<'a>(
     task: &'a Task,
     keys: &BTreeSet<RowKey>,
-    purpose: Purpose,
+    purpose: WantedResult,
     mode: &mut SymmetryMode,
 ) -> Result<FinishedSearch<'a>, Unfit> {
     // The options may ask for the reduction from the start, with 0 worlds found.

@@ -7,7 +7,7 @@
 
 use super::identities::Packed;
 use super::symmetry::SymmetryMode;
-use super::{Purpose, RelatedRows};
+use super::{RelatedRows, WantedResult};
 use crate::explored::Explored;
 use crate::rules::{RuleId, RuleRef};
 use crate::search::Observation;
@@ -71,7 +71,7 @@ impl<'a> ExampleSearch<'a> {
     /// # Errors
     /// If the search contradicts itself.
     pub(crate) fn run(task: &'a Task) -> Result<Option<(Self, Explored, Examples)>, String> {
-        let finished = search_all(task, Purpose::Examples, SymmetryMode::Undecided);
+        let finished = search_all(task, WantedResult::Examples, SymmetryMode::Undecided);
         let Some(FinishedSearch { mut search, symmetry }) = finished else { return Ok(None) };
 
         let explored = search.result(symmetry)?;

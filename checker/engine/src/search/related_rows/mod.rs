@@ -96,7 +96,7 @@ use worlds::VisitedWorlds;
 
 /// The result that a search is for. It decides what the search keeps besides its worlds.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Purpose {
+enum WantedResult {
     /// The worlds, and paths to them. No liveness rule is checked, so the search keeps no edges.
     Worlds,
     /// A ruling on each rule.
@@ -107,7 +107,7 @@ enum Purpose {
 
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
-    let FinishedSearch { mut search, symmetry } = search_all(task, Purpose::Rulings, SymmetryMode::Undecided)?;
+    let FinishedSearch { mut search, symmetry } = search_all(task, WantedResult::Rulings, SymmetryMode::Undecided)?;
     Some(search.result(symmetry))
 }
 
@@ -133,11 +133,11 @@ struct RelatedRows<'a> {
 
 impl<'a> RelatedRows<'a> {
     /// Creates a search that has found the first worlds. `row_keys` become its identities.
-    fn new(task: &'a Task, row_keys: &BTreeSet<RowKey>, purpose: Purpose) -> Result<Self, Unfit> {
-        let examples = if purpose == Purpose::Examples { Some(Examples::default()) } else { None };
+    fn new(task: &'a Task, row_keys: &BTreeSet<RowKey>, purpose: WantedResult) -> Result<Self, Unfit> {
+        let examples = if purpose == WantedResult::Examples { Some(Examples::default()) } else { None };
         let mut executor = Executor::new(task, Identities::new(row_keys)?, examples);
         let worlds = first_worlds(&mut executor)?;
-        let keeps_edges = purpose != Purpose::Worlds && executor.rules.needs_edges;
+        let keeps_edges = purpose != WantedResult::Worlds && executor.rules.needs_edges;
         let cache = AnswerCache::new(executor)?;
 
         task.watch.begin(Stage::Levels, None);

@@ -12,7 +12,7 @@ use crate::search::related_rows::identities::Identities;
 use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::terms::Terms;
 use crate::search::related_rows::unfit::Unfit;
-use crate::search::related_rows::{Purpose, RelatedRows};
+use crate::search::related_rows::{RelatedRows, WantedResult};
 use crate::state_graph::{Action, ActionExt};
 use crate::task::Task;
 use selvedge_spec::interpret::{EvalError, Scope};
@@ -46,7 +46,7 @@ pub(crate) enum Goal<'a> {
 pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
     // The search has to know the keys of all rows in advance. If a step creates another, it starts again with that key.
     with_all_identities(task, |keys| {
-        let mut search = RelatedRows::new(task, keys, Purpose::Worlds)?;
+        let mut search = RelatedRows::new(task, keys, WantedResult::Worlds)?;
         let (finding, meaningless) = match goal {
             Goal::World(condition) => {
                 let mut evaluator = CachedCondition::new(&search, condition);

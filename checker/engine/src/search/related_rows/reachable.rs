@@ -17,7 +17,7 @@ use crate::search::related_rows::execute::Executor;
 use crate::search::related_rows::identities::{Identities, RowKey};
 use crate::search::related_rows::unfit::Unfit;
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::search::related_rows::{Purpose, RelatedRows};
+use crate::search::related_rows::{RelatedRows, WantedResult};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, WorldId};
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque, Subject};
@@ -101,7 +101,7 @@ impl ReachableRows {
     /// Searches with these *identities*, the rows that can exist, such as `Seat[1]`. It goes on until all worlds are
     /// found or a limit is reached.
     fn search(task: &Task, possible_rows: &BTreeSet<RowKey>) -> Result<Self, Unfit> {
-        let mut search = RelatedRows::new(task, possible_rows, Purpose::Worlds)?;
+        let mut search = RelatedRows::new(task, possible_rows, WantedResult::Worlds)?;
         let mut levels = vec![search.level.clone()];
         while search.stop.is_none() && search.visit_next_batch()? {
             // The next level is complete once every world of the current one is expanded.

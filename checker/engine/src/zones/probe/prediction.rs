@@ -15,7 +15,7 @@ use std::sync::Arc;
 const EXTREME_VALUE: i64 = 1 << 44;
 
 /// A branch, with the result of executing its command.
-pub(super) struct ExecutedStep<'b> {
+pub(super) struct ExecutedBranch<'b> {
     pub(super) branch: &'b Branch,
     pub(super) after: Successor,
 }
@@ -33,12 +33,12 @@ pub(super) struct ExecutedPoint<'a, 'm> {
 
 impl ExecutedPoint<'_, '_> {
     /// Fails if a branch does not predict the result of its step.
-    pub(super) fn verify(&self, steps: &[ExecutedStep<'_>]) -> Result<(), String> {
+    pub(super) fn verify(&self, steps: &[ExecutedBranch<'_>]) -> Result<(), String> {
         if self.point.iter().any(|value| value.abs() >= EXTREME_VALUE) {
             return Ok(());
         }
 
-        for ExecutedStep { branch, after } in steps {
+        for ExecutedBranch { branch, after } in steps {
             // An approximated guard also has points at which the step takes another branch.
             if branch.is_exact() && !self.predicts(branch, after) {
                 return Err(format!("zones and the interpreter disagree about {}", self.model.input.quote(branch.of)));

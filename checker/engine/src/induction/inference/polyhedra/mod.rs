@@ -129,7 +129,7 @@ struct PlannedAnalysis<'a> {
 }
 
 /// The result of one pass over some analyses.
-enum PassEnd<'a> {
+enum PolyhedraPassEnd<'a> {
     Found(Expr),
     /// No analysis has succeeded. These have run out of work, and are in the order for the next pass.
     ToRepeat(Vec<PlannedAnalysis<'a>>),
@@ -150,8 +150,8 @@ pub(super) fn invariant_for(
     let mut planned = plan_analyses(tuple, clauses, &restated);
     for budget in budgets {
         match run_pass(planned, *budget, &work, is_stopped) {
-            PassEnd::Found(invariant) => return Some(invariant),
-            PassEnd::ToRepeat(analyses) => planned = analyses,
+            PolyhedraPassEnd::Found(invariant) => return Some(invariant),
+            PolyhedraPassEnd::ToRepeat(analyses) => planned = analyses,
         }
     }
     None
@@ -189,7 +189,7 @@ fn run_pass<'a>(
     budget: usize,
     work: &Work,
     is_stopped: &dyn Fn() -> bool,
-) -> PassEnd<'a> {
+) -> PolyhedraPassEnd<'a> {
     let end = work.spent() + PASS_WORK;
     let mut to_repeat = Vec::new();
     for PlannedAnalysis { tuple, clauses, precision } in planned {
@@ -203,7 +203,7 @@ fn run_pass<'a>(
             coarsen(&mut steps, &mut regions, budget);
             work.start_budget(WEAKENING_WORK);
             weakening::weaken(&steps, &mut regions);
-            return PassEnd::Found(invariant::condition_of(&steps, &regions));
+            return PolyhedraPassEnd::Found(invariant::condition_of(&steps, &regions));
         }
         if work.is_used_up() {
             to_repeat.push(PlannedAnalysis { tuple, clauses, precision: steps.precision });
@@ -215,7 +215,7 @@ fn run_pass<'a>(
     sort_by_key(&mut to_repeat, |analysis| {
         (analysis.precision.numbers.len(), Reverse(analysis.precision.partitions.len()))
     });
-    PassEnd::ToRepeat(to_repeat)
+    PolyhedraPassEnd::ToRepeat(to_repeat)
 }
 
 /// Gives up each partition that the goal does not need.

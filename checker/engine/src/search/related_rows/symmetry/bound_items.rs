@@ -49,7 +49,7 @@ pub(super) struct BoundItems<'a> {
 pub(super) type Occurrences = BTreeMap<Value, Vec<usize>>;
 
 /// The values of one sort, divided into blocks.
-pub(super) struct Partition<'v> {
+pub(super) struct ValueBlocks<'v> {
     pub(super) blocks: Vec<Vec<&'v Value>>,
     /// The first thing that tells two values apart.
     pub(super) obstacle: Option<String>,
@@ -113,7 +113,7 @@ impl<'a> BoundItems<'a> {
         sort: PlaceNumber,
         values: &'v Occurrences,
         limits: &SortLimits<'_>,
-    ) -> Partition<'v> {
+    ) -> ValueBlocks<'v> {
         let difference = |left: &Value, right: &Value| {
             if limits.allows_alike(self.system, left, right) {
                 self.changed_by_swap(sort, values, left, right)
@@ -122,7 +122,7 @@ impl<'a> BoundItems<'a> {
             }
         };
 
-        let mut partition = Partition { blocks: Vec::new(), obstacle: None };
+        let mut partition = ValueBlocks { blocks: Vec::new(), obstacle: None };
         // No more than `MAX_ATOMS` values can be renamed, so the others join no block.
         for value in values.keys().take(MAX_ATOMS) {
             // A value that an expression singles out, such as the 1 of `Seat[1]`, joins none either.
@@ -166,7 +166,7 @@ impl<'a> BoundItems<'a> {
     }
 }
 
-impl<'v> Partition<'v> {
+impl<'v> ValueBlocks<'v> {
     /// Adds a value to the first block from which `difference` does not tell it apart, or else to a new one.
     fn add(&mut self, value: &'v Value, difference: impl Fn(&Value, &Value) -> Option<String>) {
         for index in 0..self.blocks.len() {

@@ -10,7 +10,7 @@
 //! A renaming is stored as `Labels`. The *label* of an atom is the atom that replaces it.
 
 use super::atoms::{Atom, Labels, MAX_ATOMS};
-use super::bound_items::{BoundItems, Occurrences, Partition, items_of};
+use super::bound_items::{BoundItems, Occurrences, ValueBlocks, items_of};
 use super::shapes::{PlaceNumber, ValueShape, record_to_row, row_to_record};
 use super::uses::ValueUses;
 use crate::support::fast_map::Map;
@@ -69,7 +69,7 @@ impl Renamings {
         let mut renamings =
             Self { rows, inputs, atoms: Map::default(), values: Vec::new(), blocks: Vec::new(), obstacles: Vec::new() };
         for SortInBound { sort, values, key_owners } in sorts.iter().filter(|sort| sort.values.len() > 1) {
-            let Partition { blocks, obstacle } = bound.partition(*sort, values, &distinctions[*sort]);
+            let ValueBlocks { blocks, obstacle } = bound.partition(*sort, values, &distinctions[*sort]);
             blocks.iter().for_each(|block| renamings.add_block(*sort, block));
             if let Some(obstacle) = obstacle
                 && let Some(owners) = key_owners

@@ -13,7 +13,7 @@ use crate::search::related_rows::identities::{ContentNumber, Identities, Packed,
 use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::unfit::Unfit;
 use crate::search::related_rows::worlds::VisitedWorlds;
-use crate::search::related_rows::{Purpose, RelatedRows};
+use crate::search::related_rows::{RelatedRows, WantedResult};
 use crate::state_graph::{PathStep, WorldId};
 use crate::task::Task;
 use selvedge_spec::internal::inserted;
@@ -38,7 +38,7 @@ impl<'a> RelatedRows<'a> {
     pub(in crate::search::related_rows) fn new_in_mode(
         task: &'a Task,
         keys: &BTreeSet<RowKey>,
-        purpose: Purpose,
+        purpose: WantedResult,
         mode: &SymmetryMode,
     ) -> Result<Self, Unfit> {
         let Some(mut reduction) = Reduction::new(task, mode) else { return Self::new(task, keys, purpose) };
@@ -141,7 +141,7 @@ mod tests {
         on_all(|| {
             let task = seats(3).interpreted_task(1, &Arc::default());
             let explore = |mode: SymmetryMode| {
-                let mut finished = search_all(&task, Purpose::Rulings, mode).expect("the system fits");
+                let mut finished = search_all(&task, WantedResult::Rulings, mode).expect("the system fits");
                 let found = finished.search.result(finished.symmetry).expect("no contradiction");
                 let rulings: Vec<_> =
                     found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();
