@@ -58,7 +58,7 @@ impl Evidence<'_> {
     /// Only a full report has a verdict on that built-in rule. A caller who uses the induction alone does not ask for it.
     pub(crate) fn timer_rule(&self) -> Option<usize> {
         let system = self.setting.declared_system;
-        (self.has_report && system.has_timers()).then_some(system.rules.len() + TimerRule::TimersAdvance as usize)
+        (self.is_part_of_check && system.has_timers()).then_some(system.rules.len() + TimerRule::TimersAdvance as usize)
     }
 
     /// Returns the form of a rule. That of a declared rule can change when a path or a ranking function is found.

@@ -96,8 +96,8 @@ pub(crate) struct Evidence<'a> {
     is_coverage_selected: bool,
     /// The rules whose violation ends the check.
     sought: Vec<RuleId>,
-    /// False if the caller takes only the results of the induction.
-    pub(crate) has_report: bool,
+    /// False if the caller takes only the results of the induction, as a migration does.
+    pub(crate) is_part_of_check: bool,
     /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
     pub(crate) searches_arrangements: bool,
     /// The reason, in words for the report, why no search of arrangements is complete or runs at all. If there is one,
@@ -161,7 +161,7 @@ impl<'a> Evidence<'a> {
             earlier_bounds: EarlierBounds::NotSearched,
             is_coverage_selected: true,
             sought: Vec::new(),
-            has_report: true,
+            is_part_of_check: true,
             searches_arrangements,
             reason_for_runs,
             rules: vec![RuleEvidence::default(); rules],

@@ -84,7 +84,7 @@ impl<'a> Evidence<'a> {
                 evidence.read_proof_file();
                 evidence.select(&is_about_coverage);
             }
-            Purpose::Induction => evidence.has_report = false,
+            Purpose::Induction => evidence.is_part_of_check = false,
             Purpose::Inspection => {}
         }
         Ok(evidence)

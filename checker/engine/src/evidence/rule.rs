@@ -53,8 +53,18 @@ impl RuleEvidence {
     }
 
     /// Returns true if the grounds are a proof, at least for the values that the checker can make up.
-    pub(super) fn covers_known_values(&self) -> bool {
-        !self.grounds.is_empty() && self.obstacles.is_empty() && self.stop.is_none()
+    fn covers_known_values(&self) -> bool {
+        self.is_tested() && self.obstacles.is_empty()
+    }
+
+    /// Returns true if the grounds would be a proof, had no search run out of the values of some type.
+    pub(super) fn lacks_only_values(&self) -> bool {
+        self.covers_known_values() && self.too_few_values.is_some()
+    }
+
+    /// Returns true if some method supports the rule, and no limit has ended a search for it.
+    pub(super) fn is_tested(&self) -> bool {
+        !self.grounds.is_empty() && self.stop.is_none()
     }
 
     /// Describes the evidence. The step that the induction cannot exclude comes first, because the user can act on it.

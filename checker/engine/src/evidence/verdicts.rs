@@ -91,6 +91,7 @@ impl Evidence<'_> {
         if provisional.path.is_some() || is_met_by_paths {
             BestEvidence::Path
         } else if evidence.is_proof() {
+            // A complete search that misses the premise proves the rule vacuous. Induction says nothing about premises.
             let lacks_premise = evidence.is_inductive && provisional.verdict == Verdict::Vacuous;
             if lacks_premise { BestEvidence::ProofWithoutPremise } else { BestEvidence::Proof }
         } else if self.is_tested(id) || holds && self.holds_for_too_few_values(id) {
@@ -101,11 +102,9 @@ impl Evidence<'_> {
     }
 
     /// Returns true for a built-in safety rule that some method has tested, without being ended by a limit.
-    /// Each search or induction leaves its description in `grounds`.
     pub(super) fn is_tested(&self, id: RuleId) -> bool {
         let is_builtin = matches!(id.rule(), RuleRef::Builtin(_));
-        let evidence = &self.rules[id.0];
-        is_builtin && self.is_safety_rule(id) && evidence.stop.is_none() && !evidence.grounds.is_empty()
+        is_builtin && self.is_safety_rule(id) && self.rules[id.0].is_tested()
     }
 
     /// Returns true if a safety rule lacks its proof only because a search had too few values of some type, and the
@@ -114,8 +113,6 @@ impl Evidence<'_> {
     /// Earlier releases pass such a rule, and only a counterexample may change their exit code of 0. So it holds for the
     /// values tried, and the headline counts it as not proved.
     pub(super) fn holds_for_too_few_values(&self, rule: RuleId) -> bool {
-        let evidence = &self.rules[rule.0];
-        let lacks_only_values = evidence.too_few_values.is_some() && evidence.covers_known_values();
-        lacks_only_values && self.is_safety_rule(rule) && !self.setting.options.unbounded.enabled
+        self.rules[rule.0].lacks_only_values() && self.is_safety_rule(rule) && !self.setting.options.unbounded.enabled
     }
 }

@@ -61,7 +61,7 @@ impl<'a> Prover<'_, 'a> {
         let Some(rule) = claim.rule() else { return self.evidence.kept.lemma(&claim.name).map(Explained::Lemma) };
 
         // A caller without a report, such as a migration, wants the integers even for a rule that a run has broken.
-        let is_wanted = !self.evidence.has_report || self.evidence.is_open(rule);
+        let is_wanted = !self.evidence.is_part_of_check || self.evidence.is_open(rule);
         if is_wanted { Some(Explained::Rule(rule)) } else { None }
     }
 

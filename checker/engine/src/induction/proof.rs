@@ -239,8 +239,7 @@ impl<'a> Prover<'_, 'a> {
         let mut world = SmtScript::untyped(self.setting.places, None);
         // `basis` is the row in the earlier world in which the command was issued. Only a check may assume such a
         // world: a migration starts from stored rows, and knows nothing of their past.
-        let is_part_of_check = self.evidence.has_report;
-        if is_part_of_check && claim.reads_basis() {
+        if self.evidence.is_part_of_check && claim.reads_basis() {
             world.declare_basis();
         }
 

@@ -21,8 +21,8 @@ use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
-/// The evidence that the log as a whole can establish entries. Without it, the finding that every entry gets which no
-/// line has refuted, such as *not examined* after an interruption.
+/// `Ok` if the whole log was checked, so that an entry without a violation holds. Otherwise such an entry gets the
+/// finding in `Err`, such as *not examined* after an interruption.
 type WholeLogOrFinding = Result<WholeLog, Finding>;
 
 /// The checklist before the log is read. It has every rule already, so that a forgotten one cannot pass.
@@ -210,6 +210,7 @@ impl CheckedLog<'_> {
         if !self.options.is_complete() || self.options.midway {
             return left_out("the log may lack steps, or have them in another order");
         }
+        // A line that only confirms a command cannot hide a delivery, so not every `row` line matters here.
         if self.coverage.has_steps_without_command {
             return left_out("`row` lines show no messages");
         }

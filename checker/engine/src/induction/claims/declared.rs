@@ -25,19 +25,23 @@ impl<'a> Prover<'_, 'a> {
         }
         claims.extend(entities().flat_map(|entity| self.claims_about_fields(entity)));
 
-        // These are the safety rules without a counterexample, even if they are proved or skipped. An *open* rule is
-        // neither. `timer_rule` is the index of the built-in `timers_advance`, if the check needs a verdict on it.
+        // A rule that is proved already, or that the user has not selected, can still help to prove another one.
         let unbroken_rules = (0..system.rules.len()).filter(|index| self.evidence.is_unbroken(*index));
         claims.extend(unbroken_rules.map(|index| self.claim_of_rule(index)));
-        if let Some(index) = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index)) {
-            claims.push(InductiveClaim { role: ClaimRole::Rule(index), ..InductiveClaim::timers_advance() });
-        }
+        claims.extend(self.claim_of_timers());
 
         for entity in entities() {
             let name = format!("the facts of {}", system.entity(entity).name);
             claims.push(InductiveClaim::auxiliary(name, ClaimBody::Facts(entity)));
         }
         claims
+    }
+
+    /// Claims the built-in rule `timers_advance`, if the check still needs a verdict on it.
+    fn claim_of_timers(&self) -> Option<InductiveClaim<'a>> {
+        // This rule is numbered as if it were declared after all others.
+        let index = self.evidence.timer_rule().filter(|index| self.evidence.is_open(*index))?;
+        Some(InductiveClaim { role: ClaimRole::Rule(index), ..InductiveClaim::timers_advance() })
     }
 
     /// Claims that the instants of an entity are whole milliseconds, and that its references lead to rows.
@@ -47,9 +51,8 @@ impl<'a> Prover<'_, 'a> {
 
         let mut claims = Vec::new();
         for (index, field) in entity.fields.iter().enumerate() {
-            // `has_report` is false if the induction runs outside a check, as for a migration. A migration would have
-            // to test the precision of the stored rows, so it does without this claim.
-            if self.evidence.has_report
+            // A migration would have to test the precision of the stored rows, so only a check makes this claim.
+            if self.evidence.is_part_of_check
                 && let Some(is_whole) = whole_millisecond(system, id, FieldId(index))
             {
                 let name = format!("the precision of {}.{}", entity.name, field.name);

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
 //! | `table`, `observations`, `premises`, `generalisation` | find the clauses that hold in the observed worlds, and fail in another |
+//! | `wider_limits` | guesses that a limit on the rows in some states also holds with one more state |
 //! | `spaces`, `equations` | build the tables when they are needed, and add equations to them |
 //! | `candidates`, `ranking` | collect the guesses about whole worlds and the clauses of all tables, and rank the clauses |
 //! | `selection` | selects the invariants that a rule needs, with its records in `pool` and `step_proofs` |
@@ -15,12 +16,13 @@
 //! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
 //! | `reporting` | writes the proved invariants into the report |
 //!
-//! A *claim* is a statement that the induction tries to prove. A *goal* is a failed claim for which invariants are
-//! sought: a rule, or a *lemma* that the user has written into the proof file. A `Breadth` is a range of guesses.
+//! Take the rule `all o in Order: o is Shipped implies o.is_charged`. The induction fails on it, because the solver can
+//! start from a paid order that is not charged. That failed claim is the *goal*. The *guess*
+//! `all o in Order: o is Paid implies o.is_charged` holds in every world that runs have reached, and *excludes* the
+//! solver's world. With it, the goal is inductive.
 //!
-//! A *guess* is a condition that may be an invariant. Most are *clauses*: rows in certain states that satisfy some
-//! premises also satisfy a conclusion. A *space* has the premises and conclusions for one list of entities. A guess
-//! *excludes* a world in which it is false. It is *costly* if it counts, adds or asks for rows.
+//! Most guesses are such *clauses*: rows in certain states that satisfy some premises also satisfy a conclusion. A
+//! `Breadth` says which premises and conclusions are tried.
 //!
 //! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves
 //! them like declared rules, or drops them.
@@ -71,7 +73,8 @@ const RULE_WORK: u64 = 15_000_000;
 const ROUND_WORK: u64 = 60_000_000;
 
 impl<'a> Prover<'_, 'a> {
-    /// Tries to prove the user's lemmas and the open rules that are goals, with each range of guesses in turn.
+    /// Tries to prove the open rules that are goals, with each range of guesses in turn. The user's failed lemmas only
+    /// serve those rules, so they are tried first, but only while such a rule is left.
     pub(super) fn infer_invariants(
         &mut self,
         breadths: &[Breadth],
@@ -149,6 +152,7 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<(), String> {
         let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
         let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
+        // If none was dropped, the two lists have the same order.
         if not_dropped.len() == needed.len() {
             for (index, claim) in needed.into_iter().zip(not_dropped) {
                 selection.claims.update(index, claim);

@@ -194,7 +194,7 @@ impl<'a> AnswerTable<'a> {
 
     /// Checks the built-in rules over worlds, which include those about views.
     fn check_views(&mut self, world: &Unpacked) -> Result<(), Unfit> {
-        let store = self.executor.store(world)?;
+        let store = self.executor.restore_cached(world)?;
         self.executor.check_world(store)?;
         if let Some(examples) = &mut self.executor.examples {
             examples.note_views(world);

@@ -111,7 +111,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Returns the result of [`Executor::restore`], and keeps it, because several queries in a row need the same world.
-    pub(super) fn store(&mut self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
+    pub(super) fn restore_cached(&mut self, world: &Unpacked) -> Result<OpaqueWorld, Unfit> {
         let packed = world.packed();
         if let Some(last) = &self.restored
             && last.packed == packed
@@ -186,7 +186,8 @@ impl<'a> Executor<'a> {
 
     /// Executes a command in each way in which it can be delivered. Records its transitions, findings and coverage.
     pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CommandSummary, Unfit> {
-        let state = SystemState { store: self.store(world)?, flights: self.identities.in_flight(world), clock: None };
+        let state =
+            SystemState { store: self.restore_cached(world)?, flights: self.identities.in_flight(world), clock: None };
         // An execution is a small graph of its own: this world, as `ORIGIN`, and those to which the command leads.
         let execution = Execution::run(&self.lockstep, state, command);
         let rows = execution.rows_in(ORIGIN)?;

@@ -42,7 +42,7 @@ pub(super) struct Permutation<'a> {
 /// The orders that a search has found.
 #[derive(Default)]
 pub(super) struct Permutations<'a> {
-    /// The orders of all lines, one for each result.
+    /// The orders of all lines. Several can have the same result, because only partial orders are compared.
     pub(super) complete: Vec<Permutation<'a>>,
     /// The first of the longest orders that no line continues.
     pub(super) longest: Option<Permutation<'a>>,

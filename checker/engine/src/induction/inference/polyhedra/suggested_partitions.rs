@@ -5,6 +5,9 @@
 //! *difference* that is 0 at the point, here `fill - 56`.
 //!
 //! The *body* of a clause has its guards, and its *head* has the new value of each variable of the row.
+//!
+//! Any partition is sound, and a poor one only costs time or a proof. So a hint is dropped or simplified wherever it is
+//! not linear, as with most quotients and remainders.
 
 use super::affine::{Affine, Direction, Inequality};
 use super::partition::Partition;
@@ -41,7 +44,8 @@ pub(super) fn suggested_partitions(clauses: &[&HornClause]) -> Vec<Partition> {
 fn sum_and_point(difference: &Affine) -> Option<(Direction, i64)> {
     let as_written = difference.at_most(0);
     let mirrored = difference.negated().at_most(0);
-    // These are `fill <= 56` and `-fill <= -56`. The greater is the one whose first factor is positive.
+    // These are `fill <= 56` and `-fill <= -56`. Inequalities are ordered by their factors, so the greater is the one
+    // whose first factor is positive.
     let Inequality { direction, limit } = as_written.max(mirrored)?;
     Some((direction, limit))
 }

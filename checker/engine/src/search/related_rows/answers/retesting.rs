@@ -78,7 +78,7 @@ impl Retests {
         transitions: TransitionRange,
         world: &Unpacked,
     ) -> Result<ExpectedStep, Unfit> {
-        let store = executor.store(world)?;
+        let store = executor.restore_cached(world)?;
         let (_, reply) = executor.task.subject.step(&store, command).map_err(|_| Unfit::System)?;
 
         // `AtOnce` executes the command without leaving it in flight. Its transition comes first, but exists only if it
@@ -102,7 +102,7 @@ impl Retests {
         expected: &ExpectedStep,
         world: &Unpacked,
     ) -> Result<(), Unfit> {
-        let before = executor.store(world)?;
+        let before = executor.restore_cached(world)?;
         let expected_store = match &expected.flipped {
             None => before.clone(),
             Some(flipped) => {
