@@ -9,6 +9,7 @@
 use super::claims::InductiveClaim;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::sum_laws::RestDomains;
 
 /// A claim to assume.
 struct Hypothesis<'c, 'a> {
@@ -18,25 +19,29 @@ struct Hypothesis<'c, 'a> {
 }
 
 /// Asserts that the world before the step satisfies some claims. Call it after encoding the step and the violation,
-/// because the claims are instantiated with the keys that the script has named so far.
-pub(super) fn assume<'c>(script: &mut SmtScript<'_>, claims: impl IntoIterator<Item = &'c InductiveClaim<'c>>) {
-    write_hypotheses(script, claims.into_iter().map(|claim| Hypothesis { claim, switch: None }).collect());
+/// because the claims are instantiated with the keys that the script has named so far. It ends with the laws of sums,
+/// and returns what the further laws need.
+pub(super) fn assume<'c>(
+    script: &mut SmtScript<'_>,
+    claims: impl IntoIterator<Item = &'c InductiveClaim<'c>>,
+) -> RestDomains {
+    write_hypotheses(script, claims.into_iter().map(|claim| Hypothesis { claim, switch: None }).collect())
 }
 
 /// Asserts numbered claims like [`assume`], each under a new switch with its number.
 pub(super) fn assume_if<'c, 'a: 'c>(
     script: &mut SmtScript<'_>,
     claims: impl IntoIterator<Item = (usize, &'c InductiveClaim<'a>)>,
-) {
+) -> RestDomains {
     let mut hypotheses = Vec::new();
     for (number, claim) in claims {
         declare_switch(script, number);
         hypotheses.push(Hypothesis { claim, switch: Some(number) });
     }
-    write_hypotheses(script, hypotheses);
+    write_hypotheses(script, hypotheses)
 }
 
-fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, '_>>) {
+fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, '_>>) -> RestDomains {
     let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
 
     // An assumption can read further entities, so the claims that were passed over are tested again.
@@ -55,7 +60,7 @@ fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, 
     }
 
     // The laws of sums come last, because no key may be named after them.
-    script.relate_sums();
+    script.relate_sums()
 }
 
 /// Returns false for a claim about all rows of an entity that nothing reads, since it is true if there are no such

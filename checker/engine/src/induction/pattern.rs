@@ -14,6 +14,7 @@ use super::session::SmtSession;
 use crate::evidence::Setting;
 use crate::simulation::{Run, RunStep};
 use selvedge_smt::encoding::apply;
+use selvedge_smt::encoding::loops::RoundStep;
 use selvedge_smt::encoding::paths::SymbolicStep;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::flow::ValueFlow;
@@ -108,21 +109,18 @@ impl<'a> SymbolicPath<'a> {
                 if loops == Loops::Steps && self.is_loop(*step) {
                     self.add_loop(&[*step]);
                 } else {
-                    let steps = self.optional_steps(&[*step]);
+                    let steps = self.script.add_round(&self.round_of(&[*step]));
                     self.rounds.push(Round { steps, repeats: None });
                 }
             }
         }
     }
 
-    /// Encodes an optional step for each of some outcomes, and each row of its entity.
-    fn optional_steps(&mut self, outcomes: &[StepId]) -> Vec<SymbolicStep> {
+    /// Lists a step for each of some outcomes, and each row of its entity.
+    fn round_of(&self, outcomes: &[StepId]) -> Vec<RoundStep> {
         let mut steps = Vec::new();
         for &(command, outcome) in outcomes {
-            let keys = self.keys_for(command).to_vec();
-            for key in keys {
-                steps.push(self.script.optional_step(command, outcome, &key));
-            }
+            steps.extend(self.keys_for(command).iter().map(|key| RoundStep { command, outcome, key: key.clone() }));
         }
         steps
     }
@@ -130,11 +128,10 @@ impl<'a> SymbolicPath<'a> {
     /// Encodes the first and the last round of a loop. Any number of equal rounds between them are *skipped*: only
     /// their effect on counters is encoded.
     fn add_loop(&mut self, outcomes: &[StepId]) {
-        let first = self.optional_steps(outcomes);
-        let repeats = self.script.skip_rounds(&first);
-        let last = self.optional_steps(outcomes);
-        self.skipped.push(self.script.assert_rounds_alike(&first, &last, &repeats));
-        self.rounds.extend([Round { steps: first, repeats: Some(repeats) }, Round { steps: last, repeats: None }]);
+        let encoded = self.script.add_loop(&self.round_of(outcomes));
+        self.skipped.push(encoded.skipped_steps);
+        self.rounds.push(Round { steps: encoded.first_round, repeats: Some(encoded.skipped_rounds) });
+        self.rounds.push(Round { steps: encoded.last_round, repeats: None });
     }
 
     /// Appends the last step, which the script has just encoded.

@@ -8,6 +8,7 @@ use super::assumptions::assume;
 use super::claims::{InductiveClaim, assume_invariants_after};
 use super::solver::{SmtSolver, Tactic};
 use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
 
 /// A question that the solver has answered with `unsat`.
@@ -81,24 +82,24 @@ pub(super) fn refute(
 
     let cheap_claims = all.iter().enumerate().filter(|(other, claim)| *other == index || !claim.is_costly());
     let mut with_cheap_claims = broken.clone();
-    assume(&mut with_cheap_claims, cheap_claims.map(|(_, claim)| claim));
+    let cheap_domains = assume(&mut with_cheap_claims, cheap_claims.map(|(_, claim)| claim));
     if let Some(refutation) = tries.ask(&with_cheap_claims, Tactic::Triggers)? {
         return Ok(Some(refutation));
     }
 
     let mut with_all_claims = broken.clone();
-    assume(&mut with_all_claims, all);
+    let all_domains = assume(&mut with_all_claims, all);
 
     let may_assume_exact_sums = has_all_claims_about_types(broken, all);
     for (assumed, laws, sums) in LATER_TRIES {
         if sums == Sums::Exact && !may_assume_exact_sums {
             continue;
         }
-        let script = match assumed {
-            Assumed::CheapClaims => with_cheap_claims.clone(),
-            Assumed::AllClaims => with_all_claims.clone(),
+        let (script, domains) = match assumed {
+            Assumed::CheapClaims => (with_cheap_claims.clone(), &cheap_domains),
+            Assumed::AllClaims => (with_all_claims.clone(), &all_domains),
         };
-        if let Some(refutation) = tries.ask_with_laws(script, laws, sums)? {
+        if let Some(refutation) = tries.ask_with_laws(script, domains, laws, sums)? {
             return Ok(Some(refutation));
         }
     }
@@ -156,11 +157,12 @@ impl Tries<'_, '_> {
     fn ask_with_laws(
         &mut self,
         mut script: SmtScript<'_>,
+        domains: &RestDomains,
         laws: Laws,
         sums: Sums,
     ) -> Result<Option<Refutation>, String> {
         if laws == Laws::Further {
-            script.relate_sums_further();
+            script.relate_sums_further(domains);
         }
         let row_limits = match sums {
             Sums::MayOverflow => RowLimits::new(),

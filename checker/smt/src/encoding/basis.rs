@@ -16,7 +16,7 @@ pub(crate) const GONE: &str = "gone";
 pub(crate) const ISSUED: &str = " when issued";
 
 impl SmtScript<'_> {
-    /// Declares the world in which the command was issued. A script without it refuses `basis`.
+    /// Declares the world in which the command was issued. Without it, `basis` marks a script as unsupported.
     pub fn declare_basis(&mut self) {
         self.has_basis = true;
         self.text += &format!("(declare-const {GONE} Bool)\n");

@@ -75,17 +75,23 @@ impl SmtScript<'_> {
         }
     }
 
-    /// Records a change of the row with a key. In a finite script, that key has to be a named one.
+    /// Records a change of the row with a key.
     fn change_one(&mut self, origin: ChangeOrigin, change: Change<'_>, key: &str, scope: &TermScope) {
         let entity = change.entity;
         self.name_key(entity, key);
         if self.is_finite {
-            self.assert_if_taken(&is_among(key, &self.named[entity.0]));
+            self.assert_key_is_named(entity, key);
         }
 
         let selects = and(&[self.taken().to_owned(), format!("(= {KEY} {key})")]);
         let writes = self.writes_of_change(change, scope);
         self.changes.push(EncodedChange { origin, entity, selects, only_key: Some(key.to_owned()), writes });
+    }
+
+    /// Asserts that a changed row has a named key, so that no other key has a row after the step. That loses the steps
+    /// on other keys, so only a finite script may do it.
+    fn assert_key_is_named(&mut self, entity: EntityId, key: &str) {
+        self.assert_if_taken(&is_among(key, &self.named[entity.0]));
     }
 
     /// Records a change of each row that satisfies the condition of an `also each`.

@@ -22,6 +22,7 @@ use selvedge_spec::ir::{Command, Due, OutcomeId, System};
 pub const NOW: &str = "now";
 
 impl SmtScript<'_> {
+    /// Declares the true time, and asserts that it is between the start and the end of the clock, which no run leaves.
     pub(crate) fn declare_clock(&mut self) {
         self.text += &format!("(declare-const {NOW} Int)\n");
         self.assert(&between(NOW, (self.places.system.clock_start.into(), CLOCK_END.into())));
@@ -38,15 +39,25 @@ impl SmtScript<'_> {
         }
 
         let reading = self.constant();
-        self.assert(&between(&format!("(- {reading} {NOW})"), ((-skew).into(), skew.into())));
+        self.assert_within_skew(&reading, skew);
         self.clock_reading.clone_from(&reading);
         reading
+    }
+
+    /// Asserts that a reading differs from the true time by at most `skew`. No bound lets its clock be further off.
+    fn assert_within_skew(&mut self, reading: &str, skew: i64) {
+        self.assert(&between(&format!("(- {reading} {NOW})"), ((-skew).into(), skew.into())));
+    }
+
+    /// Asserts what holds of two true times in every run: time never goes back, and stops at the end of the clock.
+    fn assert_time_passes(&mut self, earlier: &str, later: &str) {
+        self.assert(&format!("(<= {earlier} {later} {CLOCK_END})"));
     }
 
     /// Lets time pass. Returns the scope of the same rows at the later instant.
     pub fn wait(&mut self) -> TermScope {
         let clock = self.constant();
-        self.assert(&format!("(<= {NOW} {clock} {CLOCK_END})"));
+        self.assert_time_passes(NOW, &clock);
         TermScope { clock, ..TermScope::world(Moment::Before) }
     }
 
@@ -62,7 +73,7 @@ impl SmtScript<'_> {
         let later = Self::time_of_step(self.position.step() + 1);
         if self.has_clock {
             self.text += &format!("(declare-const {later} Int)\n");
-            self.assert(&format!("(<= {earlier} {later} {CLOCK_END})"));
+            self.assert_time_passes(&earlier, &later);
         }
         later
     }

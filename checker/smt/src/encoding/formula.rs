@@ -194,7 +194,7 @@ impl SmtScript<'_> {
                 and(&[self.at_root(root, RowFunction::Exists, scope), is_among(&state, &states)])
             }
             Expr::Gone if self.has_basis => GONE.to_owned(),
-            Expr::Gone => self.refuse("`basis`"),
+            Expr::Gone => self.unsupported_term("`basis`"),
             operand => format!("(= 1 {})", self.operand(operand, scope)),
         }
     }

@@ -80,16 +80,21 @@ impl SmtScript<'_> {
         format!("(months {anchor} {count})")
     }
 
-    /// Declares `months` as any function in which each month adds 28 to 31 days. The real one is such a function, also
-    /// where it shortens a day to fit the month: from 31 January, it adds 28 or 29 days and then 31.
+    /// Declares `months` as an uninterpreted function.
     fn declare_months(&mut self) {
         self.months = Months::Declared;
         self.text += "(declare-fun months (Int Int) Int)\n";
         // A script with finitely many rows has no quantifiers. Without the axioms, it only admits more calendars.
-        if self.is_finite {
-            return;
+        if !self.is_finite {
+            self.assert_lengths_of_months();
         }
+    }
 
+    /// Asserts that each month adds 28 to 31 days. That is true of the real calendar, also where it shortens a day to fit
+    /// the month: from 31 January, it adds 28 or 29 days and then 31.
+    ///
+    /// The variables are an anchor `a` and two numbers of months, `n` and `m`. The axioms contain no other term to capture.
+    fn assert_lengths_of_months(&mut self) {
         let [short, long] = MONTH;
         let added =
             |count: &str, time: &str| format!("(=> (>= {count} 0) (<= (* {short} {count}) {time} (* {long} {count})))");

@@ -52,11 +52,11 @@ impl SmtScript<'_> {
             }
             ElementsEncoding::OnlyFlatFields => {
                 let unknown = self.unknown_truth(elements, value, scope);
-                self.approximated = Some(FIELDS);
+                self.mark_approximated(FIELDS);
                 and(&[unknown, self.over_occurrences(elements, value, scope)])
             }
             ElementsEncoding::FlatFieldsAndMore => {
-                self.approximated = Some(FIELDS);
+                self.mark_approximated(FIELDS);
                 self.over_occurrences(elements, value, scope)
             }
             ElementsEncoding::Unknown => self.unknown_truth(elements, value, scope),
@@ -143,7 +143,7 @@ impl SmtScript<'_> {
     /// States that `first` has a value. The first element is a function of the identifier of the list, and the solver can
     /// choose any function whose result is in the list.
     fn of_first_element(&mut self, elements: &Elements, list: &ListTerm, value: bool, scope: &TermScope) -> String {
-        self.approximated = Some(ORDER);
+        self.mark_approximated(ORDER);
         let identifier = self.value_at(&elements.list, scope);
         let first = self.first_element(&identifier);
         let of_element = self.is_witness(elements, list, &first, value, scope);
@@ -191,18 +191,20 @@ impl SmtScript<'_> {
     /// Returns the unknown result of a part that has no encoding, and notes `construct` as approximated. The term is a
     /// function of the identifier of the list if possible, like `(query0 list)`, and otherwise a new constant.
     fn any_value(&mut self, elements: &Elements, construct: &'static str, scope: &TermScope) -> String {
-        self.approximated = Some(construct);
+        self.mark_approximated(construct);
         if is_function_of_list(elements, scope) {
             return self.apply_list_function(elements, scope);
         }
 
         // A constant cannot stand for a part that depends on a variable.
         if self.has_bound_variable() {
-            self.unsupported = Some(construct);
+            self.mark_unsupported(construct);
         }
         // The prover skips a claim that reads nothing which the step changes. A function of the list notes such a reading
         // when it reads the identifier. A constant reads nothing, so assume that its part reads a change.
-        self.reads_changes |= scope.moment == Moment::After;
+        if scope.moment == Moment::After {
+            self.note_read_of_change();
+        }
         self.constant()
     }
 }

@@ -14,7 +14,7 @@ use super::and;
 use super::element_exprs::LimitOfElements;
 use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
-use super::script::{KEY, RowFunction, SmtScript};
+use super::script::{KEY, RowFunction, SmtScript, TermSite};
 use super::tuples::key_sort;
 use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::interpret::Value;
@@ -82,18 +82,28 @@ impl SmtScript<'_> {
         let function = self.list_function(elements, scope);
         let result = function.applied_to(&self.value_at(&elements.list, scope));
 
-        // The lists before the step have their laws already. This one may be an input, or the result of the step, so
-        // it needs its own. A finite script does without that law.
-        let place = self.places.of_path(&elements.list, &scope.roots);
-        let are_contents_encoded = place.is_some_and(|place| self.is_list(place));
-        // Under a quantifier the law may mention its variable, which an assertion of its own cannot.
-        let can_assert = !self.has_bound_variable();
-        if are_contents_encoded && can_assert && !self.is_finite {
-            let list = self.list_at(&elements.list, scope);
-            let law = self.law_of_contents(function, &list, &result);
-            self.assert(&law);
+        match self.term_site() {
+            TermSite::UnboundedScript => self.assert_law_of_read_list(function, elements, &result, scope),
+            TermSite::FiniteScript | TermSite::UnderVariable => {}
         }
         result
+    }
+
+    /// Asserts the law of a function for the list that a condition reads, if the script encodes its contents. The law is
+    /// true of every real list. Those before the step have it already, but this may be an input or the result of the step.
+    fn assert_law_of_read_list(
+        &mut self,
+        function: ListFunctionId,
+        elements: &Elements,
+        result: &str,
+        scope: &TermScope,
+    ) {
+        let place = self.places.of_path(&elements.list, &scope.roots);
+        if place.is_some_and(|place| self.is_list(place)) {
+            let list = self.list_at(&elements.list, scope);
+            let law = self.law_of_contents(function, &list, result);
+            self.assert(&law);
+        }
     }
 
     /// Returns the function for a count, a sum or a test. If it is new, this declares it and asserts its laws.
@@ -107,13 +117,16 @@ impl SmtScript<'_> {
 
         let function = self.list_functions.add(wanted);
         self.text += &format!("(declare-fun query{} (Int) Int)\n", function.0);
-        // For the empty list, `all` is true, which is 1. Every other result is false or 0.
-        let of_empty = self.result_for_empty_list(function);
-        self.assert(&format!("(= {of_empty} {})", u8::from(elements.query == ListQuery::All)));
-
+        self.assert_result_for_empty_list(function, &elements.query);
         self.assert_laws_for_stored_lists(function);
         self.assert_laws_for_built_lists(function);
         function
+    }
+
+    /// Asserts the result for the empty list, as in the interpreter: `all` is true, which is 1, and any other is false or 0.
+    fn assert_result_for_empty_list(&mut self, function: ListFunctionId, query: &ListQuery) {
+        let of_empty = self.result_for_empty_list(function);
+        self.assert(&format!("(= {of_empty} {})", u8::from(*query == ListQuery::All)));
     }
 
     fn result_for_empty_list(&mut self, function: ListFunctionId) -> String {

@@ -6,7 +6,7 @@
 //! their fields. In a *finite* script, only a few named keys have rows and a few named values are elements.
 
 use super::formula::Moment;
-use super::lists::ListTerm;
+use super::lists::{ANY, ListTerm};
 use super::script::{KEY, SmtScript};
 use super::sums::EncodedSum;
 use super::tuples::key_sort;
@@ -65,7 +65,7 @@ impl SmtScript<'_> {
         for other in places.entities[entity.0].iter() {
             if other != place && places.element_type(other) == places.element_type(place) {
                 let [one, other] = [place, other].map(|it| self.stored_list(entity, it, KEY, Moment::Before));
-                let has_more = format!("(exists ((any Int)) (> {} {}))", one.count("any"), other.count("any"));
+                let has_more = format!("(exists (({ANY} Int)) (> {} {}))", one.count(ANY), other.count(ANY));
                 self.assert(&format!("(forall (({KEY} {sort})) (or (<= {} {}) {has_more}))", one.length, other.length));
             }
         }
@@ -93,9 +93,9 @@ impl SmtScript<'_> {
 
     fn laws_over_all_values(&self, place: PlaceId, list: &ListTerm, allowed: ElementRange) -> String {
         let has_legal_length = between(&list.length, (0, i64::MAX.into()));
-        let of_each_value = format!("(forall ((any Int)) {})", self.laws_of_value(place, list, "any", allowed));
+        let of_each_value = format!("(forall (({ANY} Int)) {})", self.laws_of_value(place, list, ANY, allowed));
         let is_empty_or_has_element =
-            format!("(or (= {} 0) (exists ((any Int)) {}))", list.length, list.contains("any"));
+            format!("(or (= {} 0) (exists (({ANY} Int)) {}))", list.length, list.contains(ANY));
         let mut laws = vec![has_legal_length, of_each_value, is_empty_or_has_element];
 
         // The counts of all variants add up to the length, since a Rust enum has no other values.
@@ -184,8 +184,11 @@ impl SmtScript<'_> {
 
         let list = self.stored_list(entity, place, key, moment);
         let limit = self.small_limit(self.places.element_type(place)?);
-        let is_illegal = limit.map_or_else(|| "(< any 0)".to_owned(), |limit| format!("(not (<= 0 any {limit}))"));
-        Some(format!("(exists ((any Int)) (and {is_illegal} {}))", list.contains("any")))
+        let is_illegal = match limit {
+            Some(limit) => format!("(not (<= 0 {ANY} {limit}))"),
+            None => format!("(< {ANY} 0)"),
+        };
+        Some(list.some_element(&is_illegal))
     }
 
     /// Returns the greatest value of a type of elements, if it is small enough to say something about their sum.

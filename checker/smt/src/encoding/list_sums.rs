@@ -10,7 +10,7 @@
 use super::element_exprs::{LimitOfElements, limit_of_elements, whole_element};
 use super::formula::TermScope;
 use super::list_functions::{ListFunction, ListFunctionId};
-use super::lists::ListTerm;
+use super::lists::{ANY, ListTerm};
 use super::script::SmtScript;
 use super::{INT, TRUE, and, apply, clamped};
 use selvedge_spec::internal::places::{PlaceId, sort_of};
@@ -46,7 +46,7 @@ impl SmtScript<'_> {
 
         // A sum of `u8` is at most 255 times the length, unless an element is outside that type.
         if let Some(limit) = element.and_then(|element| self.small_limit(element)) {
-            let has_greater = some_element(list, &format!("(> any {limit})"));
+            let has_greater = list.some_element(&format!("(> {ANY} {limit})"));
             laws.push(format!("(or (<= {sum} (* {limit} {})) {has_greater})", list.length));
         }
         laws
@@ -56,10 +56,10 @@ impl SmtScript<'_> {
     fn laws_of_unfiltered_sum(&self, list: &ListTerm, sum: &str) -> Vec<String> {
         let mut laws = self.laws_of_noted_limits(list, sum);
 
-        let none_exceeds_sum = all_elements(list, &format!("(<= any {sum})"));
+        let none_exceeds_sum = list.all_elements(&format!("(<= {ANY} {sum})"));
         laws.push(format!("(or {none_exceeds_sum} {})", has_negative_element(list)));
 
-        let each_equals_sum = all_elements(list, &format!("(= any {sum})"));
+        let each_equals_sum = list.all_elements(&format!("(= {ANY} {sum})"));
         laws.push(format!("(=> (= {} 1) {each_equals_sum})", list.length));
         laws
     }
@@ -95,7 +95,7 @@ impl SmtScript<'_> {
         let mut laws = Vec::new();
         for &of_elements in &self.list_functions.element_limits {
             let LimitOfElements { order, limit } = of_elements;
-            let has_beyond = some_element(list, &format!("(not ({} any {limit}))", order.symbol()));
+            let has_beyond = list.some_element(&format!("(not ({} {ANY} {limit}))", order.symbol()));
             laws.push(format!("(or {} {has_beyond})", sum_keeps_limit(of_elements, list, sum)));
         }
         laws
@@ -136,15 +136,5 @@ fn sum_keeps_limit(of_elements: LimitOfElements, list: &ListTerm, sum: &str) -> 
 }
 
 fn has_negative_element(list: &ListTerm) -> String {
-    some_element(list, "(< any 0)")
-}
-
-/// States that some element of a list satisfies a formula, which calls the element `any`.
-fn some_element(list: &ListTerm, formula: &str) -> String {
-    format!("(exists ((any Int)) (and {formula} {}))", list.contains("any"))
-}
-
-/// States that all elements of a list satisfy a formula, which calls the element `any`.
-fn all_elements(list: &ListTerm, formula: &str) -> String {
-    format!("(forall ((any Int)) (=> {} {formula}))", list.contains("any"))
+    list.some_element(&format!("(< {ANY} 0)"))
 }

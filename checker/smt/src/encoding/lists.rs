@@ -14,7 +14,7 @@ use super::apply;
 use super::formula::{Moment, TermScope};
 use super::list_laws::ElementRange;
 use super::operands::{FieldOffset, RootRow};
-use super::script::{KEY, RowFunction, SmtScript, is_among};
+use super::script::{KEY, RowFunction, SmtScript, TermSite, is_among};
 use super::tuples::key_sort;
 use selvedge_spec::internal::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
@@ -22,6 +22,14 @@ use selvedge_spec::ir::{EntityId, ListEdit, Path, Root, ValueExpr};
 
 /// The variable for the value in the number of its occurrences.
 pub const ELEMENT: &str = "element";
+
+/// The variable that names the occurrences before a removal, so that their text is written once. Its scope includes the
+/// removed value. It captures nothing there, because no term has a free `n` (see the table of names in [`super`]).
+const OLD_COUNT: &str = "n";
+
+/// The variable with which a law quantifies over the values in a list. The terms for a list and for its sum never have it
+/// as a free name, so it captures nothing in them.
+pub(super) const ANY: &str = "any";
 
 /// The function from the integer that identifies a list to its first element.
 pub(super) const FIRST: &str = "first_element";
@@ -46,6 +54,16 @@ impl ListTerm {
         format!("(> {} 0)", self.count(value))
     }
 
+    /// States that some element satisfies a formula, which calls the element [`ANY`].
+    pub(super) fn some_element(&self, formula: &str) -> String {
+        format!("(exists (({ANY} Int)) (and {formula} {}))", self.contains(ANY))
+    }
+
+    /// States that all elements satisfy a formula, which calls the element [`ANY`].
+    pub(super) fn all_elements(&self, formula: &str) -> String {
+        format!("(forall (({ANY} Int)) (=> {} {formula}))", self.contains(ANY))
+    }
+
     fn edited(&self, edit: ListEdit, value: &str) -> Self {
         let Self { length, occurrences } = self;
         let is_it = format!("(= {ELEMENT} {value})");
@@ -57,10 +75,13 @@ impl ListTerm {
                 length: format!("(+ {length} (ite {} 0 1))", self.contains(value)),
                 occurrences: format!("(ite {is_it} 1 {occurrences})"),
             },
-            ListEdit::Remove => Self {
-                length: format!("(- {length} (ite {} 1 0))", self.contains(value)),
-                occurrences: format!("(let ((n {occurrences})) (ite (and {is_it} (> n 0)) (- n 1) n))"),
-            },
+            ListEdit::Remove => {
+                let new_count = format!("(ite (and {is_it} (> {OLD_COUNT} 0)) (- {OLD_COUNT} 1) {OLD_COUNT})");
+                Self {
+                    length: format!("(- {length} (ite {} 1 0))", self.contains(value)),
+                    occurrences: format!("(let (({OLD_COUNT} {occurrences})) {new_count})"),
+                }
+            }
         }
     }
 }
@@ -102,12 +123,21 @@ impl SmtScript<'_> {
         let name = self.input_name(place, self.position.step());
         self.text += &format!("(declare-const |{name} length| Int)\n(declare-fun |{name} occurrences| (Int) Int)\n");
         let list = self.input_list(place);
-        // The decoder and the interpreter refuse an input with an element outside its type.
-        let laws = self.list_laws(place, &list, ElementRange::OfType);
-        self.assert(&laws);
+        self.assert_laws_of_input(place, &list);
         if self.is_finite {
-            self.assert(&format!("(<= {} {MAX_INPUT_LENGTH})", list.length));
+            self.assert_input_is_short(&list);
         }
+    }
+
+    /// Asserts the laws of lists for an input, and that its elements have their type. That is true of every real step,
+    /// because the decoder and the interpreter refuse any other input.
+    fn assert_laws_of_input(&mut self, place: PlaceId, list: &ListTerm) {
+        self.assert(&self.list_laws(place, list, ElementRange::OfType));
+    }
+
+    /// Limits the length of an input. That loses the steps with longer ones, so only a finite script may do it.
+    fn assert_input_is_short(&mut self, list: &ListTerm) {
+        self.assert(&format!("(<= {} {MAX_INPUT_LENGTH})", list.length));
     }
 
     pub(super) fn element_sort(&self, place: PlaceId) -> ValueSort {
@@ -124,13 +154,14 @@ impl SmtScript<'_> {
         self.list_within(path, FieldOffset::WHOLE, scope)
     }
 
-    /// Returns the list in a field of the record at the end of a path.
+    /// Returns the list in a field of the record at the end of a path. If the script does not encode the contents of
+    /// lists, the result is a placeholder, and the script is marked as meaningless.
     pub(super) fn list_within(&mut self, path: &Path, field: FieldOffset, scope: &TermScope) -> ListTerm {
         let place = field.within(self.places.of_path(path, &scope.roots).expect("a list is no state"));
         if !self.has_lists {
             // A command or a rule that looks into a list sets `has_lists`. So only a lemma, an invariant that the user
             // states to help proofs, can get here.
-            self.refuse("a list that no command and no rule looks into");
+            self.mark_unsupported("a list that no command and no rule looks into");
         }
         if path.root == Root::Input {
             return self.input_list(place);
@@ -146,7 +177,7 @@ impl SmtScript<'_> {
         ListTerm { length: items.len().to_string(), occurrences: apply("+", "0", &ones) }
     }
 
-    /// Returns the list that an assignment stores at a place.
+    /// Returns the list that an assignment stores at a place, and asserts what the script needs to know of each edit.
     pub(crate) fn assigned_list(&mut self, place: PlaceId, source: &ValueExpr, scope: &TermScope) -> ListTerm {
         let (base, edits) = match source {
             ValueExpr::Path(path) => return self.list_at(path, scope),
@@ -160,14 +191,13 @@ impl SmtScript<'_> {
             let term = self.element_term(place, element, scope);
             list = list.edited(*edit, &term);
 
-            // Inside an `also each`, the terms depend on the selected row, so nothing can be asserted of them.
-            if self.has_bound_variable() {
-                continue;
-            }
-            if self.is_finite {
-                self.assert_element_is_named(place, element, &term);
-            } else if *edit == ListEdit::Remove {
-                self.assert_witness_after_removal(place, &list);
+            match self.term_site() {
+                TermSite::UnderVariable => {}
+                TermSite::FiniteScript => self.assert_element_is_named(place, element, &term),
+                TermSite::UnboundedScript => match edit {
+                    ListEdit::Remove => self.assert_witness_after_removal(place, &list),
+                    ListEdit::Append | ListEdit::Insert => {}
+                },
             }
         }
         list
@@ -175,28 +205,39 @@ impl SmtScript<'_> {
 
     /// Returns the integer that encodes an element which an edit adds to the list at a place, or removes from it.
     fn element_term(&mut self, place: PlaceId, element: &ValueExpr, scope: &TermScope) -> String {
-        if self.element_sort(place) == ValueSort::Record {
-            // Each record is identified by some integer. If its fields do not give that integer, the solver chooses it.
-            return self.record_id(place, element, scope).unwrap_or_else(|| self.any_for_each_row(place));
-        }
-        match element {
-            ValueExpr::Literal(literal) => self.literal(&literal.into()),
-            ValueExpr::Path(path) => self.value_at(path, scope),
-            ValueExpr::Number(number) => self.operand(number, scope),
-            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => self.any_for_each_row(place),
+        match self.exact_element_term(place, element, scope) {
+            Some(term) => term,
+            // The solver chooses the integer, and the real one is among its choices.
+            None => self.any_for_each_row(place),
         }
     }
 
-    /// Asserts that the element of an edit is a named one, so that the lists of a finite script hold no others. A record
-    /// or a nested list is exempt, because its term is the solver's choice.
+    /// Returns the integer that the expression of an element determines; `None` if the encoding has none.
+    fn exact_element_term(&mut self, place: PlaceId, element: &ValueExpr, scope: &TermScope) -> Option<String> {
+        if self.element_sort(place) == ValueSort::Record {
+            return self.record_id(place, element, scope);
+        }
+        match element {
+            ValueExpr::Literal(literal) => Some(self.literal(&literal.into())),
+            ValueExpr::Path(path) => Some(self.value_at(path, scope)),
+            ValueExpr::Number(number) => Some(self.operand(number, scope)),
+            ValueExpr::Record(..) | ValueExpr::List(..) | ValueExpr::Absent => None,
+        }
+    }
+
+    /// Asserts that the element of an edit is a named one, so that the lists of a finite script hold no others. That
+    /// loses the steps with other elements, so only a finite script may do it.
+    ///
+    /// A record or an edited list is exempt, which only admits more steps: in a finite script it has no exact term.
     fn assert_element_is_named(&mut self, place: PlaceId, element: &ValueExpr, term: &str) {
-        let is_solvers_choice = self.element_sort(place) == ValueSort::Record || matches!(element, ValueExpr::List(..));
-        if !is_solvers_choice {
+        let is_exempt = self.element_sort(place) == ValueSort::Record || matches!(element, ValueExpr::List(..));
+        if !is_exempt {
             self.assert_if_taken(&is_among(term, &self.elements));
         }
     }
 
-    /// Asserts that a list of integers is empty after a removal, or has some element.
+    /// Asserts that a list of integers is empty after a removal, or has some element. That is true of every real list,
+    /// and the witness is a new constant, which nothing else constrains.
     ///
     /// Of a stored list like `[1, 2]`, the axioms promise only one element, which may be the 1. After removing 1, the
     /// solver could then imagine a list with the length 1 in which no value occurs. Lists of other types do without

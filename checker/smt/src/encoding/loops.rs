@@ -5,12 +5,7 @@
 //! do in the first and the last. The others only give a path that fails when it is executed.
 //!
 //! The *stride* is the amount that each round adds: 3 for `angle`. A round consists of *optional* steps, each of which the
-//! solver may take or leave out. A caller encodes a loop in this order:
-//!
-//! 1. the first round, with [`SmtScript::optional_step`],
-//! 2. the skipped rounds, with [`SmtScript::skip_rounds`],
-//! 3. the last round, with the same optional steps again,
-//! 4. and [`SmtScript::assert_rounds_alike`] for the first and the last.
+//! solver may take or leave out. The engine executes each path, so an assertion here can at worst lose one.
 
 use super::changes::{ChangeOrigin, EncodedChange, OutcomePart};
 use super::operands::computed;
@@ -21,6 +16,23 @@ use super::{and, apply, integer, or};
 use selvedge_spec::internal::places::number;
 use selvedge_spec::ir::{Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, ValueExpr};
 use std::collections::BTreeSet;
+
+/// A step that a round may take: an outcome on the row with a key.
+pub struct RoundStep {
+    pub command: CommandId,
+    pub outcome: OutcomeId,
+    pub key: String,
+}
+
+/// A loop in a path.
+pub struct EncodedLoop {
+    pub first_round: Vec<SymbolicStep>,
+    /// The term for the number of rounds between the first and the last.
+    pub skipped_rounds: String,
+    /// The term for the number of steps in these rounds.
+    pub skipped_steps: String,
+    pub last_round: Vec<SymbolicStep>,
+}
 
 /// Returns the extreme value that a comparison with a constant allows: 99 for `value < 100`.
 fn limit_of(value: &Expr, condition: &Expr) -> Option<i128> {
@@ -63,8 +75,22 @@ impl<'a> SmtScript<'a> {
         self.strides(command, outcome).is_some_and(|strides| !strides.is_empty())
     }
 
+    /// Adds a loop to the path. Its round has an optional step for each outcome and key in `round`.
+    pub fn add_loop(&mut self, round: &[RoundStep]) -> EncodedLoop {
+        let first_round = self.add_round(round);
+        let skipped_rounds = self.skip_rounds(&first_round);
+        let last_round = self.add_round(round);
+        let skipped_steps = self.assert_rounds_alike(&first_round, &last_round, &skipped_rounds);
+        EncodedLoop { first_round, skipped_rounds, skipped_steps, last_round }
+    }
+
+    /// Adds one round of optional steps to the path.
+    pub fn add_round(&mut self, round: &[RoundStep]) -> Vec<SymbolicStep> {
+        round.iter().map(|step| self.optional_step(step.command, step.outcome, &step.key)).collect()
+    }
+
     /// Skips any number of further rounds of the optional steps that were just encoded. Returns the term for that number.
-    pub fn skip_rounds(&mut self, round: &[SymbolicStep]) -> String {
+    fn skip_rounds(&mut self, round: &[SymbolicStep]) -> String {
         let rounds = self.constant();
         self.assert(&format!("(>= {rounds} 0)"));
         for step in round {
@@ -128,24 +154,40 @@ impl<'a> SmtScript<'a> {
             return format!("(* {term} {rounds})");
         }
 
+        let total = self.constant();
+        self.assert_total_stride(&total, &term, self.likely_strides(stride, answer), rounds, answer);
+        total
+    }
+
+    /// Lists 0, 1 and the limits that the guard of an outcome gives a stride.
+    fn likely_strides(&self, stride: &Expr, answer: &PossibleAnswer) -> BTreeSet<i128> {
         let mut constants = BTreeSet::from([0, 1]);
         if let Some(guard) = &self.places.system.command(answer.command).outcome(answer.outcome).guard {
             guard.visit(&mut |part| constants.extend(limit_of(stride, part)));
         }
+        constants
+    }
 
-        // The total is arbitrary if nothing is skipped. Otherwise the stride has to be one of the constants.
-        let total = self.constant();
+    /// Asserts `total = stride * rounds`, and that the stride is one of some constants, unless nothing is skipped. That
+    /// loses the loops with other strides.
+    fn assert_total_stride(
+        &mut self,
+        total: &str,
+        stride: &str,
+        constants: BTreeSet<i128>,
+        rounds: &str,
+        answer: &PossibleAnswer,
+    ) {
         let mut cases = vec![format!("(= {rounds} 0)"), format!("(not {})", answer.is_taken)];
         for constant in constants.into_iter().map(integer) {
-            cases.push(format!("(and (= {term} {constant}) (= {total} (* {constant} {rounds})))"));
+            cases.push(format!("(and (= {stride} {constant}) (= {total} (* {constant} {rounds})))"));
         }
         self.assert(&or(&cases));
-        total
     }
 
     /// Asserts that two rounds have the same steps and inputs, if any are skipped between them. Returns the term for the
     /// number of skipped steps.
-    pub fn assert_rounds_alike(&mut self, first: &[SymbolicStep], last: &[SymbolicStep], rounds: &str) -> String {
+    fn assert_rounds_alike(&mut self, first: &[SymbolicStep], last: &[SymbolicStep], rounds: &str) -> String {
         let mut equations = Vec::new();
         let mut skipped = Vec::new();
         for (earlier, later) in first.iter().zip(last) {

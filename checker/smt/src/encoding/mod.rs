@@ -6,6 +6,16 @@
 //! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states"
 //! something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the script.
 //!
+//! Terms are text, so a binder could capture a name in a term that is pasted into its body. The local variables `a`, `b`,
+//! `n` and `any` capture nothing, because such a term has only these free names:
+//!
+//! | names | meaning |
+//! |---|---|
+//! | between vertical bars | rows and inputs, whose names come from the user and get a further word |
+//! | ending in a number | unknowns such as `c1`, and the variables `k0`, `k1`, ... of nested quantifiers |
+//! | `now`, `gone`, and functions such as `times` | fixed declarations |
+//! | `key`, `element` | parameters, which a binder captures on purpose |
+//!
 //! Most modules add methods to [`script::SmtScript`].
 //!
 //! | subject | modules |
@@ -49,7 +59,7 @@ pub mod rows;
 pub mod script;
 pub mod step;
 mod step_rules;
-mod sum_laws;
+pub mod sum_laws;
 pub mod sums;
 mod tuples;
 mod world;

@@ -44,7 +44,7 @@ impl SmtScript<'_> {
             Expr::Path(path) => self.scalar(path, scope),
             Expr::Convert(_, inner) => self.operand(inner, scope),
             Expr::Time(time) if self.has_clock => self.instant(time, scope),
-            Expr::Time(_) => self.refuse("time"),
+            Expr::Time(_) => self.unsupported_term("time"),
             // For two `u32`, `(a + b) % 4294967296` is `a + b` or 4294967296 less. Z3 finds that easier than `mod`.
             Expr::Arithmetic(Arithmetic::Rem, dividend, modulus)
                 if self.wraps_at_most_once(dividend, modulus, scope) =>
@@ -74,14 +74,14 @@ impl SmtScript<'_> {
             | Expr::Quantified { .. }
             | Expr::Unique(..)
             | Expr::Elements(_)
-            | Expr::Record(..) => self.refuse("conditions as operands"),
+            | Expr::Record(..) => self.unsupported_term("conditions as operands"),
         }
     }
 
-    /// Returns the term for the value at the end of a path, and refuses a record, which is no single integer.
+    /// Returns the term for the value at the end of a path. A record is unsupported: it is no single integer.
     pub(crate) fn scalar(&mut self, path: &Path, scope: &TermScope) -> String {
         if self.record_at(path, scope).is_some() {
-            return self.refuse("records as operands");
+            return self.unsupported_term("records as operands");
         }
         self.value_at(path, scope)
     }
@@ -138,7 +138,7 @@ impl SmtScript<'_> {
         let entity = scope.roots.entity_of(root);
         let key = match root {
             Root::Basis if self.has_basis => return RootRow { entity, key: scope.key.clone(), moment: Moment::Issued },
-            Root::Basis => self.refuse("`basis`"),
+            Root::Basis => self.unsupported_term("`basis`"),
             Root::Bound(depth) => scope.keys[*depth].clone(),
             Root::Other(lookup) => self.key_at(entity, &lookup.key, scope),
             // An input and a written key are no rows, so `terms_within` reads their values without this function.

@@ -61,10 +61,9 @@ impl SmtScript<'_> {
             let exists = script.read(entity, RowFunction::Exists, key, moment);
             format!("({connective} {exists} {})", body(script, key))
         };
-        if self.ranges_over_named_keys(quantifier) {
-            // A proof skips a claim if `reads_changes` stays false, since the step cannot break it. `read` sets that
-            // flag, but is never called if no key is named. So set it for any claim about the world after the step.
-            self.reads_changes |= moment == Moment::After;
+        if self.ranges_over_named_keys(quantifier) && moment == Moment::After {
+            // If no key is named, there is no instance whose `read` could note a change.
+            self.note_read_of_change();
         }
         self.quantify_keys(entity, quantifier, &instance)
     }

@@ -107,10 +107,16 @@ impl<'a> SmtScript<'a> {
             (0..record.fields.len()).map(|index| part_of(value, &[Step::Field(index)])).collect();
         let values: Vec<_> = parts?.iter().map(|part| self.operand(part, scope)).collect();
         let id = record.with_fields(&values);
-        for (index, value) in values.iter().enumerate() {
-            self.assert(&format!("(= {} {value})", field_of(&id, index)));
-        }
+        self.assert_fields_of_record(&id, &values);
         Some(id)
+    }
+
+    /// Asserts the first axiom: a record has the fields from which it is made. That excludes no real world, because
+    /// records with different fields can always get different identifiers.
+    fn assert_fields_of_record(&mut self, id: &str, values: &[String]) {
+        for (index, value) in values.iter().enumerate() {
+            self.assert(&format!("(= {} {value})", field_of(id, index)));
+        }
     }
 }
 

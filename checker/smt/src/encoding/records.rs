@@ -65,9 +65,8 @@ impl SmtScript<'_> {
     /// Returns the key of an entity at the end of a path.
     pub(crate) fn key_at(&mut self, entity: EntityId, path: &Path, scope: &TermScope) -> String {
         // The element of a list is one number, whatever its type, so it cannot be a key with several components.
-        // `refuse` returns a dummy term, and marks the script so that it proves nothing.
         if self.places.is_record(self.places.key(entity)) && self.record_at(path, scope).is_none() {
-            return self.refuse("lists of keys that are records");
+            return self.unsupported_term("lists of keys that are records");
         }
 
         let components = self.components_at(path, scope);
@@ -105,7 +104,7 @@ impl SmtScript<'_> {
             Expr::Path(path) => {
                 if places.is_record(part_place) && self.record_at(path, scope).is_none() {
                     // The record is an element of a list, so its fields have no places.
-                    PlaceTerms::present(self.refuse("lists of keys that are records"))
+                    PlaceTerms::present(self.unsupported_term("lists of keys that are records"))
                 } else if wanted == part_place {
                     // The static analysis has proved that the path leads to a value.
                     PlaceTerms::present(self.value_at(path, scope))

@@ -90,9 +90,6 @@ pub struct SmtScript<'a> {
     // Findings for the caller. Encoding a formula can set them.
     /// For each entity, true if a condition or an effect reads its rows.
     pub is_read: Vec<bool>,
-    /// True if a formula may depend on the changes of the step. A caller clears it before encoding a claim. If it stays
-    /// false, the step cannot break the claim.
-    pub reads_changes: bool,
     /// A construct that the script cannot express. The script is then meaningless.
     pub unsupported: Option<&'static str>,
     /// A construct for which the script admits too many values. Only `unsat` has a meaning then.
@@ -115,6 +112,8 @@ pub struct SmtScript<'a> {
     pub(super) changes: Vec<EncodedChange>,
 
     enclosing: Enclosing,
+    /// True if the formula inside [`Self::if_affected`] may depend on the changes of the step.
+    reads_changes: bool,
     /// The number of names that [`Self::new_name`] has made.
     name_count: usize,
 }
@@ -126,6 +125,17 @@ struct Enclosing {
     taken: String,
     /// The number of calls of [`SmtScript::under_variable`].
     variables: usize,
+}
+
+/// The position of a term, which decides what may be asserted about it.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum TermSite {
+    /// Inside a quantifier, a sum or an `also each`. The term may depend on the variable, so nothing may be asserted.
+    UnderVariable,
+    /// Outside these, in a finite script. An assertion may exclude the worlds that need more keys or elements.
+    FiniteScript,
+    /// Outside these, in a script for any number of rows. An assertion must be true of every real world.
+    UnboundedScript,
 }
 
 impl<'a> SmtScript<'a> {
@@ -150,7 +160,6 @@ impl<'a> SmtScript<'a> {
             strings: Vec::new(),
             clock_reading: NOW.to_owned(),
             is_read: vec![false; places.entities.len()],
-            reads_changes: false,
             unsupported: None,
             approximated: None,
             sums: EncodedSums::default(),
@@ -162,6 +171,7 @@ impl<'a> SmtScript<'a> {
             position: PathPosition::default(),
             changes: Vec::new(),
             enclosing: Enclosing { taken: TRUE.to_owned(), variables: 0 },
+            reads_changes: false,
             name_count: 0,
         }
     }
@@ -215,10 +225,35 @@ impl<'a> SmtScript<'a> {
         index.to_string()
     }
 
-    /// Marks the script as unsupported, so that it proves nothing, and returns a placeholder for the term.
-    pub(crate) fn refuse(&mut self, construct: &'static str) -> String {
+    /// Marks the script as meaningless. Encoding goes on, and the caller finds the mark in [`Self::unsupported`].
+    pub(super) fn mark_unsupported(&mut self, construct: &'static str) {
         self.unsupported = Some(construct);
+    }
+
+    /// Marks the script as meaningless, and returns a placeholder with which encoding goes on.
+    pub(crate) fn unsupported_term(&mut self, construct: &'static str) -> String {
+        self.mark_unsupported(construct);
         String::new()
+    }
+
+    /// Marks the script as admitting too many values for a construct. Encoding goes on, and `unsat` is still a proof.
+    pub(super) fn mark_approximated(&mut self, construct: &'static str) {
+        self.approximated = Some(construct);
+    }
+
+    /// Returns the formula that `encode` writes about the world after the step; `None` if it reads nothing that the
+    /// step writes, and so has the same value as before the step.
+    pub fn if_affected(&mut self, encode: impl FnOnce(&mut Self) -> String) -> Option<String> {
+        self.reads_changes = false;
+        let formula = encode(self);
+
+        // A construct without an encoding may read anything.
+        if self.reads_changes || self.unsupported.is_some() { Some(formula) } else { None }
+    }
+
+    /// Makes [`Self::if_affected`] keep the formula that is being encoded. A missing call could hide a broken claim.
+    pub(super) fn note_read_of_change(&mut self) {
+        self.reads_changes = true;
     }
 
     /// Adds to the script what `encode` does, unless that needs a construct without an encoding.
@@ -279,6 +314,17 @@ impl<'a> SmtScript<'a> {
         self.enclosing.variables > 0
     }
 
+    /// Returns the position of the term that is being encoded.
+    pub(super) fn term_site(&self) -> TermSite {
+        if self.has_bound_variable() {
+            TermSite::UnderVariable
+        } else if self.is_finite {
+            TermSite::FiniteScript
+        } else {
+            TermSite::UnboundedScript
+        }
+    }
+
     /// Returns a name that no enclosing variable has: `k0` for the outermost one, then `k1`, and so on.
     pub(super) fn next_variable(&self) -> String {
         format!("k{}", self.enclosing.variables)
@@ -287,7 +333,7 @@ impl<'a> SmtScript<'a> {
     /// Remembers a key, so that quantifiers and sums treat its row on its own.
     pub(crate) fn name_key(&mut self, entity: EntityId, key: &str) {
         // The keys of a finite script are fixed, and a key under a variable may depend on it.
-        if self.is_finite || self.has_bound_variable() {
+        if self.term_site() != TermSite::UnboundedScript {
             return;
         }
         if !self.named[entity.0].iter().any(|known| known == key) {

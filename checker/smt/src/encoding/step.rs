@@ -10,6 +10,7 @@ use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript};
 use super::tuples::key_sort;
 use selvedge_spec::internal::PathRoots;
+use selvedge_spec::internal::places::PlaceId;
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Path, Root, Step};
 
 impl SmtScript<'_> {
@@ -32,8 +33,7 @@ impl SmtScript<'_> {
                 self.text += &format!("(declare-const {has} Bool)\n");
             }
             self.text += &format!("(declare-const {value} Int)\n");
-            // The decoder and the interpreter refuse any other input.
-            self.assert(&self.typed(place, &value));
+            self.assert_input_is_typed(place, &value);
             if self.is_list(place) {
                 self.declare_input_list(place);
             }
@@ -43,6 +43,11 @@ impl SmtScript<'_> {
         let scope = TermScope { roots, clock: self.declare_clock_reading(command), ..TermScope::world(Moment::Before) };
         let key = Path { root: Root::Input, steps: vec![Step::Input(command.key_input)] };
         TermScope { key: self.key_at(command.entity, &key, &scope), ..scope }
+    }
+
+    /// Asserts that an input is within its type. The decoder and the interpreter refuse any other, so it makes no step.
+    fn assert_input_is_typed(&mut self, place: PlaceId, value: &str) {
+        self.assert(&self.typed(place, value));
     }
 
     /// Asserts that an outcome answers the command: its own guard is true, and those of all outcomes above it are false.
@@ -56,7 +61,7 @@ impl SmtScript<'_> {
             match self.try_encoding(|script| script.condition(guard, must_be_true, scope)) {
                 Ok(formula) => self.assert_if_taken(&formula),
                 // Leaving out a guard without an encoding only admits more steps.
-                Err(construct) => self.approximated = Some(construct),
+                Err(construct) => self.mark_approximated(construct),
             }
         }
     }

@@ -10,9 +10,7 @@
 //! Most laws have the form "`rest0 <= rest2`, unless `other0(c) > other2(c)` for a key `c` that is not named". The witness
 //! `c` is a new constant from `new_key`, which does not make it a named key.
 //!
-//! A caller encodes all its formulas, then calls [`SmtScript::relate_sums`], and then perhaps
-//! [`SmtScript::relate_sums_further`]. The laws exclude no real world. They do not determine a sum, so a model may be no
-//! real world.
+//! The laws exclude no real world. They do not determine a sum, so a model may be no real world.
 
 use super::script::{RowFunction, SmtScript, is_among};
 use super::sums::{EncodedSum, RestId, SUMMED};
@@ -28,19 +26,39 @@ const MAX_PARTS: usize = 6;
 /// which some condition compares a count, such as 6 in "there are at most 6 bills".
 const MAX_COUNT_LIMITS: usize = 3;
 
+/// The keys that the rests of each entity cover, as [`SmtScript::relate_sums`] has fixed them.
+pub struct RestDomains(Vec<RestDomain>);
+
+/// The keys that the rests of one entity cover: all but the `named` ones.
+struct RestDomain {
+    entity: EntityId,
+    named: Vec<String>,
+}
+
+impl RestDomain {
+    /// States that a key belongs to the rests.
+    fn covers(&self, key: &str) -> String {
+        format!("(not {})", is_among(key, &self.named))
+    }
+}
+
 impl SmtScript<'_> {
-    /// Asserts the laws of single sums and of pairs. No key may be named afterwards, since that would change what the
-    /// rests stand for.
-    pub fn relate_sums(&mut self) {
+    /// Fixes the keys that the rests cover, and asserts the laws of single sums and of pairs. Call it after all formulas
+    /// are encoded: a key that is named later would change what the rests stand for.
+    pub fn relate_sums(&mut self) -> RestDomains {
         self.name_shared_keys();
+        let domain_of = |(entity, named)| RestDomain { entity: EntityId(entity), named };
+        let domains: Vec<_> = self.named.iter().cloned().enumerate().map(domain_of).collect();
+
         for sum in self.sums.all().to_vec() {
             self.define_sum(&sum);
             self.limit_lengths(&sum);
             // A shared rest gets its laws only once, with the first sum that has it.
             if sum.has_new_rest() {
-                self.assert_laws_of_rest(sum.entity, sum.rest);
+                self.assert_laws_of_rest(&domains[sum.entity.0], sum.rest);
             }
         }
+        RestDomains(domains)
     }
 
     /// Shares named keys between entities with the same type of key. If a sum over orders tests whether an invoice
@@ -70,47 +88,48 @@ impl SmtScript<'_> {
         self.assert(&format!("(= {} {})", sum.total(), apply("+", "0", &terms)));
     }
 
-    fn assert_laws_of_rest(&mut self, entity: EntityId, rest: RestId) {
-        self.limit_terms_by_rest(entity, rest);
+    fn assert_laws_of_rest(&mut self, domain: &RestDomain, rest: RestId) {
+        self.limit_terms_by_rest(domain, rest);
         // A rest is positive only if some term is.
-        self.compare_rests(entity, &[rest], &[]);
-        for other in self.sums.rests_of(entity).into_iter().filter(|other| *other != rest) {
-            self.compare_rests(entity, &[rest], &[other]);
+        self.compare_rests(domain, &[rest], &[]);
+        for other in self.sums.rests_of(domain.entity).into_iter().filter(|other| *other != rest) {
+            self.compare_rests(domain, &[rest], &[other]);
         }
     }
 
     /// Asserts `0 <= rest`, and `term(k) <= rest` for each key that is not named, unless one of these terms is negative.
-    fn limit_terms_by_rest(&mut self, entity: EntityId, rest: RestId) {
+    fn limit_terms_by_rest(&mut self, domain: &RestDomain, rest: RestId) {
         let total = rest.total();
         // `SUMMED` is the name of the solver's variable for `k`.
-        let is_named = is_among(SUMMED, &self.named[entity.0]);
+        let is_named = is_among(SUMMED, &domain.named);
         let is_within = format!("(or {is_named} (<= {} {total}))", rest.term_of(SUMMED));
-        let sort = key_sort(self.places, entity);
-        let each_is_within = format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&is_within, entity, SUMMED));
+        let sort = key_sort(self.places, domain.entity);
+        let each_is_within =
+            format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&is_within, domain.entity, SUMMED));
 
-        let witness = self.new_key(entity);
-        let has_negative_term = format!("(and {} (> 0 {}))", self.is_unnamed(entity, &witness), rest.term_of(&witness));
+        let witness = self.new_key(domain.entity);
+        let has_negative_term = format!("(and {} (> 0 {}))", domain.covers(&witness), rest.term_of(&witness));
         self.assert(&format!("(or (and (>= {total} 0) {each_is_within}) {has_negative_term})"));
     }
 
     /// Asserts the laws that few proofs need.
-    pub fn relate_sums_further(&mut self) {
-        for entity in (0..self.named.len()).map(EntityId) {
-            let mut rests = self.sums.rests_of(entity);
+    pub fn relate_sums_further(&mut self, domains: &RestDomains) {
+        for domain in &domains.0 {
+            let mut rests = self.sums.rests_of(domain.entity);
             rests.truncate(MAX_PARTS);
-            self.compare_parts_with_wholes(entity, &rests);
-            self.limit_sums_by_counts(entity, &rests);
+            self.compare_parts_with_wholes(domain, &rests);
+            self.limit_sums_by_counts(domain, &rests);
         }
         self.compare_sums_across_entities();
     }
 
     /// Asserts that two rests add up to a third, unless the terms of some key do not.
-    fn compare_parts_with_wholes(&mut self, entity: EntityId, rests: &[RestId]) {
+    fn compare_parts_with_wholes(&mut self, domain: &RestDomain, rests: &[RestId]) {
         for (position, one) in rests.iter().enumerate() {
             for other in &rests[..position] {
                 for whole in rests.iter().filter(|whole| *whole != one && *whole != other) {
-                    self.compare_rests(entity, &[*one, *other], &[*whole]);
-                    self.compare_rests(entity, &[*whole], &[*one, *other]);
+                    self.compare_rests(domain, &[*one, *other], &[*whole]);
+                    self.compare_rests(domain, &[*whole], &[*one, *other]);
                 }
             }
         }
@@ -133,8 +152,8 @@ impl SmtScript<'_> {
     }
 
     /// Asserts the pigeonhole principle for the limits of counts: if six bills add up to 1,200, one has at least 200.
-    fn limit_sums_by_counts(&mut self, entity: EntityId, rests: &[RestId]) {
-        let limits = self.sums.count_limits_of(entity).take(MAX_COUNT_LIMITS);
+    fn limit_sums_by_counts(&mut self, domain: &RestDomain, rests: &[RestId]) {
+        let limits = self.sums.count_limits_of(domain.entity).take(MAX_COUNT_LIMITS);
         // The row of the step is named, and is often one of the six bills. The rest then has only five.
         let limits: Vec<_> = limits.flat_map(|limit| [limit, limit - 1]).collect();
         let (rests_of_counts, rests_of_sums): (Vec<RestId>, Vec<RestId>) =
@@ -144,9 +163,9 @@ impl SmtScript<'_> {
         }
 
         for sum_rest in rests_of_sums {
-            let greatest = self.new_key(entity);
+            let greatest = self.new_key(domain.entity);
             for &count_rest in &rests_of_counts {
-                self.assert_pigeonhole_law(entity, sum_rest, count_rest, &limits, &greatest);
+                self.assert_pigeonhole_law(domain, sum_rest, count_rest, &limits, &greatest);
             }
         }
     }
@@ -163,24 +182,24 @@ impl SmtScript<'_> {
     /// does not depend on the count or the limit, so all laws of one sum can share it.
     fn assert_pigeonhole_law(
         &mut self,
-        entity: EntityId,
+        domain: &RestDomain,
         sum_rest: RestId,
         count_rest: RestId,
         limits: &[i128],
         greatest: &str,
     ) {
-        let uncounted = self.new_key(entity);
+        let uncounted = self.new_key(domain.entity);
         let sum = sum_rest.total();
         let count = count_rest.total();
 
-        let greatest_is_unnamed = self.is_unnamed(entity, greatest);
+        let greatest_is_unnamed = domain.covers(greatest);
         let law_for = |limit: &i128| {
             let has_share = format!("(>= (* {limit} {}) {sum})", sum_rest.term_of(greatest));
             format!("(or (<= {sum} 0) (> {count} {limit}) (and {greatest_is_unnamed} {has_share}))")
         };
         let laws = and(&limits.iter().map(law_for).collect::<Vec<_>>());
 
-        let uncounted_is_unnamed = self.is_unnamed(entity, &uncounted);
+        let uncounted_is_unnamed = domain.covers(&uncounted);
         let adds_to_sum = format!("(> {} 0)", sum_rest.term_of(&uncounted));
         let is_not_counted = format!("(= {} 0)", count_rest.term_of(&uncounted));
         self.assert(&format!("(or {laws} (and {uncounted_is_unnamed} {adds_to_sum} {is_not_counted}))"));
@@ -188,17 +207,12 @@ impl SmtScript<'_> {
 
     /// Asserts that the rests `low` together are at most the rests `high`, unless the terms of some key are not. An empty
     /// list adds up to 0.
-    fn compare_rests(&mut self, entity: EntityId, low: &[RestId], high: &[RestId]) {
+    fn compare_rests(&mut self, domain: &RestDomain, low: &[RestId], high: &[RestId]) {
         let totals_are_ordered = format!("(<= {} {})", added_totals(low), added_totals(high));
 
-        let witness = self.new_key(entity);
+        let witness = self.new_key(domain.entity);
         let terms_are_not = format!("(> {} {})", added_terms(low, &witness), added_terms(high, &witness));
-        self.assert(&format!("(or {totals_are_ordered} (and {} {terms_are_not}))", self.is_unnamed(entity, &witness)));
-    }
-
-    /// States that a key belongs to the rests.
-    fn is_unnamed(&self, entity: EntityId, key: &str) -> String {
-        format!("(not {})", is_among(key, &self.named[entity.0]))
+        self.assert(&format!("(or {totals_are_ordered} (and {} {terms_are_not}))", domain.covers(&witness)));
     }
 }
 

@@ -133,18 +133,20 @@ impl SmtScript<'_> {
         let summation = Summation { rows, summand: path };
         let row_limit = self.row_limit(summation, scope);
 
-        let exact = if self.is_finite {
-            self.sum_over_named_keys(summation, scope)
-        } else if self.has_bound_variable() {
-            self.refuse("a count or a sum inside another, inside `unique`, `also each` or `also ... when`")
+        // A sum stops at the ends of `Int`. A count never gets there, and neither do a few rows with small terms.
+        let is_count = path.is_none();
+        if self.is_finite {
+            let exact = self.sum_over_named_keys(summation, scope);
+            let has_small_terms = row_limit.is_some();
+            return if is_count || has_small_terms { exact } else { clamped(&exact, INT) };
+        }
+
+        let exact = if self.has_bound_variable() {
+            self.unsupported_term("a count or a sum inside another, inside `unique`, `also each` or `also ... when`")
         } else {
             self.declare_sum(summation, scope, row_limit)
         };
-
-        // A sum stops at the ends of `Int`. A count never gets there, and neither do a few rows with small terms.
-        let is_count = path.is_none();
-        let has_few_small_terms = self.is_finite && row_limit.is_some();
-        if is_count || has_few_small_terms { exact } else { clamped(&exact, INT) }
+        if is_count { exact } else { clamped(&exact, INT) }
     }
 
     /// Computes [`EncodedSum::row_limit`] from the type of the summand.
@@ -206,14 +208,18 @@ impl SmtScript<'_> {
         let total = sum.total();
         self.declare_total(entity, &total, &sum.term_function(), &sum.term);
         if sum.is_count {
-            // No real world has more rows.
-            self.assert(&format!("(<= {total} {})", i64::MAX));
+            self.assert_count_fits(&total);
         }
         if sum.has_new_rest() {
             self.declare_total(entity, &rest.total(), &rest.term_function(), &sum.other_term);
         }
         self.sums.declared.push(sum);
         total
+    }
+
+    /// Asserts that a count fits into 64 bits. No real world has more rows.
+    fn assert_count_fits(&mut self, count: &str) {
+        self.assert(&format!("(<= {count} {})", i64::MAX));
     }
 
     /// Declares the unknown `total`, and defines the `function` that gives the `term` of each key.

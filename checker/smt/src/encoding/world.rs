@@ -76,7 +76,7 @@ impl SmtScript<'_> {
     /// Applies a function to a key in one of the worlds of the step. The number of occurrences in a list has
     /// [`ELEMENT`] as its second argument, which the caller binds.
     ///
-    /// This notes the reading in [`SmtScript::is_read`] and [`SmtScript::reads_changes`], by which proofs skip questions.
+    /// This notes the reading in [`SmtScript::is_read`] and for [`SmtScript::if_affected`], by which proofs skip questions.
     pub fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
         // The key, or a field of it, is read from the term `key` itself, and is the same in every world.
         if let Some(part) = self.part_of_key(entity, function, key) {
@@ -94,7 +94,7 @@ impl SmtScript<'_> {
         match moment {
             Moment::Issued => format!("(|{name}{ISSUED}| {arguments})"),
             Moment::After if self.is_written(entity, function) => {
-                self.reads_changes = true;
+                self.note_read_of_change();
                 format!("(|{name} after| {arguments})")
             }
             Moment::Before | Moment::After => {

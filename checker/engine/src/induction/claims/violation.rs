@@ -54,10 +54,10 @@ impl InductiveClaim<'_> {
     ) -> Option<String> {
         match &self.body {
             ClaimBody::World { condition, value } => {
-                if_affected(script, |script| loses_value(script, condition, *value))
+                script.if_affected(|script| loses_value(script, condition, *value))
             }
-            ClaimBody::Types(entity) => if_affected(script, |script| script.breaks_types(*entity)),
-            ClaimBody::Facts(entity) => if_affected(script, |script| breaks_facts(script, *entity)),
+            ClaimBody::Types(entity) => script.if_affected(|script| script.breaks_types(*entity)),
+            ClaimBody::Facts(entity) => script.if_affected(|script| breaks_facts(script, *entity)),
             ClaimBody::Step(rule) => script.breaks(rule, outcome, scope),
             ClaimBody::TimersAdvance => script.stays_due(outcome, scope),
         }
@@ -87,18 +87,6 @@ impl InductiveClaim<'_> {
         script.assert(&broken);
         Some(script)
     }
-}
-
-/// Returns the formula that `encode` writes about the world after a step; `None` if it reads nothing that the step
-/// writes. A claim about worlds holds before the step, and in that case still holds after it.
-fn if_affected<'s>(script: &mut SmtScript<'s>, encode: impl FnOnce(&mut SmtScript<'s>) -> String) -> Option<String> {
-    // The script sets this flag whenever it encodes a read of something that the step writes.
-    script.reads_changes = false;
-    let formula = encode(script);
-
-    // A construct without an encoding may read anything.
-    let is_affected = script.reads_changes || script.unsupported.is_some();
-    is_affected.then_some(formula)
 }
 
 /// States that after the step some row of an entity lacks a fact that the static analysis gives its state.

@@ -16,6 +16,7 @@ use crate::induction::claims::StepId;
 use crate::induction::session::SmtSession;
 use crate::induction::solver::SolverAnswer;
 use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_spec::internal::places::PlaceId;
 use std::collections::BTreeSet;
 use std::mem::take;
@@ -100,13 +101,13 @@ impl Selection<'_, '_> {
         laws: SumLaws,
     ) -> Result<Option<ClaimSet>, String> {
         let mut script = script.clone();
-        self.assume(&mut script, &[always_assumed, guesses].concat());
+        let domains = self.assume(&mut script, &[always_assumed, guesses].concat());
         script.assume_exact_sums();
 
         // A script appends to its text. So once that is taken, the text has only the further laws, which `session.add`
         // sends if they are needed.
         let with_basic_laws = take(&mut script.text);
-        script.relate_sums_further();
+        script.relate_sums_further(&domains);
         let has_further_laws = laws == SumLaws::All && !script.text.is_empty();
 
         session.with(&with_basic_laws, |session| {
@@ -120,8 +121,8 @@ impl Selection<'_, '_> {
     }
 
     /// Writes claims into a script. Each counts only in the checks that list its index.
-    pub(super) fn assume(&self, script: &mut SmtScript<'_>, claims: &[usize]) {
-        assume_if(script, claims.iter().map(|index| (*index, &self.claims[*index])));
+    pub(super) fn assume(&self, script: &mut SmtScript<'_>, claims: &[usize]) -> RestDomains {
+        assume_if(script, claims.iter().map(|index| (*index, &self.claims[*index])))
     }
 }
 
