@@ -10,7 +10,7 @@ use crate::migrate::influence::Cone;
 use crate::migrate::phases::{Purpose, phase_entity};
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{Bound, Rule, SpanId, Start, System};
+use selvedge_spec::ir::{Bound, CommandId, Literal, Rule, SpanId, Start, System};
 
 impl MixedSystem<'_> {
     /// The system for an induction. An induction lets each command receive a message any number of times, or never. So
@@ -62,6 +62,7 @@ impl MixedSystem<'_> {
             return Err(format!("the rows of `{}` are converted", self.system.entity(conversion.new).name));
         }
 
+        // `bound` has neither values nor slots for the messages of an old command.
         let mut differing_commands = self.changed.iter().map(|index| self.union.declared_command(*index));
         if let Some(command) = differing_commands.find(|command| has_sender(command)) {
             return Err(format!("the versions differ in `{}`, which has `from` or `reads`", command.name));
@@ -76,26 +77,29 @@ impl MixedSystem<'_> {
         let choice = BoundChoice::Declared(index);
         let phased = BoundBuilder { union, choice, purpose: Purpose::Runs, cone, numbers: &[] }.build(&union.system);
 
-        let mut keys = phased.keys;
-        keys.remove(phase_entity(union).0);
-
-        let mut inputs = Vec::new();
-        // This visits the commands of this system by their indices in the union. A new one has the same in `declared`.
-        for command in self.union_indices.iter().copied() {
-            // The builder gives no values to a command with `from` or `reads`, so that takes the declared ones. It is a
-            // new command, because `for_search` refuses a changed old one.
-            let is_new_with_sender = !union.is_old(command) && has_sender(union.declared_command(command));
-            let source = if is_new_with_sender { &declared.inputs } else { &phased.inputs };
-            inputs.push(source[command].clone());
-        }
-
-        // The old commands follow the new ones, and get no room for messages.
+        // These have an entry for each command of this system: first the new ones, then the changed old ones. An old
+        // command gets no room for messages, and no command has a delay.
+        let command_count = self.system.commands.len();
+        let inputs = self.union_indices.iter().map(|it| self.input_values(CommandId(*it), declared, &phased)).collect();
         let mut messages = declared.messages.clone();
-        messages.resize(inputs.len(), 0);
+        messages.resize(command_count, 0);
+        let delay = vec![None; command_count];
 
-        let delay = vec![None; inputs.len()];
-        let start = without_phase(union, phased.start);
-        Bound { keys, inputs, messages, delay, start, late: declared.late.clone(), ..phased }
+        // The other fields are by entity or by actor. Those are numbered as in the union, which has no phase.
+        let Bound { name, docs, mut keys, skew, start, derived, inputs: _, messages: _, delay: _, late: _ } = phased;
+        keys.remove(phase_entity(union).0);
+        let start = without_phase(union, start);
+        Bound { name, docs, keys, inputs, late: declared.late.clone(), messages, delay, skew, start, derived }
+    }
+
+    /// Returns the values of each input of a command of the union.
+    ///
+    /// The bound of the phased system has them, except for a command with `from` or `reads`. A new one of those takes
+    /// the values of the `declared` bound of the new version, whose commands have the same ids in the union.
+    fn input_values(&self, in_union: CommandId, declared: &Bound, phased: &Bound) -> Vec<Vec<Option<Literal>>> {
+        let CommandId(index) = in_union;
+        let is_new_with_sender = !self.union.is_old(index) && has_sender(self.union.declared_command(index));
+        if is_new_with_sender { declared.inputs[index].clone() } else { phased.inputs[index].clone() }
     }
 }
 

@@ -10,7 +10,7 @@ use selvedge_engine::checklist::Finding;
 /// 1. the log was read to its end;
 /// 2. it has a valid line;
 /// 3. the advice has no *doubt*, which is a sign that the columns were misread;
-/// 4. some valid line is no rejection, or some line is *unexplained*: it fits no run of the declaration;
+/// 4. it shows more than rejections;
 /// 5. the check has not assumed both that a machine was new and that a command was rejected.
 ///
 /// These conditions concern all entries of the checklist alike. `claims` checks those of each single entry.
@@ -31,11 +31,8 @@ impl WholeLog {
             return Err(Finding::NotExamined { cause });
         }
 
-        // `error_replies` counts the rejections that the log shows. `assumed.rejected` counts the commands that have no
-        // reply, and that the declaration rejects. No line is in both, and `traced.read` counts all valid lines.
-        // A log with an unexplained line shows a fault, so it is not vacuous.
         let assumed = coverage.assumptions;
-        if assumed.rejected.count + coverage.error_replies == traced.read && traced.unexplained.is_none() {
+        if shows_only_rejections(traced, coverage) {
             let help = if assumed.rejected.count > 0 { ": if the rows existed before it, add `--midway`" } else { "" };
             return Err(Finding::Vacuous {
                 cause: format!("every command is rejected, so the log shows no step{help}"),
@@ -56,4 +53,12 @@ impl WholeLog {
     pub(crate) fn establishes(self, scope: &str) -> Finding {
         Finding::Established { scope: scope.to_owned() }
     }
+}
+
+/// Returns true if each valid line is a rejection, and no line shows a fault.
+fn shows_only_rejections(traced: &Traced, coverage: &LogCoverage) -> bool {
+    let valid_lines = traced.read;
+    // A command is rejected by its logged reply, or it has none and the declaration rejects it.
+    let rejections = coverage.error_replies + coverage.assumptions.rejected.count;
+    rejections == valid_lines && traced.unexplained.is_none()
 }

@@ -34,6 +34,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
             let before = self.replayed(run.beginning, &run.steps[..position]);
             let mut after = before.end.clone();
             after.take(step);
+            // A `Stretch` holds steps that can be taken again, and `take_round` takes them once on a path.
             // A later input that equalled a stored number (an *echo*) is adjusted to that field's new value. So if
             // `Bill(30), Pay(30)` begins with `Bill(100)` instead, it goes on with `Pay(100)`.
             let mut later_steps = Stretch::new(system, &after, &run.steps[position + 1..]).with_echoes(&after);

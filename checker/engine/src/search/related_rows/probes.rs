@@ -26,8 +26,8 @@ impl Grounder<'_> {
         let state = self.column(&Root::Row, Slot::State);
         let mut probes = Vec::new();
         let mut of_order = vec![key];
-        // The condition that no earlier guard holds.
-        let mut is_reached = GroundTerm::TRUE;
+        // A guard is evaluated in the worlds in which no earlier one holds.
+        let mut when_evaluated = GroundTerm::TRUE;
 
         for outcome in &command.outcomes {
             let holds = outcome.guard.as_ref().map_or(GroundTerm::TRUE, |guard| self.expr(guard));
@@ -39,12 +39,12 @@ impl Grounder<'_> {
             }
 
             let of_effects = self.operands_of_effects(outcome);
-            let is_answering = self.branch(is_reached, holds, GroundTerm::FALSE);
-            probes.extend(self.conditional_probe(is_reached, state, &of_guard));
-            probes.extend(self.conditional_probe(is_answering, key, &of_effects));
+            let when_answering = self.branch(when_evaluated, holds, GroundTerm::FALSE);
+            probes.extend(self.conditional_probe(when_evaluated, state, &of_guard));
+            probes.extend(self.conditional_probe(when_answering, key, &of_effects));
 
             let fails = self.terms.apply(GroundOp::Not, &[holds]);
-            is_reached = self.terms.apply(GroundOp::All, &[is_reached, fails]);
+            when_evaluated = self.terms.apply(GroundOp::All, &[when_evaluated, fails]);
         }
         // This probe also has the guards after the first that holds, so it exposes code that tests them in another
         // order.

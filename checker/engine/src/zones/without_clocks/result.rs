@@ -36,7 +36,7 @@ impl UntimedOutline {
         let contents = if contents.is_empty() { check.contents } else { contents };
 
         // `ZoneCheck::finish` turns real runs into a result. So they go into a new check, which has no doubts, together
-        // with the counts of this search.
+        // with the counts of this search. Of `check`, only the real runs (`confirmed`) and `contents` are kept.
         let blank = ZoneCheck::new(check.task, check.exercised.len(), check.shortcuts);
         let combined = ZoneCheck {
             confirmed: check.confirmed,
