@@ -36,6 +36,7 @@ pub(crate) enum Purpose<'r> {
     /// Runs to all outcomes, moves and states.
     Coverage,
     /// The results of the induction alone, without a report.
+    #[cfg(feature = "solver")]
     Induction,
     /// No method runs. The caller only reads the declaration, to derive a bound for example.
     Inspection,
@@ -84,6 +85,7 @@ impl<'a> Evidence<'a> {
                 evidence.read_proof_file();
                 evidence.select(&is_about_coverage);
             }
+            #[cfg(feature = "solver")]
             Purpose::Induction => evidence.is_part_of_check = false,
             Purpose::Inspection => {}
         }
