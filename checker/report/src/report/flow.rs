@@ -1,4 +1,4 @@
-//! Who sends the command of a step, and which messages the step emits.
+//! Names the sender of the command of a step, and the messages that the step emits.
 
 use selvedge_spec::interpret::{self, Input, StepResult, Value, wire};
 use selvedge_spec::ir::{CommandId, EntityId, EventId, System, Type, TypeKind};

@@ -1,4 +1,4 @@
-//! What a bound leaves out, and what other bounds reach in its place.
+//! Describes the parts that a bound leaves out, and those that other bounds reach in its place.
 //!
 //! For example, the bound `small` leaves out `Refund`, so `every_outcome_reached` is vacuous there. If the check within
 //! another bound reaches the missing outcomes, [`add_coverage`] makes that rule hold in the report on `small`.

@@ -17,7 +17,7 @@ use std::sync::Arc;
 /// The environment variable in which GitHub Actions names the file for a job's summary.
 const JOB_SUMMARY: &str = "GITHUB_STEP_SUMMARY";
 
-/// Where the reports go, and in which form.
+/// The files and formats in which the reports are written.
 pub(super) struct ReportDestination<'a> {
     pub(super) args: &'a CheckArgs,
     pub(super) files: &'a [(Format, PathBuf)],

@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The greatest number of kinds of lines that were not checked. Their words quote the log, so each may be new.
 const MAX_UNCHECKED_KINDS: usize = 100;
 
-/// What the findings of one kind have in common.
+/// The properties that all findings of one kind share.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct KindId {
     class: FindingClass,
