@@ -4,6 +4,7 @@
 //! draw from that table and go to an [upstream] directly, so they wait neither for that thread nor for the disk.
 
 mod capacity;
+mod instance;
 mod probe;
 mod socket;
 mod supervisor;

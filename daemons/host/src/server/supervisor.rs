@@ -4,7 +4,7 @@
 //! tracks it as a stray context, to which the rules of retirement and deletion apply too.
 
 use super::capacity::Seniority;
-use super::probe::Probe;
+use super::instance::{Server, ServerFault};
 use super::table::{Routes, Table};
 use super::upstream::Upstream;
 use super::{Settings, context_with, port_of};
@@ -21,9 +21,6 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use tracing::{info, warn};
 
-/// The least time between two warnings that a server is full, in milliseconds.
-const WARNING_PAUSE: i64 = 60_000;
-
 /// The first and the longest pause before a server starts again, in milliseconds.
 const FIRST_PAUSE: i64 = 250;
 const LONGEST_PAUSE: i64 = 30_000;
@@ -38,20 +35,6 @@ pub(crate) struct Servers {
     seniority: Seniority,
     /// The contexts that the log has reported as killed, until they are gone.
     killed: BTreeSet<Uid>,
-}
-
-struct Server {
-    context: Uid,
-    upstream: Arc<Upstream>,
-    /// `None` if an earlier host started it.
-    process: Option<Process>,
-    /// The probe with the time of its start; `None` while the server is ready.
-    probe: Option<(Probe, Moment)>,
-    /// True if it only finishes its requests.
-    is_draining: bool,
-    log: ServerLog,
-    /// The time of the last warning that it is full.
-    warned: Option<Moment>,
 }
 
 /// The last failure of a server.
@@ -320,68 +303,6 @@ impl Servers {
         let pause = recent.map_or(FIRST_PAUSE, |last| LONGEST_PAUSE.min(2 * last.pause));
         let operation = need.and_then(|need| need.operation.clone());
         self.failures.insert(version.clone(), Outage { reason: Some(reason), operation, log, at: now, pause });
-    }
-}
-
-/// The reason why a server can get no requests, in words.
-enum ServerFault {
-    Ended(String),
-    NotReady(String),
-}
-
-impl Server {
-    fn start_probe(&mut self, settings: &Settings, now: Moment) {
-        self.probe = Some((Probe::start(self.upstream.address, settings.ready_path.clone()), now));
-    }
-
-    /// Updates the readiness.
-    fn observe(&mut self, settings: &Settings, host: &SharedHost, processes: &Processes) -> Result<(), ServerFault> {
-        let now = host.clock.now();
-        let is_gone = !host.strays.contains_key(&self.context);
-        match self.process.as_ref().map(Process::ended) {
-            Some(Ok(Some(status))) if status.success() => {
-                return Err(ServerFault::Ended(
-                    "its server ended without an error: it has to stay in the foreground".to_owned(),
-                ));
-            }
-            Some(Ok(Some(status))) => return Err(ServerFault::Ended(format!("its server ended with {status}"))),
-            None if is_gone || processes.has_lost_leader(&self.context) => {
-                return Err(ServerFault::Ended("its server ended".to_owned()));
-            }
-            _ => {}
-        }
-
-        self.upstream.tidy();
-        if self.upstream.has_refused.swap(false, Ordering::SeqCst) && self.probe.is_none() {
-            self.start_probe(settings, now);
-        }
-
-        let Some((probe, since)) = &mut self.probe else { return Ok(()) };
-        if probe.has_succeeded() {
-            self.probe = None;
-        } else if now > since.plus(settings.start_seconds * 1000) {
-            return Err(ServerFault::NotReady(format!(
-                "its server was not ready within {} s: {}",
-                settings.start_seconds, probe.obstacle
-            )));
-        }
-        Ok(())
-    }
-
-    fn warn_if_full(&mut self, capacity: usize, now: Moment) {
-        let is_due = self.warned.is_none_or(|last| now >= last.plus(WARNING_PAUSE));
-        if self.upstream.was_full.swap(false, Ordering::Relaxed) && is_due {
-            self.warned = Some(now);
-            let version = &self.upstream.version;
-            warn!(%version, capacity, "it runs as many requests as it may: further ones are refused");
-        }
-    }
-
-    /// Closes the streams before any signal, so that no response looks complete only because its server has ended.
-    fn stop(self, result: &'static str, grace: i64, host: &mut SharedHost) {
-        info!(version = %self.upstream.version, context = %self.context, "stopping a server");
-        self.upstream.close(result);
-        host.stop_stray(&self.context, grace);
     }
 }
 
