@@ -4,6 +4,7 @@
 # without compilation. Selvedge also parses the declaration, evaluates every rule and reports paths; the others only explore.
 # The tickets have time: SPIN and rumur get their system without clocks, and stateright cannot run them. The exact engine and SPIN take
 # turns five times, except on the three largest systems, and their figures are medians.
+# All known answers then take five such turns with SPIN, and the least ratio is published.
 # A second table compares the symmetry reductions of Selvedge and rumur. The first has none.
 #
 #   benches/peers.sh        (Debian: spin rumur gcc time jq)
@@ -22,14 +23,19 @@ two_digits() { awk -v seconds="$1" 'BEGIN { print sprintf("%.2g", seconds) + 0 }
 # cell SECONDS RATIO [PREFIX]
 cell() { printf ' %s%s (%.1f×) |' "${3:-}" "$(two_digits "$1")" "$2"; }
 
+# build_spin FILE BOUND: compiles the verifier of SPIN for this bound to $place/spin.pan
+build_spin() {
+    "$release/selvedge" export promela "$1" --bound "$2" --without-rules -o "$place/model.pml"
+    # SPIN would round its counts to eight digits.
+    (cd "$place" && spin -a model.pml && sed -i 's/%9.8g/%9.0f/' pan.c && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
+}
+
 # race TITLE FILE BOUND EXACT...: prints the row of one bound. EXACT is the command that checks it with the exact engine.
 race() {
     local title=$1 file=$2 bound=$3 name peers=(rumur)
     shift 3
-    "$release/selvedge" export promela "$file" --bound "$bound" --without-rules -o "$place/model.pml"
+    build_spin "$file" "$bound"
     "$release/selvedge" export murphi "$file" --bound "$bound" --without-rules -o "$place/model.m"
-    # SPIN would round its counts to eight digits.
-    (cd "$place" && spin -a model.pml && sed -i 's/%9.8g/%9.0f/' pan.c && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
     (cd "$place" && rumur --quiet --deadlock-detection off --threads 1 --output rumur.c model.m && cc -O3 -march=native -o rumur.pan rumur.c -lpthread)
 
     "$@" >"$place/exact.out" || (($? == 1))
@@ -82,6 +88,24 @@ pair_with_spin() {
     done >"$place/pairs"
 }
 
+# Prints a sentence with the least ratio of SPIN's time to that of the exact engine on a known answer.
+known_answers() {
+    local folder=checker/tests/known_answers file bound ratio name
+    for file in "$folder"/*.life "$folder"/created/*.life; do
+        # It has more first worlds than an export lists. Its twin in `created` starts without rows.
+        [[ $file != "$folder/tokenring.life" ]] || continue
+        bound=$(awk '$1 == "bound" { print $2; exit }' "$file")
+        build_spin "$file" "$bound"
+        "$place/spin.pan" "${roomy[@]}" >"$place/spin.out"
+        pair_with_spin "$release/selvedge" check "$file" --bound "$bound" --no-symmetry --threads 1 --quiet --format json
+        echo "$(median '$2 / $1' "$place/pairs") ${file#"$folder"/}"
+    done >"$place/ratios"
+    read -r ratio name < <(sort -g "$place/ratios")
+    printf '\nOn each of the %d known answers that can be exported, SPIN takes at least %.1f times as long as Selvedge, in the median of five' \
+        "$(wc -l <"$place/ratios")" "$ratio"
+    printf ' paired runs. The least ratio is that of `%s`.\n' "$name"
+}
+
 # seats SIZE BOUND: prints the row of this number of seats and bookings. rumur gets two minutes.
 seats() {
     local size=$1 bound=$2 worlds classes states
@@ -118,6 +142,7 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     pairs=1 without_code=yes interpreted "tickets with two bookings" "$place/tickets.life"
     printf '\nUp to WorkerDeployment, the figures of Selvedge and SPIN are medians of five paired runs. SPIN clears its stack and its hash table first,'
     printf ' so *memory fitted* has the least sizes of both that the system needs, which a user knows only after a first run.\n'
+    known_answers
     printf '\n| seats and bookings | worlds | classes | Selvedge with symmetry | states of rumur | rumur with symmetry |\n| ---: | ---: | ---: | ---: | ---: | ---: |\n'
     seats 6 six
     seats 8 eight
