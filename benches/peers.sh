@@ -23,11 +23,40 @@ two_digits() { awk -v seconds="$1" 'BEGIN { print sprintf("%.2g", seconds) + 0 }
 # cell SECONDS RATIO [PREFIX]
 cell() { printf ' %s%s (%.1f×) |' "${3:-}" "$(two_digits "$1")" "$2"; }
 
-# build_spin FILE BOUND: compiles the verifier of SPIN for this bound to $place/spin.pan
+# build_spin FILE BOUND: exports this bound to $place/model.pml and $place/model.m, and compiles the verifier of SPIN to $place/spin.pan
 build_spin() {
     "$release/selvedge" export promela "$1" --bound "$2" --without-rules -o "$place/model.pml"
+    "$release/selvedge" export murphi "$1" --bound "$2" --without-rules -o "$place/model.m"
     # SPIN would round its counts to eight digits.
     (cd "$place" && spin -a model.pml && sed -i 's/%9.8g/%9.0f/' pan.c && cc -O2 -DSAFETY -DNOREDUCE -o spin.pan pan.c) >/dev/null
+}
+
+# size CHECKER: prints the numbers of worlds and steps in $place/CHECKER.out
+size() {
+    local output=$place/$1.out first
+    case $1 in
+    exact) jq -r '.systems[0] | "\(.worlds) \(.steps)"' "$output" ;;
+    rumur) sed -n 's/^[[:space:]]*\([0-9]*\) states, \([0-9]*\) rules fired.*/\1 \2/p' "$output" ;;
+    stateright) sed -n 's/^\([0-9]*\) worlds, \([0-9]*\) steps$/\1 \2/p' "$output" ;;
+    spin)
+        # Where rows exist from the start, SPIN has one more state, with a step to each first world.
+        first=$(grep -c '^startstate "first world' "$place/model.m" || true)
+        awk -v first="$first" '/states, stored/ { w = $1 - (first > 0) } /transitions \(= stored/ { printf "%d %.0f\n", w, $1 - 1 - first }' "$output"
+        ;;
+    esac
+}
+
+# require_same_size TITLE PEER...: times can be compared only if each peer has explored the system that the exact engine has
+require_same_size() {
+    local peer found expected
+    expected=$(size exact)
+    for peer in "${@:2}"; do
+        found=$(size "$peer")
+        if [[ $found != "$expected" ]]; then
+            echo "error: $1: $peer finds ${found:-no} worlds and steps, the exact engine $expected" >&2
+            exit 1
+        fi
+    done
 }
 
 # race TITLE FILE BOUND EXACT...: prints the row of one bound. EXACT is the command that checks it with the exact engine.
@@ -35,37 +64,20 @@ race() {
     local title=$1 file=$2 bound=$3 name peers=(rumur)
     shift 3
     build_spin "$file" "$bound"
-    "$release/selvedge" export murphi "$file" --bound "$bound" --without-rules -o "$place/model.m"
     (cd "$place" && rumur --quiet --deadlock-detection off --threads 1 --output rumur.c model.m && cc -O3 -march=native -o rumur.pan rumur.c -lpthread)
 
     "$@" >"$place/exact.out" || (($? == 1))
     "$place/spin.pan" "${roomy[@]}" >"$place/spin.out"
-    : >"$place/stateright.out"
     if [[ -z ${without_code:-} ]]; then
         peers+=(stateright)
         measure stateright 1 "$release/bare" "$file" "$bound"
     fi
     measure rumur 1 "$place/rumur.pan"
-
-    # Where rows exist from the start, SPIN has one more state, with a step to each first world.
-    local first
-    first=$(grep -c '^startstate "first world' "$place/model.m" || true)
-    local -A found=(
-        [exact]=$(jq -r '.systems[0] | "\(.worlds) \(.steps)"' "$place/exact.out")
-        [spin]=$(awk -v first="$first" '/states, stored/ { w = $1 - (first > 0) } /transitions \(= stored/ { printf "%d %.0f\n", w, $1 - 1 - first }' "$place/spin.out")
-        [rumur]=$(sed -n 's/^[[:space:]]*\([0-9]*\) states, \([0-9]*\) rules fired.*/\1 \2/p' "$place/rumur.out")
-        [stateright]=$(sed -n 's/^\([0-9]*\) worlds, \([0-9]*\) steps$/\1 \2/p' "$place/stateright.out")
-    )
-    for name in spin "${peers[@]}"; do
-        if [[ ${found[$name]} != "${found[exact]}" ]]; then
-            echo "error: $title: $name finds ${found[$name]:-no} worlds and steps, the exact engine ${found[exact]}" >&2
-            exit 1
-        fi
-    done
+    require_same_size "$title" spin "${peers[@]}"
 
     pair_with_spin "$@"
     cpu[exact]=$(median '$1' "$place/pairs")
-    printf '| %s | %s | %s |' "$title" "$(grouped "${found[exact]% *}")" "$(two_digits "${cpu[exact]}")"
+    printf '| %s | %s | %s |' "$title" "$(grouped "$(size exact | cut -d' ' -f1)")" "$(two_digits "${cpu[exact]}")"
     cell "$(median '$2' "$place/pairs")" "$(median '$2 / $1' "$place/pairs")"
     cell "$(median '$3' "$place/pairs")" "$(median '$3 / $1' "$place/pairs")"
     for name in "${peers[@]}"; do
@@ -90,14 +102,17 @@ pair_with_spin() {
 
 # Prints a sentence with the least ratio of SPIN's time to that of the exact engine on a known answer.
 known_answers() {
-    local folder=checker/tests/known_answers file bound ratio name
+    local folder=checker/tests/known_answers file bound exact ratio name
     for file in "$folder"/*.life "$folder"/created/*.life; do
         # It has more first worlds than an export lists. Its twin in `created` starts without rows.
         [[ $file != "$folder/tokenring.life" ]] || continue
         bound=$(awk '$1 == "bound" { print $2; exit }' "$file")
         build_spin "$file" "$bound"
+        exact=("$release/selvedge" check "$file" --bound "$bound" --no-symmetry --threads 1 --quiet --format json)
+        "${exact[@]}" >"$place/exact.out" || (($? == 1))
         "$place/spin.pan" "${roomy[@]}" >"$place/spin.out"
-        pair_with_spin "$release/selvedge" check "$file" --bound "$bound" --no-symmetry --threads 1 --quiet --format json
+        require_same_size "$file" spin
+        pair_with_spin "${exact[@]}"
         echo "$(median '$2 / $1' "$place/pairs") ${file#"$folder"/}"
     done >"$place/ratios"
     read -r ratio name < <(sort -g "$place/ratios")
