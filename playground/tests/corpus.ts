@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { basename } from "node:path";
 import { after, test } from "node:test";
 import { closeSite, newPage, PLAYGROUND, replaceText, status } from "./site";
 
@@ -13,8 +12,8 @@ interface JsonReport {
 
 /** The rules that the command proves with Z3 4.8, and the page does not. Another build makes other guesses. */
 const OPEN_IN_PAGE = new Map([
-  ["lsm_write_stall.life", "memory_budget"],
-  ["rowing_intervals.life", "distance_is_as_planned"],
+  ["right/lsm_write_stall.life", "memory_budget"],
+  ["right/rowing_intervals.life", "distance_is_as_planned"],
 ]);
 
 /** Lists the verdicts of a report, as they would be if this rule were not decided. */
@@ -52,7 +51,8 @@ function reportOfCommand(file: string): JsonReport {
 for (const file of machines) {
   test(file, async (context) => {
     const reports = [await reportOfPage(file), reportOfCommand(file)] as const;
-    assert.deepEqual(verdicts(reports[0]), verdicts(reports[1], OPEN_IN_PAGE.get(basename(file))));
+    const nameInCorpus = file.split("/").slice(-2).join("/");
+    assert.deepEqual(verdicts(reports[0]), verdicts(reports[1], OPEN_IN_PAGE.get(nameInCorpus)));
 
     // Two builds of Z3 can propose different paths.
     const steps = new Set(reports.map((report) => report.systems[0]?.steps));
