@@ -113,7 +113,12 @@ impl LocalScope<'_> {
     fn timestamp(&self, text: &str, at: SpanId) -> Option<Literal> {
         let Some(instant) = Instant::read(text) else {
             let problem = Problem::new(Code::TypeMismatch, at, "this is not a valid timestamp");
-            self.report(problem.help("write it as RFC 3339, such as \"2026-01-31T12:00:00Z\""));
+            let help = if text.starts_with("9999-12-3") {
+                "instants end at \"9999-12-30T22:00:00Z\": write that one, or an earlier one"
+            } else {
+                "write it as RFC 3339, such as \"2026-01-31T12:00:00Z\""
+            };
+            self.report(problem.help(help));
             return None;
         };
         Some(Literal::Timestamp(instant.to_string()))
