@@ -10,63 +10,22 @@ use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::verdict::Exit;
-use selvedge_trace::internal::{
-    Condition, DateOrder, Follower, Mapping, Pair, Ties, TraceRequest, csv, html, time_zone, trace_stream,
-};
+use selvedge_trace::internal::{Follower, Mapping, Ties, TraceRequest, csv, html, trace_stream};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
-use std::cell::RefCell;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::path::Path;
 use std::sync::Arc;
 
 #[derive(Debug, Args)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct TraceArgs {
     /// A system by name, or a file that contains a declaration
     target: String,
     /// The log: lines with JSON objects or logfmt, one JSON array, or CSV, also compressed with gzip; `-` reads stdin
     log: String,
-    /// Entity of the rows whose line names none
-    #[arg(long, value_name = "NAME")]
-    entity: Option<String>,
-    /// Read a field, an input, `state`, `command`, `at` or another key of a line from this column, such as `state=status`; repeatable
-    #[arg(long, value_name = "NAME=COLUMN", value_parser = Pair::parse)]
-    column: Vec<Pair>,
-    /// Read this text as a state, a variant or a command, such as `Active=in_progress`; repeatable
-    #[arg(long, value_name = "NAME=TEXT", value_parser = Pair::parse)]
-    value: Vec<Pair>,
-    /// Read only the lines with this text in a column, or with `COLUMN!=TEXT` those without it; repeatable
-    #[arg(long = "where", value_name = "COLUMN=TEXT", value_parser = Condition::parse)]
-    conditions: Vec<Condition>,
-    /// Column with the state or the row before each change
-    #[arg(long, value_name = "COLUMN")]
-    before: Option<String>,
-    /// Read lines with this text in a column as deletions; repeatable
-    #[arg(long, value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
-    deletion: Vec<Pair>,
-    /// Begin with the last line; keeps the log in memory
-    #[arg(long, conflicts_with_all = ["follow", "reordered"])]
-    newest_first: bool,
-    /// Check the lines in the order of their `at`; keeps the log in memory
-    #[arg(long, conflicts_with_all = ["follow", "reordered"])]
-    sort: bool,
-    /// Order of lines with equal instants [default: unordered in an export, ordered in the log of a service]
-    #[arg(long, value_enum, value_name = "ORDER", conflicts_with = "reordered")]
-    ties: Option<Ties>,
-    /// Order of day and month in dates such as `01/02/2026`
-    #[arg(long, value_enum, value_name = "ORDER")]
-    date_order: Option<DateOrder>,
-    /// Time zone of instants that have none: `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`
-    #[arg(long, value_name = "ZONE", value_parser = time_zone, allow_hyphen_values = true)]
-    time_zone: Option<jiff::tz::TimeZone>,
-    /// Time by which the `at` of a line may be later than its step, such as `50ms`
-    #[arg(long, value_name = "DURATION", value_parser = milliseconds)]
-    tolerance: Option<i64>,
-    /// Take every command without a reply as not rejected, as in a log of activities
-    #[arg(long)]
-    succeeded: bool,
+    #[command(flatten)]
+    mapping: Mapping,
     /// Greatest number of steps between two observed rows [default: 1, or 0 in a log that contains commands]
     #[arg(long, value_name = "STEPS")]
     coalesced: Option<u32>,
@@ -90,6 +49,12 @@ pub(super) struct TraceArgs {
     report: Vec<String>,
 }
 
+impl TraceArgs {
+    fn options(&self) -> TraceOptions {
+        TraceOptions { coalesced: self.coalesced, gaps: self.gaps, midway: self.midway, reordered: self.reordered }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum TraceFormat {
     /// Text for people
@@ -109,14 +74,6 @@ impl TraceFormat {
     }
 }
 
-/// Reads a duration of at most a day.
-fn milliseconds(text: &str) -> Result<i64, String> {
-    let millis = text.parse::<jiff::SignedDuration>().ok().and_then(|it| i64::try_from(it.as_millis()).ok());
-    millis
-        .filter(|millis| (0..=86_400_000).contains(millis))
-        .ok_or_else(|| "write a duration up to `24h`, such as `50ms` or `2s`".to_owned())
-}
-
 /// Checks a log against a declaration.
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
@@ -133,12 +90,14 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
         return Err(CommandError::usage(format!("`{}` is the log: write the report to another file", path.display())));
     }
 
-    let mapping = mapping_of(args).resolved(system).map_err(CommandError::usage)?;
+    let mut mapping = args.mapping.clone().resolved(system).map_err(CommandError::usage)?;
+    if args.follow {
+        // A live log is written in order, and its findings must not wait for the next line.
+        mapping.ties.get_or_insert(Ties::Ordered);
+    }
     let mut formats = files.iter().map(|(format, _)| *format).chain([args.format]);
     let keeps_findings = formats.any(|format| matches!(format, TraceFormat::Json | TraceFormat::Csv));
-    let options =
-        TraceOptions { coalesced: args.coalesced, gaps: args.gaps, midway: args.midway, reordered: args.reordered };
-    let request = TraceRequest { options, mapping: &mapping, keeps_findings };
+    let request = TraceRequest { options: args.options(), mapping: &mapping, keeps_findings };
 
     let (log, watch) = open_watched(args).map_err(unreadable)?;
     let print_finding: Option<fn(&str)> = if args.follow { Some(output::complain) } else { None };
@@ -165,72 +124,25 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     })
 }
 
-/// The way to read the lines of the log.
-fn mapping_of(args: &TraceArgs) -> Mapping {
-    Mapping {
-        entity: args.entity.clone(),
-        zone: args.time_zone.clone(),
-        date_order: args.date_order,
-        found: RefCell::default(),
-        columns: args.column.clone(),
-        values: args.value.clone(),
-        conditions: args.conditions.clone(),
-        before: args.before.clone(),
-        deletions: args.deletion.clone(),
-        is_newest_first: args.newest_first,
-        sorts: args.sort,
-        // A live log is written in order, and its findings must not wait for the next line.
-        ties: if args.follow { args.ties.or(Some(Ties::Ordered)) } else { args.ties },
-        has_only_successes: args.succeeded,
-        tolerance: args.tolerance,
-    }
-}
-
 /// Checks the log of the container agent, the example of a controller (`is_loop`). It has rules and a report of its
 /// own.
 fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
-    if args.follow {
-        return Err(CommandError::usage("`--follow` does not apply to the trace of a controller: leave it out"));
+    if args.follow || args.mapping != Mapping::default() || args.options() != TraceOptions::default() {
+        return Err(CommandError::usage(
+            "the trace of a controller takes no option but `--format`: leave the others out",
+        ));
     }
     let render = match (args.format, &args.report[..]) {
         (TraceFormat::Text, []) => reconcile::AgentTrace::text,
         (TraceFormat::Json, []) => reconcile::AgentTrace::json,
         _ => return Err(CommandError::usage("the trace of a controller has only `--format text` and `--format json`")),
     };
-    // Releases have accepted these options here, so they are no error.
-    for option in given_options_of_logs(args) {
-        output::complain(&format!("warning: `{option}` has no effect on the trace of a controller: leave it out"));
-    }
 
     let (log, watch) = open_watched(args).map_err(|error| unreadable_log(args, &error))?;
     let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
     let traced = traced.interrupted(watch.is_interrupted());
     output::print(&render(&traced, &args.log))?;
     Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() })
-}
-
-/// The given options that say how to read and follow the log of a declaration.
-fn given_options_of_logs(args: &TraceArgs) -> impl Iterator<Item = &'static str> {
-    let options = [
-        ("--entity", args.entity.is_some()),
-        ("--column", !args.column.is_empty()),
-        ("--value", !args.value.is_empty()),
-        ("--where", !args.conditions.is_empty()),
-        ("--before", args.before.is_some()),
-        ("--deletion", !args.deletion.is_empty()),
-        ("--newest-first", args.newest_first),
-        ("--sort", args.sort),
-        ("--ties", args.ties.is_some()),
-        ("--date-order", args.date_order.is_some()),
-        ("--time-zone", args.time_zone.is_some()),
-        ("--tolerance", args.tolerance.is_some()),
-        ("--succeeded", args.succeeded),
-        ("--coalesced", args.coalesced.is_some()),
-        ("--gaps", args.gaps),
-        ("--midway", args.midway),
-        ("--reordered", args.reordered > 0),
-    ];
-    options.into_iter().filter(|(_, is_given)| *is_given).map(|(name, _)| name)
 }
 
 fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {

@@ -122,8 +122,8 @@ fn the_user_says_what_values_mean_and_which_lines_count() {
     let wrapped =
         |time| json!({ "time": time, "fields": { "row": { "claim_no": "c", "urgent": true, "state": "Filed" } } });
     let back = format!("{}\n{}", wrapped("2026-05-02T00:00:00Z"), wrapped("2026-05-01T00:00:00Z"));
-    assert_exit(CLAIMS, &[&back], &[], 0);
-    assert_exit(CLAIMS, &[&back], &["--column", "at=time"], 4);
+    assert_exit(CLAIMS, &[&back], &["--column", "at="], 0);
+    assert!(assert_exit(CLAIMS, &[&back], &["--column", "at=time"], 4).contains("is earlier than"));
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn activities_that_all_took_place_may_not_be_rejected() {
     let log = |second: &str| format!("claim_no,command,urgent,agent\nc,File,t,\nc,{second},,ann");
 
     assert_exit(CLAIMS, &[&log("check")], &["--succeeded"], 0);
-    assert!(assert_exit(CLAIMS, &[&log("Settle")], &[], 0).contains("rejects 1, first in line 3"));
+    assert!(assert_exit(CLAIMS, &[&log("Settle")], &[], 4).contains("rejects line 3"));
     assert!(
         assert_exit(CLAIMS, &[&log("Settle")], &["--succeeded"], 1)
             .contains("rejects `Settle` on a row that was Filed")

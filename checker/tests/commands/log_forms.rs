@@ -113,7 +113,7 @@ fn a_line_that_may_have_a_record_is_never_ordinary() {
     let out = assert_exit(PARCELS, &["starting", &first], &[], 0);
     assert!(
         out.contains(
-            "1 left out\n  left out: the other lines: no record was found in 1 line, the first of which is line 1\n"
+            "explained\n  left out: the other lines: no record was found in 1 line, the first of which is line 1\n"
         ),
         "{out}"
     );
@@ -124,7 +124,7 @@ fn a_line_that_may_have_a_record_is_never_ordinary() {
 fn a_mention_of_a_state_is_no_record() {
     let [packed, _] = rows("", 5);
     let first = json!({ "row": packed, "after": packed, "old_state": "InTransit" }).to_string();
-    let others = ["parcel p is Packed", "queue state=packed", "code=200 status=ok", r#"{"fields":[0,200]}"#];
+    let others = ["parcel p is Packed", "queue=packed", "code=200 status=ok", r#"{"fields":[0,200]}"#];
     let out = assert_exit(PARCELS, &[&[first.as_str()][..], &others].concat(), &[], 0);
     assert!(out.contains("no record was found in 4 lines"), "{out}");
 }
@@ -164,7 +164,7 @@ fn instants_are_read_in_their_usual_spellings_and_never_guessed() {
     texts.map(Value::from).iter().chain(&numbers).for_each(|same| _ = exit(same, 0));
     exit(&json!(1_772_618_400.5), 1);
     assert!(exit(&json!("2026-03-04 10:00:00"), 4).contains("\"2026-03-04 10:00:00\" has no time zone"));
-    assert!(exit(&json!(20_260_304), 4).contains("the unit of 20260304 is unclear"));
+    assert!(exit(&json!(1_772_618), 4).contains("\"1772618\" has no clear unit"));
 }
 
 #[test]
@@ -201,9 +201,9 @@ fn no_part_of_a_record_is_dropped_without_a_word() {
     let pack = json!({ "Pack": { "code": "p", "weight": 5, "fragile": true } });
     let with_outcome = |outcome| json!({ "command": pack, "outcome": outcome }).to_string();
     assert_exit(PARCELS, &[&with_outcome("success")], &[], 0);
-    assert!(
-        assert_exit(PARCELS, &[&with_outcome("success"), &with_outcome("packed")], &[], 4).contains("outside a reply")
-    );
+    assert_exit(PARCELS, &[&with_outcome("success"), &with_outcome("packed")], &[], 1);
+    let with_event = json!({ "command": pack, "outcome": "stays", "event": { "Packed": {} } }).to_string();
+    assert!(assert_exit(PARCELS, &[&with_outcome("success"), &with_event], &[], 4).contains("outside a reply"));
 }
 
 #[test]

@@ -29,6 +29,14 @@ pub(super) fn assert_followed(declaration: &str, log: &str, given: &[&str], exit
     assert!(found == exit && transcript.contains(words), "exit {found}: {transcript}");
 }
 
+/// The log does not pass, and its report names an option. With that, it has this exit code.
+#[track_caller]
+pub(super) fn assert_told(declaration: &str, log: &str, option: &str, exit: i32) {
+    let out = assert_exit(declaration, &[log], &[], 4);
+    assert!(out.contains(&format!("`{option}`")), "{log}\n{out}");
+    assert_followed(declaration, log, &option.split(' ').collect::<Vec<_>>(), exit, "");
+}
+
 #[test]
 fn each_change_begins_where_the_last_one_has_ended() {
     let log = |lines| format!("order_id,old_status,new_status\n{lines}");
@@ -78,7 +86,8 @@ fn a_second_reading_that_would_show_a_fault_is_named() {
     assert_followed(ORDERS, "id,old_status,new_status\na,,placed\na,placed,paid\na,,shipped", &[], 1, "leave it Paid");
 
     let models = "order_id,model,status\na,Order,placed\na,RushOrder,shipped";
-    assert_followed(ORDERS, models, &[], 2, "`--where model=RushOrder`");
+    assert_followed(ORDERS, models, &[], 2, "add `--where model=Order`; if not, `--where model`");
+    assert_followed(ORDERS, models, &["--where", "model"], 1, "line 3 is unexplained");
     let tenants = "tenant_id,id,state\na,1,placed\nb,1,paid";
     assert_followed(&ORDERS.replace("String", "Int"), tenants, &[], 4, "several values of `tenant_id`");
     assert_exit(&ORDERS.replace("String", "Int"), &[tenants], &["--where", "tenant_id=a"], 0);
@@ -89,7 +98,7 @@ fn the_lines_of_an_entity_are_found_whatever_its_name_ends_in() {
     for (entity, table) in [("Order", "order"), ("Event", "event"), ("CalendarEvent", "calendar_event")] {
         for suffix in ["", "s", "_event"] {
             let log = format!("id,table,state\na,{table}{suffix},placed\na,users,shipped");
-            assert_followed(&ORDERS.replace("Order", entity), &log, &[], 0, &format!("--where table={table}{suffix}"));
+            assert_told(&ORDERS.replace("Order", entity), &log, &format!("--where table={table}{suffix}"), 0);
         }
     }
 }
@@ -108,12 +117,20 @@ fn a_key_can_have_several_columns() {
 
 /// `kubectl` has recorded the file from an API server with the operator.
 #[test]
-fn a_watch_needs_only_the_proposed_options() {
+fn a_watch_needs_only_the_options_that_the_report_names() {
     let source = read_to_string(format!("{ROOT}/model/src/loom_agent.rs")).expect("the declaration");
     let watch = read_to_string(format!("{TESTS}/traces/watch.jsonl")).expect("a watch");
 
-    assert_followed(&source, &watch, &[], 0, "at the end: 2 Running\n  7 lines, 7 valid");
-    assert_followed(&source, &watch.replace("\"exitCode\":0", "\"exitCode\":1"), &[], 1, "line 2 is unexplained");
+    let coalesced = ["--coalesced", "2"];
+    assert_followed(&source, &watch, &[], 4, "add `--coalesced 2`");
+    assert_followed(&source, &watch, &coalesced, 0, "at the end: 2 Running\n  7 lines, 7 valid");
+    assert_followed(
+        &source,
+        &watch.replace("\"exitCode\":0", "\"exitCode\":1"),
+        &coalesced,
+        1,
+        "line 2 is unexplained",
+    );
 }
 
 #[test]
@@ -140,13 +157,7 @@ fn a_reference_of_another_entity_is_not_taken_for_the_key() {
 #[test]
 fn the_report_says_what_it_cannot_know() {
     assert_followed(ORDERS, "id,a,b\nx,placed,paid", &[], 2, "`--column state=a` or `--column state=b`");
-    assert_followed(
-        ORDERS,
-        "id,state\na,placed\nb,placed",
-        &[],
-        0,
-        ": every line is explained, but no row has two steps",
-    );
+    assert_followed(ORDERS, "id,state\na,placed\nb,placed", &[], 0, "\n  no row has two steps\n");
     assert_followed(ORDERS, "id,state\na,placed\nb,7\nc,8\nd,8\n", &[], 4, "not \"8\"\n    and 1 line like it");
     assert_followed(ORDERS, "id,state\na,ORDER_PLACED\na,canceled", &[], 0, "--value Cancelled=canceled");
 

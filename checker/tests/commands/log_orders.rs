@@ -22,7 +22,7 @@ fn dates_give_the_order_of_an_export() {
 #[test]
 fn an_unclear_date_is_not_guessed() {
     let log = "id,state,changed_on\n1,placed,02/03/2026\n1,paid,03/02/2026";
-    assert!(assert_exit(MACHINE, &[log], &[], 4).contains("the day or the month"));
+    assert!(assert_exit(MACHINE, &[log], &[], 4).contains("--column at=changed_on"));
     assert_followed(MACHINE, log, &[], 2, "the day or the month");
     assert_followed(MACHINE, log, &["--date-order", "mdy"], 0, "explained");
     assert_followed(MACHINE, &log.replace("2026", "26"), &[], 4, "cannot be read");
@@ -74,9 +74,10 @@ fn a_tie_has_any_order_unless_its_sequence_is_known() {
     assert_followed(MACHINE, &apart, &[], 0, "--sort");
 
     for [column, first, second] in [["seq", "1", "2"], ["version", "1", "2"], ["time", "9:30", "10:00"]] {
+        let option = if column == "time" { "--column at=at+time" } else { "--ties ordered" };
         let numbered = format!("id,state,at,{column}\n1,paid,2026-01-01,{first}\n1,placed,2026-01-01,{second}");
         assert_exit(MACHINE, &[&numbered], &[], 4);
-        assert_followed(MACHINE, &numbered, &[], 1, "--ties ordered");
+        assert_followed(MACHINE, &numbered, &[], 1, option);
     }
 
     let line = |state| json!({ "at": "2026-01-01T00:00:00Z", "row": { "id": 1, "state": state } }).to_string();
@@ -118,8 +119,9 @@ fn a_line_that_reports_a_refusal_is_not_taken_for_a_success() {
         ["error", "", "conflict"],
     ] {
         let log = |early, late| format!("id,command,{column}\n1,ship,{early}\n1,pay,{yes}\n1,ship,{late}");
-        assert_followed(MACHINE, &log(no, yes), &[], 0, &format!("{column}!={no}"));
-        assert_followed(MACHINE, &log(no, yes), &["--succeeded"], 0, "`--where` excludes 1");
+        for options in [&[][..], &["--succeeded"]] {
+            assert_followed(MACHINE, &log(no, yes), options, 0, "3 lines, 3 valid");
+        }
         assert_followed(MACHINE, &log(yes, no), &[], 1, "`Ship` on a row that was Placed");
     }
 }
@@ -140,7 +142,7 @@ fn a_column_that_names_the_case_may_tell_machines_apart() {
 #[test]
 fn a_declared_state_or_an_input_is_no_refusal() {
     let charge = "machine Charge { key id: Int; states initial Open, final Failed; settle(ok: Bool): Open -> Failed; }";
-    let log = "id,action,ok,result\n1,settle,false,failed\n1,settle,true,done";
+    let log = "id,action,ok,result\n1,settle,false,failed\n1,settle,true,failed";
     assert_followed(charge, log, &["--succeeded"], 1, "line 3 is unexplained");
 }
 

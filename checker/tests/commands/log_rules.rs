@@ -78,10 +78,7 @@ fn a_rule_that_reads_too_many_rows_is_named_and_evaluated_on_the_last_rows() {
     let declaration = hotel("always wanted: all a in Stay: some b in Stay: b.code < a.code || a.code == 1");
     let rows = (1..=500).map(|key| stay(key, 1, key)).collect::<Vec<_>>().join("\n");
     let out = assert_exit(&declaration, &[&rows], &[], 4);
-    assert!(
-        out.contains(": undecided: every line is explained, but no row has two steps; of 2 checks, 1 not examined\n"),
-        "{out}"
-    );
+    assert!(out.contains(": undecided: every line is explained; of 2 checks, 1 not examined\n"), "{out}");
     assert!(out.contains("not examined: rule `wanted`: line "), "{out}");
     assert_eq!(finding(&declaration, &[&rows, &stay(501, 1, 0)], &[], 1), "refuted");
 }
@@ -103,7 +100,7 @@ fn no_option_hides_a_rule_that_the_rows_break() {
         assert_eq!(finding(&declaration, &once, options, 0), kept);
     }
     let out = assert_exit(&declaration, &once, &["--gaps"], 0);
-    assert!(out.contains("of 2 checks, 1 left out\n  left out: rule `wanted`: "), "{out}");
+    assert!(out.contains("every line is explained\n  left out: rule `wanted`: "), "{out}");
 }
 
 #[test]
@@ -249,7 +246,7 @@ fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()>
 
 /// The options come from `--help`, so a new one is tested too.
 #[test]
-fn the_check_of_an_agent_ignores_no_option_silently() {
+fn the_check_of_an_agent_refuses_the_options_of_other_logs() {
     let scratch = Scratch::new("trace-agent-options");
     scratch.file("log", include_str!("../../../released/format-2/reconcile-trace.jsonl"));
     let trace = |options: &[&str]| run_in(scratch.directory(), &[&["trace", "reconcile", "log"], options].concat());
@@ -261,18 +258,18 @@ fn the_check_of_an_agent_ignores_no_option_silently() {
     for line in help.lines().map(str::trim).filter(|line| line.starts_with("--")) {
         let (option, placeholder) = line.split_once(' ').unwrap_or((line, ""));
         let value: &[&str] = match (option, placeholder) {
-            ("--color" | "--follow" | "--format" | "--report", _) => continue,
+            ("--color" | "--format" | "--report", _) => continue,
             (_, "") => &[],
             ("--ties", _) => &["ordered"],
             ("--date-order", _) => &["dmy"],
+            (_, "<PATTERN>") => &["%F"],
             (_, "<ZONE>") => &["UTC"],
             (_, "<DURATION>") => &["1s"],
             (_, "<STEPS>" | "<LINES>") => &["1"],
             _ => &["a=b"],
         };
         let ran = trace(&[&[option], value].concat());
-        assert_eq!((ran.exit, &ran.out), (plain.exit, &plain.out), "{option}: {}", ran.err);
-        assert!(ran.err.contains(&format!("`{option}` has no effect")), "{option}: {}", ran.err);
+        assert!(ran.exit == 2 && ran.err.contains("takes no option but `--format`"), "{option}: {}", ran.err);
         tested += 1;
     }
     assert!(tested >= 17, "{help}");

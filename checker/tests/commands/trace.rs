@@ -92,7 +92,7 @@ fn gaps_are_believed_as_far_as_a_run_could_leave_such_a_row() {
     let (exit, report) = traced(&["--gaps"], &log("lost_update.bad"));
     assert_eq!((exit, &report["gaps"]), (0, &1.into()));
     let Ran { out, .. } = run_with(&["trace", "loom_agent", "-", "--gaps"], &log("lost_update.bad"));
-    assert!(out.contains(": every line is explained; ") && out.ends_with("\n  4 lines, 4 valid, 1 gap\n"), "{out}");
+    assert!(out.contains(": every line is explained\n") && out.ends_with("\n  4 lines, 4 valid, 1 gap\n"), "{out}");
     let (exit, report) = traced(&["--gaps"], &log("running_with_exit_code_1.bad"));
     assert_eq!((exit, &report["unexplained"]["line"]), (1, &2.into()));
     assert_eq!(traced(&["--gaps"], &log("stale_generation.bad")).1["gaps"], 1);

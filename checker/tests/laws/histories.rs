@@ -121,7 +121,15 @@ fn the_proposals_acquit_no_faulty_history_and_accuse_no_correct_one() {
         let is_faulty = random.bool();
         let log = export(changes(is_faulty, random), random);
 
-        let (exit, transcript) = follow_proposals(ORDERS, &log, if random.bool() { &["--midway"] } else { &[] });
+        let mut given = if random.bool() { vec!["--midway"] } else { Vec::new() };
+        let (mut exit, mut transcript) = follow_proposals(ORDERS, &log, &given);
+        // Only the user can say that the lines about notes are to be left out.
+        let conditions = ["field=status", "attribute=status"];
+        if let Some(condition) = conditions.iter().find(|it| transcript.contains(&format!("`--where {it}`"))) {
+            assert_ne!(exit, 0, "{transcript}");
+            given.extend(["--where", condition]);
+            (exit, transcript) = follow_proposals(ORDERS, &log, &given);
+        }
         if exit == i32::from(!is_faulty) {
             wrong.push(format!("case {seed} exits with {exit}:\n{transcript}"));
         }

@@ -35,6 +35,8 @@ pub(crate) fn follow_proposals(declaration: &str, log: &str, given: &[&str]) -> 
         let Some(options) = ran.out.lines().find_map(|line| line.strip_prefix("  these options probably fit: ")) else {
             return (ran.exit, format!("{log}\n$ {}\n{}", arguments.join(" "), ran.text()));
         };
+        assert_ne!(ran.exit, 0, "a log passes although it has a proposal:\n{log}\n{}", ran.out);
+        assert!(!options.contains("--where"), "a proposal leaves out lines:\n{log}\n{}", ran.out);
         arguments.extend(options.split(' ').map(|word| word.trim_matches('\'').to_owned()));
     }
     panic!("the proposals do not end: {arguments:?}\n{log}");

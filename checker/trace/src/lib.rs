@@ -10,6 +10,18 @@
 //! | `reader` | drives all these |
 //!
 //! A stage imports only those before it.
+//!
+//! | term | meaning |
+//! |---|---|
+//! | *record* | the command, row or deletion in a line. A line without one is *ordinary* |
+//! | *members* | the keys of a line with their values |
+//! | *labelled* | a record under `command`, `row` or `deleted`. The keys of a *bare row* are the fields themselves |
+//! | *tie* | consecutive lines with one instant, which may have happened in any order |
+//! | *window* | the instants at which the step of a line may have read the clock |
+//! | *explanation*, *history* | a sequence of steps that could have written the lines so far. A `Tracker` has its rows |
+//! | *search* | follows all explanations. To *settle* a line is to finish its explanation and report its findings |
+//! | *cause* | an outcome with one of its changes: of the row that its command *addresses*, or of an `also` |
+//! | *deviate* | to be unexplained, or to break a rule. A *kind* groups the findings with the same words |
 
 mod advice;
 mod findings;
@@ -25,11 +37,8 @@ mod render;
 #[doc(hidden)]
 pub mod internal {
     pub use crate::findings::summary::LogSummary;
-    pub use crate::read::dates::DateOrder;
-    pub use crate::read::mapping::{Mapping, Pair, Ties};
-    pub use crate::read::selection::Condition;
+    pub use crate::read::mapping::{Mapping, Ties};
     pub use crate::read::tail::Follower;
-    pub use crate::read::zone::time_zone;
     pub use crate::reader::{TraceRequest, trace_stream};
     pub use crate::render::{csv, html};
 }

@@ -1,7 +1,5 @@
 //! The content of a line: a command with its reply, an observed row, or a deletion.
 //!
-//! A *tie* is a run of consecutive lines with one instant, which may have happened in any order.
-//!
 //! A line reports *steps*, which are executions of commands. Its timestamp may be later than its step, for two reasons:
 //! the line was written late, by up to `--tolerance`, or it has only a date. With `--tolerance 2s`:
 //!
@@ -18,7 +16,7 @@ use selvedge_engine::rules::facts::contradiction;
 use selvedge_engine::support::fast_map::Map;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
-use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
+use selvedge_spec::ir::{Command, CommandId, Due, Effect, EntityId, ErrorId, OutcomeId, StateId, System};
 use std::rc::Rc;
 
 /// A row, by its entity and its key.
@@ -194,13 +192,53 @@ pub(crate) struct Exchange {
     pub(crate) entity: EntityId,
     pub(crate) input: Input,
     pub(crate) reply: Option<Reply>,
-    /// True if the command was sent, and may or may not have been executed.
-    pub(crate) is_uncertain: bool,
-    /// True if it has no reply, and the user says that it was not rejected.
-    pub(crate) has_succeeded: bool,
+    /// All that is known of its outcome, if it has no reply.
+    pub(crate) result: Option<CommandResult>,
+}
+
+/// The part of a reply that a log has instead of the whole.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CommandResult {
+    Success,
+    /// The line says nothing, and the user has given `--succeeded`.
+    AssumedSuccess,
+    /// A rejection, or a timer that is not due.
+    Refusal,
+    Outcome(OutcomeId),
+    Error(ErrorId),
+    /// The command was sent, and may or may not have been executed.
+    UnknownEffect,
+}
+
+impl CommandResult {
+    /// Returns true if an outcome of a command has this result.
+    pub(crate) fn admits(self, command: &Command, id: OutcomeId) -> bool {
+        let outcome = command.outcome(id);
+        match self {
+            Self::Success | Self::AssumedSuccess => !Self::Refusal.admits(command, id),
+            Self::Refusal => outcome.is_rejection() || (command.due.is_some() && id == Due::NOT_DUE),
+            Self::Outcome(logged) => id == logged,
+            Self::Error(logged) => matches!(outcome.effect, Effect::Reject { error, .. } if error == logged),
+            Self::UnknownEffect => true,
+        }
+    }
 }
 
 impl Exchange {
+    /// Returns true if the command may or may not have been executed.
+    pub(crate) fn is_uncertain(&self) -> bool {
+        self.result == Some(CommandResult::UnknownEffect)
+    }
+
+    /// Returns true if the line says that the command was rejected.
+    pub(crate) fn is_rejected(&self, system: &System) -> bool {
+        match self.result {
+            Some(CommandResult::Refusal | CommandResult::Error(_)) => true,
+            Some(CommandResult::Outcome(id)) => system.command(self.command).outcome(id).is_rejection(),
+            _ => self.reply.as_ref().is_some_and(|reply| reply.error.is_some()),
+        }
+    }
+
     /// The key of the addressed row.
     pub(crate) fn key(&self, system: &System) -> &Value {
         self.input.0[system.command(self.command).key_input].as_ref().expect("a key is not optional")

@@ -21,9 +21,12 @@ type Placed<'l> = (usize, &'l Line, i64);
 /// No generated condition tells apart instants that are more milliseconds than this before a run.
 const LONG_AGO: i64 = 8;
 
+/// A world, a row, an instant, and the names of the rules that a step has to keep.
+type Situation = (World, RowId, i64, Vec<String>);
+
 pub(super) struct BruteForce<'a> {
     system: &'a System,
-    successors: BTreeMap<(World, RowId, i64), Rc<BTreeSet<World>>>,
+    successors: BTreeMap<Situation, Rc<BTreeSet<World>>>,
 }
 
 impl<'a> BruteForce<'a> {
@@ -138,7 +141,7 @@ impl<'a> BruteForce<'a> {
         for _ in 0..most {
             if unshown.is_empty() && !worlds.iter().any(shows) {
                 let steps = worlds.iter().flat_map(|world| (first..=line.at).map(move |now| (world, now)));
-                worlds = steps.flat_map(|(world, now)| (*self.successors(world, &id, now)).clone()).collect();
+                worlds = steps.flat_map(|(world, now)| (*self.successors(world, &id, now, kept)).clone()).collect();
             }
         }
         let point = |after: World| {
@@ -150,10 +153,11 @@ impl<'a> BruteForce<'a> {
         worlds.into_iter().filter(|after| shows(after) && keeps(after, None)).map(point).collect()
     }
 
-    /// The worlds after each command that can change the row.
-    fn successors(&mut self, world: &World, id: &RowId, now: i64) -> Rc<BTreeSet<World>> {
+    /// The worlds after each command that can change the row, and keeps those of the rules that name a command.
+    fn successors(&mut self, world: &World, id: &RowId, now: i64, kept: &[&Rule]) -> Rc<BTreeSet<World>> {
         let system = self.system;
         let now = if system.uses_time() { now } else { system.clock_start };
+        let kept: Vec<_> = kept.iter().filter(|rule| names_command(rule)).collect();
         let compute = || {
             let mut worlds = BTreeSet::new();
             for (index, command) in system.commands.iter().enumerate() {
@@ -169,14 +173,23 @@ impl<'a> BruteForce<'a> {
                     input.insert(command.key_input, None);
                     for key in &keys {
                         input[command.key_input] = Some(key.clone());
-                        worlds.insert(execute(system, world, CommandId(index), &Input(input.clone()), now).1);
+                        let input = Input(input.clone());
+                        let (step, after) = execute(system, world, CommandId(index), &input, now);
+                        if !kept.iter().any(|rule| breaks(system, rule, (world, &after), Some((&step, &input)), now)) {
+                            worlds.insert(after);
+                        }
                     }
                 }
             }
             Rc::new(worlds)
         };
-        Rc::clone(self.successors.entry((world.clone(), id.clone(), now)).or_insert_with(compute))
+        let names = kept.iter().map(|rule| rule.name.text.clone()).collect();
+        Rc::clone(self.successors.entry((world.clone(), id.clone(), now, names)).or_insert_with(compute))
     }
+}
+
+pub(super) fn names_command(rule: &Rule) -> bool {
+    matches!(&rule.body, RuleBody::Step(body) if body.command.is_some() && !body.reads_basis())
 }
 
 pub(super) fn is_about_one_row(rule: &Rule) -> bool {

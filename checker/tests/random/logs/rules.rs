@@ -1,6 +1,6 @@
 //! Logs of declarations with many rules, under every combination of options, against the interpreter and brute force.
 
-use super::brute_force::{BruteForce, is_about_one_row};
+use super::brute_force::{BruteForce, is_about_one_row, names_command};
 use super::line::{Kept, Line, plant_fault};
 use super::run::Run;
 use super::{traced, wanted};
@@ -208,7 +208,13 @@ impl Case<'_, '_> {
         let answer = if found.unexplained.is_some() {
             explains(&[]).inspect(|exists| assert!(!exists, "wrongly unexplained: {}", context()))
         } else if found.verdict() == Verdict::Holds {
-            let kept = rules_with(self.system, &found, |finding| matches!(finding, Finding::Established { .. }));
+            let mut kept = rules_with(self.system, &found, |finding| matches!(finding, Finding::Established { .. }));
+            // A whole log of rows leaves out a rule about one command only for the steps that do not change its row.
+            let outcomes = self.system.commands.iter().flat_map(|command| &command.outcomes);
+            if self.options == TraceOptions::default() && outcomes.flat_map(|outcome| &outcome.also).next().is_none() {
+                let left_out = rules_with(self.system, &found, |finding| matches!(finding, Finding::LeftOut { .. }));
+                kept.extend(left_out.into_iter().filter(|rule| names_command(rule)));
+            }
             explains(&kept).inspect(|exists| assert!(exists, "wrongly passed: {}", context()))
         } else {
             let refuted = rules_with(self.system, &found, |finding| matches!(finding, Finding::Refuted { .. }));

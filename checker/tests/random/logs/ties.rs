@@ -27,7 +27,9 @@ const RING: &str = "context min.ring {
 
 fn verdict(system: &System, lines: &[Value], ties: Ties) -> Verdict {
     let log: String = lines.iter().map(|line| format!("{line}\n")).collect();
-    let mapping = Mapping { ties: Some(ties), has_only_successes: true, ..Mapping::default() };
+    let mut mapping = Mapping::default();
+    mapping.ties = Some(ties);
+    mapping.has_only_successes = true;
     let request = TraceRequest { options: TraceOptions::default(), mapping: &mapping, keeps_findings: false };
     trace_stream(system, Box::new(Cursor::new(log)), request, &Watch::default(), None).expect("it is read").verdict()
 }

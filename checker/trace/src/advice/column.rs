@@ -2,7 +2,7 @@
 //!
 //! A line is given by its position among those lines, which is the same in all columns.
 
-use crate::read::spelling::is_same_name;
+use crate::read::spelling::{is_same_name, words};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -32,12 +32,12 @@ impl LogColumn {
         Self { name, cells, counts }
     }
 
-    /// The same column without some lines. `is_kept` has an entry for each line.
-    pub(super) fn only(&self, is_kept: &[bool]) -> Self {
-        Self::new(
-            self.name.clone(),
-            self.lines().filter(|line| is_kept[*line]).map(|line| self.cells[line].clone()).collect(),
-        )
+    /// The column that `--column at=DATE+TIME` makes of these.
+    pub(super) fn joined(parts: &[&Self]) -> Option<Self> {
+        let cell = |line| parts.iter().filter_map(|part| part.at(line)).collect::<Vec<_>>().join(" ");
+        let cells = parts.first()?.lines().map(|line| Some(cell(line)).filter(|text| !text.is_empty()));
+        let names: Vec<_> = parts.iter().map(|part| part.name.as_str()).collect();
+        Some(Self::new(names.join("+"), cells.collect()))
     }
 
     pub(super) fn lines(&self) -> Range<usize> {
@@ -99,16 +99,4 @@ impl LogColumn {
     pub(super) fn has_word(&self, wanted: &[&str]) -> bool {
         words(&self.name).iter().any(|word| wanted.contains(&word.as_str()))
     }
-}
-
-/// The words of a name such as `old_status` or `fromString`, in lower case.
-pub(super) fn words(name: &str) -> Vec<String> {
-    let mut spaced = String::new();
-    for character in name.chars() {
-        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
-            spaced.push(' ');
-        }
-        spaced.push(if character.is_alphanumeric() { character } else { ' ' });
-    }
-    spaced.split_whitespace().map(str::to_lowercase).collect()
 }

@@ -1,15 +1,11 @@
 //! Guesses how a log of rows marks a deletion. Without the mark, such a line looks like a row that has not changed.
 //!
 //! For example, a column `op` with the values `I` and `U` follows a convention, so the log gets `--deletion op=D`.
-//!
-//! A proposal alone leaves the verdict as it is. If some line has the mark, a *doubt* also keeps the check from
-//! establishing anything until the user has decided.
 
-use super::column::{LinePair, LogColumn};
-use super::hints::Hints;
+use super::column::LogColumn;
+use super::hints::{Hints, quoted_option};
 use super::layout::Layout;
 use super::log::Log;
-use crate::read::quoting::for_shell;
 use crate::read::spelling::is_same_name;
 use selvedge_spec::ir::Entity;
 
@@ -30,17 +26,6 @@ const CONVENTIONS: [&[&str]; 5] = [
 /// The columns of Hibernate Envers and of Debezium's flat events, with their marks.
 const KNOWN_COLUMNS: [(&str, &str); 2] = [("revtype", "2"), ("__deleted", "true")];
 
-/// A value that may mark a deletion, by the strength of the evidence.
-enum Mark<'a> {
-    /// The column follows a convention with this mark, but none of the first lines has it.
-    Unseen(&'a str),
-    /// Some lines have the mark, and nothing suggests another meaning.
-    Seen(&'a str),
-    /// Only some lines with the mark change the state. For example, `action=remove` takes one order from `Open` to
-    /// `Canceled`, and leaves another one `Paid`.
-    Ambiguous(&'a str),
-}
-
 /// Proposes `--deletion` for the first column that has a plausible mark. `state` is the column with the state.
 pub(super) fn guess_deletions(log: &Log, entity: &Entity, state: &LogColumn, layout: &Layout, hints: &mut Hints) {
     if !log.reading.mapping.deletions.is_empty() {
@@ -51,47 +36,24 @@ pub(super) fn guess_deletions(log: &Log, entity: &Entity, state: &LogColumn, lay
         return hints.propose("--deletion", "type=DELETED");
     }
 
-    let with_mark = |column| Some((column, mark_in(column, log, entity, state, &layout.pairs)?));
-    let Some((column, mark)) = layout.unassigned.iter().find_map(with_mark) else { return };
-    match mark {
-        Mark::Unseen(mark) => hints.propose("--deletion", &deletion_argument(column, mark)),
-        Mark::Seen(mark) => {
-            hints.propose("--deletion", &deletion_argument(column, mark));
-            hints.doubt(doubt_about(column, mark));
+    for column in layout.unassigned.iter() {
+        let conventional = conventional_mark(column);
+        // A mark that is a declared state, such as `Deleted`, names the step to that state.
+        let mark = conventional.or_else(|| word_for_deletion(column));
+        let Some(mark) = mark.filter(|mark| log.reading.state(entity, mark).is_none()) else { continue };
+
+        // Outside a convention, a line that changes the state is a step, whatever it is called.
+        let marked = layout.pairs.iter().filter(|pair| conventional.is_none() && column.at(pair.newer) == Some(mark));
+        let steps = marked.filter(|pair| state.at(pair.newer).is_some() && state.changes_in(**pair)).count();
+        if steps == 0 {
+            hints.propose("--deletion", &format!("{}={mark}", column.name));
+        } else if steps == column.count(|value| value == mark) {
+            continue;
         }
-        Mark::Ambiguous(mark) => hints.doubt(doubt_about(column, mark)),
-    }
-}
 
-/// Finds the mark of a deletion in a column. `pairs` are the pairs of consecutive lines of each row.
-fn mark_in<'a>(
-    column: &'a LogColumn,
-    log: &Log,
-    entity: &Entity,
-    state: &LogColumn,
-    pairs: &[LinePair],
-) -> Option<Mark<'a>> {
-    let conventional = conventional_mark(column);
-    let mark = conventional.or_else(|| word_for_deletion(column))?;
-    // A mark that is a declared state, such as `Deleted`, names the step to that state.
-    if log.reading.state(entity, mark).is_some() {
-        return None;
-    }
-
-    let marked_lines = column.count(|value| value == mark);
-    if conventional.is_some() {
-        return Some(if marked_lines == 0 { Mark::Unseen(mark) } else { Mark::Seen(mark) });
-    }
-
-    // Outside a convention, a line that changes the state is a step, whatever it is called.
-    let marked_pairs = pairs.iter().filter(|pair| column.at(pair.newer) == Some(mark));
-    let marked_steps = marked_pairs.filter(|pair| enters_another_state(state, **pair)).count();
-    if marked_steps == 0 {
-        Some(Mark::Seen(mark))
-    } else if marked_steps < marked_lines {
-        Some(Mark::Ambiguous(mark))
-    } else {
-        None
+        // Any `--deletion` settles the doubt, so a value that no line has says that there are no deletions.
+        let [yes, no] = [mark, "never"].map(|mark| quoted_option("--deletion", &format!("{}={mark}", column.name)));
+        return hints.doubt(format!("`{}` may mark deletions: add {yes}, or else {no}", column.name.escape_debug()));
     }
 }
 
@@ -111,18 +73,4 @@ fn conventional_mark(column: &LogColumn) -> Option<&'static str> {
 /// Finds a value such as `removed` in a column such as `action`.
 fn word_for_deletion(column: &LogColumn) -> Option<&str> {
     column.values().find(|value| DELETIONS.iter().any(|word| is_same_name(word, value)) && column.has_word(&OPERATIONS))
-}
-
-fn enters_another_state(state: &LogColumn, pair: LinePair) -> bool {
-    state.at(pair.newer).is_some() && state.changes_in(pair)
-}
-
-fn doubt_about(column: &LogColumn, mark: &str) -> String {
-    // Any `--deletion` settles the doubt, so a value that no line has says that there are no deletions.
-    let [yes, no] = [mark, "never"].map(|mark| for_shell(&deletion_argument(column, mark)));
-    format!("some lines may be deletions: add `--deletion {yes}`, or else `--deletion {no}`")
-}
-
-fn deletion_argument(column: &LogColumn, mark: &str) -> String {
-    format!("{}={mark}", column.name.replace(char::is_control, " "))
 }

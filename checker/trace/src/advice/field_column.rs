@@ -2,12 +2,12 @@
 //!
 //! `path` is that of the object which has the field, such as `row.`. It is empty for the line itself.
 
-use super::column::{LogColumn, words};
+use super::column::LogColumn;
 use super::hints::Hints;
 use super::layout::Unassigned;
 use super::log::Log;
 use super::names::EARLIER;
-use crate::read::spelling::{is_field, is_same_name};
+use crate::read::spelling::{is_field, is_same_name, words};
 use crate::read::table;
 use selvedge_spec::ir::Field;
 

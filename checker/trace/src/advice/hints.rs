@@ -1,11 +1,14 @@
-//! Collects what the guesses have to tell the user, and decides at the end how much of it is shown.
+//! Collects what the guesses have to tell the user.
 //!
 //! | kind of hint | is for | effect |
 //! |---|---|---|
-//! | proposal | an option that the log probably needs | It is shown. The verdict stays as it is. |
-//! | question | lines that allow two readings | It withdraws all proposals. |
-//! | note | anything else that is worth knowing | It is shown. The verdict stays as it is. |
-//! | doubt | a sign that the check has misread the log | It keeps the check from establishing anything. |
+//! | proposal | an option that the log probably needs | The log does not pass. |
+//! | doubt | a sign that the check has misread the log | The log does not pass. |
+//! | question | lines that allow two readings | It is a doubt, and withdraws all proposals. |
+//! | note | anything else that is worth knowing | The verdict stays as it is. |
+//!
+//! So some option must settle each proposal and each doubt, also if the guess is wrong. An option that leaves out lines
+//! or relaxes the check is never proposed: a doubt or a note names it, with the condition under which it is right.
 
 use super::column::LogColumn;
 use crate::read::mapping::Mapping;
@@ -15,50 +18,45 @@ use crate::read::quoting::for_shell;
 pub(super) struct Hints<'a> {
     /// The options that the user has given.
     mapping: &'a Mapping,
-    proposals: Vec<String>,
-    questions: Vec<String>,
-    notes: Vec<String>,
-    /// A report has room for one doubt.
-    doubt: Option<String>,
-    /// True if some doubt, even one that is not shown, may account for the lines that the check could not explain.
-    doubts_unexplained_lines: bool,
-    /// True if the newest line seems to come first, and no option says so.
-    is_read_backwards: bool,
-}
-
-/// The hints that reach the report.
-pub(super) struct Conclusion {
-    /// Each proposed option with its value, quoted for a shell.
-    pub(super) options: Vec<String>,
+    /// Each option with its value, quoted for a shell.
+    pub(super) proposals: Vec<String>,
+    pub(super) doubts: Vec<String>,
     pub(super) notes: Vec<String>,
-    pub(super) doubt: Option<String>,
-    /// True if there is a doubt, and the unexplained lines may be the result of a wrong reading.
-    pub(super) may_be_misread: bool,
+    has_question: bool,
+    /// True if a column is proposed as `at`.
+    pub(super) has_time: bool,
+    /// True if some doubt may account for the lines that the check could not explain.
+    pub(super) doubts_unexplained_lines: bool,
 }
 
 impl<'a> Hints<'a> {
     pub(super) fn new(mapping: &'a Mapping) -> Self {
+        let [proposals, doubts, notes] = Default::default();
         Self {
             mapping,
-            proposals: Vec::new(),
-            questions: Vec::new(),
-            notes: Vec::new(),
-            doubt: None,
+            proposals,
+            doubts,
+            notes,
+            has_question: false,
+            has_time: false,
             doubts_unexplained_lines: false,
-            is_read_backwards: false,
         }
     }
 
     /// Proposes an option with a value, unless that has a control character, which a terminal would act on.
     pub(super) fn propose(&mut self, option: &str, value: &str) {
-        if !value.contains(char::is_control) {
-            self.proposals.push(format!("{option} {}", for_shell(value)));
+        if value.contains(char::is_control) {
+            self.doubt(format!("the log seems to need `{option} {}`", value.escape_debug()));
+        } else {
+            self.propose_flag(&format!("{option} {}", for_shell(value)));
         }
     }
 
     /// Proposes an option that has no value.
     pub(super) fn propose_flag(&mut self, option: &str) {
-        self.proposals.push(option.to_owned());
+        if !self.has_question {
+            self.proposals.push(option.to_owned());
+        }
     }
 
     /// Proposes `--column`, unless the user has given it for this name. An empty `column` says that there is none.
@@ -69,7 +67,9 @@ impl<'a> Hints<'a> {
     }
 
     pub(super) fn ask(&mut self, question: String) {
-        self.questions.push(question);
+        self.has_question = true;
+        self.proposals.clear();
+        self.doubt(question);
     }
 
     /// Leaves the choice between some columns to the user.
@@ -82,14 +82,10 @@ impl<'a> Hints<'a> {
         self.notes.push(note);
     }
 
-    /// Raises a doubt, unless there is one already.
     pub(super) fn doubt(&mut self, doubt: String) {
-        self.doubt.get_or_insert(doubt);
-    }
-
-    /// Raises a doubt that takes the place of any earlier one.
-    pub(super) fn overriding_doubt(&mut self, doubt: String) {
-        self.doubt = Some(doubt);
+        if !self.doubts.contains(&doubt) {
+            self.doubts.push(doubt);
+        }
     }
 
     /// Raises a doubt that may also account for the lines which the check could not explain.
@@ -97,32 +93,13 @@ impl<'a> Hints<'a> {
         self.doubts_unexplained_lines = true;
         self.doubt(doubt);
     }
-
-    /// Records that the check seems to have read the log from its newest line to its oldest. Any doubt then extends to
-    /// the unexplained lines.
-    pub(super) fn suspect_backwards_reading(&mut self) {
-        self.is_read_backwards = true;
-    }
-
-    /// Applies the effect of the questions. They are shown, as notes, only if the check has had trouble with a line.
-    pub(super) fn conclude(mut self, all_lines_parse: bool, has_unexplained_line: bool) -> Conclusion {
-        if !self.questions.is_empty() {
-            self.proposals.clear();
-            // A question about the column of the time can come with this suspicion, and raises no doubt itself.
-            if self.is_read_backwards && has_unexplained_line {
-                self.doubt.get_or_insert_with(|| "the newest line seems to come first".to_owned());
-            }
-            if !all_lines_parse || has_unexplained_line {
-                self.notes.append(&mut self.questions);
-            }
-        }
-
-        let may_be_misread = (self.is_read_backwards || self.doubts_unexplained_lines) && self.doubt.is_some();
-        Conclusion { options: self.proposals, notes: self.notes, doubt: self.doubt, may_be_misread }
-    }
 }
 
 /// The option `--column NAME=COLUMN`, as the sentence of a hint quotes it.
 pub(super) fn column_option(name: &str, column: &str) -> String {
-    format!("`--column {}`", for_shell(&format!("{name}={}", column.replace(char::is_control, " "))))
+    quoted_option("--column", &format!("{name}={column}"))
+}
+
+pub(super) fn quoted_option(option: &str, value: &str) -> String {
+    format!("`{option} {}`", for_shell(&value.replace(char::is_control, " ")))
 }

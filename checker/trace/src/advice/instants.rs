@@ -6,13 +6,11 @@
 use super::column::{LinePair, LogColumn};
 use super::hints::Hints;
 use super::log::Log;
-use crate::read::dates::{self, DateOrder};
-use crate::read::instants;
-use jiff::tz::TimeZone;
+use crate::read::times::{DateOrder, TimeError, WrittenTime};
 use std::cmp::Ordering;
 
 /// The numbers of pairs of lines in which a value rises from the older line to the newer one, and in which it falls.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Trend {
     pub(super) rises: usize,
     pub(super) falls: usize,
@@ -30,76 +28,52 @@ impl Trend {
     }
 
     pub(super) fn of_instants(log: &Log, column: &LogColumn, pairs: &[LinePair]) -> Self {
-        let instants = instants_of(log, column);
-        Self::of(pairs, |line| instants[line])
+        let order = log.reading.mapping.date_order.or_else(|| date_order(log, &[column]));
+        let instant = |line| read(log, column.at(line)?, order)?.position().map(jiff::Timestamp::as_nanosecond);
+        Self::of(pairs, instant)
     }
-}
-
-/// The instant that a column has in each line.
-pub(super) fn instants_of(log: &Log, column: &LogColumn) -> Vec<Option<i128>> {
-    let order = log.reading.mapping.date_order.or_else(|| date_order(&[column]));
-    column.lines().map(|line| instant(column.at(line)?, order)).collect()
 }
 
 /// Proposes `--date-order` and `--time-zone`, if the instants in some columns need them.
 pub(super) fn guess_form_of_instants(log: &Log, columns: &[&LogColumn], hints: &mut Hints) {
     let mapping = log.reading.mapping;
-    let order = date_order(columns);
-    if mapping.date_order.is_none()
-        && let Some(order) = order
+    let is_ambiguous = |text: &str| matches!(log.reading.time(text), Err(TimeError::AmbiguousDate));
+    if columns.iter().any(|column| column.count(is_ambiguous) > 0)
+        && let Some(order) = date_order(log, columns)
     {
         hints.propose("--date-order", if order == DateOrder::Mdy { "mdy" } else { "dmy" });
     }
 
-    // Without an order, an ambiguous date would be no instant, and its need for a zone would go unnoticed.
-    let order = order.or(Some(DateOrder::Dmy));
-    if mapping.zone.is_none() && columns.iter().any(|column| column.count(|text| needs_zone(log, text, order)) > 0) {
+    let needs_zone = |text: &str| match in_any_order(log, text) {
+        Some(WrittenTime::Local(_)) => true,
+        Some(WrittenTime::Date(_)) => log.reading.reads_clock,
+        _ => false,
+    };
+    if mapping.zone.is_none() && columns.iter().any(|column| column.count(needs_zone) > 0) {
         hints.propose("--time-zone", "UTC");
     }
 }
 
-/// Returns true if a text is an instant only with a time zone. A date needs none unless the declaration reads `now`.
-fn needs_zone(log: &Log, text: &str, order: Option<DateOrder>) -> bool {
-    (log.reading.reads_clock || !is_date(text))
-        && instant(text, order).is_some()
-        && instants::instant(text, None, order).is_err()
-}
-
 /// The order of day and month with which more dates can be read. `None` if both read equally many.
-fn date_order(columns: &[&LogColumn]) -> Option<DateOrder> {
-    match count_instants(columns, DateOrder::Dmy).cmp(&count_instants(columns, DateOrder::Mdy)) {
+fn date_order(log: &Log, columns: &[&LogColumn]) -> Option<DateOrder> {
+    let count = |order| columns.iter().map(|it| it.count(|text| read(log, text, Some(order)).is_some())).sum::<usize>();
+    match count(DateOrder::Dmy).cmp(&count(DateOrder::Mdy)) {
         Ordering::Greater => Some(DateOrder::Dmy),
         Ordering::Less => Some(DateOrder::Mdy),
         Ordering::Equal => None,
     }
 }
 
-fn count_instants(columns: &[&LogColumn], order: DateOrder) -> usize {
-    columns.iter().map(|column| column.count(|text| instant(text, Some(order)).is_some())).sum()
+/// Returns true for a column that mostly has dates without a time.
+pub(super) fn has_dates(log: &Log, column: &LogColumn) -> bool {
+    column.mostly(|text| matches!(in_any_order(log, text), Some(WrittenTime::Date(_))))
 }
 
-pub(super) fn goes_back_in_some_date_order(column: &LogColumn, pairs: &[LinePair]) -> bool {
-    [DateOrder::Dmy, DateOrder::Mdy]
-        .into_iter()
-        .any(|order| Trend::of(pairs, |line| instant(column.at(line)?, Some(order))).falls > 0)
+/// Reads a time, even if its date has two readings.
+pub(super) fn in_any_order(log: &Log, text: &str) -> Option<WrittenTime> {
+    read(log, text, Some(DateOrder::Dmy)).or_else(|| read(log, text, Some(DateOrder::Mdy)))
 }
 
-/// Returns true for a date without a time, even if it has two readings.
-pub(super) fn is_date(text: &str) -> bool {
-    dates::date(text, None) != Ok(None)
-}
-
-pub(super) fn may_be_instant(text: &str) -> bool {
-    instant(text, Some(DateOrder::Dmy)).is_some() || instant(text, Some(DateOrder::Mdy)).is_some()
-}
-
-/// Reads an instant or a date as nanoseconds since 1970. A text without a zone counts as UTC, and a date as its end.
-fn instant(text: &str, order: Option<DateOrder>) -> Option<i128> {
-    if !text.contains(|character: char| character.is_ascii_digit()) {
-        return None;
-    }
-    if let Ok(Some(date)) = dates::date(text, order) {
-        return dates::whole_day(date, &TimeZone::UTC).map(|day| day.last.as_nanosecond());
-    }
-    instants::instant(text, Some(&TimeZone::UTC), order).ok().map(jiff::Timestamp::as_nanosecond)
+fn read(log: &Log, text: &str, order: Option<DateOrder>) -> Option<WrittenTime> {
+    WrittenTime::read(text, &log.reading.mapping.time_formats, order).ok()
 }

@@ -3,9 +3,6 @@
 //! A *scope* is a column such as `tenant`, within whose values a key is unique. For example, if two lines have the same
 //! `id` and differ in `tenant`, a key of text gets `--column id=tenant+id`.
 //!
-//! Besides a proposed option, a guess can give the user two kinds of hint. A *question* withdraws all proposals. A
-//! *doubt* keeps the check from establishing anything.
-//!
 //! `key` is the declared key. `path` is that of the object which has it, such as `row.`, or empty for the line itself.
 
 use super::column::LogColumn;
@@ -92,16 +89,8 @@ fn guess_plain_key<'a>(
 
     let columns = if log.is_kubernetes_watch() {
         guess_resource_key(log, hints)
-    } else if let Some(choice) = key_column::choose(log, entity, key, path, known, unassigned) {
-        if let Some(doubt) = choice.doubt {
-            // A report shows only one doubt, and this one replaces any earlier one.
-            hints.overriding_doubt(doubt);
-        }
-        if !choice.rivals.is_empty() {
-            let equally_likely = [&choice.rivals[..], &[choice.column]].concat();
-            hints.ask_which_column(name, &equally_likely);
-        }
-        with_scope(log, key, path, choice.column, unassigned, hints)
+    } else if let Some(column) = key_column::choose(log, entity, key, path, known, unassigned, hints) {
+        with_scope(log, key, path, column, unassigned, hints)
     } else {
         // The last resort is the search that any other field gets, which makes its own proposal.
         return take_similar_column(log, name, key, path, unassigned, hints).into_iter().collect();
@@ -139,13 +128,10 @@ fn with_scope<'a>(
     }
 
     let key_option = column_option(key.name.as_str(), within(path, column));
-    let question = format!(
+    hints.ask(format!(
         "one key has several values of `{}`: choose one with `--where`, or add {key_option} if that is one row",
         scope.name.escape_debug()
-    );
-    // A question is shown only if some line is unreadable or unexplained. The doubt counts even if all lines fit.
-    hints.overriding_doubt(question.clone());
-    hints.ask(question);
+    ));
     vec![column]
 }
 

@@ -14,7 +14,7 @@
 
 use super::column::LogColumn;
 use super::field_column::within;
-use super::hints::column_option;
+use super::hints::{Hints, column_option};
 use super::layout::Unassigned;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
@@ -27,15 +27,6 @@ const KEY_NAMES: [&str; 7] = ["caseid", "case", "case:concept:name", "recordid",
 /// Words in the names of other columns that may be a key.
 const KEY_WORDS: [&str; 9] = ["id", "key", "case", "pk", "no", "number", "ref", "reference", "uuid"];
 
-/// The likeliest column, and what is uncertain about it.
-pub(super) struct KeyChoice<'a> {
-    pub(super) column: &'a LogColumn,
-    /// Says that the check, which has used the known column, has probably used the wrong one.
-    pub(super) doubt: Option<String>,
-    /// The columns that may just as well be the key.
-    pub(super) rivals: Vec<&'a LogColumn>,
-}
-
 /// Chooses between the known column and the unassigned ones within the object at `path`, such as `row.`.
 pub(super) fn choose<'a>(
     log: &Log,
@@ -44,45 +35,60 @@ pub(super) fn choose<'a>(
     path: &str,
     known: Option<&'a LogColumn>,
     unassigned: &Unassigned<'a>,
-) -> Option<KeyChoice<'a>> {
-    // A column that repeats does not number the lines, and one that the declaration's `table` names is meant.
-    if let Some(column) = known
-        && (column.repeats() || table::column(key).is_some())
-    {
-        return Some(KeyChoice { column, doubt: None, rivals: Vec::new() });
+    hints: &mut Hints,
+) -> Option<&'a LogColumn> {
+    if known.is_some() && table::column(key).is_some() {
+        return known;
     }
 
     // A column such as `previous_id` has a value from before a change.
     let others: Vec<_> =
         unassigned.iter().filter(|column| column.name.starts_with(path) && !column.has_word(&EARLIER)).collect();
     let option_for = |column| column_option(key.name.as_str(), within(path, column));
+    let doubt = |known, other| {
+        let name = |column: &LogColumn| column.name.escape_debug().to_string();
+        format!(
+            "if `{}` is the key, add {}; if `{}` is, {}",
+            name(other),
+            option_for(other),
+            name(known),
+            option_for(known)
+        )
+    };
 
-    // The `id` of an object that is named after the entity is likelier than any other.
-    if let Some(column) = nested_key(entity, key, &others) {
-        let name = column.name.escape_debug();
-        let doubt = known.map(|known| format!("`{name}` seems to be the key; if not, add {}", option_for(known)));
-        return Some(KeyChoice { column, doubt, rivals: Vec::new() });
+    // In a history table, a column such as `order_id` is the key. With the wrong one, lines may not fit.
+    let named_after_entity = others.iter().find(|column| column.is_called(&format!("{}{}", entity.name, key.name)));
+    if let Some((known, other)) = known.zip(named_after_entity.copied())
+        && known.differs_from(other)
+        && !log.coverage.deviating_rows.is_empty()
+    {
+        hints.doubt_unexplained_lines(doubt(known, other));
+    }
+    // A column that repeats does not number the lines.
+    if known.is_some_and(LogColumn::repeats) {
+        return known;
     }
 
-    let best_other = best_named(entity, key, &others);
-    let mut doubt = None;
-    let column = match (known, best_other) {
-        // `known` does not repeat, as the `id` of a history table does not.
+    // The `id` of an object that is named after the entity is likelier than any other.
+    if let Some(nested) = nested_key(entity, key, &others) {
+        known.inspect(|known| hints.doubt(doubt(known, nested)));
+        return Some(nested);
+    }
+
+    let column = match (known, best_named(entity, key, &others)) {
         (Some(known), Some(other)) if other.repeats() => {
-            doubt = Some(format!(
-                "`{}` repeats and `{}` does not; if that is the key all the same, add {}",
-                other.name.escape_debug(),
-                known.name.escape_debug(),
-                option_for(known)
-            ));
+            hints.doubt(doubt(known, other));
             other
         }
         // Neither repeats. The log needs options anyway, and a plain `id` is the weakest name for a key.
         (Some(known), Some(other)) if known.is_called("id") && !log.all_lines_parse => other,
-        (Some(known), _) => known,
-        (None, other) => other?,
+        (known, other) => known.or(other)?,
     };
-    Some(KeyChoice { column, doubt, rivals: rivals_of(log, column, others, path) })
+    let rivals = rivals_of(log, column, others, path);
+    if !rivals.is_empty() {
+        hints.ask_which_column(key.name.as_str(), &[rivals, vec![column]].concat());
+    }
+    Some(column)
 }
 
 /// Among the columns with a usual name for a key, prefers one that repeats, and then the likeliest name.

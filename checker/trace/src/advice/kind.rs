@@ -7,6 +7,7 @@ use super::column::LogColumn;
 use super::log::Log;
 use super::names::STATE_NAMES;
 use crate::read::reading::Reading;
+use crate::read::results::is_result_key;
 use crate::read::table;
 use selvedge_spec::ir::Entity;
 
@@ -33,35 +34,24 @@ impl<'a> LogKind<'a> {
         }
 
         let commands = best_column(log, "command", &COMMAND_NAMES, |value| log.reading.command(value).is_some());
-        let Some((states, entity)) = best_state_column(log) else {
-            return match commands {
-                Some(commands) => Self::Commands { command: commands.column, likeliest_state: None },
-                None => Self::Unknown,
-            };
-        };
-        let Some(commands) = commands.filter(|commands| commands.fitting_lines > states.fitting_lines) else {
-            return Self::Rows { entity, likeliest_state: states.column };
-        };
-
-        // Commands prevail. If there are states too and the check could read every line, the log is a valid mixture.
-        if log.all_lines_parse && states.fitting_lines > 0 {
-            Self::FineAsItIs
-        } else {
-            Self::Commands { command: commands.column, likeliest_state: Some(states.column) }
+        match (commands, best_state_column(log)) {
+            (None, None) => Self::Unknown,
+            (Some((command, _)), None) => Self::Commands { command, likeliest_state: None },
+            // Commands prevail. If there are states too and the check could read every line, the log is a valid mixture.
+            (Some((command, with_command)), Some(((state, with_state), _))) if with_command > with_state => {
+                let is_mixture = log.all_lines_parse && with_state > 0;
+                if is_mixture { Self::FineAsItIs } else { Self::Commands { command, likeliest_state: Some(state) } }
+            }
+            (_, Some(((likeliest_state, _), entity))) => Self::Rows { entity, likeliest_state },
         }
     }
 }
 
-/// A column that may have the states or the commands.
-#[derive(Clone, Copy)]
-struct CandidateColumn<'a> {
-    column: &'a LogColumn,
-    /// The number of lines in which its value is a declared state, or a declared command.
-    fitting_lines: usize,
-}
+/// A column, with the number of lines in which its value is a declared state, or a declared command.
+type Fitting<'a> = (&'a LogColumn, usize);
 
 /// The column that has the states of one entity in the most lines, with that entity.
-fn best_state_column<'a>(log: &Log<'a>) -> Option<(CandidateColumn<'a>, &'a Entity)> {
+fn best_state_column<'a>(log: &Log<'a>) -> Option<(Fitting<'a>, &'a Entity)> {
     let reading @ Reading { system, mapping, .. } = log.reading;
     let entities =
         system.entities.iter().filter(|entity| mapping.entity.as_ref().is_none_or(|name| entity.name.text == *name));
@@ -71,7 +61,7 @@ fn best_state_column<'a>(log: &Log<'a>) -> Option<(CandidateColumn<'a>, &'a Enti
         let names = [table::state_column(entity).as_slice(), &STATE_NAMES].concat();
         Some((best_column(log, "state", &names, |value| reading.state(entity, value).is_some())?, entity))
     });
-    candidates.max_by_key(|(states, _)| states.fitting_lines)
+    candidates.max_by_key(|((_, lines), _)| *lines)
 }
 
 /// The column that the user has named, or else the one with the most fitting lines, or else one with a usual name.
@@ -82,18 +72,29 @@ fn best_column<'a>(
     role: &str,
     usual_names: &[&str],
     fits: impl Fn(&str) -> bool,
-) -> Option<CandidateColumn<'a>> {
+) -> Option<Fitting<'a>> {
     if log.reading.mapping.denies_column(role) {
         return None;
     }
 
     // The likeliest name has the highest rank.
     let rank = |column: &LogColumn| usual_names.iter().rev().position(|usual| column.is_called(usual));
-    let best = log.columns.iter().rev().max_by_key(|column| (column.count(&fits), rank(column)));
+    // The result of a machine's command is the name of a state too.
+    let is_result = |column: &LogColumn| {
+        let is_named = log.named_by_user("reply").iter().any(|reply| reply.name == column.name);
+        let has_commands = |other: &LogColumn| other.mostly(|text| log.reading.command(text).is_some());
+        (is_named || is_result_key(log.reading, &column.name)) && log.columns.iter().any(has_commands)
+    };
+    let best = log
+        .columns
+        .iter()
+        .rev()
+        .filter(|column| !is_result(column))
+        .max_by_key(|column| (column.count(&fits), rank(column)));
     let plausible = best.filter(|column| column.count(&fits) > 0 || rank(column).is_some());
     // Of several columns, as in `--column state=a+b`, the last one counts.
     let column = log.named_by_user(role).pop().or(plausible)?;
-    Some(CandidateColumn { column, fitting_lines: column.count(&fits) })
+    Some((column, column.count(&fits)))
 }
 
 /// Returns true for a column such as `command.id` or `reply.error.state`.

@@ -2,8 +2,6 @@
 //!
 //! A *machine* is a declaration in the short form. The reader may take all its lines without a key for those of a
 //! single one, which hides faults or invents them if a column such as `door_id` tells several apart.
-//!
-//! A *question* withdraws all proposed options. A *doubt* keeps the check from establishing anything.
 
 use super::column::LogColumn;
 use super::hints::{Hints, column_option};
@@ -24,20 +22,14 @@ pub(super) fn guess_key_of_machine<'a>(
     if let Some(first) = columns.first() {
         hint_at_several_machines(log, key, first, hints);
         RowKey::Columns(columns)
-    } else if let Some(overlooked) = overlooked_key(log, key, unassigned) {
+    } else if let Some(overlooked) = unassigned.iter().find(|column| may_be_key(column) && column.counts.len() > 1)
+        && !log.reading.mapping.names_column_of(key)
+    {
         hint_at_several_machines(log, key, overlooked, hints);
         RowKey::Unknown
     } else {
         RowKey::OneMachine
     }
-}
-
-/// Finds a column that may tell machines apart although no guess has taken it, unless the user has settled the key.
-fn overlooked_key<'a>(log: &Log, key: &Field, unassigned: &Unassigned<'a>) -> Option<&'a LogColumn> {
-    if log.reading.mapping.names_column_of(key) {
-        return None;
-    }
-    unassigned.iter().find(|column| may_be_key(column) && column.counts.len() > 1)
 }
 
 /// Points out that a column may tell several machines apart: as a question if it is not safe to propose the column,
@@ -57,7 +49,8 @@ fn hint_at_several_machines(log: &Log, key: &Field, column: &LogColumn, hints: &
     if needs_key_of_text {
         question += &format!("; a key of text needs `key {name}: String;` in the machine");
     }
-    if needs_key_of_text || may_number_lines {
+    let is_settled = log.all_lines_parse && log.reading.mapping.names_column_of(key);
+    if (needs_key_of_text || may_number_lines) && !is_settled {
         hints.ask(question.clone());
     }
 

@@ -1,7 +1,7 @@
 //! Looks at the first lines of a log, and proposes the options that it needs. The reader itself never guesses.
 //!
-//! People follow a proposal without a second look, so it must not hide a fault. Where the lines allow two readings, a
-//! question names both and nothing is proposed.
+//! People follow a proposal without a second look, so it must not hide a fault. `hints` defines proposals, doubts and
+//! questions.
 //!
 //! Each guess reads the [`Log`], returns what later guesses need, and writes what the user should know to the
 //! [`Hints`]. No guess reads those.
@@ -22,7 +22,7 @@
 //! | `time`, `order` | the time of a line; the direction of the log |
 //! | `sequence` | the need to sort, and the order of ties |
 //! | `deletions` | the mark of a deletion |
-//! | `results` | the commands that took place |
+//! | `results` | the results of commands without a reply |
 //! | `values` | other spellings of names |
 //! | `related` | the lines that are about something else |
 //! | `watch` | what only a stream of events from Kubernetes needs |
@@ -64,12 +64,11 @@ use hints::Hints;
 use kind::LogKind;
 use layout::{Layout, Unassigned};
 use log::Log;
-use related::RelatedLines;
 
 /// The number of values of a column that a report shows.
 const SHOWN_VALUES: usize = 3;
 
-/// Adds the advice to the result of a check, if there is any.
+/// Adds the advice to the result of a check. The sample of a log that needs no options may be empty.
 pub(crate) fn advise(
     sample: &Sample,
     reading: Reading,
@@ -78,49 +77,46 @@ pub(crate) fn advise(
     traced: &mut Traced,
 ) {
     let all_lines_parse = traced.read > 0 && traced.unreadable.is_empty();
-    let (format, columns) = sample.columns(reading);
+    let (format, columns) = sample.columns(reading, traced.read > 0);
     let log = Log { reading, given: options, coverage, all_lines_parse, columns: &columns };
-    let conclusion = hints_for(&log).conclude(all_lines_parse, traced.unexplained.is_some());
+    let mut hints = Hints::new(reading.mapping);
+    if let Some(damage) = &coverage.damaged_key {
+        hints.doubt_unexplained_lines(format!("{damage}: mend the export, or add `--exact-keys` if the key is right"));
+    }
+    guess(&log, &mut hints);
+    time::doubt_ignored_times(&log, &mut hints);
+    if !hints.proposals.is_empty() && hints.doubts.is_empty() && all_lines_parse {
+        hints.doubt("the log seems to need further options".to_owned());
+    }
 
     // A line that may only have been misread is not held against the system, unless a rule is broken too.
-    if conclusion.may_be_misread && traced.broken.is_empty() {
+    if hints.doubts_unexplained_lines && traced.broken.is_empty() {
         traced.withdraw_unexplained();
     }
-    traced.summary.notes.extend(conclusion.notes);
+    traced.summary.notes.extend(hints.notes);
+    traced.summary.doubts = hints.doubts;
 
-    if !all_lines_parse || !conclusion.options.is_empty() || conclusion.doubt.is_some() {
+    if (!all_lines_parse && traced.lines > 0) || !traced.summary.doubts.is_empty() {
         let shown = columns.iter().map(|column| {
             let values = column.values().take(SHOWN_VALUES).map(str::to_owned).collect();
             ColumnValues { name: column.name.clone(), values }
         });
-        traced.summary.advice =
-            Some(Advice { columns: shown.collect(), options: conclusion.options, doubt: conclusion.doubt, format });
+        traced.summary.advice = Some(Advice { columns: shown.collect(), options: hints.proposals, format });
     }
 }
 
-/// Makes all guesses. Lines about something else blur them, so if there are any, it starts again without those.
-fn hints_for<'a>(log: &Log<'a>) -> Hints<'a> {
-    let mut hints = Hints::new(log.reading.mapping);
-    let Some(related) = guess(log, &mut hints) else { return hints };
-
-    let columns: Vec<_> = log.columns.iter().map(|column| column.only(&related.is_selected)).collect();
-    let mut hints = Hints::new(log.reading.mapping);
-    guess(&Log { columns: &columns, ..*log }, &mut hints);
-    hints.propose("--where", &related.condition);
-    hints
-}
-
-/// Makes the guesses for the kind of the log. Returns the lines to keep, if others seem to be about something else.
-fn guess(log: &Log, hints: &mut Hints) -> Option<RelatedLines> {
+/// Makes the guesses for the kind of the log.
+fn guess(log: &Log, hints: &mut Hints) {
     match LogKind::of(log) {
-        LogKind::Rows { entity, likeliest_state } => rows::guess_log_of_rows(log, entity, likeliest_state, hints),
         LogKind::Commands { command, likeliest_state } => {
-            commands::guess_log_of_commands(log, command, likeliest_state, hints)
+            return commands::guess_log_of_commands(log, command, likeliest_state, hints);
         }
-        LogKind::FineAsItIs => None,
-        LogKind::Unknown => {
-            order::guess_order(log, Layout::without_key(Unassigned::all_of(log)), hints);
-            None
-        }
+        LogKind::Rows { entity, likeliest_state } => rows::guess_log_of_rows(log, entity, likeliest_state, hints),
+        LogKind::FineAsItIs => {}
+        LogKind::Unknown => _ = order::guess_order(log, Layout::without_key(Unassigned::all_of(log)), hints),
+    }
+    // A log of any kind may have some commands.
+    if log.coverage.without_reply > 0 {
+        results::guess_results(log, &Unassigned::all_of(log), hints);
     }
 }

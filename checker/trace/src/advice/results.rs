@@ -1,95 +1,95 @@
-//! Guesses which commands of an event log took place. Without replies, a rejection would explain any line.
+//! Guesses where a log without replies has the results of its commands. Without them, a refusal would explain any line.
 //!
-//! A log with the columns `id,command` probably lists only what happened, so it gets `--succeeded`. In one with
-//! `id,command,result`, that option would accuse each line that says `refused`, so it also gets
-//! `--where result!=refused`. Only the `unassigned` columns are read, to which no earlier guess has given a meaning.
+//! A log with the columns `id,command,http_status` gets `--column reply=http_status`. One with only `id,command` gets
+//! `--succeeded`, if the declaration may refuse some line.
 
 use super::column::LogColumn;
-use super::hints::Hints;
+use super::hints::{Hints, column_option};
 use super::layout::Unassigned;
 use super::log::Log;
-use crate::read::spelling::is_same_name;
-use selvedge_spec::ir::{Outcome, System};
+use crate::read::relevance::is_ignored;
+use crate::read::results::{REFUSAL, REFUSALS, SUCCESS, SUCCESSES, is_result_key, result, usual_result};
+use crate::read::spelling::words;
 
-/// The usual results of a command that has changed nothing.
-const REFUSALS: [&str; 10] =
-    ["refused", "rejected", "denied", "forbidden", "conflict", "invalid", "error", "fail", "failed", "failure"];
-
-/// Words in the names of columns that say whether a command took place.
-const SUCCESSES: [&str; 5] = ["ok", "success", "successful", "succeeded", "accepted"];
-/// Words in the names of columns with any other result of a command.
+/// The names of columns with any result of a command.
 const RESULTS: [&str; 7] = ["result", "outcome", "status", "response", "reply", "verdict", "http"];
 
-/// The usual spellings of Booleans in exports.
+/// The usual spellings of Booleans in exports. A column such as `error` is empty after a success.
 const YES: [&str; 5] = ["true", "t", "yes", "y", "1"];
-const NO: [&str; 5] = ["false", "f", "no", "n", "0"];
+const NO: [&str; 6] = ["false", "f", "no", "n", "0", ""];
 
-/// Proposes the options that tell the commands which took place from the others.
+/// Proposes the column of the results, or else `--succeeded`.
 pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hints) {
     let coverage = log.coverage;
+    let mapping = log.reading.mapping;
     let has_replies = coverage.without_reply < coverage.commands;
-    // The guess is only for exports, such as that of a table of events.
-    let has_form_of_service_log = !coverage.has_exported_lines;
-    if has_replies || has_form_of_service_log {
+    let is_read = |column: &LogColumn| column.is_called("reply") || is_result_key(log.reading, &column.name);
+    let is_settled = has_replies || mapping.column("reply").is_some() || log.columns.iter().any(is_read);
+    if !is_settled && propose_column(log, unassigned, hints) {
         return;
     }
 
-    let exclusions = exclusions(log.reading.system, unassigned);
-    // `rejected` counts the commands without a reply that the check has explained as rejections.
-    let is_needed = coverage.assumptions.rejected.count > 0 || !exclusions.is_empty();
-    if is_needed && !log.reading.mapping.has_only_successes {
+    let assumed = coverage.assumptions;
+    if let Some(line) = assumed.maybe_refused.first
+        && !mapping.has_attempts
+    {
+        let verb = if assumed.rejected.first == Some(line) { "rejects" } else { "may refuse" };
         hints.propose_flag("--succeeded");
-    }
-    for exclusion in exclusions {
-        hints.propose("--where", &exclusion);
+        hints.doubt(format!(
+            "the declaration {verb} line {line}, which has no reply: add `--succeeded` if every command took place, or `--attempted` if refused ones are logged too"
+        ));
     }
 }
 
-/// Lists the arguments of `--where` that leave out the lines which report a refusal.
-fn exclusions(system: &System, unassigned: &Unassigned) -> Vec<String> {
-    let mut exclusions = Vec::new();
-    for column in unassigned.iter() {
-        let refusals = column.values().filter(|value| is_refusal(system, column, value));
-        exclusions.extend(refusals.map(|value| format!("{}!={value}", column.name)));
-    }
-    exclusions
-}
+/// Proposes or points out a column with results, and returns true if there is one.
+fn propose_column(log: &Log, unassigned: &Unassigned, hints: &mut Hints) -> bool {
+    let columns: Vec<_> = unassigned.iter().filter(|column| is_ignored(log.reading, &column.name)).collect();
+    let is_result = |text: &str| log.reading.system.commands.iter().any(|it| result(log.reading, it, text).is_ok());
+    // Under any other name, a number is no HTTP status.
+    let is_usual_word = |text: &str| text.starts_with(char::is_alphabetic) && usual_result(text).is_some();
+    let has_results = |column: &LogColumn| {
+        if ends_with(column, &RESULTS) {
+            column.mostly(is_result)
+        } else {
+            column.count(is_usual_word) == column.lines().len()
+        }
+    };
 
-/// Returns true if a value says that its command was refused, as `refused=true`, `ok=false` and `result=denied` do.
-fn is_refusal(system: &System, column: &LogColumn, value: &str) -> bool {
-    if column.has_word(&REFUSALS) {
-        is_one_of(&YES, value) || names_refusal(system, value)
-    } else if column.has_word(&SUCCESSES) {
-        is_one_of(&NO, value)
+    let flag = columns.iter().find_map(|column| Some((*column, meanings_of_flag(column)?)));
+    if let Some(column) = columns.iter().find(|column| has_results(column)) {
+        hints.propose_column("reply", &column.name);
+    } else if let Some((column, [yes, no])) = flag {
+        hints.propose_column("reply", &column.name);
+        let is_ever_empty = column.count(|_| true) < column.lines().len();
+        for value in column.values().chain((is_ever_empty && no == SUCCESS).then_some("")) {
+            let word = value.to_lowercase();
+            if YES.contains(&word.as_str()) || NO.contains(&word.as_str()) {
+                hints.propose("--value", &format!("{}={value}", if YES.contains(&word.as_str()) { yes } else { no }));
+            }
+        }
+    } else if let Some(column) = columns.iter().find(|column| ends_with(column, &RESULTS) && column.counts.len() > 1) {
+        let name = column.name.escape_debug();
+        let option = column_option("reply", &column.name);
+        hints.doubt(format!("if `{name}` has the result of each command, add {option}; if not, `--column reply=`"));
     } else {
-        // `result=0` is a success for a program, and a failure for a Boolean.
-        column.has_word(&RESULTS) && (names_refusal(system, value) || is_http_error(column, value))
-    }
-}
-
-/// The declaration decides what its own names mean: a payment that ends in the state `Failed` did take place.
-fn names_refusal(system: &System, value: &str) -> bool {
-    let mut states = system.entities.iter().flat_map(|entity| &entity.states);
-    if states.any(|state| is_same_name(&state.wire, value)) {
         return false;
     }
+    true
+}
 
-    let outcomes = system.commands.iter().flat_map(|command| &command.outcomes);
-    let namesakes: Vec<_> = outcomes.filter(|outcome| is_same_name(&outcome.wire, value)).collect();
-    if !namesakes.is_empty() {
-        return namesakes.into_iter().all(Outcome::is_rejection);
+/// The meanings of yes and no in a column such as `is_accepted` or `error`.
+fn meanings_of_flag(column: &LogColumn) -> Option<[&'static str; 2]> {
+    if ends_with(column, &SUCCESSES) {
+        Some([SUCCESS, REFUSAL])
+    } else if ends_with(column, &REFUSALS) {
+        Some([REFUSAL, SUCCESS])
+    } else {
+        None
     }
-
-    is_one_of(&REFUSALS, value) || system.errors.iter().any(|error| is_same_name(error.name.as_str(), value))
 }
 
-fn is_one_of(words: &[&str], value: &str) -> bool {
-    words.iter().any(|word| is_same_name(word, value))
-}
-
-/// Returns true for a status from 400 on, in a column that has only HTTP statuses.
-fn is_http_error(column: &LogColumn, value: &str) -> bool {
-    let is_status = |text: &str| text.len() == 3 && matches!(text.parse::<u16>(), Ok(100..600));
-    // Texts of three digits are ordered as their numbers are.
-    column.values().all(is_status) && value >= "400"
+/// Returns true if the name of a column ends with one of some words. `error_code` ends with `error`, and `error_count`
+/// does not.
+fn ends_with(column: &LogColumn, wanted: &[&str]) -> bool {
+    words(column.own_name()).iter().rfind(|word| *word != "code").is_some_and(|word| wanted.contains(&word.as_str()))
 }

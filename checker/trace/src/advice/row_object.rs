@@ -16,16 +16,6 @@ use crate::read::spelling::is_same_name;
 use crate::read::table;
 use selvedge_spec::ir::Entity;
 
-/// The object that has the row, with one variant for each line of the table above.
-enum RowObject {
-    /// It is the object around the state, and the reader looks there already.
-    Expected,
-    /// It is the object around the state, which has a key too. The reader needs `--column row=` for it.
-    Elsewhere,
-    /// It is the whole line, and `--column` names the state by its path.
-    WholeLine,
-}
-
 /// Proposes the columns of the row, its state, its key and its fields. Returns the path of the row, and the columns.
 pub(super) fn guess_row<'a>(
     log: &Log<'a>,
@@ -34,13 +24,13 @@ pub(super) fn guess_row<'a>(
     mut unassigned: Unassigned<'a>,
     hints: &mut Hints,
 ) -> (&'a str, Layout<'a>) {
-    let row_path = match row_object(log, entity, state) {
-        RowObject::Expected => state.path(),
-        RowObject::Elsewhere => {
-            hints.propose_column("row", state.path().trim_end_matches('.'));
-            state.path()
-        }
-        RowObject::WholeLine => "",
+    let row_path = if is_expected_path(log, state.path()) {
+        state.path()
+    } else if is_in_row(log, entity, state) {
+        hints.propose_column("row", state.path().trim_end_matches('.'));
+        state.path()
+    } else {
+        ""
     };
 
     let is_found_by_reader = has_expected_name(entity, state) && state.path() == row_path;
@@ -53,21 +43,13 @@ pub(super) fn guess_row<'a>(
     (row_path, fields::guess_fields(log, entity, &entity.key, &fields, row_path, unassigned, hints))
 }
 
-fn row_object(log: &Log, entity: &Entity, state: &LogColumn) -> RowObject {
-    let path = state.path();
-    if is_expected_path(log, path) {
-        return RowObject::Expected;
-    }
-
+/// Returns true if the object around the state has a key too, and so is the row.
+fn is_in_row(log: &Log, entity: &Entity, state: &LogColumn) -> bool {
     let is_key = |column: &LogColumn| key_column::key_rank(entity, &entity.key, column).is_some();
-    let has_key = log.columns.iter().any(|column| column.path() == path && is_key(column));
+    let has_key = log.columns.iter().any(|column| column.path() == state.path() && is_key(column));
     let user_names_state_by_path = log.reading.mapping.column("state").is_some_and(|name| name.contains('.'));
     // A Kubernetes resource has its key in `metadata`, and yet its `status` is the row.
-    if (has_key || log.is_kubernetes_watch()) && !user_names_state_by_path {
-        RowObject::Elsewhere
-    } else {
-        RowObject::WholeLine
-    }
+    (has_key || log.is_kubernetes_watch()) && !user_names_state_by_path
 }
 
 /// Returns true if the reader takes a column for the state without a further option.

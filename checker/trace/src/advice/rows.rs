@@ -3,23 +3,17 @@
 //! The guesses build on each other. The column of the state shows which object of a line is the row. That object has
 //! the key, which gives the pairs of consecutive lines of each row, and these are the evidence for all the rest.
 
-use super::column::{LinePair, LogColumn};
-use super::hints::{Hints, column_option};
+use super::column::LogColumn;
+use super::hints::Hints;
 use super::layout::Unassigned;
 use super::log::Log;
-use super::related::{self, RelatedLines};
 use super::states::{self, StateColumns};
-use super::{deletions, order, row_object, values, watch};
+use super::{deletions, order, related, row_object, values, watch};
 use crate::read::spelling::is_field;
 use selvedge_spec::ir::Entity;
 
-/// Proposes the options for a log of rows. Returns the lines to keep, if others seem to be about something else.
-pub(super) fn guess_log_of_rows<'a>(
-    log: &Log<'a>,
-    entity: &Entity,
-    likeliest_state: &'a LogColumn,
-    hints: &mut Hints,
-) -> Option<RelatedLines> {
+/// Proposes the options for a log of rows.
+pub(super) fn guess_log_of_rows<'a>(log: &Log<'a>, entity: &Entity, likeliest_state: &'a LogColumn, hints: &mut Hints) {
     let reading = log.reading;
     // These are the columns without a meaning so far. A guess removes those that it explains.
     let mut unassigned = Unassigned::all_of(log);
@@ -44,7 +38,7 @@ pub(super) fn guess_log_of_rows<'a>(
         && reading.mapping.before.is_none()
     {
         hints.propose("--before", before_argument(before, state, row_path));
-        doubt_broken_chain(log, entity, before, state, &layout.pairs, hints);
+        hints.note(format!("if `{}` is not the state before a change, add `--before=`", before.name.escape_debug()));
     }
     deletions::guess_deletions(log, entity, state, &layout, hints);
 
@@ -54,7 +48,7 @@ pub(super) fn guess_log_of_rows<'a>(
     if log.is_kubernetes_watch() {
         watch::guess_hidden_steps(log, entity, state, &layout.pairs, hints);
     }
-    related::guess_related_lines(log, entity, state, &is_declared, &layout, hints)
+    related::doubt_unrelated_lines(log, entity, &layout, hints);
 }
 
 /// Returns true if a column says which entity a line is about.
@@ -67,29 +61,4 @@ fn has_entity_column(log: &Log) -> bool {
 fn before_argument<'c>(before: &'c LogColumn, after: &LogColumn, row_path: &str) -> &'c str {
     let is_in_earlier_row = !row_path.is_empty() && !before.path().is_empty() && after.is_called(before.own_name());
     if is_in_earlier_row { before.path().trim_end_matches('.') } else { &before.name }
-}
-
-/// Doubts the choice of the two columns if a change begins in another state than the previous line of its row has left.
-fn doubt_broken_chain(
-    log: &Log,
-    entity: &Entity,
-    before: &LogColumn,
-    after: &LogColumn,
-    pairs: &[LinePair],
-    hints: &mut Hints,
-) {
-    let state_at = |column: &LogColumn, line| log.reading.state(entity, column.at(line)?);
-    let is_broken = pairs.iter().any(|pair| {
-        let left = state_at(after, pair.older);
-        let claimed = state_at(before, pair.newer);
-        left.zip(claimed).is_some_and(|(left, claimed)| left != claimed)
-    });
-
-    if is_broken && log.reading.mapping.column("state").is_none() {
-        let option = column_option("state", after.own_name());
-        let name = before.name.escape_debug();
-        hints.doubt(format!(
-            "`{name}` contradicts an earlier line; if it is not the state before a change, add {option}"
-        ));
-    }
 }

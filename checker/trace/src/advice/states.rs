@@ -12,17 +12,14 @@
 //! 1,Open,Paid
 //! 1,Paid,Shipped
 //! ```
-//!
-//! To *ask* the user withdraws all proposed options. A *doubt* keeps the check from establishing anything, and an
-//! *overriding* one replaces any earlier doubt in the report.
 
-use super::column::{LinePair, LogColumn, words};
+use super::column::{LinePair, LogColumn};
 use super::hints::{Hints, column_option};
 use super::layout::Unassigned;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
 use super::{order, row_object};
-use crate::read::spelling::is_field;
+use crate::read::spelling::{is_field, words};
 use selvedge_spec::ir::Entity;
 
 /// Words in the name of a column that has a value from after a change.
@@ -34,32 +31,11 @@ pub(super) struct StateColumns<'a> {
     pub(super) after: &'a LogColumn,
 }
 
-#[derive(Clone, Copy)]
-struct Candidate<'a> {
-    column: &'a LogColumn,
-    /// True if the check has taken it for the state, with the options given so far.
-    is_read_already: bool,
-}
-
 /// The candidate and one rival, in the order of time.
 #[derive(Clone, Copy)]
 struct Sides<'a> {
     before: &'a LogColumn,
     after: &'a LogColumn,
-}
-
-/// The result of comparing the candidate with its rivals.
-enum Comparison<'a> {
-    /// No rival is the other side, and the check has read the candidate as the state.
-    OneSide,
-    /// No rival is the other side, and the candidate is only a guess. These are its rivals, if it has any.
-    Unconfirmed(Vec<&'a LogColumn>),
-    /// There are two sides, and the check has not read the earlier one as the state.
-    TwoSides(Sides<'a>),
-    /// The check has read the earlier side as the state, because of its name.
-    EarlierSideByDefault(Sides<'a>),
-    /// The check has read the earlier side as the state, because the user has said so.
-    EarlierSideByChoice(Sides<'a>),
 }
 
 /// Decides which columns have the two sides, and tells the user what is uncertain. The candidate is the column that
@@ -72,59 +48,29 @@ pub(super) fn guess_state_columns<'a>(
     hints: &mut Hints,
 ) -> StateColumns<'a> {
     let read = column_read_as_state(log, entity);
-    let candidate = Candidate { column: read.unwrap_or(likeliest), is_read_already: read.is_some() };
-    let only_candidate = StateColumns { before: None, after: candidate.column };
+    let candidate = read.unwrap_or(likeliest);
+    let only_candidate = StateColumns { before: None, after: candidate };
 
-    match compare(log, entity, candidate, unassigned) {
-        Comparison::OneSide => only_candidate,
-        Comparison::Unconfirmed(rivals) => {
-            ask_about_state(candidate.column, &rivals, hints);
-            only_candidate
+    let rivals = rivals_of(log, entity, candidate, read.is_none() && has_obscure_name(candidate));
+    let sides = rivals.iter().find_map(|rival| sides_of(log, entity, candidate, rival, unassigned));
+    let Some(Sides { before, after }) = sides else {
+        if read.is_none() {
+            ask_about_state(candidate, &rivals, hints);
         }
-        Comparison::TwoSides(sides) => StateColumns { before: Some(sides.before), after: sides.after },
-        Comparison::EarlierSideByDefault(sides) => {
-            let option = column_option("state", sides.before.own_name());
-            hints.overriding_doubt(format!("{}; if not, add {option}", describe(sides)));
-            StateColumns { before: Some(sides.before), after: sides.after }
-        }
-        Comparison::EarlierSideByChoice(sides) => {
-            hints.note(describe(sides));
-            only_candidate
-        }
-    }
-}
-
-fn compare<'a>(
-    log: &Log<'a>,
-    entity: &Entity,
-    candidate: Candidate<'a>,
-    unassigned: &Unassigned<'a>,
-) -> Comparison<'a> {
-    let rivals = rivals_of(log, entity, candidate);
-    let sides = rivals.iter().find_map(|rival| sides_of(log, entity, candidate.column, rival, unassigned));
-    let Some(sides) = sides else {
-        return if candidate.is_read_already { Comparison::OneSide } else { Comparison::Unconfirmed(rivals) };
+        return only_candidate;
     };
 
-    let mapping = log.reading.mapping;
-    let reads_earlier_side = candidate.is_read_already && candidate.column.name == sides.before.name;
-    // With `--column row=...`, the user chooses the object of the row, and so the state in it.
-    let is_chosen_by_user = mapping.column("state").is_some() || mapping.column("row").is_some();
-    if !reads_earlier_side {
-        Comparison::TwoSides(sides)
-    } else if is_chosen_by_user {
-        Comparison::EarlierSideByChoice(sides)
-    } else {
-        Comparison::EarlierSideByDefault(sides)
+    if read.is_some_and(|read| read.name == before.name) {
+        let [earlier, later] = [before, after].map(|column| column.name.escape_debug());
+        let words = format!("`{earlier}` seems to be the state before a change, and `{later}` that after it");
+        // With `--column row=...`, the user chooses the object of the row, and so the state in it.
+        if ["state", "row"].iter().any(|name| log.reading.mapping.column(name).is_some()) {
+            hints.note(words);
+            return only_candidate;
+        }
+        hints.doubt(format!("{words}; if not, add {}", column_option("state", before.own_name())));
     }
-}
-
-fn describe(sides: Sides) -> String {
-    format!(
-        "`{}` seems to be the state before a change, and `{}` that after it",
-        sides.before.name.escape_debug(),
-        sides.after.name.escape_debug()
-    )
+    StateColumns { before: Some(before), after }
 }
 
 /// Asks for the column of the state, if the candidate has rivals or may be the earlier side.
@@ -154,22 +100,22 @@ fn columns_of_states<'a>(log: &Log<'a>, entity: &Entity) -> Vec<&'a LogColumn> {
     undeclared.filter(|column| column.mostly(|value| log.reading.state(entity, value).is_some())).collect()
 }
 
-fn rivals_of<'a>(log: &Log<'a>, entity: &Entity, candidate: Candidate) -> Vec<&'a LogColumn> {
+/// `is_weak_guess` is true if the check has not read the candidate, and its name is one such as `a`.
+fn rivals_of<'a>(log: &Log<'a>, entity: &Entity, candidate: &LogColumn, is_weak_guess: bool) -> Vec<&'a LogColumn> {
     let mut rivals = columns_of_states(log, entity);
-    rivals.retain(|rival| candidate.column.differs_from(rival));
+    rivals.retain(|rival| candidate.differs_from(rival));
     if !rivals.is_empty() {
         return rivals;
     }
 
     // In a faulty log, the later side may have mostly undeclared states, so weaker evidence has to do. `new_value` is a
-    // rival of `old_value` by its name. And if the candidate is a guess with a name such as `a`, one state is enough.
-    let is_weak_guess = !candidate.is_read_already && has_obscure_name(candidate.column);
+    // rival of `old_value` by its name. Against a weak guess, one state is enough.
     let has_some_state = |column: &LogColumn| column.count(|value| log.reading.state(entity, value).is_some()) > 0;
     log.columns
         .iter()
         .filter(|rival| !is_key_or_field(entity, rival))
-        .filter(|rival| candidate.column.differs_from(rival) && !rival.counts.is_empty())
-        .filter(|rival| is_counterpart(candidate.column, rival) || (is_weak_guess && has_some_state(rival)))
+        .filter(|rival| candidate.differs_from(rival) && !rival.counts.is_empty())
+        .filter(|rival| is_counterpart(candidate, rival) || (is_weak_guess && has_some_state(rival)))
         .collect()
 }
 

@@ -2,20 +2,19 @@
 //!
 //! For example, `changed_at` has instants and a name that suggests a change, so the log gets `--column at=changed_at`.
 //!
-//! `pairs` are the pairs of consecutive lines of each row. A column *goes back* if the newer line of a pair has an
-//! earlier instant than the older one. A `Trend` counts these pairs as `falls`, and the opposite ones as `rises`.
-//!
-//! The results go to `hints`. `ask` puts a question to the user, and withdraws all proposed options. `doubt` keeps the
-//! check from establishing anything.
+//! A column *goes back* if the newer line of a pair has an earlier instant than the older one. A `Trend` counts these
+//! pairs as `falls`, and the opposite ones as `rises`.
 
-use super::column::{LinePair, LogColumn, words};
+use super::column::{LinePair, LogColumn};
 use super::hints::{Hints, column_option};
-use super::instants::{Trend, goes_back_in_some_date_order, is_date, may_be_instant};
+use super::instants::{Trend, has_dates, in_any_order};
 use super::layout::Layout;
 use super::log::Log;
 use super::names::{EARLIER, STATE_NAMES};
-use crate::read::dates;
-use std::ops::Range;
+use crate::read::ignored_times::IgnoredTimes;
+use crate::read::quoting::quoted_value;
+use crate::read::spelling::words;
+use crate::read::times::time_of_day;
 
 /// Words in the name of a column with the time of a change.
 const CHANGE_WORDS: [&str; 9] =
@@ -23,85 +22,44 @@ const CHANGE_WORDS: [&str; 9] =
 /// Words in the name of a column that suggest a time, but not the time of what.
 const TIME_WORDS: [&str; 9] = ["day", "at", "on", "time", "date", "datetime", "created", "event", "utc"];
 
-/// The days from 2000 to 2050, as spreadsheets number them.
-const SPREADSHEET_DAYS: Range<u32> = 36_526..55_000;
-
-/// The column that is presumed to have the time of a line.
-#[derive(Clone, Copy)]
-pub(super) struct TimeColumn<'a> {
-    pub(super) column: &'a LogColumn,
-    /// True if the check has taken it for `at`. Otherwise it is only proposed.
-    pub(super) is_read_already: bool,
-}
-
-/// The result of the search for the time of a line.
-enum TimeChoice<'a> {
-    /// The check has taken this column for `at`, by its name or because the user has said so.
-    ReadAlready(&'a LogColumn),
-    /// This column is the best candidate, and the others go back just as often.
-    Best(&'a LogColumn),
-    /// These candidates disagree on the order of the lines.
-    Disagreeing(Vec<&'a LogColumn>),
-    /// The declaration needs no time, and none of these columns with instants is likely to be that of a line.
-    Unlikely(Vec<&'a LogColumn>),
-    /// There is no candidate, or the user has said that no column has the time.
-    Absent,
-}
-
-/// Returns the column with the time of a line, and proposes it unless the check has read it already.
-pub(super) fn guess_time<'a>(log: &Log<'a>, layout: &Layout<'a>, hints: &mut Hints) -> Option<TimeColumn<'a>> {
-    match choose(log, layout) {
-        TimeChoice::ReadAlready(column) => Some(TimeColumn { column, is_read_already: true }),
-        TimeChoice::Best(column) => {
-            hints.propose_column("at", &column.name);
-            doubt_ambiguous_dates(log, column, &layout.pairs, hints);
-            Some(TimeColumn { column, is_read_already: false })
-        }
-        TimeChoice::Disagreeing(candidates) => {
-            hints.ask_which_column("at", &candidates);
-            None
-        }
-        // Such columns matter only where they may show that the lines are out of order.
-        TimeChoice::Unlikely(candidates) => {
-            ask_about_column_that_goes_back(log, &candidates, &layout.pairs, hints);
-            doubt_unreadable_dates(log, layout, hints);
-            None
-        }
-        TimeChoice::Absent => None,
-    }
-}
-
-fn choose<'a>(log: &Log<'a>, layout: &Layout<'a>) -> TimeChoice<'a> {
+/// Returns the column with the time of a line, which may be joined from two, and proposes it unless it is read.
+pub(super) fn guess_time(log: &Log, layout: &Layout, hints: &mut Hints) -> Option<LogColumn> {
     if log.reading.mapping.column("at").is_some() {
-        // The list is empty after `--column at=`, or if the log lacks the column. Of `at=a+b`, the last one counts.
-        return log.named_by_user("at").pop().map_or(TimeChoice::Absent, TimeChoice::ReadAlready);
-    }
-    if let Some(column) = layout.unassigned.iter().find(|column| column.is_called("at")) {
-        return TimeChoice::ReadAlready(column);
+        return LogColumn::joined(&log.named_by_user("at"));
     }
 
+    let called_at = layout.unassigned.iter().find(|column| column.is_called("at"));
+    let is_time_of_day = |text: &str| time_of_day(text).is_some_and(|(_, rest)| rest.is_empty());
+    let clock = layout.unassigned.iter().find(|column| suggests_line_time(column) && column.mostly(is_time_of_day));
+    let best = called_at.or_else(|| choose(log, layout, clock.is_some(), hints))?;
+    let clock = if has_dates(log, best) { clock } else { None };
+
+    let column = LogColumn::joined(&[&[best], clock.as_slice()].concat())?;
+    if called_at.is_none() || clock.is_some() {
+        hints.propose_column("at", &column.name);
+        hints.has_time = true;
+    }
+    Some(column)
+}
+
+/// Chooses among the columns with instants, or asks the user if they disagree on the order of the lines.
+fn choose<'a>(log: &Log, layout: &Layout<'a>, has_clock: bool, hints: &mut Hints) -> Option<&'a LogColumn> {
     // A column such as `old_updated_at` has a value from before the change.
-    let with_instants: Vec<_> =
-        layout.unassigned.iter().filter(|column| !column.has_word(&EARLIER) && column.mostly(may_be_instant)).collect();
-    let likely = likely_times(log, &with_instants, &layout.pairs);
-    let candidates = if !likely.is_empty() {
-        likely
-    } else if log.reading.reads_clock {
-        // A declaration that reads `now` needs a time, so for it an unlikely column is better than none.
-        with_instants
-    } else {
-        return TimeChoice::Unlikely(with_instants);
-    };
+    let has_instants = |it: &&LogColumn| !it.has_word(&EARLIER) && it.mostly(|text| in_any_order(log, text).is_some());
+    let with_instants: Vec<_> = layout.unassigned.iter().filter(has_instants).collect();
+    let mut candidates = likely_times(log, &with_instants, &layout.pairs);
+    // An unlikely column is better than none for a declaration that reads `now`, and next to a time of day.
+    if candidates.is_empty() && (log.reading.reads_clock || has_clock) {
+        candidates = with_instants;
+    }
 
-    let Some(&best) = candidates.iter().find(|column| column.has_word(&CHANGE_WORDS)).or(candidates.first()) else {
-        return TimeChoice::Absent;
-    };
+    let best = *candidates.iter().find(|column| column.has_word(&CHANGE_WORDS)).or(candidates.first())?;
     let falls = |column: &LogColumn| Trend::of_instants(log, column, &layout.pairs).falls;
     if candidates.iter().any(|other| falls(other) != falls(best)) {
-        TimeChoice::Disagreeing(candidates)
-    } else {
-        TimeChoice::Best(best)
+        hints.ask_which_column("at", &candidates);
+        return None;
     }
+    Some(best)
 }
 
 /// The columns that probably have the time of a line, among those with instants. Of these four, the last remains:
@@ -130,55 +88,51 @@ fn likely_times<'a>(log: &Log, with_instants: &[&'a LogColumn], pairs: &[LinePai
     }
 
     // A date would leave open an order that a time settles.
-    if likely.iter().any(|column| !column.mostly(is_date)) {
-        likely.retain(|column| !column.mostly(is_date));
+    if likely.iter().any(|column| !has_dates(log, column)) {
+        likely.retain(|column| !has_dates(log, column));
     }
     likely
 }
 
-/// A date such as `03/04/2026` has two readings, so it adds nothing to a trend. It may go back all the same.
-fn doubt_ambiguous_dates(log: &Log, time: &LogColumn, pairs: &[LinePair], hints: &mut Hints) {
-    let neither_rises_nor_falls = Trend::of_instants(log, time, pairs) == Trend::default();
-    let is_ambiguous = neither_rises_nor_falls && log.reading.mapping.date_order.is_none();
-    if is_ambiguous && goes_back_in_some_date_order(time, pairs) && log.all_lines_parse {
-        // Lines in the wrong order could also be the cause of unexplained ones.
-        hints.doubt_unexplained_lines(format!("the dates in `{}` {}", time.name.escape_debug(), dates::AMBIGUOUS));
+/// Doubts the order of the lines if a column that the check has ignored speaks against it, or may do so.
+pub(super) fn doubt_ignored_times(log: &Log, hints: &mut Hints) {
+    let coverage = log.coverage;
+    for column in &coverage.ignored_times {
+        // Another column, such as `created_at`, need not advance from row to row.
+        let needs_one_order = coverage.are_rows_related && coverage.has_exported_lines && column.varies;
+        let goes_back =
+            if needs_one_order { column.goes_back.or(column.goes_back_among_rows) } else { column.goes_back };
+        let (fault, format) = if let Some(line) = goes_back {
+            (format!("goes back at line {line}"), "")
+        } else if let Some(text) = &column.unreadable
+            && !hints.has_time
+        {
+            (format!("has times such as {}, which cannot be read", quoted_value(text)), " and `--time-format PATTERN`")
+        } else if column.varies && coverage.assumptions.reordered.count > 0 {
+            ("orders the lines of one date".to_owned(), "")
+        } else {
+            continue;
+        };
+
+        let name = column.name.escape_debug();
+        let option = column_option("at", &column.name);
+        let otherwise = if column.is_beside_date { "`--ties ordered` or `--ties unordered`" } else { "`--column at=`" };
+        let joined = if format.is_empty() { "" } else { " (`at=DATE+TIME` joins two columns)" };
+        let doubt =
+            format!("`{name}` {fault}: if it is the time of a line, add {option}{format}{joined}; if not, {otherwise}");
+        if goes_back.is_some() && may_reorder_deviations(log, column) {
+            hints.doubt_unexplained_lines(doubt);
+        } else {
+            hints.doubt(doubt);
+        }
     }
 }
 
-/// Asks whether the first candidate that goes back is the time of a line. In an event of Kubernetes, none is.
-fn ask_about_column_that_goes_back(log: &Log, candidates: &[&LogColumn], pairs: &[LinePair], hints: &mut Hints) {
-    if log.is_kubernetes_watch() {
-        return;
-    }
-    let mut trends = candidates.iter().map(|column| (column, Trend::of_instants(log, column, pairs)));
-    let Some((column, trend)) = trends.find(|(_, trend)| trend.falls > 0) else { return };
-
-    // With `--reordered`, the user has said that lines are out of order.
-    if trend.rises == 0 && log.given.reordered == 0 {
-        hints.suspect_backwards_reading();
-    }
-    let option = column_option("at", &column.name);
-    let name = column.name.escape_debug();
-    hints.ask(format!("if `{name}` is the time of a line, add {option}; if not, `--column at=`"));
-}
-
-/// Points out a column that seems to have the time of a line, in a form that cannot be read.
-fn doubt_unreadable_dates(log: &Log, layout: &Layout, hints: &mut Hints) {
-    let mut times =
-        layout.unassigned.iter().filter(|column| suggests_line_time(column) && varies(column, &layout.pairs));
-    let Some(column) = times.find(|column| column.mostly(is_unclear_date)) else { return };
-
-    let words = format!(
-        "the dates in `{}` cannot be read: write them as `2026-01-31`, or add `--column at=` to trust the order of the lines",
-        column.name.escape_debug()
-    );
-    // A report shows no doubts once some row is unexplained or breaks a rule, so a note has to say it then.
-    if log.coverage.deviating_keys.is_empty() {
-        hints.doubt(words);
-    } else {
-        hints.note(words);
-    }
+/// Returns true if some rows deviate, and reading a column as `at` could give the lines of each another order.
+pub(super) fn may_reorder_deviations(log: &Log, column: &IgnoredTimes) -> bool {
+    // A service writes its lines in their true order. Only an export, such as that of a table, can lose it.
+    let deviating = &log.coverage.deviating_rows;
+    log.coverage.has_exported_lines && !deviating.is_empty() && deviating.iter().all(|row| column.stalls_in(row))
 }
 
 /// Returns true unless the pairs show that a column is constant within each row.
@@ -195,16 +149,4 @@ fn suggests_line_time(column: &LogColumn) -> bool {
 /// Returns true for a word that, unlike `due` or `birth`, does not suggest the time of something else.
 fn is_neutral(word: &str) -> bool {
     TIME_WORDS.contains(&word) || STATE_NAMES.contains(&word) || word == "change"
-}
-
-/// Returns true for a date with a short year, and for the number of a day as spreadsheets count them.
-fn is_unclear_date(text: &str) -> bool {
-    let parts: Vec<_> = text.split(' ').take(1).flat_map(|date| date.split(['-', '/', '.'])).collect();
-    match parts[..] {
-        // In `03/04/26`, neither end is a year of four digits.
-        [first, _, last] => first.parse::<u8>().is_ok() && last.parse::<u8>().is_ok(),
-        // `46053`, or `46053.5` with a fraction of the day.
-        [days] | [days, _] => days.parse::<u32>().is_ok_and(|days| SPREADSHEET_DAYS.contains(&days)),
-        _ => false,
-    }
 }

@@ -4,11 +4,12 @@
 //! For example, in a log of `Order`, `ORDER_CANCELLED` has the same stem as the state `Canceled`, so the log gets
 //! `--value Canceled=ORDER_CANCELLED`. `UNPAID` has another stem than `Paid`, so it is only listed in a note.
 
-use super::column::{LogColumn, words};
+use super::column::LogColumn;
 use super::hints::Hints;
 use super::log::Log;
 use super::names::STATE_NAMES;
 use crate::read::quoting::{for_shell, quoted_value};
+use crate::read::spelling::words;
 use selvedge_core::internal::sort_by_key;
 use selvedge_spec::ir::Entity;
 use std::cmp::Reverse;

@@ -4,7 +4,7 @@
 //! consecutive events of each resource, and `state` is the column with its state.
 
 use super::column::{LinePair, LogColumn};
-use super::hints::Hints;
+use super::hints::{Hints, quoted_option};
 use super::log::Log;
 use crate::read::spelling::is_field;
 use selvedge_spec::ir::{Entity, StateId};
@@ -13,11 +13,15 @@ use selvedge_spec::ir::{Entity, StateId};
 pub(super) fn guess_hidden_steps(log: &Log, entity: &Entity, state: &LogColumn, pairs: &[LinePair], hints: &mut Hints) {
     // A controller that takes up a new spec records that and its result in one write.
     if log.given.coalesced.is_none() && changes_generation_with_state(log, entity, state, pairs) {
-        hints.propose("--coalesced", "2");
-        hints.note(
-            "one event changes both `observedGeneration` and the state: if that is one step, say `--coalesced 1`"
+        hints.doubt_unexplained_lines(
+            "one event changes both `observedGeneration` and the state: add `--coalesced 2` if these are two steps, or else `--coalesced 1`"
                 .to_owned(),
         );
+    }
+
+    if log.reading.mapping.conditions.is_empty() && state.lines().any(|line| state.at(line).is_none()) {
+        let option = quoted_option("--where", &state.name);
+        hints.note(format!("some events have no state: if their controller had not seen them yet, add {option}"));
     }
 
     if !log.given.midway && begins_midway(log, entity, state) {
@@ -40,12 +44,4 @@ fn changes_generation_with_state(log: &Log, entity: &Entity, state: &LogColumn, 
     let is_declared = entity.fields.iter().any(|field| is_field(generation.own_name(), field));
     let mut modifications = pairs.iter().filter(|pair| kind.at(pair.newer) == Some("MODIFIED"));
     is_declared && modifications.any(|pair| generation.changes_in(*pair) && state.changes_in(*pair))
-}
-
-/// Returns true if a resource has a state in one event and none in the next, without having been created again.
-pub(super) fn loses_state(log: &Log, state: &LogColumn, pairs: &[LinePair]) -> bool {
-    let Some(kind) = log.find("type") else { return false };
-    pairs.iter().any(|pair| {
-        state.at(pair.older).is_some() && state.at(pair.newer).is_none() && kind.at(pair.newer) != Some("ADDED")
-    })
 }

@@ -8,9 +8,6 @@ pub(crate) struct Advice {
     pub(crate) columns: Vec<ColumnValues>,
     /// Each option with its value, quoted for a shell.
     pub(crate) options: Vec<String>,
-    /// An objection to the way in which the log was read, with the option that settles it.
-    #[serde(skip)]
-    pub(crate) doubt: Option<String>,
     #[serde(skip)]
     pub(crate) format: LogFormat,
 }
@@ -21,10 +18,16 @@ pub(crate) struct ColumnValues {
     pub(crate) values: Vec<String>,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) enum LogFormat {
     Csv,
+    /// The header of a CSV file, and no further line.
+    HeaderOnly,
+    /// A table whose columns are aligned with spaces.
+    Aligned,
     Json,
+    /// One object with a list of objects. This filter of `jq` gives them.
+    ListInObject(String),
     Logfmt,
     Xes,
     Xml,
@@ -34,14 +37,18 @@ pub(crate) enum LogFormat {
 
 impl LogFormat {
     /// Says what to do about a log without a record.
-    pub(crate) fn remedy(self) -> &'static str {
-        match self {
+    pub(crate) fn remedy(&self) -> String {
+        let words = match self {
             Self::Csv => "it is CSV, and `--column` says which column is what",
+            Self::HeaderOnly => "the log has only a header",
+            Self::Aligned => "it is a table that is aligned with spaces, so export it as CSV or JSON",
             Self::Json => "it is JSON, and `--column` says which key is what",
+            Self::ListInObject(filter) => &format!("it is one object with a list, so pipe it through `jq -c {filter}`"),
             Self::Logfmt => "it is logfmt, and `--column` says which key is what",
             Self::Xes => "it is XES, so convert it to CSV",
             Self::Xml => "it is XML, so convert it to CSV or JSON",
             Self::Unknown => "it is neither JSON nor logfmt, and a CSV file needs a header",
-        }
+        };
+        words.to_owned()
     }
 }

@@ -10,7 +10,7 @@ use super::Traced;
 use super::coverage::LogCoverage;
 use super::evidence::WholeLog;
 use super::lines_entry::finding_for_lines;
-use super::rule_gaps::RuleGap;
+use super::rule_gaps::rule_gap;
 use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::has_first_rows;
 use crate::follow::messages::{Messages, has_own_event};
@@ -103,8 +103,8 @@ impl CheckedLog<'_> {
 
     fn finding_for_unbroken_rule(&self, log: WholeLog, subject: RuleSubject, standing: Standing) -> Finding {
         let Self { system, options, traced, coverage, .. } = self;
-        if let Some(gap) = RuleGap::of(system, options, subject, standing, coverage.has_steps_without_command) {
-            return gap.finding();
+        if let Some(finding) = rule_gap(system, options, subject, standing, coverage.has_steps_without_command) {
+            return finding;
         }
 
         let explained = if traced.unexplained.is_none() && traced.unreadable.is_empty() { "" } else { "explained " };
@@ -245,17 +245,10 @@ impl CheckedLog<'_> {
 }
 
 fn missing_replies(coverage: &LogCoverage) -> String {
-    let mut words = if coverage.without_reply == coverage.commands {
-        "no command has a `reply`".to_owned()
-    } else {
-        format!("{} of {} have no `reply`", grouped(coverage.without_reply), plural(coverage.commands, "command"))
-    };
-    if let Some(first) = coverage.assumptions.rejected.first {
-        let count = grouped(coverage.assumptions.rejected.count);
-        words +=
-            &format!("; the declaration rejects {count}, first in line {first}: if all took place, add `--succeeded`");
+    if coverage.without_reply == coverage.commands {
+        return "no command has a `reply`".to_owned();
     }
-    words
+    format!("{} of {} have no `reply`", grouped(coverage.without_reply), plural(coverage.commands, "command"))
 }
 
 fn add_entry(list: &mut Checklist, subject: impl Into<String>, finding: Finding) {

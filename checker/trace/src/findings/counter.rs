@@ -1,7 +1,4 @@
 //! Counts the findings of a log by kind, the rows that they concern, and the moves and last states of all rows.
-//!
-//! A *kind* groups the findings with the same words, such as `Open -> Shipped, which is not declared`. A row or a line
-//! *deviates* if it is unexplained or breaks a rule.
 
 use super::summary::{EntityTotals, FindingClass, FindingKind, FindingReport, LogSummary, MoveTotal, StateTotal};
 use crate::follow::knowledge::Knowledge;
@@ -11,7 +8,6 @@ use crate::follow::why::Deviation;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
 use crate::read::flaw::Flaw;
-use crate::read::reading::text_of;
 use selvedge_core::internal::sort_by_key;
 use selvedge_engine::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
@@ -37,7 +33,7 @@ pub(crate) struct Counter<'a> {
     positions: BTreeMap<KindId, usize>,
     unchecked_kinds: usize,
     /// The rows that exist or have deviated.
-    rows: Set<RowId>,
+    pub(crate) rows: Set<RowId>,
     /// The positions of the kinds of each row that has deviated.
     deviating: Map<RowId, Vec<usize>>,
     last_deviating_line: u64,
@@ -62,9 +58,11 @@ impl<'a> Counter<'a> {
         }
     }
 
-    /// Counts a row, unless it is counted already.
-    pub(crate) fn count_row(&mut self, row: RowId) {
-        self.summary.rows += u64::from(self.rows.insert(row));
+    /// Counts a row, and returns true unless it is counted already.
+    pub(crate) fn count_row(&mut self, row: RowId) -> bool {
+        let is_new = self.rows.insert(row);
+        self.summary.rows += u64::from(is_new);
+        is_new
     }
 
     /// Forgets a deleted row, so that memory does not grow with the log. Its key counts again if it is created again.
@@ -77,12 +75,6 @@ impl<'a> Counter<'a> {
     /// The rows that have deviated, in no particular order.
     pub(crate) fn deviating_rows(&self) -> impl Iterator<Item = &RowId> {
         self.deviating.keys()
-    }
-
-    /// The keys of the rows that have deviated, as texts without quotes.
-    pub(crate) fn deviating_keys(&self) -> Vec<String> {
-        let encoded = |(entity, key): &RowId| wire::encode_value(self.system, &self.system.entity(*entity).key.ty, key);
-        self.deviating_rows().map(|row| text_of(&encoded(row)).into_owned()).collect()
     }
 
     pub(crate) fn add(&mut self, finding: &LogFinding) {
@@ -128,6 +120,9 @@ impl<'a> Counter<'a> {
 
         let kind = self.count(FindingReport { fields: deviation.fields.clone(), ..report }, row);
         kind.undeclared = deviation.undeclared;
+        if let Some(stated_move) = &deviation.stated_move {
+            self.add_unexplained(line, stated_move);
+        }
     }
 
     /// Names the kind of a line that was not checked. Beyond [`MAX_UNCHECKED_KINDS`], all new kinds share one name.

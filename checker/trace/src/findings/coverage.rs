@@ -1,6 +1,8 @@
 //! The facts about a log that limit what it can show. The reader collects them, for the checklist and the advice.
 
 use crate::follow::track::assumptions::Assumptions;
+use crate::line::RowId;
+use crate::read::ignored_times::IgnoredTimes;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::ir::System;
 
@@ -9,9 +11,9 @@ use selvedge_spec::ir::System;
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a log")]
 pub(crate) struct LogCoverage {
     pub(crate) commands: u64,
-    /// The number of commands that lack a reply, without those of unknown effect.
+    /// The number of commands that have neither a reply nor a result.
     pub(crate) without_reply: u64,
-    /// The number of commands whose reply is a rejection.
+    /// The number of commands whose reply or result is a rejection.
     pub(crate) error_replies: u64,
     /// The assumptions that were needed to explain the log: that commands without a reply were `rejected`, that lines
     /// with one instant were `reordered`, or that a machine was new at its first command.
@@ -20,8 +22,13 @@ pub(crate) struct LogCoverage {
     pub(crate) is_keyless: bool,
     /// True if the lines do not have the form in which a service writes them, as in the export of a table.
     pub(crate) has_exported_lines: bool,
-    /// The keys of the rows that are unexplained or break a rule.
-    pub(crate) deviating_keys: Vec<String>,
+    /// True if the lines of one row can say something about another, so that all lines need one order.
+    pub(crate) are_rows_related: bool,
+    /// The rows that are unexplained or break a rule.
+    pub(crate) deviating_rows: Vec<RowId>,
+    pub(crate) ignored_times: Vec<IgnoredTimes>,
+    /// A sign that an export has damaged a key, in words.
+    pub(crate) damaged_key: Option<String>,
     /// True if sorting the lines may change some finding.
     pub(crate) needs_sorting: bool,
     /// True if sorting may change the findings of every row that deviates.

@@ -9,9 +9,8 @@ use selvedge_engine::checklist::Finding;
 ///
 /// 1. the log was read to its end;
 /// 2. it has a valid line;
-/// 3. the advice has no *doubt*, which is a sign that the columns were misread;
-/// 4. it shows more than rejections;
-/// 5. the check has not assumed both that a machine was new and that a command was rejected.
+/// 3. it shows more than rejections;
+/// 4. the advice has no *doubt*, which is a sign that the log was misread, such as a proposed option.
 ///
 /// These conditions concern all entries of the checklist alike. `claims` checks those of each single entry.
 #[derive(Clone, Copy)]
@@ -27,26 +26,16 @@ impl WholeLog {
             return Err(Finding::Vacuous { cause: "the log has no valid line".to_owned() });
         }
 
-        if let Some(cause) = traced.summary.advice.as_ref().and_then(|advice| advice.doubt.clone()) {
-            return Err(Finding::NotExamined { cause });
-        }
-
-        let assumed = coverage.assumptions;
         if shows_only_rejections(traced, coverage) {
-            let help = if assumed.rejected.count > 0 { ": if the rows existed before it, add `--midway`" } else { "" };
+            let is_assumed = coverage.assumptions.rejected.count > 0;
+            let help = if is_assumed { ": if the rows existed before it, add `--midway`" } else { "" };
             return Err(Finding::Vacuous {
                 cause: format!("every command is rejected, so the log shows no step{help}"),
             });
         }
-        // With `has_started_machine`, the check has assumed that a machine without a line for `New` was new at its
-        // first command. If commands that do not fit are then assumed to be rejected, that explains any log.
-        match assumed.rejected.first {
-            Some(line) if assumed.has_started_machine => Err(Finding::NotExamined {
-                cause: format!(
-                    "the machine refuses line {line}: add `--succeeded` if it took place, or `--midway` if the machine ran before the log; or log the replies"
-                ),
-            }),
-            _ => Ok(Self(())),
+        match traced.summary.doubts.first() {
+            Some(doubt) => Err(Finding::NotExamined { cause: doubt.clone() }),
+            None => Ok(Self(())),
         }
     }
 

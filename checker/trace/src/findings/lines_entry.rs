@@ -1,6 +1,7 @@
 //! The finding for the first entry of the checklist, which says that every line is explained.
 
 use super::Traced;
+use super::advice::LogFormat;
 use super::coverage::LogCoverage;
 use super::evidence::WholeLog;
 use crate::read::flaw::Cause;
@@ -22,17 +23,7 @@ pub(super) fn finding_for_lines(traced: &Traced, coverage: &LogCoverage, whole: 
         return finding;
     }
 
-    let valid_lines = traced.read;
-    let has_one_line_per_row = traced.summary.rows == valid_lines;
-    // A line with a state before its change shows a second step of its row.
-    let shows_earlier_states = coverage.changes > 0;
-    match whole {
-        Err(vacuous) => vacuous.clone(),
-        Ok(log) if has_one_line_per_row && !shows_earlier_states => {
-            log.establishes("every line is explained, but no row has two steps")
-        }
-        Ok(log) => log.establishes("every line is explained"),
-    }
+    whole.clone().map_or_else(|vacuous| vacuous, |log| log.establishes("every line is explained"))
 }
 
 /// Returns `None` if the log has valid lines, and no unreadable ones.
@@ -51,11 +42,12 @@ fn finding_for_lack_of_valid_lines(traced: &Traced, coverage: &LogCoverage) -> O
 
 fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
     let advice = traced.summary.advice.as_ref();
-    let Some((_, problem)) = traced.unreadable.first() else {
+    let format = advice.map_or(&LogFormat::Unknown, |advice| &advice.format);
+    let first = if matches!(format, LogFormat::ListInObject(_)) { None } else { traced.unreadable.first() };
+    let Some((_, problem)) = first else {
         if coverage.unselected > 0 {
             return "`--where` selects no line with a record".to_owned();
         }
-        let format = advice.map(|advice| advice.format).unwrap_or_default();
         return format!("no line has a record: {}", format.remedy());
     };
 
@@ -63,7 +55,7 @@ fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
         return "no line is valid with these options".to_owned();
     }
     match &traced.summary.first_cause {
-        Some(Cause::AmbiguousDate) => "no line is valid without `--date-order`".to_owned(),
+        Some(Cause::Time) => "no line is valid, because its times cannot be read".to_owned(),
         Some(Cause::MissingField(field)) => format!(
             "no line is valid without `{field}`: add `--column {field}=COLUMN`, or check a copy of the declaration that lacks it"
         ),

@@ -1,7 +1,4 @@
 //! The totals of a log, as the reports show them. The module `counter` fills them in.
-//!
-//! A *kind* groups the findings with the same words, such as `Open -> Shipped, which is not declared`. A row or a line
-//! *deviates* if it is unexplained or breaks a rule.
 
 use super::advice::Advice;
 use crate::follow::moves::StateChange;
@@ -26,6 +23,9 @@ pub struct LogSummary {
     pub(crate) entities: Vec<EntityTotals>,
     #[serde(skip)]
     pub(crate) advice: Option<Advice>,
+    /// The signs that the log was misread, each with the options that settle it. Nothing is established with one.
+    #[serde(skip)]
+    pub(crate) doubts: Vec<String>,
     /// Remarks on the options, and on what the proposal leaves open.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) notes: Vec<String>,

@@ -4,9 +4,8 @@
 //! For example, a log has order 1 at 10:00 and 12:00, and then order 2 at 11:00. If nothing relates the orders, no
 //! timestamp goes back. If a rule reads both, the third line is reported.
 //!
-//! A *tie* is a run of consecutive lines with one instant, which may have happened in any order. Take order 1 at 10:00,
-//! order 2 at 11:00, and order 1 at 10:00 again. The time of order 1 does not go back, but its lines are in two ties,
-//! so their other order is never tried. That is not reported, but the row counts as *unsorted*.
+//! Take order 1 at 10:00, order 2 at 11:00, and order 1 at 10:00 again. The time of order 1 does not go back, but its
+//! lines are in two ties, so their other order is never tried. That is not reported, but the row counts as *unsorted*.
 
 use crate::line::{LogLine, RowId, RowScope};
 use jiff::Timestamp;

@@ -1,8 +1,8 @@
 //! Searches for steps that lead a single row to its observed content.
 //!
-//! A line with a row does not show the command that wrote it. A [`ChangeCause`] is a candidate: an outcome with one of its
-//! changes, either of the row that the command *addresses* or of one that an `also` clause selects. Inputs that the log
-//! does not show become variables, and the solver decides whether some values make the outcome answer and leave the
+//! A line with a row does not show the command that wrote it. A [`ChangeCause`] is a candidate: an outcome with one of
+//! its changes, either of the row that the command *addresses* or of one that an `also` clause selects. Inputs that the
+//! log does not show become variables, and the solver decides whether some values make the outcome answer and leave the
 //! observed row.
 //!
 //! For example, a row goes from `Open, paid: 0` to `Paid, paid: 5`. The candidates are the outcomes that move `Open` to
@@ -11,8 +11,7 @@
 //! [`Satisfiable::No`] accuses the system, so it may be returned only after every candidate is refuted. A search that
 //! stops at a limit returns [`Satisfiable::Undecided`].
 //!
-//! This file searches for a single step, `paths` for several, and `cause` has the candidates. A `window` is the range
-//! of instants at which a step may have read the clock.
+//! This file searches for a single step, `paths` for several, and `cause` has the candidates.
 
 mod cause;
 mod paths;
@@ -22,7 +21,8 @@ pub(crate) use paths::Recreation;
 
 use super::index::{FilterReach, IndexPlans};
 use super::knowledge::Knowledge;
-use super::symbolic::{RowRef, Satisfiable, Solver, TermEvaluator, Variables};
+use super::moves::StateChange;
+use super::symbolic::{RowRef, Satisfiable, Solver, Term, TermEvaluator, Variables};
 use crate::line::{Exchange, ObservedRow, Window};
 use cause::causes_by_entity;
 use selvedge_spec::interpret::{EvalError, Row, StepResult, step_by_at};
@@ -105,8 +105,40 @@ impl<'a> Explainer<'a> {
             .filter(move |cause| TermEvaluator::can_lead(self.system, cause.change, from, to))
     }
 
-    /// Decides whether one command that addresses a known row leads to the observation. Without `others`, the other
-    /// rows are unknown.
+    /// Returns true if a row keeps its state, or some outcome makes this change.
+    pub(crate) fn is_declared(&self, StateChange { entity, from, to }: StateChange) -> bool {
+        from == to || self.causes(entity).iter().any(|it| TermEvaluator::can_lead(self.system, it.change, from, to))
+    }
+
+    /// The wanted causes that fit the change of a known row in its state and in the fields that they do not set. Without
+    /// `others`, the other rows are unknown.
+    pub(crate) fn candidates<'e>(
+        &'e self,
+        others: Option<&Knowledge>,
+        before: Option<&Row>,
+        seen: &ObservedRow,
+        window: Window,
+        is_wanted: fn(&ChangeCause) -> bool,
+    ) -> impl Iterator<Item = Candidate<'e>> {
+        let after = seen.row.as_ref();
+        let causes = self.causes_of_move(before.into(), seen);
+        causes.filter(move |cause| is_wanted(cause) && cause.explains_unset_fields(before, after)).map(move |cause| {
+            // The command of an `also` addresses another row, which the line does not name.
+            if cause.via_also.is_some() {
+                return Candidate {
+                    cause,
+                    input: Vec::new(),
+                    condition: self.when_also_leaves(cause, before, seen, window),
+                };
+            }
+            let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
+            let step = TermEvaluator::new(self.system, others, &input, before.into()).during(window);
+            let condition = step.answers(cause.command, cause.outcome_id).and(|| step.when_sets(cause.change, after));
+            Candidate { cause, input, condition }
+        })
+    }
+
+    /// Decides whether one command that addresses a known row leads to the observation.
     pub(crate) fn one_step(
         &self,
         others: Option<&Knowledge>,
@@ -114,20 +146,11 @@ impl<'a> Explainer<'a> {
         seen: &ObservedRow,
         window: Window,
     ) -> Satisfiable {
-        let after = seen.row.as_ref();
         let mut solver = Solver::default();
         let mut best = Satisfiable::No;
-
-        for cause in self.causes_of_move(before.into(), seen) {
-            let is_candidate = cause.via_also.is_none() && cause.explains_unset_fields(before, after);
-            if !is_candidate {
-                continue;
-            }
-
-            // The state and the unset fields fit, so only the guards and the fields that the change sets remain.
-            let input = cause.input(&mut Variables::new(self.system), (&seen.key).into(), after);
-            let step = TermEvaluator::new(self.system, others, &input, before.into()).during(window);
-            let condition = step.answers(cause.command, cause.outcome_id).and(|| step.when_sets(cause.change, after));
+        for Candidate { cause, condition, .. } in
+            self.candidates(others, before, seen, window, |it| it.via_also.is_none())
+        {
             best = best.or(solver.solve_with(&condition, cause.unknown_parts(others)));
             if best == Satisfiable::Yes {
                 break;
@@ -135,4 +158,13 @@ impl<'a> Explainer<'a> {
         }
         best
     }
+}
+
+/// A cause that may explain the change of a row.
+pub(crate) struct Candidate<'a> {
+    pub(crate) cause: &'a ChangeCause<'a>,
+    /// The input of its command, with variables for what the row does not show.
+    pub(crate) input: Vec<Term>,
+    /// The condition under which it answers and leaves the observed row.
+    pub(crate) condition: Term,
 }

@@ -15,6 +15,7 @@ mod watched;
 
 pub(crate) use watched::{RuleSubject, Watched};
 
+use super::explain::Candidate;
 use super::index::{IndexPlans, Meter};
 use super::knowledge::Knowledge;
 use super::standing::{Doubt, Standings};
@@ -40,6 +41,10 @@ impl<'a> RuleFailure<'a> {
         Self { rule, is_broken: false, row: None }
     }
 
+    pub(crate) fn broken_by(rule: &'a Watched<'a>, JudgedStep { entity, before, after, .. }: JudgedStep) -> Self {
+        Self { rule, is_broken: true, row: None }.with_row(entity, if after.is_absent() { before } else { after })
+    }
+
     fn with_row(self, entity: EntityId, row: RowRef) -> Self {
         Self { row: row.key().map(|key| (entity, key)), ..self }
     }
@@ -58,21 +63,16 @@ pub(crate) struct JudgedStep<'a> {
 }
 
 impl JudgedStep<'_> {
-    /// Returns true if a rule is about this step.
-    fn is_covered_by(&self, rule: &StepBody) -> bool {
+    /// Returns true if a rule is about the steps of this row from `before` to `after`, whatever their command is.
+    fn has_rows_for(&self, rule: &StepBody) -> bool {
         let creates_or_deletes = self.before.is_absent() || self.after.is_absent();
-        if rule.entity != self.entity || (creates_or_deletes && !rule.covers_absent_rows()) {
-            return false;
-        }
+        rule.entity == self.entity && (!creates_or_deletes || rule.covers_absent_rows())
+    }
 
-        match (rule.command, self.command) {
-            (None, _) => true,
-            // If the log hides the command of a step, `RuleGap` reports that.
-            (Some(_), None) => false,
-            (Some(wanted), Some(command)) => {
-                command.id == wanted && rule.outcome.is_none_or(|outcome| outcome == command.outcome)
-            }
-        }
+    /// Returns true if a rule is about this step. If the log hides its command, [`Judge::when_kept`] takes over.
+    fn is_covered_by(&self, rule: &StepBody) -> bool {
+        let is_named = || self.command.is_some_and(|command| names(rule, command.id, command.outcome));
+        self.has_rows_for(rule) && (rule.command.is_none() || is_named())
     }
 
     /// The input of the command, which only a rule about that command can read.
@@ -82,6 +82,11 @@ impl JudgedStep<'_> {
             _ => Vec::new(),
         }
     }
+}
+
+/// Returns true if a rule is about this command, and about this outcome or all of them.
+fn names(rule: &StepBody, command: CommandId, outcome: OutcomeId) -> bool {
+    rule.command == Some(command) && rule.outcome.is_none_or(|wanted| wanted == outcome)
 }
 
 /// A command with the outcome that has answered it.
@@ -175,22 +180,25 @@ impl<'a> Judge<'a> {
         evaluator: &TermEvaluator,
         condition: &Expr,
     ) -> Option<RuleFailure<'a>> {
-        // For a counted rule, the report has the number of rows that break it. For any other, the first line is enough.
-        if self.standings.is_broken(rule.id) && !rule.is_counted() {
-            return None;
-        }
-        let value = if rule.relates {
-            self.metered(rule, line, |meter| evaluator.with_meter(meter).holds(condition))?
-        } else {
-            evaluator.holds(condition)
-        };
-
-        // The breaking value is false for an `always`, and true for a `never` or a hazard.
-        match value {
-            Term::Bool(value) if value == rule.breaking_value => Some(RuleFailure { rule, is_broken: true, row: None }),
-            Term::Bool(_) => None,
+        match self.is_kept(rule, line, evaluator, condition) {
+            Term::Bool(true) => None,
+            Term::Bool(false) => Some(RuleFailure { rule, is_broken: true, row: None }),
             _ => Some(RuleFailure::unknown(rule)),
         }
+    }
+
+    /// The condition under which a rule is kept. It is true wherever `evaluate` has no failure.
+    fn is_kept(&self, rule: &Watched, line: u64, evaluator: &TermEvaluator, condition: &Expr) -> Term {
+        // For a counted rule, the report has the number of rows that break it. For any other, the first line is enough.
+        let value = if self.standings.is_broken(rule.id) && !rule.is_counted() {
+            None
+        } else if rule.relates {
+            self.metered(rule, line, |meter| evaluator.with_meter(meter).holds(condition))
+        } else {
+            Some(evaluator.holds(condition))
+        };
+        // The breaking value is false for an `always`, and true for a `never` or a hazard.
+        value.map_or(Term::Bool(true), |value| if rule.breaking_value { value.negated() } else { value })
     }
 
     /// An evaluator for rules, which have no input and no addressed row. Without `rows`, all rows are unknown.
@@ -270,13 +278,33 @@ impl<'a> Judge<'a> {
             }
 
             let input = step.input_for(body);
-            let evaluator = TermEvaluator::new(self.system, Some(knowledge), &input, before)
-                .with_after(after)
-                .during(self.clock.get().window);
+            let evaluator = self.step_evaluator(knowledge, step, &input);
             let row = if after.is_absent() { before } else { after };
             let failure = self.evaluate(rule, line, &evaluator, &body.condition);
             failures.extend(failure.map(|failure| failure.with_row(entity, row)));
         }
+    }
+
+    /// The condition under which a step keeps a rule about one command, if this candidate has made it.
+    pub(crate) fn when_kept(
+        &self,
+        line: u64,
+        knowledge: &Knowledge,
+        rule: &Watched,
+        step: JudgedStep,
+        Candidate { cause, input, .. }: &Candidate,
+    ) -> Term {
+        let RuleSubject::Step(body) = rule.subject else { return Term::Bool(true) };
+        // Such a rule applies only to the row that the command addresses.
+        if cause.via_also.is_some() || !names(body, cause.command_id, cause.outcome_id) || !step.has_rows_for(body) {
+            return Term::Bool(true);
+        }
+        self.is_kept(rule, line, &self.step_evaluator(knowledge, step, input), &body.condition)
+    }
+
+    fn step_evaluator<'e>(&'e self, rows: &'e Knowledge, step: JudgedStep<'e>, input: &'e [Term]) -> TermEvaluator<'e> {
+        let evaluator = TermEvaluator::new(self.system, Some(rows), input, step.before);
+        evaluator.with_after(step.after).during(self.clock.get().window)
     }
 
     /// Evaluates the rules over several rows.

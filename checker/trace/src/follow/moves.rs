@@ -19,3 +19,24 @@ pub(crate) fn add_moves(sum: &mut Moves, more: &Moves) {
         *sum.entry(*change).or_default() += count;
     }
 }
+
+/// The change that a line states, with the state before it.
+#[derive(Clone, Copy)]
+pub(crate) struct StatedMove {
+    pub(crate) change: StateChange,
+    /// The change from the state that the earlier lines have left, if that is known. Storing the row counts this one.
+    pub(crate) inferred: Option<StateChange>,
+}
+
+impl StatedMove {
+    /// Counts it in the place of the inferred change, after the row is stored.
+    pub(crate) fn count(self, moves: &mut Moves) {
+        if let Some(count) = self.inferred.and_then(|inferred| moves.get_mut(&inferred)) {
+            *count -= 1;
+            moves.retain(|_, count| *count > 0);
+        }
+        if self.change.from != self.change.to {
+            *moves.entry(self.change).or_default() += 1;
+        }
+    }
+}

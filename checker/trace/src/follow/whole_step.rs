@@ -1,15 +1,13 @@
 //! Searches for one step that explains several consecutive lines, in systems whose steps change several rows.
 //!
 //! A log of rows has one line for each row that a step changes, and no mark at the end of the step. `shown` are the
-//! lines of the step so far, and `knowledge` has the rows before it. A row is *settled* if it needs no further line:
-//! it is shown, or the step leaves it as it was. A step is *complete* if all rows are settled, and else *partial*.
-//! Steps of both kinds can explain the same lines, so the search answers both questions.
+//! lines of the step so far, and `knowledge` has the rows before it. A row is *settled* if it needs no further line: it
+//! is shown, or the step leaves it as it was. A step is *complete* if all rows are settled, and else *partial*. Steps
+//! of both kinds can explain the same lines, so the search answers both questions.
 //!
-//! A *cause* is an outcome with one of its changes: that of the row which its command addresses, or that of an `also`.
-//!
-//! For example, an outcome cancels a show and, with `also each`, its two bookings. After the line of the show, and after
-//! that of the first booking, the step is partial. After the third line it is complete. If another outcome cancels the
-//! show alone, the first line is a complete step too.
+//! For example, an outcome cancels a show and, with `also each`, its two bookings. After the line of the show, and
+//! after that of the first booking, the step is partial. After the third line it is complete. If another outcome
+//! cancels the show alone, the first line is a complete step too.
 
 mod assumed;
 

@@ -7,6 +7,7 @@ use super::reading::Reading;
 use super::relevance::is_relevant;
 use super::spelling::is_field;
 use super::table;
+use selvedge_spec::ir::Field;
 use std::borrow::Cow;
 
 pub(crate) const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
@@ -53,9 +54,7 @@ impl<'r> Header<'r> {
         let line = String::from_utf8_lossy(line);
 
         for header in SEPARATORS.into_iter().filter_map(|separator| Self::split(reading, &line, separator)) {
-            // Renaming works on a line, so the names become a line of empty cells.
-            let names = header.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None)));
-            let mut names = Members(names.collect());
+            let mut names = header.names();
             mapping.rename_in_line(system, &mut names);
 
             if header.describes_records(&names, is_first) {
@@ -92,6 +91,16 @@ impl<'r> Header<'r> {
         is_first || (self.columns.len() > 1 && may_lack_keys(self.reading))
     }
 
+    /// The columns as a line of empty cells.
+    fn names(&self) -> Members<'_> {
+        Members(self.columns.iter().map(|name| (name.into(), Member::Cell("".into(), Quotes::None))).collect())
+    }
+
+    /// Returns true if a column is named after a field, or `--column` says where that is.
+    pub(crate) fn has_column_of(&self, field: &Field) -> bool {
+        table::has_field(self.reading.system, field, &self.names()) || self.reading.mapping.names_column_of(field)
+    }
+
     pub(crate) fn unread_columns(&self) -> impl Iterator<Item = &String> {
         self.columns.iter().zip(&self.is_read).filter(|(_, is_read)| !**is_read).map(|(name, _)| name)
     }
@@ -118,6 +127,11 @@ impl<'r> Header<'r> {
         let mut pieces = line.split(self.dialect.separator);
         let ends_quoted_text = pieces.clone().next().is_some_and(|first| first.ends_with('"'));
         !ends_quoted_text && pieces.any(|piece| self.is_state_or_command(piece))
+    }
+
+    /// Returns true if no name is a state or a command, or begins with a digit, as the cells of a record do.
+    pub(crate) fn has_only_names(&self) -> bool {
+        !self.columns.iter().any(|name| name.starts_with(char::is_numeric) || self.is_state_or_command(name))
     }
 
     fn is_state_or_command(&self, text: &str) -> bool {
@@ -154,13 +168,26 @@ impl<'r> Header<'r> {
         }
     }
 
-    /// Returns true for an empty row, a ruler such as `---+---`, and the number of rows as `psql` prints it.
+    /// The cells of a valid line in the wanted columns, whether or not the check reads them.
+    pub(super) fn cells<'a>(&'a self, line: &'a str, is_wanted: impl Fn(&str) -> bool) -> Option<Members<'a>> {
+        let mut members = Vec::new();
+        let add = |index: usize, cell| members.push((Cow::from(&self.columns[index]), cell));
+        let is_wanted = |index: usize| self.columns.get(index).is_some_and(|name| is_wanted(name));
+        visit_cells(line.trim_end_matches(['\r', '\n']), self.dialect, is_wanted, add).ok()?;
+        Some(Members(members))
+    }
+
+    /// Returns true for an empty row, a ruler such as `---+---` or `|:---|`, and the number of rows as `psql`, `sqlcmd`
+    /// and `mysql` print it.
     fn only_shapes_table(&self, line: &str) -> bool {
         let separator = self.dialect.separator;
         let is_ruler =
-            line.chars().all(|character| character == separator || matches!(character, ' ' | '-' | '+' | '"'));
-        let is_count = line.starts_with('(') && (line.ends_with(" rows)") || line == "(1 row)");
-        is_ruler || (is_count && !line.contains(separator))
+            line.chars().all(|character| character == separator || matches!(character, ' ' | '-' | '+' | ':' | '"'));
+        let is_count = || line.trim_start_matches('(').trim_start_matches(char::is_numeric).starts_with(" row");
+        is_ruler
+            || (line.starts_with(|first: char| first == '(' || first.is_ascii_digit())
+                && is_count()
+                && !line.contains(separator))
     }
 }
 

@@ -1,13 +1,9 @@
 //! Reads the lines of one log, and remembers what they show about its style.
 //!
-//! A *record* is a command, a row or a deletion, and a line without one is *ordinary*. A *bare row* is a line whose own
-//! keys are the fields.
-//!
 //! The general way is to split a line into its members, to find its [`RecordShape`], and to decode it with `parse`.
 //! This file does so for CSV, and `text` for JSON and logfmt. `plain` and `columns` are short cuts, which must give the
 //! same record.
 
-mod doubts;
 mod text;
 
 use super::columns::RowColumns;
@@ -22,10 +18,8 @@ use super::selection::LineSelection;
 use super::shape::{RecordShape, has_labelled_object};
 use super::style::LogStyle;
 use crate::line::{ClaimedBefore, LineTime, LogLine, LogRecord};
-use doubts::Doubts;
 use selvedge_spec::ir::EntityId;
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 
 /// The keys under which loggers put the program's own output: Docker, `tracing`, structlog, journald, and most others.
 pub(crate) const WRAPPERS: [&str; 6] = ["log", "fields", "event", "MESSAGE", "message", "msg"];
@@ -46,8 +40,6 @@ pub(crate) struct LineReader<'a> {
     computed: ComputedInstants,
     /// The deviations from the wire format in all valid lines so far.
     pub(crate) passed_over: PassedOver,
-    /// The columns of each entity that may be misread.
-    pub(crate) doubts: BTreeMap<EntityId, Doubts>,
     pub(crate) selection: LineSelection<'a>,
     /// True if the column of `--before` was read in some line.
     pub(crate) has_before: bool,
@@ -64,7 +56,6 @@ impl<'a> LineReader<'a> {
             reading,
             computed: ComputedInstants::new(reading.system),
             passed_over: PassedOver::default(),
-            doubts: BTreeMap::new(),
             selection: LineSelection::new(&reading.mapping.conditions),
             has_before: false,
             columns: OnceCell::new(),
@@ -100,7 +91,7 @@ impl<'a> LineReader<'a> {
                 format!("the header has no column for the key of a row: name it with `--column {key}=COLUMN`").into()
             );
         };
-        self.decode(number, members, shape, Form::Csv, &marks)
+        self.decode(number, members, shape, &marks)
     }
 
     /// Reads the marks of a line, and removes the column of `--before` unless it is nested.
@@ -108,7 +99,7 @@ impl<'a> LineReader<'a> {
         let mapping = self.reading.mapping;
         let is_deletion = mapping.marks_deletion(members);
         let before =
-            mapping.before.as_ref().and_then(|column| members.take(column).or_else(|| members.at_path(column)));
+            mapping.before_column().and_then(|column| members.take(column).or_else(|| members.at_path(column)));
         ChangeMarks { is_deletion, before }
     }
 
@@ -153,25 +144,10 @@ impl<'a> LineReader<'a> {
     }
 
     /// Decodes a line whose shape is known, and notes what it shows about the log.
-    fn decode(
-        &mut self,
-        number: u64,
-        members: Members,
-        shape: RecordShape,
-        form: Form,
-        marks: &ChangeMarks,
-    ) -> LineRecord {
+    fn decode(&mut self, number: u64, members: Members, shape: RecordShape, marks: &ChangeMarks) -> LineRecord {
         let is_bare = shape == RecordShape::BareRow;
         if is_bare && self.style.has_labelled_records() {
             return Err("it has a row outside `row`, unlike the lines before it".to_owned().into());
-        }
-
-        // The module `doubts` notes the columns that may be misread, in case a line turns out to be unexplained.
-        if is_bare {
-            self.note_doubts(&members, form);
-        }
-        if shape == RecordShape::Activity && form == Form::Csv {
-            self.note_lacking_input(&members);
         }
 
         // A labelled record shows the style even if it is invalid. A bare row does not, since any line may resemble

@@ -18,8 +18,8 @@ pub(crate) struct Flaw {
 /// The cause of a flaw, as far as there is advice for it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Cause {
-    /// A date may begin with the day or with the month.
-    AmbiguousDate,
+    /// A time cannot be read.
+    Time,
     /// A row lacks the required field at this path.
     MissingField(String),
     /// The line does not fit the declaration in another way.
@@ -43,7 +43,7 @@ impl Flaw {
     pub(super) fn not_a(self, kind: &str, owner: impl Display) -> Self {
         let cause = match self.cause {
             Cause::Other => Cause::Mismatch,
-            exact @ (Cause::AmbiguousDate | Cause::MissingField(_) | Cause::Mismatch) => exact,
+            exact @ (Cause::Time | Cause::MissingField(_) | Cause::Mismatch) => exact,
         };
         Self { words: format!("it is not a {kind} of {owner}: {}", self.words), cause, ..self }
     }
@@ -51,10 +51,7 @@ impl Flaw {
     /// Puts a place or a circumstance first, such as the key of the value or that the line is cut. That may account for
     /// a mismatch, so the declaration is not blamed for it.
     pub(crate) fn within(self, context: impl Display) -> Self {
-        let cause = match self.cause {
-            Cause::AmbiguousDate => Cause::AmbiguousDate,
-            Cause::MissingField(_) | Cause::Mismatch | Cause::Other => Cause::Other,
-        };
+        let cause = if self.cause == Cause::Time { Cause::Time } else { Cause::Other };
         Self { words: format!("{context}: {}", self.words), cause, ..self }
     }
 

@@ -12,11 +12,9 @@
 //!
 //! The *remains* of a record are pieces of its JSON, such as `"state": "Paid"`, or zero bytes where output was lost.
 
-use super::mapping::Mapping;
 use super::members::{Member, Members};
 use super::reading::Reading;
 use super::suspect::{has_remains, shows_row};
-use selvedge_spec::ir::System;
 use std::borrow::Cow;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,8 +25,20 @@ pub(crate) enum Form {
 }
 
 /// The members of a line in JSON or logfmt, for a look at its columns.
-pub(crate) fn members_of<'t>(system: &System, text: &'t str) -> Option<Members<'t>> {
-    split(Reading::new(system, &Mapping::default()), text, 0).ok().flatten().map(|(members, _)| members)
+pub(crate) fn members_of<'t>(reading: Reading, text: &'t str) -> Option<Members<'t>> {
+    split(reading, text, 0).ok().flatten().map(|(members, _)| members)
+}
+
+/// Removes the escape sequences with which a terminal is told to colour a text. Zero bytes show that output was lost,
+/// so a text with these stays as it is.
+pub(crate) fn without_colours(text: &str) -> Cow<'_, str> {
+    if text.contains('\u{1b}') && !text.contains('\0') {
+        let mut plain = String::with_capacity(text.len());
+        anstream::adapter::strip_str(text).for_each(|part| plain.push_str(part));
+        plain.into()
+    } else {
+        text.into()
+    }
 }
 
 /// Splits a text that has a JSON object, or is in logfmt. Returns `None` for other text, and fails for a damaged one.

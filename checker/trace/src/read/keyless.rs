@@ -11,33 +11,6 @@ use super::table;
 use selvedge_spec::internal::{has_added_key, is_machine};
 use selvedge_spec::ir::{Field, Type};
 
-/// The status of a machine's key before its log is read.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum KeyStatus {
-    /// The machine declares no key, so its lines are expected to lack one.
-    Undeclared,
-    /// The user says that the log lacks the key, as with `--column id=`.
-    Waived,
-    /// The machine declares a key. A line without it is some other message, unless the log is CSV.
-    Declared,
-    /// The user names the column that has the key, as with `--column id=door`. Every line needs it.
-    InColumn,
-}
-
-impl KeyStatus {
-    fn of(Reading { system, mapping, .. }: Reading, key: &Field) -> Self {
-        if mapping.denies_column(key.name.as_str()) {
-            Self::Waived
-        } else if mapping.names_column_of(key) {
-            Self::InColumn
-        } else if has_added_key(system) {
-            Self::Undeclared
-        } else {
-            Self::Declared
-        }
-    }
-}
-
 /// The key of the only machine.
 #[derive(Clone, Copy)]
 pub(crate) struct ImpliedKey<'a> {
@@ -45,7 +18,9 @@ pub(crate) struct ImpliedKey<'a> {
     field: &'a Field,
     /// The value that every line gets, as JSON.
     json: &'static str,
-    status: KeyStatus,
+    /// True if the machine declares no key, or the user says with `--column id=` that the log lacks it. Otherwise a
+    /// line without it is some other message, unless the log is CSV.
+    is_optional: bool,
 }
 
 impl<'a> ImpliedKey<'a> {
@@ -53,8 +28,8 @@ impl<'a> ImpliedKey<'a> {
     pub(crate) fn of(reading: Reading<'a>) -> Option<Self> {
         let system = reading.system;
         let field = &system.entities.first()?.key;
-        let status = KeyStatus::of(reading, field);
-        if !is_machine(system) || status == KeyStatus::InColumn {
+        let is_waived = reading.mapping.denies_column(field.name.as_str());
+        if !is_machine(system) || (reading.mapping.names_column_of(field) && !is_waived) {
             return None;
         }
 
@@ -63,13 +38,13 @@ impl<'a> ImpliedKey<'a> {
             Type::String => "\"0\"",
             _ => return None,
         };
-        Some(Self { reading, field, json, status })
+        Some(Self { reading, field, json, is_optional: is_waived || has_added_key(system) })
     }
 
     /// Adds the key to a line that has a record without one, and returns true then. `follows_keyless_lines` is true if
     /// an earlier record of the log has been given the key.
     pub(crate) fn supply(&self, members: &mut Members, form: Form, follows_keyless_lines: bool) -> bool {
-        let may_lack_key = self.status != KeyStatus::Declared || form == Form::Csv;
+        let may_lack_key = self.is_optional || form == Form::Csv;
         if !may_lack_key || table::has_field(self.reading.system, self.field, members) {
             return false;
         }

@@ -3,13 +3,14 @@
 //! For example, with `--column state=status --value Paid=P`, the line `id=7 status=P` is read as `id=7 state=Paid`.
 //! In each [`Pair`] of these two options, the `name` is the declaration's, and the `text` is the log's.
 
-use super::dates::DateOrder;
 use super::line_key::is_line_key;
 use super::members::{Member, Members};
 use super::selection::Condition;
 use super::spelling::{is_field, is_same_name};
+use super::times::{DateOrder, TimeFormat};
+use super::zone::time_zone;
 use jiff::tz::TimeZone;
-use selvedge_spec::ir::{Field, System};
+use selvedge_spec::ir::{Field, System, Type};
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -24,51 +25,82 @@ pub enum Ties {
 }
 
 /// The way in which the lines of a log are read.
-#[derive(Default)]
+#[derive(Clone, Debug, Default, PartialEq, clap::Args)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub struct Mapping {
-    /// The entity of rows whose line names none.
-    pub entity: Option<String>,
-    /// The time zone of instants that have none.
-    pub zone: Option<TimeZone>,
-    /// The order of day and month.
-    pub date_order: Option<DateOrder>,
-    /// Declared names, each with the column that has its value. An empty one says that no column has it.
-    pub columns: Vec<Pair>,
-    /// Declared names, each with a text that stands for it.
-    pub values: Vec<Pair>,
-    /// The conditions that select lines.
-    pub conditions: Vec<Condition>,
-    /// The column with the state or the row before the change.
-    pub before: Option<String>,
-    /// Columns with a text that marks a deletion.
-    pub deletions: Vec<Pair>,
-    /// True if the last line is the oldest.
-    pub is_newest_first: bool,
-    /// True if the lines are checked in the order of their instants.
-    pub sorts: bool,
-    /// The order of lines with equal instants. Without it, the form of a line decides.
+    /// Entity of the rows whose line names none
+    #[arg(long, value_name = "NAME")]
+    pub(crate) entity: Option<String>,
+    /// Read a field, an input, `state`, `command`, `reply`, `at` or another key of a line from this column, such as `state=status`; repeatable
+    #[arg(long = "column", value_name = "NAME=COLUMN", value_parser = Pair::parse)]
+    pub(crate) columns: Vec<Pair>,
+    /// Read this text as a state, a variant, a command or a result, such as `Active=in_progress`; repeatable
+    #[arg(long = "value", value_name = "NAME=TEXT", value_parser = Pair::parse)]
+    pub(crate) values: Vec<Pair>,
+    /// Read only the lines with this text in a column, or with `COLUMN!=TEXT` those without it; repeatable
+    #[arg(long = "where", value_name = "COLUMN=TEXT", value_parser = Condition::parse)]
+    pub(crate) conditions: Vec<Condition>,
+    /// Column with the state or the row before each change
+    #[arg(long, value_name = "COLUMN")]
+    pub(crate) before: Option<String>,
+    /// Read lines with this text in a column as deletions; repeatable
+    #[arg(long = "deletion", value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
+    pub(crate) deletions: Vec<Pair>,
+    /// Skip lines that have a declared state but no key, as other output of the program
+    #[arg(long)]
+    pub(crate) skip_keyless: bool,
+    /// Take keys as they are, even if they differ only by blanks or look rounded
+    #[arg(long)]
+    pub(crate) exact_keys: bool,
+    /// Begin with the last line; keeps the log in memory
+    #[arg(long = "newest-first", conflicts_with_all = ["follow", "reordered"])]
+    pub(crate) is_newest_first: bool,
+    /// Check the lines in the order of their `at`; keeps the log in memory
+    #[arg(long = "sort", conflicts_with_all = ["follow", "reordered"])]
+    pub(crate) sorts: bool,
+    /// Order of lines with equal instants [default: unordered in an export, ordered in the log of a service]
+    #[arg(long, value_enum, value_name = "ORDER", conflicts_with = "reordered")]
     pub ties: Option<Ties>,
-    /// True if no command without a reply was rejected.
+    /// Order of day and month in dates such as `01/02/2026`
+    #[arg(long, value_enum, value_name = "ORDER")]
+    pub(crate) date_order: Option<DateOrder>,
+    /// Read times by this pattern of `strptime`, such as `%d/%b/%Y:%T %z`; repeatable
+    #[arg(long = "time-format", value_name = "PATTERN", value_parser = TimeFormat::parse)]
+    pub(crate) time_formats: Vec<TimeFormat>,
+    /// Time zone of instants that have none: `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`
+    #[arg(long = "time-zone", value_name = "ZONE", value_parser = time_zone, allow_hyphen_values = true)]
+    pub(crate) zone: Option<TimeZone>,
+    /// Time by which the `at` of a line may be later than its step, such as `50ms`
+    #[arg(long, value_name = "DURATION", value_parser = milliseconds)]
+    pub(crate) tolerance: Option<i64>,
+    /// Take every command without a reply as not rejected, as in a log of activities
+    #[arg(long = "succeeded")]
     pub has_only_successes: bool,
-    /// The milliseconds by which `at` may be later than the step.
-    pub tolerance: Option<i64>,
+    /// Take every command without a reply as an attempt, which may have been rejected
+    #[arg(long = "attempted", conflicts_with = "has_only_successes")]
+    pub(crate) has_attempts: bool,
     /// The declared names whose column some line has had so far. Renaming a line adds to them.
-    pub found: RefCell<BTreeSet<String>>,
+    #[arg(skip)]
+    found: RefCell<BTreeSet<String>>,
+}
+
+/// Reads a duration of at most a day.
+fn milliseconds(text: &str) -> Result<i64, String> {
+    let millis = text.parse::<jiff::SignedDuration>().ok().and_then(|it| i64::try_from(it.as_millis()).ok());
+    millis
+        .filter(|millis| (0..=86_400_000).contains(millis))
+        .ok_or_else(|| "write a duration up to `24h`, such as `50ms` or `2s`".to_owned())
 }
 
 /// The two sides of an argument `NAME=TEXT`.
-#[derive(Clone, Debug)]
-pub struct Pair {
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Pair {
     pub(crate) name: String,
     pub(crate) text: String,
 }
 
 impl Pair {
-    /// Splits an argument.
-    ///
-    /// # Errors
-    /// If it has no name or no `=`.
-    pub fn parse(argument: &str) -> Result<Self, String> {
+    pub(super) fn parse(argument: &str) -> Result<Self, String> {
         match argument.split_once('=') {
             Some((name, text)) if !name.is_empty() => Ok(Self { name: name.to_owned(), text: text.to_owned() }),
             _ => Err("write a name, `=` and a text".to_owned()),
@@ -99,6 +131,11 @@ impl Mapping {
     /// Returns true if the user has said with `--column NAME=` that no column has this value.
     pub(crate) fn denies_column(&self, name: &str) -> bool {
         self.column(name) == Some("")
+    }
+
+    /// The column that `--before` names. An empty name says that there is none.
+    pub(crate) fn before_column(&self) -> Option<&str> {
+        self.before.as_deref().filter(|column| !column.is_empty())
     }
 
     /// Returns true if a `--column` is given for a field, or for a part of it such as `address.city`.
@@ -159,8 +196,11 @@ impl Mapping {
         }
 
         let with_column = pairs.clone().filter(|pair| !pair.text.is_empty());
+        let value = |pair: &Pair| {
+            members.at_path(&pair.text).or_else(|| members.joined(&pair.text, || names_time(system, &pair.name)))
+        };
         let renamed: Vec<(Cow<str>, Member)> =
-            with_column.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), members.joined(&pair.text)?))).collect();
+            with_column.filter_map(|pair| Some((Cow::Borrowed(&*pair.name), value(pair)?))).collect();
 
         // `missing_columns` reports the names that never get here.
         let mut found = self.found.borrow_mut();
@@ -183,8 +223,14 @@ pub(super) fn first_key_and_whole(path: &str) -> impl Iterator<Item = &str> {
 /// Returns true if `--column NAME=TEXT` takes a key out of a line: `NAME` is overwritten, and `TEXT` is renamed. A `TEXT`
 /// that is a field too keeps that meaning.
 fn replaces(system: &System, column: &Pair, key: &str) -> bool {
-    is_same_name(key, &column.name)
-        || (is_same_name(key, &column.text) && !fields(system).any(|field| is_field(key, field)))
+    let is_source = is_same_name(key, &column.text) || column.text.split('+').any(|part| part == key);
+    is_same_name(key, &column.name) || (is_source && !fields(system).any(|field| is_field(key, field)))
+}
+
+/// Returns true for `at`, and for the name of a field that is an instant.
+fn names_time(system: &System, name: &str) -> bool {
+    is_same_name(name, "at")
+        || fields(system).any(|field| is_field(name, field) && *system.underlying_type(&field.ty) == Type::Timestamp)
 }
 
 /// The keys and fields of all entities, and the inputs of all commands.

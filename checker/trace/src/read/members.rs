@@ -11,6 +11,9 @@ use serde_json::value::RawValue;
 use std::borrow::Cow;
 use std::fmt;
 
+/// The greatest number of objects around a value that counts as a column.
+const MAX_DEPTH: usize = 3;
+
 /// The keys of a line with their values, in the order of the line.
 #[derive(Clone, Default)]
 pub(crate) struct Members<'a>(pub(crate) Vec<(Cow<'a, str>, Member<'a>)>);
@@ -114,17 +117,41 @@ impl<'a> Members<'a> {
         }
     }
 
-    /// The value at a path, or the texts at several: `namespace+name` gives a cell such as `default/web`.
-    pub(crate) fn joined(&self, paths: &str) -> Option<Member<'a>> {
-        let whole = self.at_path(paths);
-        if whole.is_some() || !paths.contains('+') {
-            return whole;
+    /// Joins the texts at several paths: `namespace+name` gives a cell such as `default/web`. The parts of a time are
+    /// joined with a space.
+    pub(crate) fn joined(&self, paths: &str, is_time: impl Fn() -> bool) -> Option<Member<'a>> {
+        if !paths.contains('+') {
+            return None;
         }
 
-        // A `/` within a part is escaped, or the parts `a/b` and `c` would give the same text as `a` and `b/c`.
-        let parts =
-            paths.split('+').map(|path| Some(self.at_path(path)?.text().replace('%', "%25").replace('/', "%2F")));
-        Some(Member::Cell(parts.collect::<Option<Vec<_>>>()?.join("/").into(), Quotes::None))
+        let parts = paths.split('+').map(|path| self.at_path(path)).collect::<Option<Vec<_>>>()?;
+        let text = if is_time() {
+            parts.iter().filter(|part| !part.is_null()).map(Member::text).collect::<Vec<_>>().join(" ")
+        } else {
+            // A `/` within a part is escaped, or the parts `a/b` and `c` would give the same text as `a` and `b/c`.
+            parts.iter().map(|part| part.text().replace('%', "%25").replace('/', "%2F")).collect::<Vec<_>>().join("/")
+        };
+        Some(Member::Cell(text.into(), Quotes::None))
+    }
+
+    /// Calls `visit` with the path and the value of each member, and of those within it instead if it is an object.
+    pub(crate) fn visit_leaves(&self, visit: &mut dyn FnMut(String, &Member)) {
+        self.visit_below("", 0, visit);
+    }
+
+    fn visit_below(&self, prefix: &str, depth: usize, visit: &mut dyn FnMut(String, &Member)) {
+        for (key, member) in &self.0 {
+            let path = format!("{prefix}{key}");
+            if depth < MAX_DEPTH
+                && let Some(text) = member.object()
+                && let Ok((inner, _)) = Members::of_json(&text)
+                && !inner.0.is_empty()
+            {
+                inner.visit_below(&format!("{path}."), depth + 1, visit);
+            } else {
+                visit(path, member);
+            }
+        }
     }
 
     /// Removes the value under a key.
@@ -149,7 +176,12 @@ impl<'a> Member<'a> {
 
     /// The text of an object. `tracing` and CSV have one as a string.
     pub(crate) fn object(&self) -> Option<Cow<'a, str>> {
-        Some(self.text()).filter(|text| text.starts_with('{'))
+        let start = match self {
+            Self::Json(raw) => raw.get().trim_start_matches('"'),
+            Self::Cell(text, _) => text,
+        };
+        // A string may begin with an escape, which has to be decoded first.
+        if start.starts_with(['{', '\\']) { Some(self.text()).filter(|text| text.starts_with('{')) } else { None }
     }
 
     pub(crate) fn is_text(&self) -> bool {

@@ -5,24 +5,23 @@
 //! | get the bytes, and split them into lines | `tail`, `gzip`, `records` |
 //! | split a line into keys and values | `members`, `forms`, `csv`, `cells` |
 //! | decide which key is what | `line_key`, `mapping`, `option_names`, `table`, `keyless` |
-//! | decide which lines and columns count | `selection`, `relevance` |
+//! | decide which lines and columns count | `selection`, `relevance`, `ignored_times` |
 //! | find the command or the row in a line | `envelope`, `shape`, `style`, `suspect` |
-//! | decode it, or say what is wrong | `parse`, `lenient`, `passed_over`, `unread`, `flaw`, `quoting` |
+//! | decode it, or say what is wrong | `parse`, `results`, `lenient`, `passed_over`, `unread`, `flaw`, `quoting` |
 //!
 //! `plain` and `columns` are short cuts for the most common lines.
 //!
-//! `reading`, `spelling`, `instants`, `dates`, `zone` and `precision` recognise names, instants and integers as other
+//! `reading`, `spelling`, `times`, `zone` and `precision` recognise names, instants and integers as other
 //! programs write them.
 
 mod cells;
 mod columns;
 pub(crate) mod csv;
-pub(crate) mod dates;
 pub(crate) mod envelope;
 pub(crate) mod flaw;
 pub(crate) mod forms;
 mod gzip;
-pub(crate) mod instants;
+pub(crate) mod ignored_times;
 pub(crate) mod keyless;
 mod lenient;
 mod line_key;
@@ -36,7 +35,8 @@ mod precision;
 pub(crate) mod quoting;
 pub(crate) mod reading;
 pub(crate) mod records;
-mod relevance;
+pub(crate) mod relevance;
+pub(crate) mod results;
 pub(crate) mod selection;
 mod shape;
 pub(crate) mod spelling;
@@ -44,5 +44,6 @@ mod style;
 mod suspect;
 pub(crate) mod table;
 pub(crate) mod tail;
+pub(crate) mod times;
 mod unread;
-pub(crate) mod zone;
+mod zone;

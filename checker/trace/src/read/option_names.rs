@@ -4,6 +4,7 @@
 
 use super::line_key::LineKey;
 use super::mapping::{Mapping, Pair, fields};
+use super::results::{REFUSAL, SUCCESS};
 use super::spelling::is_same_name;
 use selvedge_spec::ir::{System, TypeKind};
 use selvedge_spec::spelling::nearest;
@@ -91,7 +92,7 @@ fn column_names<'n>(system: &'n System, record_parts: &'n [String]) -> Vec<Accep
 
 /// The names that `--value` accepts.
 fn value_names(system: &System) -> Vec<AcceptedName<'_>> {
-    let mut names = vec![AcceptedName::plain("true"), AcceptedName::plain("false")];
+    let mut names = Vec::from(["true", "false", SUCCESS, REFUSAL].map(AcceptedName::plain));
     for entity in &system.entities {
         names.push(AcceptedName::plain(entity.name.as_str()));
         names.extend(entity.states.iter().map(|state| AcceptedName::new(state.name.as_str(), &state.wire)));

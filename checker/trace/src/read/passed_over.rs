@@ -9,7 +9,7 @@ pub(crate) const MAX_NAMED: usize = 20;
 /// The greatest number of unknown keys, and of other spellings, that are remembered.
 pub(crate) const MAX_KEYS: usize = 1_000;
 
-/// The number of characters of such a key that are kept.
+/// The number of bytes of such a key that are kept.
 const LONGEST_KEY: usize = 80;
 
 /// The deviations from the wire format that the check has passed over.
@@ -36,13 +36,13 @@ impl PassedOver {
 
     pub(crate) fn note_key(&mut self, key: &str) {
         if self.keys.len() < MAX_KEYS && !self.keys.contains(key) {
-            self.keys.insert(key.chars().take(LONGEST_KEY).collect());
+            self.keys.insert(shortened(key));
         }
     }
 
     pub(crate) fn note_spelling(&mut self, found: &str, declared: &str) {
         if self.spellings.len() < MAX_KEYS && !self.spellings.contains_key(found) {
-            self.spellings.insert(found.chars().take(LONGEST_KEY).collect(), declared.to_owned());
+            self.spellings.insert(shortened(found), declared.to_owned());
         }
     }
 
@@ -53,6 +53,10 @@ impl PassedOver {
         self.nulls |= other.nulls;
         self.floats |= other.floats;
     }
+}
+
+fn shortened(key: &str) -> String {
+    key[..key.floor_char_boundary(LONGEST_KEY)].to_owned()
 }
 
 pub(crate) fn unknown_keys(passed: &PassedOver) -> String {

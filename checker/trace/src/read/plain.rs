@@ -41,9 +41,7 @@ impl PlainLine<'_> {
         match (self.command, self.reply, self.row) {
             (Some((command, input)), Some(reply), None) if reply.command == command => {
                 let entity = reading.system.command(command).entity;
-                let reply = Some(reply);
-                let exchange = Exchange { command, entity, input, reply, is_uncertain: false, has_succeeded: false };
-                Some(LogRecord::Command(exchange))
+                Some(LogRecord::Command(Exchange { command, entity, input, reply: Some(reply), result: None }))
             }
             (None, None, Some((entity, row))) => {
                 let key = row.key.clone();

@@ -1,11 +1,10 @@
 //! Finds the declared name or the instant for which a text of a log stands, given the user's options.
 
-use super::dates::{self, AmbiguousDate};
 use super::flaw::Flaw;
-use super::instants;
-use super::mapping::Mapping;
-use super::quoting::abridged;
-use super::spelling::is_same_name;
+use super::mapping::{Mapping, fields};
+use super::results::RESULT_KEYS;
+use super::spelling::{is_field, is_same_name};
+use super::times::{TimeError, WrittenTime};
 use crate::line::LineTime;
 use jiff::tz::TimeZone;
 use selvedge_spec::ir::{Command, Entity, EntityId, System};
@@ -13,9 +12,6 @@ use serde_json::Value as Json;
 use std::borrow::Cow;
 
 static UTC: TimeZone = TimeZone::UTC;
-
-/// The number of characters of a wrong time that a message quotes.
-const LONGEST_QUOTE: usize = 60;
 
 /// The knowledge with which values are read.
 #[derive(Clone, Copy)]
@@ -26,11 +22,15 @@ pub(crate) struct Reading<'a> {
     zone: Option<&'a TimeZone>,
     /// True if the declaration reads `now`.
     pub(crate) reads_clock: bool,
+    /// False if `--column reply` is given, or a field is called like one of the [`RESULT_KEYS`].
+    pub(super) has_result_keys: bool,
 }
 
 impl<'a> Reading<'a> {
     pub(crate) fn new(system: &'a System, mapping: &'a Mapping) -> Self {
-        Self { system, mapping, zone: mapping.zone.as_ref(), reads_clock: system.reads_clock() }
+        let is_field_name = |key: &&str| fields(system).any(|field| is_field(key, field));
+        let has_result_keys = mapping.column("reply").is_none() && !RESULT_KEYS.iter().any(is_field_name);
+        Self { system, mapping, zone: mapping.zone.as_ref(), reads_clock: system.reads_clock(), has_result_keys }
     }
 
     /// The same reading, for a column whose instants are in UTC.
@@ -39,27 +39,17 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn instant(self, json: &Json) -> Result<jiff::Timestamp, Flaw> {
-        instants::instant(&text_of(json), self.zone, self.mapping.date_order)
+        let text = text_of(json);
+        self.time(&text).and_then(|time| time.instant(self.zone)).map_err(|error| error.flaw(&text))
     }
 
-    /// Reads the `at` of a line. A date without a time stands for any instant of that day.
+    /// Reads the `at` of a line.
     pub(crate) fn moment(self, text: &str) -> Result<LineTime, Flaw> {
-        let order = self.mapping.date_order;
-        let shown = || abridged(&Json::from(text).to_string(), LONGEST_QUOTE);
-        let problem = |words: &str| Flaw::from(format!("{} {words}", shown()));
+        self.time(text).and_then(|time| time.of_line(self.zone, self.reads_clock)).map_err(|error| error.flaw(text))
+    }
 
-        let date_without_time = dates::date(text, order).map_err(|AmbiguousDate| AmbiguousDate::flaw(&shown()))?;
-        let Some(date) = date_without_time else {
-            // A `LineTime` is an interval, which here has a single instant.
-            let instant = instants::instant(text, self.zone, order)?;
-            return Ok(LineTime { last: instant, span: 0 });
-        };
-
-        // If the declaration does not read `now`, UTC will do, because the order of days is the same in every zone.
-        if self.zone.is_none() && self.reads_clock {
-            return Err(problem("has no time zone: name it with `--time-zone`"));
-        }
-        dates::whole_day(date, self.zone.unwrap_or(&UTC)).ok_or_else(|| problem("is too far in the future"))
+    pub(crate) fn time(self, text: &str) -> Result<WrittenTime, TimeError> {
+        WrittenTime::read(text, &self.mapping.time_formats, self.mapping.date_order)
     }
 
     /// The position among `names` of the one for which a text stands. The first of these that exists counts:

@@ -8,49 +8,39 @@
 //! - [`is_relevant`] must accept each column that the general reader may read in any line. Other cells are skipped.
 //! - [`needs_general_reader`] must accept each column that the general reader heeds in a line that is a row. Otherwise
 //!   the short cut takes that line, and ignores the cell.
-//!
-//! A new name goes into both tests. If it does not depend on the declaration, put it into [`Reserved::of`], which both
-//! use.
 
 use super::envelope::WRAPPERS;
 use super::line_key::is_line_key;
 use super::mapping::{fields, first_key_and_whole};
 use super::members::Members;
 use super::reading::Reading;
+use super::results::RESULT_KEYS;
 use super::spelling::{is_field, is_same_name, is_slip};
 use super::table;
 use super::unread::RESULTS;
 use selvedge_spec::ir::{Entity, Field, System};
 
-/// The lines in which a column has a meaning, whatever the declaration is.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Reserved {
-    /// Also those that are rows: `state`, a key of the line such as `at`, or a later state such as `new_state`.
-    EvenInRows,
-    /// Only the others: the `outcome` of a command, or a logger's key such as `message`.
-    OutsideRows,
-}
-
-impl Reserved {
-    /// Returns `None` for a name to which only the declaration or an option can give a meaning.
-    fn of(column: &str) -> Option<Self> {
-        let is_called = |name| is_same_name(name, column);
-        if is_called("state") || is_line_key(column) || RESULTS.into_iter().any(is_called) {
-            Some(Self::EvenInRows)
-        } else if is_called("outcome") || WRAPPERS.into_iter().any(is_called) {
-            Some(Self::OutsideRows)
-        } else {
-            None
-        }
-    }
+/// Returns true for a name that has a meaning even in a row, whatever the declaration is: `state`, a key of the line
+/// such as `at`, or a later state such as `new_state`.
+fn is_reserved_in_rows(column: &str) -> bool {
+    is_line_key(column) || RESULTS.into_iter().chain(["state"]).any(|name| is_same_name(name, column))
 }
 
 /// Returns true if the cells of a column can have a meaning, or raise a doubt. All other cells are skipped.
 pub(crate) fn is_relevant(Reading { system, mapping, .. }: Reading, column: &str) -> bool {
-    Reserved::of(column).is_some()
+    is_reserved_in_rows(column)
+        || RESULT_KEYS.into_iter().chain(WRAPPERS).any(|name| is_same_name(name, column))
         || mapping.mentions(column)
-        || system.entities.iter().any(|entity| is_stored_state(entity, column) || is_other_key(entity, column))
+        || system.entities.iter().any(|entity| is_stored_state(entity, column))
         || fields(system).any(|field| may_hold_field(system, field, column))
+}
+
+/// Returns true if neither the declaration nor an option gives a meaning to a value, at a path such as `row.note`.
+pub(crate) fn is_ignored(Reading { system, mapping, .. }: Reading, path: &str) -> bool {
+    let own_name = path.rsplit('.').next().unwrap_or(path);
+    let is_in_wire_format = path.split('.').rev().skip(1).any(|key| key == "command" || key == "reply");
+    let is_declared = |key| fields(system).any(|field| may_hold_field(system, field, key));
+    !is_in_wire_format && !mapping.mentions(path) && !mapping.mentions(own_name) && !path.split('.').any(is_declared)
 }
 
 fn is_stored_state(entity: &Entity, column: &str) -> bool {
@@ -69,18 +59,10 @@ fn may_hold_field(system: &System, field: &Field, column: &str) -> bool {
 /// Returns true if the general reader may use or object to one of the `left_over` columns, which are those for which
 /// the short cut has no position.
 pub(super) fn needs_general_reader(system: &System, entity: &Entity, left_over: &Members) -> bool {
-    let is_heeded = |column: &str| {
-        Reserved::of(column) == Some(Reserved::EvenInRows)
-            || is_other_key(entity, column)
-            || entity.fields.iter().any(|field| is_slip(column, &field.wire))
-    };
+    let is_heeded =
+        |column: &str| is_reserved_in_rows(column) || entity.fields.iter().any(|field| is_slip(column, &field.wire));
     // A field is left over if it has two columns, another name than on the wire, or a column for each of its parts.
     let mut declared = entity.fields.iter().chain([&entity.key]);
     left_over.0.iter().any(|(column, _)| is_heeded(column))
         || declared.any(|field| table::has_field(system, field, left_over))
-}
-
-/// Returns true for a column such as `order_id`, which a history table may have as the key instead of `id`.
-fn is_other_key(entity: &Entity, column: &str) -> bool {
-    is_same_name(column, &format!("{}{}", entity.name, entity.key.name))
 }

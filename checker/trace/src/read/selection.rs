@@ -13,8 +13,8 @@ use std::collections::BTreeSet;
 const MAX_VALUES: usize = 10;
 
 /// An argument of `--where`.
-#[derive(Clone, Debug)]
-pub struct Condition {
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Condition {
     pub(crate) column: String,
     /// `None` stands for any value.
     text: Option<String>,
@@ -24,10 +24,7 @@ pub struct Condition {
 
 impl Condition {
     /// Reads `COLUMN=TEXT`, `COLUMN!=TEXT` or `COLUMN`.
-    ///
-    /// # Errors
-    /// If it has no column.
-    pub fn parse(argument: &str) -> Result<Self, String> {
+    pub(super) fn parse(argument: &str) -> Result<Self, String> {
         if !argument.is_empty() && !argument.contains('=') {
             return Ok(Self { column: argument.to_owned(), text: None, excludes: false });
         }
@@ -73,36 +70,17 @@ enum Test<'c> {
     Misspelt(&'c Condition),
 }
 
-/// Tells whether a condition has matched any line so far.
-#[derive(Clone)]
-enum ConditionUsage {
-    Matched,
-    /// The first values that its column had instead.
-    Unmatched(BTreeSet<String>),
-}
-
-impl ConditionUsage {
-    fn note(&mut self, condition: &Condition, member: &Member) {
-        let Self::Unmatched(values) = self else { return };
-        if condition.matches(member) {
-            *self = Self::Matched;
-        } else if values.len() < MAX_VALUES {
-            values.insert(quoted_value(&member.text()));
-        }
-    }
-}
-
 pub(crate) struct LineSelection<'a> {
     conditions: &'a [Condition],
-    /// One entry for each condition.
-    usage: Vec<ConditionUsage>,
+    /// For each condition that no line has matched so far, the first values that its column had instead.
+    unmatched: Vec<Option<BTreeSet<String>>>,
     /// The number of lines that were not selected.
     pub(crate) excluded: u64,
 }
 
 impl<'a> LineSelection<'a> {
     pub(crate) fn new(conditions: &'a [Condition]) -> Self {
-        Self { conditions, usage: vec![ConditionUsage::Unmatched(BTreeSet::new()); conditions.len()], excluded: 0 }
+        Self { conditions, unmatched: vec![Some(BTreeSet::new()); conditions.len()], excluded: 0 }
     }
 
     /// Returns true if a line has one of the wanted values in each column that has some, and no excluded one.
@@ -111,14 +89,17 @@ impl<'a> LineSelection<'a> {
     pub(crate) fn admit(&mut self, members: &Members) -> Result<bool, String> {
         let mut is_selected = true;
         let mut misspelt = None;
-        for (condition, usage) in self.conditions.iter().zip(&mut self.usage) {
+        for (condition, unmatched) in self.conditions.iter().zip(&mut self.unmatched) {
             let Some(member) = members.at_path(&condition.column) else {
                 // A line without the column passes only `!=`.
                 is_selected &= condition.excludes;
                 continue;
             };
 
-            usage.note(condition, &member);
+            unmatched.take_if(|_| condition.matches(&member));
+            if let Some(values) = unmatched.as_mut().filter(|values| values.len() < MAX_VALUES) {
+                values.insert(quoted_value(&member.text()));
+            }
             match condition.test(&member, self.conditions) {
                 Test::Passed => {}
                 Test::Failed => is_selected = false,
@@ -137,8 +118,8 @@ impl<'a> LineSelection<'a> {
     /// Describes each condition that no line has matched.
     pub(crate) fn idle_conditions(&self) -> Vec<String> {
         let mut lines = Vec::new();
-        for (condition, usage) in self.conditions.iter().zip(&self.usage) {
-            let ConditionUsage::Unmatched(values) = usage else { continue };
+        for (condition, unmatched) in self.conditions.iter().zip(&self.unmatched) {
+            let Some(values) = unmatched else { continue };
             let listed = values.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
             let found = match values.len() {
                 0 => "there is no such column".to_owned(),

@@ -15,8 +15,16 @@ pub(crate) fn folded(name: &str) -> impl Iterator<Item = char> {
 }
 
 /// Returns true if two names differ only in case, `_`, `-` and spaces.
-pub(crate) fn is_same_name(left_name: &str, right_name: &str) -> bool {
+#[inline]
+pub(crate) fn is_same_name(left: &str, right: &str) -> bool {
     // Each line needs many comparisons, and most end at their first letter.
+    match (left.as_bytes(), right.as_bytes()) {
+        ([a @ b'a'..=b'z', ..], [b @ b'a'..=b'z', ..]) if a != b => false,
+        _ => have_same_letters(left, right),
+    }
+}
+
+fn have_same_letters(left_name: &str, right_name: &str) -> bool {
     let mut left = left_name.as_bytes();
     let mut right = right_name.as_bytes();
     loop {
@@ -33,6 +41,18 @@ pub(crate) fn is_same_name(left_name: &str, right_name: &str) -> bool {
             _ => return left.is_empty() && right.is_empty(),
         }
     }
+}
+
+/// The words of a name such as `old_status` or `fromString`, in lower case.
+pub(crate) fn words(name: &str) -> Vec<String> {
+    let mut spaced = String::new();
+    for character in name.chars() {
+        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(if character.is_alphanumeric() { character } else { ' ' });
+    }
+    spaced.split_whitespace().map(str::to_lowercase).collect()
 }
 
 /// Returns true if a key is the name of a field, in the declaration or on the wire.

@@ -1,7 +1,5 @@
 //! Remembers how a log has written its records so far. A log keeps to one style, so that decides doubtful lines.
 //!
-//! A *labelled* record is an object under `row` or `command`. A *bare row* is a line whose own keys are the fields.
-//!
 //! | after a line with | this is an error |
 //! |---|---|
 //! | a labelled record | a bare row, which is more likely a quotation |

@@ -8,38 +8,49 @@ use super::mapping::Mapping;
 use super::reading::Reading;
 use super::spelling::is_same_name;
 use super::table;
-use selvedge_spec::ir::{Entity, System};
+use selvedge_spec::ir::{Entity, State, System};
 
 /// Returns true if a text gives both the key and a state of one entity, as in `id=1 state=Paid`, in any notation.
-/// One of them alone is common in other messages.
 pub(crate) fn shows_row(reading: Reading, text: &str) -> bool {
-    let pairs = text.match_indices([':', '=']).map(|(position, _)| WordPair::around(text, position));
     reading.system.entities.iter().any(|entity| {
-        pairs.clone().any(|pair| pair.gives_state(reading, entity))
-            && pairs.clone().any(|pair| pair.gives_key(reading.mapping, entity))
+        WordPair::all_in(text).any(|pair| pair.state(reading, entity).is_some())
+            && WordPair::all_in(text).any(|pair| pair.gives_key(reading.mapping, entity))
     })
 }
 
-/// The words on both sides of a `:` or `=`, without their quotes.
+/// The first declared state that a text gives as the value of a key such as `status`, in any notation.
+pub(crate) fn stated_state<'a>(reading: Reading<'a>, text: &str) -> Option<&'a State> {
+    WordPair::all_in(text).find_map(|pair| reading.system.entities.iter().find_map(|it| pair.state(reading, it)))
+}
+
+/// The word before a `:` or `=`, and the text after it, without their opening quotes.
 struct WordPair<'t> {
     name: &'t str,
-    value: &'t str,
+    rest: &'t str,
 }
 
 impl<'t> WordPair<'t> {
-    fn around(text: &'t str, position: usize) -> Self {
-        let after = text[position + 1..].trim_start_matches(|character| is_quote(character) || character == ' ');
-        Self {
+    fn all_in(text: &'t str) -> impl Iterator<Item = Self> {
+        text.match_indices([':', '=']).map(|(position, _)| Self {
             name: LastWord::of(&text[..position]).word,
-            value: after.split(|character| !is_letter(character) && character != '-').next().unwrap_or_default(),
-        }
+            rest: text[position + 1..].trim_start_matches(|character| is_quote(character) || character == ' '),
+        })
     }
 
-    fn gives_state(&self, reading: Reading, entity: &Entity) -> bool {
-        let columns =
-            [Some("state"), Some("status"), mapped_key(reading.mapping, "state"), table::state_column(entity)];
-        columns.into_iter().flatten().any(|column| is_same_name(self.name, column))
-            && reading.state(entity, self.value).is_some()
+    /// The state that it gives, as one word or as all words up to a quote.
+    fn state<'e>(&self, reading: Reading, entity: &'e Entity) -> Option<&'e State> {
+        let ends_with = |end: &str| {
+            let start = self.name.len().saturating_sub(end.len());
+            self.name.get(start..).is_some_and(|own| own.eq_ignore_ascii_case(end))
+        };
+        let mut columns = mapped_key(reading.mapping, "state").into_iter().chain(table::state_column(entity));
+        if !ends_with("state") && !ends_with("status") && !columns.any(|column| is_same_name(self.name, column)) {
+            return None;
+        }
+
+        let word = self.rest.split(|character| !is_letter(character) && character != '-').next();
+        let mut values = word.into_iter().chain(self.rest.split(is_quote).next());
+        Some(&entity.states[values.find_map(|value| reading.state(entity, value))?])
     }
 
     fn gives_key(&self, mapping: &Mapping, entity: &Entity) -> bool {

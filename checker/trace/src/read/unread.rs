@@ -1,6 +1,6 @@
 //! Finds a reply or a state under a key that the check does not read. To ignore it could hide a fault.
 //!
-//! The *members* of a line are its keys with their values. The check normally ignores unknown ones, but not these:
+//! The check normally ignores unknown keys, but not these:
 //!
 //! - A command has `"response": {"outcome": "paid"}`, where the check expects the key `reply`.
 //! - A row has `state=Open new_state=Paid`. So `state` is from before the change, and the check needs the one after.
@@ -14,14 +14,9 @@ use serde_json::Value as Json;
 pub(crate) const RESULTS: [&str; 8] =
     ["after", "new", "new_state", "new_status", "next_state", "next_status", "to_state", "to_status"];
 
-/// The key and the text of the first member that is an object with an outcome.
-pub(crate) fn object_with_outcome(members: &Members) -> Option<(String, String)> {
-    members.0.iter().find_map(|(key, member)| {
-        let text = member.object()?;
-        let (inner, _) = Members::of_json(&text).ok()?;
-        inner.get("outcome")?;
-        Some((key.to_string(), text.to_string()))
-    })
+/// Returns true for an object with an outcome.
+pub(crate) fn is_reply(member: &Member) -> bool {
+    member.object().is_some_and(|text| Members::of_json(&text).is_ok_and(|(inner, _)| inner.get("outcome").is_some()))
 }
 
 /// Refuses members that have a declared outcome under a key `outcome`, at any depth.

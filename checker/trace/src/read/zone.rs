@@ -7,10 +7,7 @@ use std::path::PathBuf;
 const DATABASE: &str = "/usr/share/zoneinfo";
 
 /// Finds a time zone: `UTC`, an offset such as `+01:00`, or a name in the system's database such as `Europe/Berlin`.
-///
-/// # Errors
-/// If there is none, with the remedy.
-pub fn time_zone(name: &str) -> Result<TimeZone, String> {
+pub(super) fn time_zone(name: &str) -> Result<TimeZone, String> {
     let forms = "write `UTC`, an offset such as `+01:00`, or a name such as `Europe/Berlin`";
     if name.eq_ignore_ascii_case("utc") || name == "Z" {
         return Ok(TimeZone::UTC);

@@ -2,7 +2,7 @@
 
 use super::LogReader;
 use crate::follow::LogFinding;
-use crate::line::{ClaimedBefore, LogLine, LogRecord, RowId};
+use crate::line::{ClaimedBefore, CommandResult, LogLine, LogRecord, RowId};
 
 /// A row that a line has left absent.
 pub(super) struct Absence {
@@ -22,9 +22,10 @@ impl LogReader<'_> {
 
         if let LogRecord::Command(exchange) = &line.record {
             self.coverage.commands += 1;
-            self.coverage.error_replies +=
-                u64::from(exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()));
-            self.coverage.without_reply += u64::from(exchange.reply.is_none() && !exchange.is_uncertain);
+            self.is_logged[exchange.command.0] = true;
+            self.coverage.error_replies += u64::from(exchange.is_rejected(self.setup.system));
+            let has_result = exchange.result.is_some_and(|result| result != CommandResult::AssumedSuccess);
+            self.coverage.without_reply += u64::from(exchange.reply.is_none() && !has_result);
         }
     }
 
@@ -54,10 +55,14 @@ impl LogReader<'_> {
             is_explained && self.search.certain().is_some_and(|rows| rows.is_absent(entity, key))
         };
 
+        let row = || (entity, key.clone());
         if is_absent {
-            self.absences.push_back(Absence { line: line.number, row: (entity, key.clone()) });
-        } else {
-            self.counter.count_row((entity, key.clone()));
+            self.absences.push_back(Absence { line: line.number, row: row() });
+        }
+        let is_new = is_absent || self.counter.count_row(row());
+        // A service writes its keys as they are.
+        if is_new && self.lines.is_export() && !self.mapping.exact_keys {
+            self.keys.add(line.number, &row(), &self.counter.rows);
         }
     }
 
@@ -65,6 +70,9 @@ impl LogReader<'_> {
     pub(super) fn forget_absent_rows(&mut self, last: u64) {
         while let Some(Absence { row, .. }) = self.absences.pop_front_if(|absence| absence.line <= last) {
             self.counter.forget(&row);
+            if !self.lines.is_export() {
+                self.ignored_times.forget(&row);
+            }
 
             // `tie` holds back the last lines if they have one instant and may have happened in any order. The log is
             // then an export, which may be unsorted: the deletion of a row at 10:05 may be followed by its line of

@@ -57,7 +57,11 @@ impl LogReader<'_> {
     fn decode(&mut self, number: u64, bytes: &[u8]) -> Option<LineRecord> {
         // The strict conversion is ten times as fast.
         if let Ok(text) = str::from_utf8(bytes) {
-            return self.decode_text(number, text);
+            let decoded = self.decode_text(number, text);
+            if let Some(Ok(Some(line))) = &decoded {
+                self.ignored_times.add(line, text, self.header.as_ref());
+            }
+            return decoded;
         }
 
         // The line is decoded only to learn its row.

@@ -1,11 +1,7 @@
 //! Does the work that needs the whole log: evaluates the rules on the last rows, and makes the result.
-//!
-//! A *search* seeks steps of the declaration that explain the lines. There is the main one, `search`. If that takes
-//! each row alone, a second one, `for_rules`, may serve the rules over several rows. The *judge* evaluates the rules
-//! for both. To *settle* the lines is to explain those that still wait, and to report all findings so far.
 
 use super::LogReader;
-use crate::advice::advise;
+use crate::advice::{Sample, advise};
 use crate::findings::Traced;
 use crate::findings::claims::{CheckedLog, Claims};
 use crate::follow::LogFinding;
@@ -29,7 +25,7 @@ impl LogReader<'_> {
     /// Reports each column that an option names and no line has had.
     fn report_missing_columns(&mut self, last: u64) {
         let mut missing = self.mapping.missing_columns();
-        if let Some(column) = &self.mapping.before
+        if let Some(column) = self.mapping.before_column()
             && !self.lines.has_before
         {
             missing.push(format!("no line has a state or a row in the column `{column}`: correct `--before`"));
@@ -70,12 +66,13 @@ impl LogReader<'_> {
 
     /// Returns true if the log may have been misread for lack of an option. A service writes the wire format, which
     /// needs none. These are the signs of any other source: a CSV header, records as an export has them, rows that are
-    /// not under `row`, records without a key, and a `--column` that the user has needed already.
+    /// not under `row`, records without a key, commands without a reply, and a `--column` that the user has given.
     fn may_need_options(&self) -> bool {
         self.header.is_some()
             || (self.traced.read > 0 && self.lines.is_export())
             || self.lines.style.has_bare_rows()
             || self.lines.style.is_keyless()
+            || self.coverage.without_reply > 0
             || !self.mapping.columns.is_empty()
     }
 
@@ -87,12 +84,14 @@ impl LogReader<'_> {
         coverage.lacks_creations = self.setup.lacks_creations.get();
         coverage.is_keyless = self.lines.style.is_keyless();
         coverage.has_exported_lines = self.lines.is_export();
-        coverage.deviating_keys = self.counter.deviating_keys();
+        coverage.deviating_rows = self.counter.deviating_rows().cloned().collect();
+        coverage.ignored_times = self.ignored_times.take_columns();
+        coverage.damaged_key = self.keys.damage.take();
 
         // The number of deviating rows whose findings may change if the log is sorted.
         let unsorted = self.counter.deviating_rows().filter(|row| self.chronology.is_unsorted(row)).count();
         coverage.needs_sorting = self.chronology.goes_back || unsorted > 0;
-        let deviating = coverage.deviating_keys.len();
+        let deviating = coverage.deviating_rows.len();
         coverage.deviates_only_unsorted = deviating > 0 && unsorted == deviating;
     }
 }
@@ -114,11 +113,13 @@ pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) 
     }
     traced.summary.notes = lines.selection.idle_conditions();
     traced.summary.notes.extend(coverage.notes(reading.system));
+    // A line with a state before its change shows a second step of its row.
+    if traced.read > 1 && traced.summary.rows == traced.read && coverage.changes == 0 {
+        traced.summary.notes.push("no row has two steps".to_owned());
+    }
 
     let may_be_misread = may_need_options || traced.is_of_another_system() || !traced.unreadable.is_empty();
-    if may_be_misread {
-        advise(&sample, reading, options, &coverage, &mut traced);
-    }
+    advise(&if may_be_misread { sample } else { Sample::default() }, reading, options, &coverage, &mut traced);
 
     let log = CheckedLog {
         system: reading.system,
@@ -130,6 +131,11 @@ pub(super) fn conclude(mut reader: LogReader, claims: Claims, reading: Reading) 
         messages: &messages,
     };
     let checklist = claims.conclude(&log);
+    // The checklist has room for one doubt, and for none if something is refuted.
+    let is_listed = |doubt: &&String| checklist.entries().iter().any(|entry| entry.finding.detail() == *doubt);
+    let unlisted: Vec<_> = traced.summary.doubts.iter().filter(|doubt| !is_listed(doubt)).cloned().collect();
+    traced.summary.notes.extend(unlisted);
+
     let skipped_world_rules = judge.rules.iter().any(|rule| judge.standings.get(rule.id).was_skipped);
     let has_overdue_message = !messages.overdue.is_empty();
     Traced { has_overdue_message, skipped_world_rules, checklist, passed_over: lines.passed_over, ..traced }

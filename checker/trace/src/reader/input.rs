@@ -9,8 +9,6 @@
 //! | `tie` | if lines with one instant may have happened in any order | another instant comes |
 //! | `search` | with `--reordered N`, which excludes the other three | N further lines are read |
 //!
-//! To *settle* the lines up to a number is to end their wait in `search`, and to report all findings so far.
-//!
 //! If the log is cut or the check is interrupted, the lines that wait stay unchecked, and the report names the last
 //! line before them. For example, if lines 8 and 9 wait in a tie when the data ends, "the log is cut after line 7".
 
@@ -34,30 +32,6 @@ struct KeptRecord {
 struct Intake {
     last_number: u64,
     kept: Vec<KeptRecord>,
-}
-
-/// The way in which the reading of a log ends.
-enum Ending {
-    /// All of the log was read and checked.
-    Complete,
-    /// The user has stopped the check.
-    Interrupted,
-    /// The data ends too early, as a truncated gzip file does, but after some valid lines.
-    Cut(io::Error),
-    /// The log cannot be read, so there is no result.
-    Failed(io::Error),
-}
-
-impl Ending {
-    fn of(read: io::Result<()>, watch: &Watch, has_valid_lines: bool) -> Self {
-        match read {
-            // An interruption cuts compressed data, which is no fault of the log.
-            _ if watch.is_interrupted() => Self::Interrupted,
-            Err(error) if error.kind() == ErrorKind::UnexpectedEof && has_valid_lines => Self::Cut(error),
-            Err(error) => Self::Failed(error),
-            Ok(()) => Self::Complete,
-        }
-    }
 }
 
 impl<'a> LogReader<'a> {
@@ -94,8 +68,27 @@ impl<'a> LogReader<'a> {
             self.stop_early(self.last_to_settle(last_number), notify)
         };
 
-        let ending = Ending::of(read, watch, self.traced.read > 0);
-        self.end(ending, last_number, last_checked, notify)
+        match read {
+            // An interruption cuts compressed data, which is no fault of the log.
+            _ if watch.is_interrupted() => self.coverage.stop = Some(self.interruption(last_checked)),
+            // The data ends too early, as a truncated gzip file does, but after some valid lines.
+            Err(error) if error.kind() == ErrorKind::UnexpectedEof && self.traced.read > 0 => {
+                self.coverage.stop = Some(format!("the log is cut after line {last_checked}"));
+                self.search.findings.push(LogFinding::unchecked(last_number + 1, error.to_string()));
+                self.settle(last_checked, notify);
+            }
+            Err(error) => return Err(error),
+            Ok(()) => self.finish(last_number, notify),
+        }
+        Ok(())
+    }
+
+    /// Says how far an interrupted check has come. No number says that if the lines are checked in another order.
+    fn interruption(&self, last_checked: u64) -> String {
+        if self.mapping.sorts || self.mapping.is_newest_first {
+            return "interrupted before all lines were checked".to_owned();
+        }
+        format!("interrupted after line {last_checked}")
     }
 
     fn take_header(&mut self, reading: Reading<'a>, bytes: &[u8]) {
@@ -117,31 +110,6 @@ impl<'a> LogReader<'a> {
         } else {
             self.take_record(number, bytes, end);
         }
-    }
-
-    /// Finishes a complete check, or notes how far any other has come.
-    fn end(
-        &mut self,
-        ending: Ending,
-        last_number: u64,
-        last_checked: u64,
-        notify: &mut dyn FnMut(&LogFinding),
-    ) -> io::Result<()> {
-        match ending {
-            Ending::Complete => self.finish(last_number, notify),
-            // These lines are not checked in the order of their numbers, so no number says how far the check came.
-            Ending::Interrupted if self.mapping.sorts || self.mapping.is_newest_first => {
-                self.coverage.stop = Some("interrupted before all lines were checked".to_owned());
-            }
-            Ending::Interrupted => self.coverage.stop = Some(format!("interrupted after line {last_checked}")),
-            Ending::Cut(error) => {
-                self.coverage.stop = Some(format!("the log is cut after line {last_checked}"));
-                self.search.findings.push(LogFinding::unchecked(last_number + 1, error.to_string()));
-                self.settle(last_checked, notify);
-            }
-            Ending::Failed(error) => return Err(error),
-        }
-        Ok(())
     }
 
     /// The last line that can be settled once the line of this number is read. Later ones may depend on unread lines.

@@ -1,8 +1,5 @@
 //! Reads a log to its end, hands its lines to the searches, and collects their findings.
 //!
-//! A *search* follows the runs of the system that could have written the lines. To *settle* a line is to finish its
-//! explanation and report its findings. With `--reordered N`, that waits for N further lines.
-//!
 //! This file has the state of the reader. A record passes through the modules from `input` to `settle`, in this order.
 //!
 //! | module | job |
@@ -13,6 +10,7 @@
 //! | `sorting` | holds all lines back for `--sort` |
 //! | `sequence` | hands the lines to the searches, and those with one instant together |
 //! | `counting` | counts the lines and their rows |
+//! | `keys` | finds keys that an export has damaged |
 //! | `settle` | reports the findings |
 //! | `doubts` | withdraws an accusation that a misreading of the log would explain |
 //! | `finish` | does what needs the whole log |
@@ -22,6 +20,7 @@ mod decode;
 mod doubts;
 mod finish;
 mod input;
+mod keys;
 mod sequence;
 mod settle;
 mod setups;
@@ -42,9 +41,11 @@ use crate::line::LogLine;
 use crate::options::TraceOptions;
 use crate::read::csv::Header;
 use crate::read::envelope::LineReader;
+use crate::read::ignored_times::TimeWatch;
 use crate::read::mapping::Mapping;
 use crate::read::reading::Reading;
 use counting::Absence;
+use keys::KeySpellings;
 use selvedge_engine::progress::Watch;
 use selvedge_spec::ir::System;
 use setups::{Setups, Tools};
@@ -118,11 +119,14 @@ pub(crate) fn trace_live(
         chronology: Chronology::new(system, are_rows_related, options.reordered),
         timeline,
         messages: Messages::new(system, has_all_steps_from_start),
-        coverage: LogCoverage::default(),
+        ignored_times: TimeWatch::new(reading),
+        keys: KeySpellings::default(),
+        coverage: LogCoverage { are_rows_related, ..LogCoverage::default() },
         counter: Counter::new(system, keeps_findings),
         absences: VecDeque::new(),
         tie: Vec::new(),
         sorting: Sorting::default(),
+        is_logged: vec![false; system.commands.len()],
         traced: Traced::default(),
     };
 
@@ -160,9 +164,13 @@ struct LogReader<'a> {
     // These collect the result.
     /// The records from which options are proposed.
     sample: Sample,
+    ignored_times: TimeWatch<'a>,
+    keys: KeySpellings,
     coverage: LogCoverage,
     counter: Counter<'a>,
     /// The rows that are forgotten as soon as the findings of their lines are counted.
     absences: VecDeque<Absence>,
+    /// For each command, true if some line has it.
+    is_logged: Vec<bool>,
     traced: Traced,
 }

@@ -1,11 +1,6 @@
 //! Hands the lines to the searches for explanations, and those of a tie together.
 //!
-//! A *tie* is a run of lines with one instant, which may have happened in any order. A line that may be part of one is
-//! held in `tie` until a line comes that does not continue it. The *window* of a line is the range of instants at which
-//! its step may have read the clock.
-//!
-//! The main search, `search`, explains the lines. A second one, `for_rules`, may evaluate the rules over several rows.
-//! That exists only with `--reordered`, where there are no ties.
+//! A line that may be part of a tie is held in `tie` until a line comes that does not continue it.
 
 use super::LogReader;
 use crate::follow::LogFinding;

@@ -26,7 +26,7 @@ fn headline(traced: &Traced) -> String {
         return "nothing was checked".to_owned();
     };
     let words = lines.detail();
-    let gaps = list.gaps().map_or(String::new(), |gaps| format!("; of {} checks, {gaps}", list.entries().len()));
+    let open = list.entries().iter().filter(|entry| matches!(entry.finding, Finding::NotExamined { .. })).count();
 
     match (lines, list.verdict()) {
         // No line is unexplained, so another entry is refuted.
@@ -34,8 +34,10 @@ fn headline(traced: &Traced) -> String {
         (Finding::NotExamined { .. }, Verdict::Violated) => fault(traced).to_owned(),
 
         // Nothing is refuted.
-        (Finding::Established { .. }, Verdict::Holds) => format!("{words}{gaps}"),
-        (Finding::Established { .. }, _) => format!("undecided: {words}{gaps}"),
+        (Finding::Established { .. }, Verdict::Holds) => words.to_owned(),
+        (Finding::Established { .. }, _) => {
+            format!("undecided: {words}; of {} checks, {open} not examined", list.entries().len())
+        }
         (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
 
         // The words suffice, such as "line 7 is unexplained", "the log is empty", or the reason why no line is valid.

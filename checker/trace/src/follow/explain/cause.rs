@@ -7,12 +7,14 @@ use crate::follow::knowledge::Knowledge;
 use crate::follow::symbolic::{Term, UnknownParts, Variables};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{
-    Change, Command, Effect, Expr, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, Target, ValueExpr,
+    Change, Command, CommandId, Effect, Expr, Outcome, OutcomeId, Path, RelatedChange, Root, Step, System, Target,
+    ValueExpr,
 };
 
 /// An outcome with one of its changes.
 pub(crate) struct ChangeCause<'a> {
     pub(crate) command: &'a Command,
+    pub(crate) command_id: CommandId,
     pub(crate) outcome_id: OutcomeId,
     pub(crate) change: Change<'a>,
     /// The clause that makes the change; `None` for the addressed row.
@@ -91,14 +93,15 @@ impl<'a> ChangeCause<'a> {
 /// The causes of each entity, in the order of the declaration.
 pub(super) fn causes_by_entity(system: &System) -> Vec<Vec<ChangeCause<'_>>> {
     let mut causes: Vec<Vec<ChangeCause>> = system.entities.iter().map(|_| Vec::new()).collect();
-    for command in &system.commands {
+    for (command_id, command) in (0..).map(CommandId).zip(&system.commands) {
         let has_lists = command.outcomes.iter().any(has_lists);
         for (outcome_id, outcome) in command.outcome_ids().zip(&command.outcomes) {
             // `changes` lists the addressed row first, and then each `also`.
             let clauses = std::iter::once(None).chain(outcome.also.iter().map(Some));
             for (change, via_also) in outcome.changes(command.entity).zip(clauses) {
                 if !matches!(change.effect, Effect::Keep | Effect::Reject { .. }) {
-                    causes[change.entity.0].push(ChangeCause { command, outcome_id, change, via_also, has_lists });
+                    let cause = ChangeCause { command, command_id, outcome_id, change, via_also, has_lists };
+                    causes[change.entity.0].push(cause);
                 }
             }
         }

@@ -1,16 +1,14 @@
 //! Searches for paths of several steps that lead a single row to its observed content, whatever the other rows are.
 //!
 //! The inputs of the steps are variables, so an intermediate row is a [`Possibility`]: a row with variables, and a
-//! condition on them. For example, two steps may lead from `Open` to `Shipped, paid: 5`. The first leaves
-//! `Paid, paid: x` with `x > 0`, the second leaves `Shipped, paid: x`, and the solver finds that `x` can be 5.
-//!
-//! Each step has a *cause*: an outcome with one of its changes, of the addressed row or of one that an `also` selects.
+//! condition on them. For example, two steps may lead from `Open` to `Shipped, paid: 5`. The first leaves `Paid, paid:
+//! x` with `x > 0`, the second leaves `Shipped, paid: x`, and the solver finds that `x` can be 5.
 
 use super::{ChangeCause, Explainer};
-use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};
+use crate::follow::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};
 use crate::line::{ObservedRow, Window};
 use selvedge_engine::support::fast_map::Set;
-use selvedge_spec::interpret::Value;
+use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, RelatedChange, System};
 
 /// The greatest number of intermediate rows between two observations.
@@ -94,6 +92,18 @@ impl Explainer<'_> {
         best
     }
 
+    /// The condition under which the `also` of a cause leads from a known row to the observation.
+    pub(super) fn when_also_leaves(
+        &self,
+        cause: &ChangeCause,
+        before: Option<&Row>,
+        seen: &ObservedRow,
+        window: Window,
+    ) -> Term {
+        let rows = Stepper::new(self.system, &seen.key, window).successors(cause, 1, &Possibility::certain(before));
+        Term::any(rows.iter().map(|after| after.is(seen.row.as_ref())))
+    }
+
     /// The rows that a creation can leave, with any input and at any instant up to `last`.
     pub(crate) fn created(&self, entity: EntityId, key: &Value, last: i64) -> Vec<Possibility> {
         let mut stepper = Stepper::new(self.system, key, Window { last, ..Window::ALL });
@@ -104,7 +114,7 @@ impl Explainer<'_> {
     }
 }
 
-/// Takes symbolic steps of one row, each with new variables for its input.
+/// Takes symbolic steps of one row, each with new variables for its input. All other rows are unknown.
 struct Stepper<'a> {
     system: &'a System,
     key: &'a Value,
@@ -118,19 +128,6 @@ impl<'a> Stepper<'a> {
         Self { system, key, window, variables: Variables::new(system) }
     }
 
-    /// An input that addresses the row with this key. No observed row fixes its other values, so they are variables.
-    fn any_input(&mut self, cause: &ChangeCause, addressed_key: Term) -> Vec<Term> {
-        cause.input(&mut self.variables, addressed_key, None)
-    }
-
-    /// An evaluator for a command on this row, to which all other rows are unknown.
-    fn evaluator<'e>(&self, input: &'e [Term], row: RowRef<'e>) -> TermEvaluator<'e>
-    where
-        'a: 'e,
-    {
-        TermEvaluator::new(self.system, None, input, row)
-    }
-
     /// The rows that a cause can leave, with any input. `depth` gives each step of a path its own `now`.
     fn successors(&mut self, cause: &ChangeCause, depth: u32, before: &Possibility) -> Vec<Possibility> {
         if let Some(also) = cause.via_also {
@@ -138,8 +135,8 @@ impl<'a> Stepper<'a> {
         }
 
         let key = Term::from(self.key);
-        let input = self.any_input(cause, key.clone());
-        let step = self.evaluator(&input, before.row()).as_step(depth, self.window);
+        let input = cause.input(&mut self.variables, key.clone(), None);
+        let step = TermEvaluator::new(self.system, None, &input, before.row()).as_step(depth, self.window);
         let condition = step.answers(cause.command, cause.outcome_id).and(|| before.condition.clone());
         step.apply(cause.change, &key, before.row(), condition).into_iter().collect()
     }
@@ -160,12 +157,12 @@ impl<'a> Stepper<'a> {
         let row = before.row();
         let addressed_entity = self.system.entity(cause.command.entity);
         let addressed_key = self.variables.field(&addressed_entity.key);
-        let input = self.any_input(cause, addressed_key.clone());
+        let input = cause.input(&mut self.variables, addressed_key.clone(), None);
 
         let mut successors = Vec::new();
         for addressed in &self.variables.any_row(addressed_entity, &addressed_key) {
             // A guard may look up the row that the clause changes. `with_target` lets it find ours there.
-            let step = self.evaluator(&input, addressed.row()).with_target(also, row);
+            let step = TermEvaluator::new(self.system, None, &input, addressed.row()).with_target(also, row);
             let step = step.as_step(depth, self.window);
             let Selection { is_selected, in_clause } = step.select(also, &key, row);
             let answers = step.answers(cause.command, cause.outcome_id);

@@ -1,8 +1,8 @@
 //! Keeps the explanations of an *independent* row apart from the others, while a tie leaves its content uncertain.
 //!
-//! Rows are independent if no command and no rule relates them. A *tie* is a run of lines with one instant. Searching
-//! it on copies of all rows would be slow, and the explanations of different rows would multiply. So the `shared`
-//! histories, which have all rows, keep a single tracker, and only the histories of one row branch.
+//! Rows are independent if no command and no rule relates them. Searching a tie on copies of all rows would be slow, and
+//! the explanations of different rows would multiply. So the `shared` histories, which have all rows, keep a single
+//! tracker, and only the histories of one row branch.
 //!
 //! For example, two lines with one instant give row 7 the prices 1 and 2, so either may be its last. The row is then
 //! *lent*: it has histories of its own, and the shared tracker forgets it. Once a later line shows its price, those

@@ -130,17 +130,10 @@ impl<'a> Histories<'a> {
         self.conclude();
     }
 
+    /// Puts the best history first, which breaks no rule if possible, and then assumes least.
     fn conclude(&mut self) {
-        self.sort_if_ties_were_reordered();
+        sort_by_key(&mut self.all, |history| history.tracker.rank());
         self.doubt_broken_rules();
-    }
-
-    /// Puts the best history first, if some history has taken a tie in another order than the log. The best breaks no
-    /// rule if possible, and then assumes least.
-    fn sort_if_ties_were_reordered(&mut self) {
-        if self.all.iter().any(|history| history.tracker.assumptions.reordered.count > 0) {
-            sort_by_key(&mut self.all, |history| history.tracker.rank());
-        }
     }
 
     /// Marks the first rule that each history breaks as doubted, unless some history keeps all rules.

@@ -24,8 +24,9 @@ impl Histories<'_> {
         self.all.truncate(1);
 
         let tracker = self.first_mut();
-        // The log of a machine may omit its creation, and a missing row would then be the wrong reason.
+        // The log may omit the creation of the row, and a missing row would then be the wrong reason.
         tracker.start_machine(line);
+        tracker.take_claim(line);
         // This is `None` for a line that could not be read, which says nothing against the system.
         let deviation = tracker.why(line);
         // The histories that were dropped may have kept these rules.

@@ -77,7 +77,7 @@ impl<'a> Windows<'a> {
         let first = timestamp - line.lag;
         line.window = match &line.record {
             // A command of unknown effect may have been executed at any later instant.
-            LogRecord::Command(exchange) if exchange.is_uncertain => Window { first, ..Window::ALL },
+            LogRecord::Command(exchange) if exchange.is_uncertain() => Window { first, ..Window::ALL },
             LogRecord::Row(seen) => self.next_window_of_row(seen, timestamp, line.span),
             LogRecord::Command(_) | LogRecord::Unreadable(_) => Window { first, last: timestamp },
         };
@@ -90,7 +90,7 @@ impl<'a> Windows<'a> {
     /// For example, with a tolerance of 2 seconds, a command at 10:00:10 ran at 10:00:08 or later. That is the result
     /// if the previous line is at 10:00:00. If it is at 10:00:09, its step may have come later, so there is none.
     fn waited_until(&self, line: &LogLine) -> Option<i64> {
-        if !matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain) {
+        if !matches!(&line.record, LogRecord::Command(exchange) if !exchange.is_uncertain()) {
             return None;
         }
 

@@ -22,7 +22,9 @@ impl LineCount {
 /// The assumptions of one explanation. Explanations are ranked by these fields, in this order.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Assumptions {
-    /// The commands without a reply that the declaration rejects.
+    /// The commands without a reply or a result that the declaration may refuse.
+    pub(crate) maybe_refused: LineCount,
+    /// Those of them that it certainly rejects.
     pub(crate) rejected: LineCount,
     /// The first lines of the ties that are taken in another order than that of the log.
     pub(crate) reordered: LineCount,
@@ -32,6 +34,7 @@ pub(crate) struct Assumptions {
 
 impl Assumptions {
     pub(crate) fn merge(&mut self, other: Self) {
+        self.maybe_refused.merge(other.maybe_refused);
         self.rejected.merge(other.rejected);
         self.reordered.merge(other.reordered);
         self.has_started_machine |= other.has_started_machine;

@@ -6,8 +6,9 @@
 use super::Tracker;
 use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::anything;
+use crate::follow::moves::{StateChange, StatedMove};
 use crate::follow::symbolic::RowRef;
-use crate::line::{BrokenChain, ClaimedBefore, ObservedRow};
+use crate::line::{BrokenChain, ClaimedBefore, LogLine, LogRecord, ObservedRow};
 use selvedge_spec::interpret::Row;
 
 /// The conventions of the log, as far as its lines have shown them.
@@ -61,17 +62,38 @@ impl Tracker<'_> {
         if agrees { None } else { Some(BrokenChain { left: known.state(), claimed: before.state() }) }
     }
 
-    /// Notes whether the log shows old states and creations, which `broken_chain` needs for later lines.
-    pub(super) fn note_kind_of_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
+    /// The move that a line states with its column of `--before`, if it states one.
+    pub(super) fn stated_move(&self, line: &LogLine, seen: &ObservedRow) -> Option<StatedMove> {
+        let before = line.before.as_ref()?;
+        if *before == ClaimedBefore::Empty && self.broken_chain(seen, before).is_none() {
+            return None;
+        }
+
+        let left = self.knowledge.row(seen.entity, &seen.key);
+        let change = StateChange { entity: seen.entity, from: before.state(), to: seen.state() };
+        let inferred = if left.is_unknown() { None } else { Some(StateChange { from: left.state(), ..change }) };
+        Some(StatedMove { change, inferred })
+    }
+
+    /// Takes what a line claims of its row before the change. Returns false if that contradicts the earlier lines.
+    pub(crate) fn take_claim(&mut self, line: &LogLine) -> bool {
+        let (LogRecord::Row(seen), Some(before)) = (&line.record, &line.before) else { return true };
+        if self.broken_chain(seen, before).is_some() {
+            return false;
+        }
+
+        // `broken_chain` needs to know for later lines how this log fills the column.
         match before {
             ClaimedBefore::Empty => self.habits.shows_creations |= self.knowledge.is_absent(seen.entity, &seen.key),
             ClaimedBefore::State(_) => self.habits.shows_old_states = true,
             ClaimedBefore::Row(_) => {}
         }
+        self.adopt_claim(seen, before);
+        true
     }
 
     /// Gives a row that no line has shown the content that its first line claims for it before the change.
-    pub(super) fn adopt_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
+    fn adopt_claim(&mut self, seen: &ObservedRow, before: &ClaimedBefore) {
         let system = self.setup.system;
         let ObservedRow { entity, key, .. } = seen;
         let Some(state) = before.state() else { return };
@@ -82,17 +104,19 @@ impl Tracker<'_> {
             RowRef::Absent | RowRef::Known(_) | RowRef::Symbolic(_) | RowRef::Foreign(_) => return,
         }
 
+        // No line states this creation, so it does not count among the moves.
+        let moves = std::mem::take(&mut self.knowledge.moves);
         if let ClaimedBefore::Row(row) = before
             && row.key == *key
         {
             self.knowledge.put(*entity, key, Some(Row::clone(row)));
-            return;
+        } else {
+            // Only the state is usable, so the row may have any content in that state.
+            let any_content = anything(system, *entity, key);
+            let in_claimed_state = any_content.iter().filter(|content| content.row().state() == Some(state));
+            self.knowledge.put_one_of(system, *entity, key, in_claimed_state.cloned().collect());
         }
-
-        // Only the state is usable, so the row may have any content in that state.
-        let any_content = anything(system, *entity, key);
-        let in_claimed_state = any_content.iter().filter(|content| content.row().state() == Some(state));
-        self.knowledge.put_one_of(system, *entity, key, in_claimed_state.cloned().collect());
+        self.knowledge.moves = moves;
 
         // The old fields are unknown, so the rules over this step cannot be evaluated.
         if !self.knowledge.knows_row(*entity, key) {

@@ -13,9 +13,9 @@ mod interpreted;
 
 use super::{Acceptance, Branching, LineResult, SearchPurpose, Tracker};
 use crate::follow::knowledge::anything;
-use crate::line::Exchange;
-use executions::Execution;
-use selvedge_spec::ir::{Command, Due, OutcomeId};
+use crate::line::{CommandResult, Exchange};
+use executions::{Execution, WantedAnswer};
+use selvedge_spec::ir::OutcomeId;
 
 /// The certainty that a command was executed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,15 +26,6 @@ enum Certainty {
     /// The line claims an effect that the declaration does not explain. The rows keep their old contents among their
     /// possibilities too, and no rule is evaluated, because the declared outcomes prove nothing about that effect.
     Unexplained,
-}
-
-impl Certainty {
-    fn keeps_old_contents(self) -> bool {
-        match self {
-            Self::Executed => false,
-            Self::MaybeExecuted | Self::Unexplained => true,
-        }
-    }
 }
 
 impl<'a> Tracker<'a> {
@@ -50,9 +41,10 @@ impl<'a> Tracker<'a> {
         self.judge_idle_before_command(exchange);
 
         let system = self.setup.system;
-        let branches = exchange.is_uncertain && branching == Branching::Allowed && self.needs_branches();
+        let branches = exchange.is_uncertain() && branching == Branching::Allowed && self.needs_branches();
         let without_effect = if branches { Some(Box::new(self.clone())) } else { None };
-        let certainty = if exchange.is_uncertain && !branches { Certainty::MaybeExecuted } else { Certainty::Executed };
+        let certainty =
+            if exchange.is_uncertain() && !branches { Certainty::MaybeExecuted } else { Certainty::Executed };
 
         // The commands that one event sends share a transaction, and nobody sees the rows within it. So whether a
         // broken rule counts depends on the transactions that are open after this line. `check_reply` evaluates the
@@ -80,14 +72,12 @@ impl<'a> Tracker<'a> {
         }
 
         let before = self.knowledge.possibilities(system, exchange.entity, exchange.key(system));
-        let executions = self.executions(exchange, exchange.reply.as_ref(), &before);
+        let executions = self.executions(exchange, WantedAnswer::Logged, &before);
         if can_interpret && !executions.all.iter().all(Execution::is_certain) {
             return self.interpret(exchange);
         }
 
-        if !executions.all.is_empty() && executions.all.iter().all(|execution| execution.outcome.is_rejection()) {
-            self.note_rejection(exchange);
-        }
+        self.note_refusals(exchange, executions.all.iter().map(|execution| execution.id));
         self.apply_executions(exchange, &executions, certainty)
     }
 
@@ -104,10 +94,15 @@ impl<'a> Tracker<'a> {
         judges_rules_over_several_rows && setup.judge.relating().any(|rule| !rule.is_hazard)
     }
 
-    /// Counts a rejection as an assumption, if the line has no reply that shows it.
-    fn note_rejection(&mut self, exchange: &Exchange) {
-        if exchange.reply.is_none() && !exchange.is_uncertain {
-            self.assumptions.rejected.add(self.line);
+    /// Notes the refusals among the possible outcomes of a command as assumptions, if its line has no reply or result.
+    fn note_refusals(&mut self, exchange: &Exchange, mut outcomes: impl Iterator<Item = OutcomeId> + Clone) {
+        let command = self.setup.system.command(exchange.command);
+        let is_silent = exchange.reply.is_none() && exchange.result.is_none();
+        if is_silent && outcomes.clone().any(|id| CommandResult::Refusal.admits(command, id)) {
+            self.assumptions.maybe_refused.add(self.line);
+            if outcomes.all(|id| command.outcome(id).is_rejection()) {
+                self.assumptions.rejected.add(self.line);
+            }
         }
     }
 
@@ -132,26 +127,17 @@ impl<'a> Tracker<'a> {
         let key = exchange.key(system);
         let any_content = anything(system, exchange.entity, key);
         if self.setup.options.gaps {
-            let with_logged_reply = self.executions(exchange, exchange.reply.as_ref(), &any_content);
+            let with_logged_reply = self.executions(exchange, WantedAnswer::Logged, &any_content);
             if self.apply_executions(exchange, &with_logged_reply, Certainty::Executed) {
                 return Acceptance::Gap;
             }
         }
 
         // Nothing says what the command has done. Any outcome may have changed other rows, or none.
-        let certainty = if exchange.is_uncertain { Certainty::MaybeExecuted } else { Certainty::Unexplained };
-        let with_any_reply = self.executions(exchange, None, &any_content);
+        let certainty = if exchange.is_uncertain() { Certainty::MaybeExecuted } else { Certainty::Unexplained };
+        let with_any_reply = self.executions(exchange, WantedAnswer::Any, &any_content);
         self.apply_executions(exchange, &with_any_reply, certainty);
         self.knowledge.forget(system, exchange.entity, key);
         Acceptance::Forced
     }
-}
-
-/// Returns true for an outcome that no event log would list as an activity: a rejection, or a timer that is not due.
-fn is_refusal(command: &Command, outcome: OutcomeId) -> bool {
-    command.outcome(outcome).is_rejection() || is_not_due(command, outcome)
-}
-
-pub(super) fn is_not_due(command: &Command, outcome: OutcomeId) -> bool {
-    command.due.is_some() && outcome == Due::NOT_DUE
 }

@@ -1,8 +1,7 @@
 //! Checks the lines of rows together, if one step can change several rows and the log shows each change.
 //!
 //! `knowledge` must stay the world before the current step until that ends. Meanwhile the lines wait in `pending`.
-//! Those of known rows are *step lines*, which `whole_step` explains together. Those of other rows are *sightings*,
-//! which are explained alone.
+//! `whole_step` explains the step lines together, and each sighting is explained alone.
 //!
 //! For example, one step cancels a show and its only booking. The line of the show waits, because no step changes the
 //! show alone. The line of the booking completes the step. Only then are both stored and the rules over several rows
@@ -116,13 +115,13 @@ impl<'a> Tracker<'a> {
         for seen in self.pending.step_lines() {
             let before = self.knowledge.world.row(seen.entity, &seen.key);
             if before != seen.row.as_ref() {
-                changes.push((seen.entity, before.cloned(), seen.row.clone()));
+                changes.push((seen.entity, before.cloned(), seen.row.clone(), self.candidates(before, seen)));
             }
         }
 
         self.store_pending_lines();
         let mut failures = self.world_failures();
-        for (entity, before, after) in &changes {
+        for (entity, before, after, candidates) in &changes {
             let step = JudgedStep {
                 entity: *entity,
                 before: before.as_ref().into(),
@@ -130,6 +129,7 @@ impl<'a> Tracker<'a> {
                 command: None,
             };
             self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+            self.judge_candidates(step, candidates);
         }
         failures
     }

@@ -6,9 +6,7 @@
 //! order may try it again. Only `accept` applies it. What the line says about the time *before* its step stays in any
 //! case: that a machine has started, that an earlier step has ended, or what `--before` claims for an unknown row.
 //!
-//! A *tie* is a run of lines with one instant, which may have happened in any order. The *window* of a line is the
-//! range of instants at which its step may have read the clock. The *judge* evaluates the rules; all trackers share
-//! one.
+//! The *judge* evaluates the rules; all trackers share one.
 //!
 //! The modules below add methods to the tracker. Those that check a line, `observe` and `check_command`, keep the rule
 //! above: they store its rows only if it is explained.
@@ -19,6 +17,7 @@
 //! | `grouped`, `pending` | check and hold the lines of a step that changes several rows |
 //! | `commands`, `replies`, `start` | check a line with a command |
 //! | `rules`, `transactions`, `end` | evaluate the rules on the result, and after the last line |
+//! | `unnamed_commands` | evaluates the rules about one command on a line that shows a row |
 //! | `unexplained` | describes and accepts a line that does not fit |
 //! | `tied_windows` | narrows the windows of one row in a tie |
 //! | `assumptions`, `merge` | compare and merge explanations |
@@ -40,6 +39,7 @@ mod start;
 mod tied_windows;
 mod transactions;
 mod unexplained;
+mod unnamed_commands;
 
 pub(crate) use rules::Breach;
 pub(crate) use setup::{SearchPurpose, TraceSetup};
@@ -194,19 +194,15 @@ impl<'a> Tracker<'a> {
     }
 
     fn check_row_line(&mut self, line: &LogLine, seen: &ObservedRow) -> LineResult<'a> {
-        // `--before` names a column in which the line claims what the row was before its change.
-        if let Some(before) = &line.before {
-            let contradicts_earlier_lines = self.broken_chain(seen, before).is_some();
-            if contradicts_earlier_lines {
-                return LineResult::Unexplained;
-            }
-            // Learn how this log fills the column, and believe it about a row that no line has shown yet.
-            self.note_kind_of_claim(seen, before);
-            self.adopt_claim(seen, before);
+        if !self.take_claim(line) {
+            return LineResult::Unexplained;
         }
 
+        // With `--coalesced`, the line may begin in another state than the earlier ones have left.
+        let stated = if self.setup.max_steps(self.line) > 1 { self.stated_move(line, seen) } else { None };
         let result = self.observe(seen);
         if !matches!(result, LineResult::Unexplained) {
+            stated.inspect(|stated| stated.count(&mut self.knowledge.moves));
             self.tied_windows.note_taken(line, seen);
         }
         result

@@ -1,9 +1,8 @@
 //! Follows one row apart from the others, so that the orders of its lines can be tried on cheap copies.
 //!
-//! A `Tracker` is one explanation of the log so far, and its `knowledge` has the rows. The *shared* tracker has all
-//! rows. If two lines of one row have the same instant, `of_row` makes a tracker with just that row, and each order of
-//! the lines gets a copy. While these disagree, the shared tracker *lends* the row, which means that it treats the row
-//! as unknown. `take_back` copies the result into the shared tracker.
+//! The *shared* tracker has all rows. If two lines of one row have the same instant, `of_row` makes a tracker with just
+//! that row, and each order of the lines gets a copy. While these disagree, the shared tracker *lends* the row, which
+//! means that it treats the row as unknown. `take_back` copies the result into the shared tracker.
 //!
 //! Only independent rows are lent. Their steps change one row each, so the shared tracker then has no *pending* lines,
 //! which wait for the end of a step of several rows.

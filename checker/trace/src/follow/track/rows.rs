@@ -74,6 +74,10 @@ impl<'a> Tracker<'a> {
 
     /// Stores an explained row, and records the rules that it breaks.
     pub(super) fn apply_row(&mut self, seen: &ObservedRow, step: &StepToJudge) {
+        let candidates = match step {
+            StepToJudge::From(before) => self.candidates(before.as_ref(), seen),
+            StepToJudge::Nothing => Vec::new(),
+        };
         self.record_row_rules(seen);
         self.store(seen.clone());
 
@@ -82,6 +86,7 @@ impl<'a> Tracker<'a> {
             let after = seen.row.as_ref().into();
             let step = JudgedStep { entity: seen.entity, before: before.as_ref().into(), after, command: None };
             self.setup.judge.step(self.line, &self.knowledge, step, &mut failures);
+            self.judge_candidates(step, &candidates);
         }
         self.record(failures, LineKind::Row);
     }

@@ -1,6 +1,5 @@
 //! Evaluates the rules on the rows of one explanation, and decides how certain a breach is.
 //!
-//! A log can have several *explanations*, such as two orders of lines with the same instant, and each has a `Tracker`.
 //! A [`Breach`] stays with its tracker until the module `order` finds it in every explanation. It has a [`Doubt`]
 //! whenever the system may never have had the rows that break the rule.
 //!
@@ -11,9 +10,9 @@
 //! The [subject](RuleSubject) of a rule is each row alone, a step, or the world of all rows. A rule *relates* rows if
 //! it reads several: every rule about the world does, and so does a rule about a step that also reads other rows.
 //!
-//! For example, with `--gaps` the last lines of two bookings show the same seat. That breaks a rule of uniqueness only in
-//! doubt, because a missing line may have cancelled the first. A line that shows a negative price breaks a rule about
-//! each row beyond doubt.
+//! For example, with `--gaps` the last lines of two bookings show the same seat. That breaks a rule of uniqueness only
+//! in doubt, because a missing line may have cancelled the first. A line that shows a negative price breaks a rule
+//! about each row beyond doubt.
 
 use super::{FirstBreach, Tracker};
 use crate::follow::judge::{Failures, RuleFailure, RuleSubject, Watched};

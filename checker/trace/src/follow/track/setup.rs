@@ -1,8 +1,6 @@
 //! The options and tools of one search for explanations of a log, and the facts that all its trackers share.
 //!
-//! An *explanation* is a sequence of steps that could have written the log. There can be several, as when two lines
-//! have the same instant and fit in either order. A *tracker* holds the rows according to one of them. The `explainer`
-//! finds the outcomes that could have caused a change, and the `judge` evaluates the rules.
+//! The `explainer` finds the outcomes that could have caused a change, and the `judge` evaluates the rules.
 
 use crate::follow::explain::Explainer;
 use crate::follow::index::IndexPlans;

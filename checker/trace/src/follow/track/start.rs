@@ -2,10 +2,9 @@
 //! program may have no such command. The row is then assumed to be as `New` would have left it.
 
 use super::Tracker;
-use super::commands::is_not_due;
 use crate::line::{LogLine, LogRecord};
 use selvedge_spec::internal::is_implicit_refusal;
-use selvedge_spec::ir::CommandId;
+use selvedge_spec::ir::{CommandId, Due};
 
 /// The command `New` of a machine.
 const NEW: CommandId = CommandId(0);
@@ -24,7 +23,7 @@ impl Tracker<'_> {
         let key = exchange.key(setup.system);
         let is_refused = exchange.reply.as_ref().is_some_and(|reply| {
             is_implicit_refusal(setup.system, reply.command, reply.outcome)
-                || is_not_due(setup.system.command(reply.command), reply.outcome)
+                || (setup.system.command(reply.command).due.is_some() && reply.outcome == Due::NOT_DUE)
         });
         if self.habits.shows_creations || is_refused || !self.knowledge.is_absent(exchange.entity, key) {
             return;

@@ -1,10 +1,9 @@
-//! Narrows the windows of the lines of one row in a *tie*, which is a run of lines with one instant.
+//! Narrows the windows of the lines of one row in a tie.
 //!
-//! The *window* of a line is the range of instants at which its step may have read the clock. Tied lines of one row
-//! share a window, which is right only for the one that is taken first.
+//! Tied lines of one row share a window, which is right only for the one that is taken first.
 //!
-//! For example, a row has a line at 9:00 and two at 10:00. Whichever of the two is taken first has the window from
-//! 9:00 to 10:00. The steps of the other came after it, so they can only have been at 10:00.
+//! For example, a row has a line at 9:00 and two at 10:00. Whichever of the two is taken first has the window from 9:00
+//! to 10:00. The steps of the other came after it, so they can only have been at 10:00.
 
 use crate::line::{LogLine, ObservedRow, RowId, Window};
 use selvedge_spec::ir::System;

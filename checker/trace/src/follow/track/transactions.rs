@@ -66,7 +66,7 @@ impl Transactions {
         // Only a command that an event sends has siblings.
         let Some(event) = system.command(exchange.command).from.as_ref().and_then(|from| from.event) else { return };
         // A rejected attempt is rolled back, so its message still waits. Only the accepted attempt counts.
-        if exchange.reply.as_ref().is_some_and(|reply| reply.error.is_some()) {
+        if exchange.is_rejected(system) {
             return;
         }
 

@@ -33,7 +33,7 @@ impl Tracker<'_> {
                 if let Some(before) = &line.before
                     && let Some(chain) = self.broken_chain(seen, before) =>
             {
-                why::other_start(self.setup.system, seen, chain)
+                why::other_start(explainer, seen, chain)
             }
             _ if let Some(first_line) = start_of_open_step => {
                 why::unfinished_step(explainer, &self.knowledge, first_line)
@@ -51,7 +51,20 @@ impl Tracker<'_> {
         self.turn_to(line);
         self.store_pending_lines();
         match &line.record {
-            LogRecord::Row(seen) => self.accept_row(seen),
+            LogRecord::Row(seen) => {
+                let stated = self.stated_move(line, seen);
+                let acceptance = self.accept_row(seen);
+                let Some(stated) = stated else { return acceptance };
+                stated.count(&mut self.knowledge.moves);
+
+                // Missing lines do not explain a step that this line shows from its start to its end.
+                let is_one_step = self.setup.max_steps(self.line) == 1 && stated.change.from.is_some();
+                if is_one_step && !self.setup.explainer.is_declared(stated.change) {
+                    Acceptance::Forced
+                } else {
+                    acceptance
+                }
+            }
             LogRecord::Command(exchange) => self.accept_exchange(exchange),
             LogRecord::Unreadable(row) => {
                 self.lose_track(row.as_ref());

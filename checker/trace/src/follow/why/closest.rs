@@ -1,8 +1,7 @@
 //! Finds the outcome that comes closest to explaining the change of a known row.
 //!
-//! A *cause* is an outcome with one of its changes. For example, an order goes from `Open` to `Paid`, and its `total`
-//! changes too. The cause `Pay.paid` makes that move but does not set `total`. It is the closest, with the [`Mismatch`]
-//! "it leaves `total` 5, but the log has 7".
+//! For example, an order goes from `Open` to `Paid`, and its `total` changes too. The cause `Pay.paid` makes that move
+//! but does not set `total`. It is the closest, with the [`Mismatch`] "it leaves `total` 5, but the log has 7".
 
 use super::{early_timer, value_text};
 use crate::follow::explain::{ChangeCause, Explainer};
@@ -51,7 +50,7 @@ fn mismatch(
     if cause.via_also.is_some() {
         return None;
     }
-    if let Some(words) = early_timer(explainer, cause.command, before, window) {
+    if let Some(words) = early_timer(explainer, cause.command_id, before, window) {
         return Some(Mismatch { fields: Vec::new(), words });
     }
 

@@ -21,7 +21,7 @@ use super::symbolic::TermEvaluator;
 use super::timeline::instant;
 use crate::line::{RowId, Window};
 use selvedge_spec::interpret::{self, Row, Value, wire};
-use selvedge_spec::ir::{Change, Command, CommandId, EntityId, Field, StateId, System};
+use selvedge_spec::ir::{Change, CommandId, EntityId, Field, StateId, System};
 use selvedge_spec::print::duration;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -63,6 +63,8 @@ pub(crate) struct Deviation {
     pub(crate) undeclared: Option<StateChange>,
     /// True if the row differs from what the commands left only in instants, which are slightly earlier.
     pub(crate) is_slightly_early: bool,
+    /// The second fault of a line that breaks the chain of `--before`: the move that it states is not declared.
+    pub(crate) stated_move: Option<Box<Deviation>>,
 }
 
 impl Deviation {
@@ -75,7 +77,8 @@ impl Deviation {
             nearest: None,
             instead: Vec::new(),
         };
-        Self { why, row: (entity, key.clone()), kind, fields: Vec::new(), undeclared: None, is_slightly_early: false }
+        let row = (entity, key.clone());
+        Self { why, row, kind, fields: Vec::new(), undeclared: None, is_slightly_early: false, stated_move: None }
     }
 
     pub(crate) fn entity(&self) -> EntityId {
@@ -95,9 +98,8 @@ impl Deviation {
 }
 
 /// Describes a timer that becomes due only after the window of a line, the span in which its step can have happened.
-fn early_timer(explainer: &Explainer, command: &Command, row: Option<&Row>, window: Window) -> Option<String> {
-    let id = explainer.system.commands.iter().position(|declared| declared.name.text == command.name.text)?;
-    let Ok(Some(due)) = interpret::due_at(explainer.system, CommandId(id), row?) else {
+fn early_timer(explainer: &Explainer, command: CommandId, row: Option<&Row>, window: Window) -> Option<String> {
+    let Ok(Some(due)) = interpret::due_at(explainer.system, command, row?) else {
         // The command is no timer of this row, or its instant cannot be computed.
         return None;
     };

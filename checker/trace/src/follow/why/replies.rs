@@ -7,10 +7,10 @@ use super::{Deviation, Instead, early_timer, possible_states, state_name_after};
 use crate::follow::explain::{Explainer, own_change};
 use crate::follow::knowledge::Knowledge;
 use crate::follow::timeline::instant;
-use crate::line::{Exchange, Window};
+use crate::line::{CommandResult, Exchange, Window};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::ir::{Command, Expr, OutcomeId, Root, System};
+use selvedge_spec::ir::{Expr, OutcomeId, Root, System};
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;
 
@@ -31,7 +31,7 @@ pub(crate) fn other_reply(
         Deviation::new(system, command.entity, key, format!("`{name}` on {was}{end_of_kind}"), found)
     };
 
-    let Some(logged) = &exchange.reply else { return new_deviation(without_reply(command, exchange, &was)) };
+    let Some(logged) = &exchange.reply else { return new_deviation(without_reply(system, exchange, &was)) };
     let required = if is_known { explainer.interpret(knowledge, exchange, window).ok() } else { None };
     let Some(required) = required else { return new_deviation(impossible_reply(system, logged, &was)) };
 
@@ -39,7 +39,7 @@ pub(crate) fn other_reply(
     let mut deviation =
         new_deviation(wrong_reply(system, logged, &Reply::from_step(exchange.command, &required), &was));
     let why = &mut deviation.why;
-    if let Some(words) = early_timer(explainer, command, knowledge.world.row(command.entity, key), window) {
+    if let Some(words) = early_timer(explainer, exchange.command, knowledge.world.row(command.entity, key), window) {
         let _ = write!(why.found, ": {words}");
     }
 
@@ -58,20 +58,34 @@ struct Wording {
     found: String,
 }
 
-/// Describes a line without a reply. Any outcome would have explained it, unless the user has said that such commands
-/// were not rejected (`has_succeeded`).
-fn without_reply(command: &Command, exchange: &Exchange, was: &str) -> Wording {
+/// Describes a line without a reply, whose result no outcome has.
+fn without_reply(system: &System, exchange: &Exchange, was: &str) -> Wording {
+    let command = system.command(exchange.command);
     let name = &command.name;
     let wording = |end_of_kind: &str, found| Wording { end_of_kind: end_of_kind.to_owned(), found };
-    if !exchange.has_succeeded {
-        wording(", which has no outcome", format!("no outcome of `{name}` answers on a row that was {was}"))
-    } else if command.due.is_some() {
-        wording(
+    let named = |result: &str| {
+        let found = format!("the result of `{name}` on a row that was {was} cannot be `{result}`");
+        wording(&format!(" answers `{result}`"), found)
+    };
+
+    match exchange.result {
+        None | Some(CommandResult::UnknownEffect) => {
+            wording(", which has no outcome", format!("no outcome of `{name}` answers on a row that was {was}"))
+        }
+        Some(CommandResult::Success | CommandResult::AssumedSuccess) if command.due.is_some() => wording(
             ", which is not due or is rejected",
             format!("`{name}` is not due, or is rejected, on a row that was {was}"),
-        )
-    } else {
-        wording(", which the declaration rejects", format!("the declaration rejects `{name}` on a row that was {was}"))
+        ),
+        Some(CommandResult::Success | CommandResult::AssumedSuccess) => wording(
+            ", which the declaration rejects",
+            format!("the declaration rejects `{name}` on a row that was {was}"),
+        ),
+        Some(CommandResult::Refusal) => wording(
+            " is refused, which the declaration accepts",
+            format!("`{name}` was refused, but the declaration accepts it on a row that was {was}"),
+        ),
+        Some(CommandResult::Outcome(id)) => named(&command.outcome(id).wire),
+        Some(CommandResult::Error(id)) => named(system.errors[id.0].name.as_str()),
     }
 }
 

@@ -154,7 +154,8 @@ fn is_slightly_earlier(system: &System, field: &Field, old: Option<&Value>, new:
 }
 
 /// The reason for a line whose column of `--before` contradicts the row that the earlier lines have left.
-pub(crate) fn other_start(system: &System, seen: &ObservedRow, chain: BrokenChain) -> Deviation {
+pub(crate) fn other_start(explainer: &Explainer, seen: &ObservedRow, chain: BrokenChain) -> Deviation {
+    let system = explainer.system;
     let left = state_name(system, seen.entity, chain.left);
     let claimed = state_name(system, seen.entity, chain.claimed);
     let detail = match chain.left {
@@ -164,7 +165,17 @@ pub(crate) fn other_start(system: &System, seen: &ObservedRow, chain: BrokenChai
     };
 
     let found = format!("the line says that it was {claimed}, but the earlier lines leave it {left}{detail}");
-    Deviation::new(system, seen.entity, &seen.key, format!("{left}, and then a change from {claimed}"), found)
+    let deviation = |kind, found| Deviation::new(system, seen.entity, &seen.key, kind, found);
+    let mut broken_chain = deviation(format!("{left}, and then a change from {claimed}"), found);
+
+    let stated = StateChange { entity: seen.entity, from: chain.claimed, to: seen.state() };
+    if !explainer.is_declared(stated) {
+        let is = state_name(system, seen.entity, stated.to);
+        let found = format!("it was {claimed} and is now {is}: no step leads there");
+        let undeclared = deviation(format!("{claimed} -> {is}, which is not declared"), found);
+        broken_chain.stated_move = Some(Box::new(Deviation { undeclared: Some(stated), ..undeclared }));
+    }
+    broken_chain
 }
 
 /// The fields that a row lacks, although every row in its state has them.

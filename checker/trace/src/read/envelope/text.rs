@@ -13,14 +13,14 @@
 //! ```
 
 use super::{LineReader, LineRecord, WRAPPERS};
-use crate::read::forms::{Form, content, split};
+use crate::read::forms::{Form, content, split, without_colours};
 use crate::read::members::Members;
 use crate::read::parse::EXPECTED;
 use crate::read::plain;
 use crate::read::reading::Reading;
 use crate::read::shape::has_key_and_field;
 use crate::read::spelling::is_same_name;
-use crate::read::suspect::{has_remains, shows_row};
+use crate::read::suspect::{has_remains, shows_row, stated_state};
 
 /// The greatest number of wrappers around a record.
 const MAX_WRAPPERS: usize = 4;
@@ -50,10 +50,8 @@ impl<'a> LineReader<'a> {
     }
 
     /// Reads a line, or the text in one of its wrappers. Its *members* are its keys with their values.
-    fn read_within<'m>(&mut self, number: u64, text: &'m str, wrapping: &Wrapping<'m>) -> LineRecord
-    where
-        'a: 'm,
-    {
+    fn read_within(&mut self, number: u64, text: &str, wrapping: &Wrapping) -> LineRecord {
+        let text = &*without_colours(text);
         let depth = wrapping.depth;
         let parts = if depth <= MAX_WRAPPERS { split(self.reading, text, depth)? } else { None };
         let Some((mut members, form)) = parts else {
@@ -70,7 +68,7 @@ impl<'a> LineReader<'a> {
 
         // The record is among the members themselves, or else inside a wrapper, or there is none.
         if let Some(shape) = self.shape_with_key(&mut members, form, &marks)? {
-            return self.decode(number, members, shape, form, &marks);
+            return self.decode(number, members, shape, &marks);
         }
         if let Some(line) = self.read_wrapped(number, &members, depth)? {
             return self.with_before(line, &marks);
@@ -107,11 +105,8 @@ impl<'a> LineReader<'a> {
 
         // The key in `{"deleted": 3}` counts as the remains of a record. But `--column deleted=` says that it has
         // another meaning, so the line passes if nothing else in it is suspect.
-        if mapping.denies_column("deleted")
-            && !shows_row(self.reading, text)
-            && !has_remains(system, &text.replace("deleted", ""))
-        {
-            return Ok(());
+        if mapping.denies_column("deleted") {
+            return check_ordinary_text(self.reading, &text.replace("\"deleted\"", "\"\""));
         }
         check_ordinary_text(self.reading, text)
     }
@@ -143,8 +138,16 @@ impl<'a> LineReader<'a> {
 
 /// Refuses a text in which no record was found, if it has signs of one.
 fn check_ordinary_text(reading: Reading, text: &str) -> Result<(), String> {
-    if has_remains(reading.system, text) || shows_row(reading, text) {
+    let state = stated_state(reading, text);
+    if has_remains(reading.system, text) || (state.is_some() && shows_row(reading, text)) {
         return Err(format!("it seems to have a record in another form: {EXPECTED}"));
     }
-    Ok(())
+
+    match state {
+        Some(state) if !reading.mapping.skip_keyless => Err(format!(
+            "it has the state `{}`, but no key of a row: if it is other output of the program, add `--skip-keyless`",
+            state.name
+        )),
+        _ => Ok(()),
+    }
 }

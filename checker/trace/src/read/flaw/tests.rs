@@ -31,9 +31,9 @@ fn row(members: &str) -> String {
 fn each_flaw_has_its_cause() {
     let dated = r#"{"row": {"id": 1, "state": "Open", "total": 1}, "at": "03/04/2026"}"#;
     for (log, cause) in [
-        (format!("{dated}\n"), Cause::AmbiguousDate),
-        (dated.to_owned(), Cause::AmbiguousDate),
-        (row(r#""state": "Open", "total": 1, "sent": "03/04/2026 10:00""#), Cause::AmbiguousDate),
+        (format!("{dated}\n"), Cause::Time),
+        (dated.to_owned(), Cause::Time),
+        (row(r#""state": "Open", "total": 1, "sent": "03/04/2026 10:00""#), Cause::Time),
         (row(r#""state": "Open""#), Cause::MissingField("total".to_owned())),
         (row(r#""state": "Open", "sum": 1"#), Cause::Mismatch),
         (row(r#""state": "Lost", "total": 1"#), Cause::Mismatch),

@@ -2,25 +2,24 @@
 //!
 //! A [`Problem`] names the addressed row if the line has a valid key, so that an invalid input leaves the other rows
 //! known. The key is therefore decoded alone, before the other inputs.
-//!
-//! The decoder's `parts` are the values under the keys of a line, such as `command` and `reply`. `parts.others` has all
-//! other members. `passed_over` converts other spellings to the wire format, and notes them for the report.
 
 use super::wire_errors::flaw_of;
 use super::{Decoder, Problem};
-use crate::line::{Exchange, LogRecord, RowId};
+use crate::line::{CommandResult, Exchange, LogRecord, RowId};
 use crate::read::flaw::Flaw;
 use crate::read::line_key::LineKey;
 use crate::read::members::{Member, Members, parsed};
 use crate::read::quoting::{LONGEST_VALUE, abridged};
+use crate::read::results::{self, REFUSAL, SUCCESS, is_result_key};
+use crate::read::spelling::is_same_name;
 use crate::read::{table, unread};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::interpret::wire::{self, Reply};
-use selvedge_spec::ir::{CommandId, EntityId};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Field};
 use selvedge_spec::spelling::nearest;
 use serde_json::{Map, Value as Json};
 
-impl Decoder<'_> {
+impl<'a> Decoder<'a> {
     /// Decodes a line such as `{"command": {"Pay": {"id": 7}}, "reply": ...}`. `text` is the object under `command`.
     pub(super) fn labelled_command(&mut self, text: &str, reply: Option<Member>) -> Result<LogRecord, Problem> {
         // A text in exactly the wire format takes one pass. Any other is parsed, converted, and then decoded.
@@ -48,35 +47,38 @@ impl Decoder<'_> {
     /// Decodes an *activity*: a line such as `command=Pay id=7`, which names a command and has the inputs next to it.
     pub(super) fn activity(&mut self) -> Result<LogRecord, Problem> {
         let name = self.parts.take(LineKey::Command).map(|name| name.text()).unwrap_or_default();
-        let Some(command) = self.reading.command(&name) else { return Err(self.unknown_activity(&name)) };
-
-        let mut members = self.parts.others.clone();
-        table::rename(self.reading.system.entity(command.entity), &mut members, self.reading.mapping);
-        let row = self.row_id(command.entity, &command.inputs[command.key_input], &members);
+        let system = self.reading.system;
+        let Some(command) = self.reading.command(&name) else {
+            // With only one entity, even an unknown command shows which row it is about.
+            let row =
+                if let [entity] = &system.entities[..] { self.activity_row(EntityId(0), &entity.key) } else { None };
+            let quoted = abridged(&Json::from(&*name).to_string(), LONGEST_VALUE);
+            return Err(Problem::about(
+                row,
+                Flaw::from(quoted + &self.propose_command(&name)).not_a("command", &system.name),
+            ));
+        };
 
         let inputs: Vec<_> = command.inputs.iter().collect();
-        let object = self.json_object(members, &inputs).map_err(|words| self.not_a_command(words.into()));
+        let object =
+            self.json_object(self.inputs(command.entity), &inputs).map_err(|words| self.not_a_command(words.into()));
         let (id, input) = object
             .and_then(|object| self.command_of_json(Map::from_iter([(command.name.text.clone(), object)]).into()))
-            .map_err(|flaw| Problem::about(row, flaw))?;
+            .map_err(|flaw| Problem::about(self.activity_row(command.entity, inputs[command.key_input]), flaw))?;
         let reply = self.parts.take_unless_null(LineKey::Reply, &mut self.passed_over);
         self.exchange(id, input, reply)
     }
 
-    fn unknown_activity(&mut self, name: &str) -> Problem {
-        let system = self.reading.system;
-        // With only one entity, even an unknown command shows which row it is about.
-        let row = if let [entity] = &system.entities[..] {
-            let mut members = self.parts.others.clone();
-            table::rename(entity, &mut members, self.reading.mapping);
-            self.row_id(EntityId(0), &entity.key, &members)
-        } else {
-            None
-        };
+    /// The members of an activity that may be inputs, under their declared names.
+    fn inputs(&self, entity: EntityId) -> Members<'a> {
+        let mut members = self.parts.others.clone();
+        members.0.retain(|(key, _)| !is_result_key(self.reading, key));
+        table::rename(self.reading.system.entity(entity), &mut members, self.reading.mapping);
+        members
+    }
 
-        let quoted = Json::from(name).to_string();
-        let detail = format!("{}{}", abridged(&quoted, LONGEST_VALUE), self.propose_command(name));
-        Problem::about(row, Flaw::from(detail).not_a("command", &system.name))
+    fn activity_row(&mut self, entity: EntityId, key: &Field) -> Option<RowId> {
+        self.row_id(entity, key, &self.inputs(entity))
     }
 
     fn command_of_json(&mut self, mut json: Json) -> Result<(CommandId, Input), Flaw> {
@@ -101,46 +103,66 @@ impl Decoder<'_> {
         near.filter(|near| *near != name).map_or_else(String::new, |near| format!(", did you mean `{near}`?"))
     }
 
-    /// Makes the record of a valid command, with its reply. A line without a reply may have `"effect": "unknown"`,
-    /// which makes it *uncertain*: the command was sent, but perhaps not executed.
-    fn exchange(&mut self, id: CommandId, input: Input, reply: Option<Member>) -> Result<LogRecord, Problem> {
+    /// Makes the record of a valid command. `answer` is the value under `reply`: a whole reply, or only a result.
+    fn exchange(&mut self, id: CommandId, input: Input, answer: Option<Member>) -> Result<LogRecord, Problem> {
         let command = self.reading.system.command(id);
         let entity = command.entity;
         let about_row = |flaw: Flaw| Problem::about(input.0[command.key_input].clone().map(|key| (entity, key)), flaw);
 
-        let reply = match reply {
-            Some(reply) => self.reply(&reply.text()).map(Some),
-            None => self.misplaced_reply(),
-        };
-        let reply = reply.map_err(about_row)?;
+        let answer = if answer.is_some() { answer } else { self.misplaced_answer().map_err(about_row)? };
+        let reply = answer.as_ref().and_then(Member::object).map(|text| self.reply(&text));
+        let reply = reply.transpose().map_err(about_row)?;
         if let Some(reply) = reply.as_ref().filter(|reply| reply.command != id) {
             let answered = &self.reading.system.command(reply.command).name;
             let words = format!("the command is `{}`, and the reply belongs to `{answered}`", command.name);
             return Err(about_row(words.into()));
         }
 
-        let is_uncertain = if reply.is_none() {
-            self.take_unknown_effect().map_err(about_row)?
-        } else {
-            self.refuse_effect().map_err(about_row)?;
-            false
-        };
-        let has_succeeded = self.reading.mapping.has_only_successes && reply.is_none() && !is_uncertain;
-        Ok(LogRecord::Command(Exchange { command: id, entity, input, reply, is_uncertain, has_succeeded }))
+        let result = if reply.is_some() { self.refuse_effect().map(|()| None) } else { self.result(command, answer) };
+        let result = result.map_err(about_row)?;
+        Ok(LogRecord::Command(Exchange { command: id, entity, input, reply, result }))
     }
 
-    /// Reads a reply under another key than `reply`, as in `"response": {"outcome": ...}`. Fails if a declared outcome
-    /// stands anywhere else in the line, such as in a more deeply nested object.
-    fn misplaced_reply(&mut self) -> Result<Option<Reply>, Flaw> {
-        let Some((key, text)) = unread::object_with_outcome(&self.parts.others) else {
-            unread::refuse_outcome(self.reading.system, &self.parts.others)?;
-            return Ok(None);
-        };
+    /// Reads all that a line without a reply says about the outcome of its command.
+    fn result(&mut self, command: &Command, answer: Option<Member>) -> Result<Option<CommandResult>, Flaw> {
+        if self.take_unknown_effect()? {
+            return Ok(Some(CommandResult::UnknownEffect));
+        }
 
-        // The report lists the key as a spelling of `reply`, and not among the unknown keys.
-        self.passed_over.keys.remove(&key);
-        self.passed_over.note_spelling(&key, "reply");
-        self.reply(&text).map(Some).map_err(|flaw| flaw.within(format_args!("`{key}`")))
+        let mapping = self.reading.mapping;
+        let text = answer.map(|answer| answer.text()).unwrap_or_default();
+        // `--value success=` gives a meaning to an empty result, as a column `error` needs it.
+        if text.is_empty() && mapping.meaning("", [SUCCESS, REFUSAL].into_iter()).is_none() {
+            return Ok(mapping.has_only_successes.then_some(CommandResult::AssumedSuccess));
+        }
+        Ok(Some(results::result(self.reading, command, text.trim())?))
+    }
+
+    /// Finds a reply under another key than `reply`, as in `"response": {"outcome": ...}`, or else a result under a key
+    /// such as `result`. Fails if a declared outcome stands anywhere else in the line.
+    fn misplaced_answer(&mut self) -> Result<Option<Member<'a>>, Flaw> {
+        let others = &mut self.parts.others;
+        // An `outcome` next to its event is a part of a reply. To read it alone would leave the event unchecked.
+        let has_payload = others.has_object("event") || others.has_object("error");
+        let is_result = |key: &str, member: &Member| {
+            is_result_key(self.reading, key)
+                && member.object().is_none()
+                && !(has_payload && is_same_name(key, "outcome"))
+        };
+        let reply = others.0.iter().position(|(_, member)| unread::is_reply(member));
+        let position = reply.or_else(|| others.0.iter().position(|(key, member)| is_result(key, member)));
+        let found = position.map(|position| others.0.remove(position));
+        if reply.is_none() && !self.reading.mapping.denies_column("reply") {
+            unread::refuse_outcome(self.reading.system, others)?;
+        }
+
+        // The report does not list the key among the unknown ones, and that of a whole reply as a spelling of `reply`.
+        let Some((key, member)) = found else { return Ok(None) };
+        self.passed_over.keys.remove(&*key);
+        if reply.is_some() {
+            self.passed_over.note_spelling(&key, "reply");
+        }
+        Ok(Some(member).filter(|member| !member.is_null()))
     }
 
     fn reply(&mut self, text: &str) -> Result<Reply, Flaw> {

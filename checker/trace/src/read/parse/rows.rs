@@ -3,11 +3,6 @@
 //! The columns of a row get their declared names in two steps. `Mapping::rename_in_row` applies the user's `--column`
 //! to a row inside an object; the line's own keys have had that already. Then `table::rename` applies the names of
 //! columns that the declaration's `table` item states.
-//!
-//! The decoder's `parts` are the values under the keys of a line, such as `row`, `entity` and `uid`. Each is removed
-//! when it is taken. `parts.others` has all other members. `passed_over` collects what was ignored, for the report.
-//!
-//! A [`Problem`] names its row if the key is valid, so that the other rows stay known.
 
 use super::wire_errors::flaw_of_row;
 use super::{Decoder, Problem};

@@ -5,27 +5,10 @@ use crate::read::quoting::{LONGEST_VALUE, abridged};
 use selvedge_spec::interpret::wire::WireError;
 use serde_json::Value as Json;
 
-/// The decoder's objection to the value at the path of its error.
-#[derive(PartialEq, Eq)]
-enum Objection {
-    Missing,
-    /// The error says which values are expected instead.
-    Unexpected,
-    Other,
-}
-
-impl Objection {
-    /// A [`WireError`] has no code, so its `words` have to serve. They are fixed phrases, which end with a backtick if
-    /// they quote the log. So no logged text can pass for one of these two.
-    fn of(error: &WireError) -> Self {
-        if error.words == "missing key" {
-            Self::Missing
-        } else if error.words.ends_with("expected") {
-            Self::Unexpected
-        } else {
-            Self::Other
-        }
-    }
+/// Returns true if an error says which values are expected instead. A [`WireError`] has no code, so its `words` have to
+/// serve. They are fixed phrases, which end with a backtick if they quote the log, so no logged text can pass for one.
+fn names_expected_values(error: &WireError) -> bool {
+    error.words.ends_with("expected")
 }
 
 /// The flaw of a document. If the error says what is expected and the document has a text or a number there, that value
@@ -33,7 +16,7 @@ impl Objection {
 pub(super) fn flaw_of(error: &WireError, json: &Json) -> Flaw {
     let found = error.path.split('.').try_fold(json, |outer, key| outer.get(key));
     match found {
-        Some(found @ (Json::String(_) | Json::Number(_))) if Objection::of(error) == Objection::Unexpected => {
+        Some(found @ (Json::String(_) | Json::Number(_))) if names_expected_values(error) => {
             format!("{error}, not {}", abridged(&found.to_string(), LONGEST_VALUE)).into()
         }
         _ => error.to_string().into(),
@@ -43,9 +26,8 @@ pub(super) fn flaw_of(error: &WireError, json: &Json) -> Flaw {
 /// The flaw of a document that should be a row.
 pub(super) fn flaw_of_row(error: &WireError, json: &Json) -> Flaw {
     let flaw = flaw_of(error, json);
-    match Objection::of(error) {
-        Objection::Missing => Flaw { cause: Cause::MissingField(error.path.clone()), ..flaw },
-        Objection::Unexpected => Flaw { has_undeclared_state: error.path == "state", ..flaw },
-        Objection::Other => flaw,
+    if error.words == "missing key" {
+        return Flaw { cause: Cause::MissingField(error.path.clone()), ..flaw };
     }
+    Flaw { has_undeclared_state: error.path == "state" && names_expected_values(error), ..flaw }
 }

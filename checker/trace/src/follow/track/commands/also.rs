@@ -104,7 +104,7 @@ impl Tracker<'_> {
         let old_contents = self.knowledge.possibilities(system, entity, key);
         let key = Term::from(key);
         // Unless the command was certainly executed as declared, the row may also be as it was.
-        let mut after = if certainty.keeps_old_contents() { old_contents.to_vec() } else { Vec::new() };
+        let mut after = if certainty == Certainty::Executed { Vec::new() } else { old_contents.to_vec() };
         for execution in executions {
             for before in old_contents.iter() {
                 let step = self.evaluator(input, execution.before.foreign());

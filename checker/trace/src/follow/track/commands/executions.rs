@@ -7,8 +7,8 @@
 //! that reply, there is one execution, and the order is `Shipped`. Without the reply, the rejection of the open order
 //! is a second execution, and the order is `Open` or `Shipped`.
 
+use super::Certainty;
 use super::also::OtherRow;
-use super::{Certainty, is_refusal};
 use crate::follow::explain::own_change;
 use crate::follow::judge::{AnsweredCommand, Failures, JudgedStep, RuleFailure};
 use crate::follow::symbolic::{Possibility, RowRef, Satisfiable, Solver, Term, TermEvaluator};
@@ -16,13 +16,20 @@ use crate::follow::track::Tracker;
 use crate::follow::track::replies::replies;
 use crate::follow::track::rules::LineKind;
 use crate::line::Exchange;
-use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::ir::{Outcome, OutcomeId};
+
+/// The answer that an execution has to give.
+#[derive(Clone, Copy)]
+pub(super) enum WantedAnswer {
+    /// The reply or the result of the line, if it has one.
+    Logged,
+    Any,
+}
 
 /// A way in which a command may have been answered.
 pub(super) struct Execution<'p> {
     pub(super) before: RowRef<'p>,
-    id: OutcomeId,
+    pub(super) id: OutcomeId,
     pub(super) outcome: &'p Outcome,
     after: Possibility,
 }
@@ -50,11 +57,11 @@ impl<'a> Tracker<'a> {
         TermEvaluator::new(self.setup.system, rows_for_guards, input, row).during(self.window)
     }
 
-    /// The ways in which a command gives the reply on these contents of its row. Without a reply, any outcome may.
+    /// The ways in which a command gives an answer on these contents of its row.
     pub(super) fn executions<'p>(
         &self,
         exchange: &Exchange,
-        reply: Option<&Reply>,
+        answer: WantedAnswer,
         before: &'p [Possibility],
     ) -> Executions<'p>
     where
@@ -64,6 +71,10 @@ impl<'a> Tracker<'a> {
         let command = system.command(exchange.command);
         let key = exchange.key(system);
         let input: Vec<Term> = exchange.input.0.iter().map(Term::from).collect();
+        let (reply, result) = match answer {
+            WantedAnswer::Logged => (exchange.reply.as_ref(), exchange.result),
+            WantedAnswer::Any => (None, None),
+        };
 
         let mut solver = Solver::default();
         let mut best = Satisfiable::No;
@@ -73,8 +84,7 @@ impl<'a> Tracker<'a> {
             let step = self.evaluator(&input, row);
             for id in command.outcome_ids().filter(|id| reply.is_none_or(|reply| reply.outcome == *id)) {
                 let outcome = command.outcome(id);
-                // The user can say that a command without a reply was not rejected.
-                if exchange.has_succeeded && is_refusal(command, id) {
+                if result.is_some_and(|result| !result.admits(command, id)) {
                     continue;
                 }
 
@@ -95,12 +105,6 @@ impl<'a> Tracker<'a> {
 
     /// Gives the rows the contents that these executions may leave, and records the failures of the rules. Returns
     /// false, and does neither, if the solver has refuted every outcome.
-    ///
-    /// | certainty | the command | the old contents | the rules |
-    /// |---|---|---|---|
-    /// | `Executed` | was executed | are replaced | are evaluated |
-    /// | `MaybeExecuted` | is of unknown effect | stay possible | are evaluated, but its own step proves nothing |
-    /// | `Unexplained` | has a line that no outcome explains | stay possible | are not evaluated |
     pub(super) fn apply_executions(
         &mut self,
         exchange: &Exchange,
@@ -130,7 +134,7 @@ impl<'a> Tracker<'a> {
 
         let changed_by_also = self.change_others(&input, &executions.all, certainty);
 
-        let unchanged = if certainty.keeps_old_contents() { executions.before } else { &[] };
+        let unchanged = if certainty == Certainty::Executed { &[] } else { executions.before };
         let after = unchanged.iter().chain(executions.all.iter().map(|execution| &execution.after)).cloned().collect();
         self.knowledge.put_one_of(system, exchange.entity, exchange.key(system), after);
         changed_by_also

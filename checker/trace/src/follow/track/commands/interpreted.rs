@@ -1,6 +1,5 @@
 //! Executes a command with the interpreter, which needs all rows that it reads, and the instant if it reads `now`.
 
-use super::is_refusal;
 use crate::follow::judge::{AnsweredCommand, JudgedStep};
 use crate::follow::track::Tracker;
 use crate::follow::track::rules::LineKind;
@@ -29,14 +28,11 @@ impl Tracker<'_> {
         if exchange.reply.as_ref().is_some_and(|reply| *reply != Reply::from_step(exchange.command, &step)) {
             return false;
         }
-        // A line without a reply may be known to have succeeded. That excludes a rejection and a timer's `not_due`.
-        if exchange.has_succeeded && is_refusal(self.setup.system.command(exchange.command), step.outcome) {
+        let command = self.setup.system.command(exchange.command);
+        if exchange.result.is_some_and(|result| !result.admits(command, step.outcome)) {
             return false;
         }
-        // If the line has no reply, the report counts this rejection among its assumptions.
-        if step.error.is_some() {
-            self.note_rejection(exchange);
-        }
+        self.note_refusals(exchange, std::iter::once(step.outcome));
 
         self.apply_interpreted(step, exchange);
         true
