@@ -254,9 +254,11 @@ selvedge::lifecycle! {
         never answers_unstarted: step of Container by BecomeHealthy:
             before in {Pending, Building, Stopped, Crashed, Unknown} && after.healthy;
         /// A container keeps the slot for which it was created.
+        #[allow(skipped_deletion, reason = "a removed container is gone for good")]
         always same_slot: step of Container:
             before.replica is some implies after.replica is some && before.replica == after.replica;
         /// A container keeps the version for which it was created: a new version needs a new container.
+        #[allow(skipped_deletion, reason = "a removed container is gone for good")]
         always same_version: step of Container:
             before.version is some implies after.version is some && before.version == after.version;
         reach every outcome, every move, every state;

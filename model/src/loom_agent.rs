@@ -292,6 +292,7 @@ selvedge::lifecycle! {
         }
 
         /// The observed generation of a LoomAgent never decreases while it exists.
+        #[allow(skipped_deletion, reason = "a new LoomAgent of the same name begins with any generation")]
         always only_growing: step of LoomAgent: before.observed_generation <= after.observed_generation;
         /// A LoomAgent whose check failed only waits for another generation.
         always failed_check_refuses: all agent in LoomAgent:

@@ -199,10 +199,16 @@ pub(crate) struct EntityDecl {
     pub(crate) states: Vec<StateDecl>,
     pub(crate) groups: Vec<GroupDecl>,
     pub(crate) moves: Vec<MoveDecl>,
-    /// The location of `resettable`.
-    pub(crate) resettable: Option<SpanId>,
+    pub(crate) resettable: Option<ClaimDecl>,
     /// True if all members could be parsed. Other nodes have the same field.
     pub(crate) whole: bool,
+}
+
+/// A keyword that makes a claim, such as `resettable`, with the bounds after its `within`.
+#[derive(Debug)]
+pub(crate) struct ClaimDecl {
+    pub(crate) at: SpanId,
+    pub(crate) within: Vec<Name>,
 }
 
 #[derive(Debug)]
@@ -279,8 +285,8 @@ pub(crate) struct OutcomeDecl {
     pub(crate) guard: Option<ConditionDecl>,
     pub(crate) guard_at: SpanId,
     pub(crate) effects: Vec<EffectDecl>,
-    /// True after `=> impossible`. The parser has made a rejection of it.
-    pub(crate) is_impossible: bool,
+    /// `=> impossible`. The parser has also made a rejection of it.
+    pub(crate) impossible: Option<ClaimDecl>,
     /// True if the translation of a machine has added it.
     pub(crate) is_implicit: bool,
     /// True if all effects could be parsed.

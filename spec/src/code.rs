@@ -129,6 +129,8 @@ codes! {
         "The key of the entity does not contain the value that `isolates`. So all tenants read the same rows, and change them with the same commands.";
     MonthDrift = "month_drift", true,
         "An outcome adds months to a field and stores the result there. The 31st then becomes the 28th in February, and stays so. Keep the first instant and a count, and compute `months(self.anchor, self.count)`.";
+    SkippedDeletion = "skipped_deletion", true,
+        "A rule with `step of` reads `after`, so it skips a step that deletes its row. The row can then be created anew, with any values. Write `every step of` if the rule should judge deletions. Allow the lint if it speaks only of rows that remain.";
 }
 
 impl Code {

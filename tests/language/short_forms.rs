@@ -4,7 +4,7 @@ use selvedge_spec::ir::System;
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{self, IsolationNeed};
 use selvedge_spec::{Code, declare, format, source};
-use selvedge_tests::generator::{Construct, Generator};
+use selvedge_tests::generator::{Construct, Drawn, Generator};
 use std::fmt::Write;
 
 /// A declaration with more statements in `Go`.
@@ -90,7 +90,8 @@ fn naming_each_guard_of_a_random_declaration_changes_nothing() {
             outcome.name.insert_str(0, &format!("let {name} = {guard}; "));
             *guard = name;
         }
-        assert_eq!(printed(&valid(&outline.to_string())), printed(&drawn.system), "{drawn}");
+        let named = Drawn::of(drawn.seed, outline).unwrap_or_else(|errors| panic!("{errors:?}\n{drawn}"));
+        assert_eq!(printed(&named.system), printed(&drawn.system), "{drawn}");
     }
 }
 

@@ -108,11 +108,15 @@ pub(crate) fn check_with_engine(
 /// A *way back* is a path that leads a row of a resettable entity to an initial state. A bound removes steps by `until`
 /// and by `without`; too few keys or values are no excuse. An `until` can cut off any way back. A command after
 /// `without` matters only if it changes a row or emits an event, and addresses a resettable entity or one that is
-/// related to it.
+/// related to it. A bound that `resettable within` names has no excuse.
 fn may_lack_way_back(system: &System, bound: usize) -> bool {
     let system = system.as_declared();
+    if system.entities.iter().flat_map(|entity| &entity.resettable).any(|claim| claim.within.contains(&bound)) {
+        return false;
+    }
+
     let mut resettable_groups = related_groups(system);
-    resettable_groups.retain(|group| group.iter().any(|entity| system.entity(*entity).is_resettable));
+    resettable_groups.retain(|group| group.iter().any(|entity| system.entity(*entity).is_resettable()));
 
     let may_lead_back = |command: &Command| {
         let has_effect =

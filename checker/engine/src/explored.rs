@@ -137,7 +137,7 @@ impl Explored {
         let mut liveness_result = liveness::check(task, &[graph])?;
         let mut ruling = |rule| {
             if rule == Builtin::RowsComeBack.into() {
-                return liveness::check_resettable(&task.system, graph);
+                return liveness::check_resettable(task, graph);
             }
             if let Some(ruling) = liveness_result.rulings.remove(&rule) {
                 return ruling;

@@ -149,8 +149,8 @@ impl GeneratedSystem {
         unexecuted
     }
 
-    /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. If the
-    /// declaration has bounds, a missing proof does not fail it. Induction needs Z3 and the feature `solver`.
+    /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. A
+    /// rule without `within` must be proved. If that takes Z3 and it is missing, the message says how to install it.
     ///
     /// # Panics
     /// If the verdict is not *holds*, with the report as the message.
@@ -161,7 +161,7 @@ impl GeneratedSystem {
     }
 
     /// Asserts that every rule holds for the generated code within the bound of this name. For tests of the crate that
-    /// declares the system. The name `"unbounded"` asks for every value and any number of rows, unless a bound has it.
+    /// declares the system. The name `"unbounded"` has the effect of `--unbounded`, unless a bound has it.
     ///
     /// # Panics
     /// If a rule does not hold, with the report as the message; and if there is no such bound.

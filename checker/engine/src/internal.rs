@@ -4,7 +4,7 @@ pub use crate::derived_bounds::with_derived_bound;
 pub use crate::evidence::{is_about_coverage, proof_file_problems, with_kept_paths_only};
 #[cfg(all(target_family = "wasm", feature = "solver"))]
 pub use crate::induction::solver::hosted::{EvaluateSmt, supply_solver};
-pub use crate::plan::{RefutationPlan, require_rules, without_methods};
+pub use crate::plan::{RefutationPlan, require_rules, trying_proofs, without_methods};
 pub use crate::random_testing::driven_store::{DrivenStore, ExecutedStore, StoreContents};
 pub use crate::random_testing::driver::drive_store;
 pub use crate::random_values::DrawValues;

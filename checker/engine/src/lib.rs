@@ -18,7 +18,7 @@
 //!
 //! | feature | effect |
 //! |---|---|
-//! | `solver` | adds proofs by induction, which need the program Z3 |
+//! | `solver` (default) | adds proofs by induction, which use the program Z3 if it is installed |
 //! | `shared-spec` | lets the macro and the checker share one build of the parser, so the first `cargo test` is faster |
 //! | `stateright` | adds the module `model` |
 //!

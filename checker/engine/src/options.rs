@@ -32,8 +32,7 @@ pub struct Options {
 /// Options of a check without a bound.
 #[derive(Clone, Debug, Default)]
 pub struct UnboundedOptions {
-    /// Checks without a bound although the declaration has one. [`Options::bound`] then gives the first rows, and
-    /// decides the rules that cannot be decided without it.
+    /// Skips the bounds that no rule names. [`Options::bound`] then only gives the first rows, delays and skews.
     pub enabled: bool,
     /// The program Z3; by default `z3` on the `PATH`. Needs the feature `solver`.
     pub solver: Option<PathBuf>,

@@ -122,13 +122,16 @@ impl Checklist {
         self.verdict().exit()
     }
 
-    /// Returns what a headline has to add to the verdict, such as `2 not examined, 1 left out`, if anything.
+    /// Returns what a headline has to add to the verdict, such as `2 incomplete, 1 left out`, if anything. The verdict
+    /// *incomplete* speaks for itself.
     #[must_use]
     pub fn gaps(&self) -> Option<String> {
-        let counts = [
-            (self.count(|finding| matches!(finding, Finding::NotExamined { .. })), "not examined"),
-            (self.count(|finding| matches!(finding, Finding::LeftOut { .. })), "left out"),
-        ];
+        let incomplete = match self.verdict() {
+            Verdict::Incomplete => 0,
+            _ => self.count(|finding| matches!(finding, Finding::NotExamined { .. })),
+        };
+        let left_out = self.count(|finding| matches!(finding, Finding::LeftOut { .. }));
+        let counts = [(incomplete, "incomplete"), (left_out, "left out")];
         let gaps = counts.iter().filter(|(count, _)| *count > 0).map(|(count, words)| format!("{count} {words}"));
         Some(gaps.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
     }
@@ -152,7 +155,7 @@ mod tests {
         let first = list.add("first");
         list.add("second");
         list.record(first, established());
-        assert_eq!((list.exit(), list.gaps().as_deref()), (Exit::Inconclusive, Some("1 not examined")));
+        assert_eq!((list.exit(), list.gaps().as_deref()), (Exit::Inconclusive, None));
     }
 
     #[test]

@@ -33,8 +33,8 @@ pub struct Declaration {
     warnings: Arc<[Warning]>,
     /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
     pub(crate) omissions: Omissions,
-    /// The text of the proof file, which is empty if there is no such file.
-    proof_text: Result<Arc<str>, proof_file::UnreadableProofs>,
+    /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
+    proof_text: Result<Arc<str>, String>,
 }
 
 /// The widest line in which a diagnostic shows source text.

@@ -70,7 +70,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         &["until"],
         "`until C` in a bound ends each run as soon as `C` holds. The rule `BOUND.until` requires that some run gets there.",
     ),
-    (&["within"], "A rule with `within` is checked only in the bounds that it names."),
+    (&["within"], "A rule with `within` claims only the bounds that it names, and needs no proof."),
     (&["without"], "`without` in a bound lists commands that nobody sends there."),
     (
         &["scope"],
@@ -85,10 +85,7 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         "One executed path decides the rule: a counterexample, or the example that a `reach` or a `hazard` asks for.",
     ),
     (&["within the bound"], "The verdict covers the keys and values of that bound, and no others."),
-    (
-        &["for the rows and values tried"],
-        "The checker found no violation in the cases that it tried, but it has no proof and no bound.",
-    ),
+    (&["for the rows and values tried"], "No method has found a violation of a built-in rule, which needs no proof."),
     (
         &["unbounded"],
         "A check for every value and any number of rows. Each rule's line says how far its verdict reaches.",
@@ -109,58 +106,34 @@ pub(super) const TERMS: &[(&[&str], &str)] = &[
         "A condition that holds in every world. The checker infers some if a proof needs them.",
     ),
     (&["zone"], "In a check with time, the rows together with limits on the distances between their instants and now."),
-    (&["sampled"], "The checker has tried some worlds, but not all. The line of each rule says whether it is proved."),
     (
-        &["complete", "not complete", "complete within the bound"],
+        &["complete", "complete within the bound"],
         "The search has visited every world within the bound. Otherwise the report names the limit that ended it.",
     ),
     (&["verdict"], "The result for a rule or a whole check: holds, violated, incomplete or vacuous."),
     (
         &["headline"],
-        "The first line of a report. It has the verdict, and counts what is left out, not examined, not proved, not finished, or false after a very long run.",
+        "The first line of a report. It has the verdict, and counts the claims that are incomplete or left out.",
     ),
     (&["next"], "The line `Next:` of an incomplete or vacuous report proposes an option or a change to try."),
-    (&["holds", "hold"], "The rule is true wherever the report says that it looked. Exit code 0."),
+    (&["holds", "hold"], "The rule is proved, or is true in the bounds to which you have limited it. Exit code 0."),
     (
         &["violated"],
         "The rule is false. The report has a path that shows it, or says that a `reach` found none. Exit code 1.",
     ),
     (
-        &["incomplete", "not decided", "neither proved nor refuted"],
-        "The rule is neither proved nor refuted: a limit ended the search, or a required proof is missing. A safety rule \
-         requires one if the file has no bound, or with `--unbounded`; so does any rule whose proof was kept. Exit code 4.",
+        &["incomplete"],
+        "The rule has neither a proof nor a counterexample, or a limit has ended the search of its bound. Exit code 4.",
     ),
     (
         &["vacuous", "exercised", "never exercised"],
         "Nothing is wrong, but nothing is shown either: the premise of a rule never held, so the rule was never exercised, or \
          an outcome never answered. Exit code 5.",
     ),
-    (
-        &["not applicable"],
-        "The declaration or the bound has nothing of which the rule speaks, or the rule names other bounds.",
-    ),
-    (
-        &["not evaluated", "skipped step", "false at a skipped step"],
-        "A `step of` rule skips the steps that create or delete its row, and the report names their outcomes. \
-         That does not change the exit code. Write `every step of` to cover them.",
-    ),
-    (
-        &["not examined"],
-        "A part of the check that was required, but was not done, or not in full. It never counts as passed.",
-    ),
-    (
-        &["not proved"],
-        "The rule holds as far as it was searched, but has no proof for more rows or other values. That changes the exit code \
-         only where a proof is required: see `incomplete`.",
-    ),
-    (
-        &["not finished"],
-        "The search of a bound after the first has used up its budget. It does not change the exit code. `--bound NAME` \
-         searches that bound without this budget.",
-    ),
+    (&["nothing to check"], "The declaration or the bound has nothing of which a built-in rule speaks."),
     (
         &["left out"],
-        "A rule, hazard or command that your `within`, `without`, `#[allow]` or option excludes. It does not change the exit code.",
+        "A claim that you have excluded, by `#[allow]` or by an option such as `--bound`. It does not change the exit code.",
     ),
     (&["rule", "declared rule"], "A claim about the system: `always`, `never`, `reach` or `eventually`."),
     (

@@ -130,7 +130,7 @@ struct CheckArgs {
     /// Check only within this bound [default: all bounds, and proofs beyond them]
     #[arg(long, value_name = "NAME")]
     bound: Option<String>,
-    /// Require a proof of each safety rule, for every value and any number of rows
+    /// Skip the bounds that no rule names with `within`
     #[arg(long)]
     unbounded: bool,
     /// Check only this rule; repeatable
@@ -154,7 +154,7 @@ struct CheckArgs {
     /// Write the inferred invariants and the paths to the declaration's `.proof` file, which later checks use
     #[arg(long, requires = "targets", conflicts_with = "watch")]
     keep_proofs: bool,
-    /// Write the proofs as an SMT-LIB script that a solver can confirm; implies `--unbounded`
+    /// Write the proofs as an SMT-LIB script that a solver can confirm; with `--bound`, implies `--unbounded`
     #[arg(long, value_name = "PATH")]
     certificate: Option<PathBuf>,
     /// The search that explores the worlds [default: `exact`; without a target, `stateright` for `loom_agent`]

@@ -113,7 +113,7 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         states,
         initial: _,
         more_initial: _,
-        is_resettable,
+        resettable: _,
         moves: _,
         key: _,
         fields: _,
@@ -127,7 +127,7 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         let [old_names, new_names] = [before, after].map(initial_names);
         notes.breaks(format!("the initial state of `{name}` was {old_names} and is now {new_names}"), None);
     }
-    match (is_resettable, after.is_resettable) {
+    match (before.is_resettable(), after.is_resettable()) {
         (true, false) => notes.breaks(format!("`{name}` is no longer resettable"), None),
         (false, true) => notes.fits(format!("`{name}` is now resettable"), None),
         _ => {}

@@ -137,7 +137,7 @@ ureq = { version = "3", default-features = false, features = ["platform-verifier
 
 fn manifest(name: &str, source: &Source, is_nested: bool, is_service: bool) -> String {
     let selvedge = source.dependency("runtime");
-    let engine = source.dependency_with("checker/engine", Some(if is_service { "solver" } else { "shared-spec" }));
+    let engine = source.dependency_with("checker/engine", if is_service { None } else { Some("shared-spec") });
     let workspace = if is_nested { OWN_WORKSPACE } else { "" };
 
     let mut for_service = String::new();
@@ -157,7 +157,7 @@ edition = "2024"
 [dependencies]
 selvedge = {selvedge}
 {for_service}
-# The model checker, which explores the generated code in a test.
+# The model checker, which explores the generated code in a test. It uses the solver Z3 if that is installed.
 [dev-dependencies]
 selvedge-engine = {engine}
 {for_its_tests}

@@ -222,6 +222,14 @@ impl<'a> MigrationEngine<'a> {
         for rule in system.rules.iter_mut().filter(|rule| !rule.within.is_empty()) {
             rule.within = vec![0];
         }
+        for entity in &mut system.entities {
+            if !entity.is_resettable_within(chosen) {
+                entity.resettable = None;
+            }
+            if let Some(claim) = entity.resettable.as_mut().filter(|claim| !claim.within.is_empty()) {
+                claim.within = vec![0];
+            }
+        }
         Ok(system)
     }
 }

@@ -125,7 +125,7 @@ fn stand_ins<'a>(union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule)
 /// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
 pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
     let mut cone = Cone::new(union);
-    for (index, _) in union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable) {
+    for (index, _) in union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable()) {
         cone.add_states(EntityId(index));
         let mut conversions = union.conversions.iter().filter(|conversion| conversion.new.0 == index);
         if !conversions.all(|conversion| resets_as_before(union, conversion)) {
@@ -139,7 +139,7 @@ pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
 fn resets_as_before(union: &Union<'_>, conversion: &RowConversion) -> bool {
     let old = union.old.entity(conversion.old);
     let new = union.new.entity(conversion.new);
-    old.is_resettable
+    old.is_resettable()
         && old.state_ids().zip(&conversion.states).all(|(before, after)| {
             // `None` is a state that the new version lacks.
             let Some(after) = *after else { return false };

@@ -41,7 +41,7 @@ fn built_in_rules_that_are_open_are_never_counted_as_holding() {
     need!(Z3);
     let out = checked("open", "", &["--max-depth", "1"]);
     let line = out.lines().find(|line| line.contains("Built-in rules: ")).expect("their line");
-    assert!(line.contains(" incomplete") && out.lines().take(4).any(|line| line.contains("not complete")), "{out}");
+    assert!(line.contains(" incomplete") && out.lines().take(4).any(|line| line.contains("incomplete: ")), "{out}");
 }
 
 #[test]

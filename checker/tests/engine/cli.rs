@@ -42,7 +42,7 @@ fn without_arguments_every_system_is_checked() {
     let (Ran { exit, out, err }, _) = &*WHOLE_CHECK;
     assert_eq!((*exit, err.as_str()), (0, ""));
     assert!(out.contains(" · 47,898 worlds · engine stateright, on the generated code\n"), "{out}");
-    assert!(out.lines().count() <= 50, "it fits two screens: {out}");
+    assert!(out.lines().count() <= 54, "it fits two screens: {out}");
     for system in [
         "== LoomAgent ==\nloom.resource, bounds s, t, late, times",
         "\n== Reconcile ==\nreconcile.container, bounds s, late",
@@ -53,6 +53,8 @@ fn without_arguments_every_system_is_checked() {
         assert!(out.contains(&format!("{system}: holds (none left out)\n")), "{system}: {out}");
     }
     assert!(out.contains("\nIn all: holds\n"), "{out}");
+    assert!(out.contains("\n  proved for every value and any number of rows: only_growing, "), "{out}");
+    assert!(out.contains("\n  only within these bounds, for lack of Z3 (`apt install z3`): checked\n"), "{out}");
     let alone = run(&["loom_agent", "--bound", "s", "-v"]).out;
     assert!(alone.contains("outcomes 28/28 · moves 9/9 · states 6/6 · cells 67/67"), "{alone}");
     assert_eq!(run(&["check", "loom_agent", "--bound", "s", "-v"]).out, alone);

@@ -69,7 +69,7 @@ fn the_option_shows_in_the_headline_and_in_json() {
     let scratch = Scratch::new("fail-fast");
     let file = scratch.file("counters.life", counters(GUARDS[1], "never r: some c in Counter: c.n == 2;"));
     let text = run(&["check", &file, "--fail-fast"]).out;
-    assert!(text.lines().next().is_some_and(|line| line.contains("not examined")), "{text}");
+    assert!(text.lines().next().is_some_and(|line| line.ends_with(" incomplete)")), "{text}");
     let json = run(&["check", &file, "--fail-fast", "--format", "json"]).out;
     assert!(json.contains("the search stopped at the first violation"), "{json}");
 }

@@ -5,7 +5,7 @@ use selvedge_checker::check::CheckOptions;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
-use selvedge_tests::generator::Generator;
+use selvedge_tests::generator::{Drawn, Generator};
 
 const LOANS: &str = r#"context library.loans {
     newtype Days(Int in 1..=60);
@@ -75,7 +75,7 @@ fn derived_entries_can_be_pasted_into_any_bound() {
             outline.bounds[0].rows.truncate(1);
         }
 
-        let text = outline.to_string();
+        let text = Drawn::of(drawn.seed, outline).expect("a bound needs no entries").text;
         let short = declared(&text).system.bounds[0].clone();
         let pasted = text.replace("bound drawn {", &format!("bound drawn {{ {}", short.derived.join(" ")));
         let long = declared(&pasted).system.bounds[0].clone();

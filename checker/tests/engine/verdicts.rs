@@ -24,7 +24,7 @@ const NEVER_EXERCISED: &[&str] = &[
     "never r: some door in Door: door.width > 2 && door in Bricked;",
     "never r: step of Door: before in Bricked && after in Shut && after.width == 1;",
     "always r: step of Door: before in Bricked && after in Open implies after.width == 1;",
-    "always r: step of Door: !(before.width == 3) || after in Shut;",
+    "#[allow(skipped_deletion, reason = \"a new row begins anew\")] always r: step of Door: !(before.width == 3) || after in Shut;",
 ];
 
 /// Options with these limits. A violation may exist beyond them.

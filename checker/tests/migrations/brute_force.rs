@@ -247,7 +247,7 @@ impl Migration<'_> {
             }
             for (entity, key) in rows.into_iter().filter(|(entity, _)| *entity == body.entity) {
                 let [old, new] = [before, after].map(|it| it.worlds[judged].row(entity, key));
-                if old.and(new).is_none() && !body.covers_absent_rows() {
+                if (old.is_none() && body.needs.before) || (new.is_none() && body.needs.after) {
                     continue;
                 }
                 let scope = Scope::step(system, &after.worlds[judged], entity, old, new);

@@ -154,7 +154,7 @@ fn a_violation_beyond_the_bound_does_not_pass() {
     let old = with_limit("9");
     let new = next(&with_limit("8"), &[]);
     expect(&old, &new, &without_solver(&[]), Exit::Violated, &["violated in this run"]);
-    let unproved = ["(1 not examined)", "holds within the bound `two`", "Install Z3"];
+    let unproved = ["undecided: see", "holds within the bound `two`", "Install Z3"];
     expect(&with_limit("8"), &next(&old, &[]), &without_solver(&[]), Exit::Inconclusive, &unproved);
     expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
     expect(&old, &next(&with_limit("2"), &[]), &without_solver(&[]), Exit::Violated, &["3 rows of each entity"]);

@@ -48,11 +48,19 @@ fn a_rule_is_judged_in_each_bound_that_it_names_wherever_that_stands() {
 }
 
 #[test]
+fn a_missing_example_is_a_violation_only_if_a_proof_excludes_it() {
+    let upstairs = HOTEL.replace("came when absent", "came when absent && input.room > 0");
+    let text = with_items(&upstairs, &["reach cellar: some g in Guest: g.room < 0;", ONE]);
+    assert_rule(&text, "cellar", Violated);
+    assert_rule(&text.replace("set { room }", "set { room = input.room / 2 }"), "cellar", Incomplete);
+}
+
+#[test]
 fn an_example_counts_wherever_it_is_found() {
     let mut fast = without_solver();
     fast.limits.fail_fast = true;
     for options in [without_solver(), fast] {
-        for (guests, verdict) in [("== 2", Holds), ("== 3", Holds), ("< count(h in Guest)", Violated)] {
+        for (guests, verdict) in [("== 2", Holds), ("== 3", Holds), ("< count(h in Guest)", Incomplete)] {
             let rule = format!("reach some_guests: count(g in Guest) {guests};");
             let report = planned(&with_items(HOTEL, &[&rule, ONE, TWO]), &options);
             assert_eq!(report.verdict, verdict, "{rule}\n{}", shown(&report));
@@ -73,8 +81,9 @@ fn the_advice_to_name_a_bound_says_if_that_costs_a_constraint() {
 fn a_counterexample_keeps_the_delays_of_some_bound() {
     let rule = "always punctual: all a in Alarm: a in On implies now <= a.next + 1min;";
     let prompt = "bound prompt { Ring.delay: 1s; }";
-    let report = assert_rule(&with_items(ALARM, &[rule, prompt]), "punctual", Holds);
-    assert_eq!(report.verdict, Holds);
+    assert_rule(&with_items(ALARM, &[rule, prompt]), "punctual", Incomplete);
+    let limited = with_items(ALARM, &[&rule.replace("punctual", "punctual within prompt"), prompt]);
+    assert_rule(&limited, "punctual", Holds);
 
     assert_rule(&with_items(ALARM, &[rule, prompt, "bound slow {}"]), "punctual", Violated);
 }
@@ -106,14 +115,14 @@ fn a_rule_is_proved_beyond_its_bound() {
 }
 
 #[test]
-fn a_missing_proof_and_an_unfinished_bound_show_in_the_headline_and_pass() {
+fn a_missing_proof_fails_and_an_unfinished_bound_that_no_rule_names_does_not() {
     let text = labelled_alarm(&PATIENT);
-    assert!(shown(&planned(&text, &without_solver())).starts_with("alarm, bound one: holds (1 not proved)\n"));
+    assert!(shown(&planned(&text, &without_solver())).starts_with("alarm, bound one: incomplete\n"));
 
     let mut options = without_solver();
     options.limits.worlds = Some(20);
     let report = planned(&with_items(HOTEL, &[ONE, "bound many { Guest: 9; }"]), &options);
-    assert!(shown(&report).starts_with("hotel, bound one: holds (1 bound not finished)\n"), "{}", shown(&report));
+    assert!(shown(&report).starts_with("hotel, bound one: holds\n"), "{}", shown(&report));
 }
 
 #[test]
@@ -221,7 +230,7 @@ fn an_interruption_after_the_bounds_is_named() {
     let text = with_items(HOTEL, &[PRIVATE, ONE]);
     let report = CheckPlan::new().observed_by(&observer).check_interpreted(&declared(&text), &options);
     let text = shown(&report.expect("it can be checked"));
-    assert!(text.contains("1 not proved") && text.contains("The check was interrupted."), "{text}");
+    assert!(text.contains(": incomplete\n") && text.contains("The check was interrupted."), "{text}");
 }
 
 #[test]

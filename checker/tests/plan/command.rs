@@ -30,26 +30,10 @@ fn only_the_named_rules_are_checked() {
 }
 
 #[test]
-fn a_rule_over_steps_names_the_outcomes_that_it_passes_over() {
-    let out = run_on(&with_items(HOTEL, &[STAYS]), "check", &[]).out;
-    assert!(out.contains("        not evaluated at Enter.came\n"), "{out}");
-
-    let moving = HOTEL.replace("when absent || present => keep", "otherwise => set { room = 1 }");
-    for bound in ["", "bound one { room: {1}; }"] {
-        let text = with_items(&moving, &["always low: step of Guest by Enter: after.room < 9;", bound]);
-        let warned = run_on(&text, "check", &[]);
-        assert!(warned.exit == 0 && warned.out.contains(": holds (1 false at a skipped step)\n"), "{}", warned.out);
-        assert!(run_on(&text.replace("{ room }", "{ room = 2 }"), "check", &[]).out.contains(": holds\n"));
-    }
-}
-
-#[test]
 fn samples_are_not_called_complete() {
-    let text = with_items(HOTEL, &[]);
-    assert!(run_on(&text, "check", &["-v"]).out.contains(" · complete\n"));
-
-    let computed = text.replace("came when absent", "came when absent && input.room % 2 == 0");
-    assert!(run_on(&computed, "check", &["-v", "--solver", "absent"]).out.contains(" · sampled\n"));
+    let computed = with_items(HOTEL, &[]).replace("came when absent", "came when absent && input.room % 2 == 0");
+    let out = run_on(&computed, "check", &["-v", "--solver", "absent"]).out;
+    assert!(out.contains("for the rows and values tried") && !out.contains(" · complete"), "{out}");
 }
 
 #[test]

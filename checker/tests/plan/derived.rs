@@ -1,6 +1,6 @@
 //! Derived bounds and repeated timers find what short random runs miss, and never accuse a correct design.
 
-use super::{ALARM, assert_rule, planned, with_items};
+use super::{ALARM, assert_holds_only_within_bound, assert_rule, planned, with_items};
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
@@ -26,7 +26,7 @@ fn parcels(guard: &str, bound: &str) -> String {
 #[test]
 fn liveness_is_tried_with_the_constants_of_the_guards_and_with_a_second_row() {
     for bound in ["", "bound light { Parcel: 1; grams: {1}; }"] {
-        assert_rule(&parcels("", bound), "leaves", Holds);
+        assert_holds_only_within_bound(&parcels("", bound), "leaves");
         assert_rule(&parcels("&& self.grams < 31500", bound), "leaves", Violated);
         assert_rule(&parcels("&& (all p in Parcel: p.grams >= self.grams || p in Sent)", bound), "leaves", Violated);
     }
@@ -48,7 +48,7 @@ fn a_row_that_a_derived_bound_cannot_address_is_no_violation() {
         ITEMS
     }";
     assert_rule(&with_items(text, &[]), "served", Incomplete);
-    assert_rule(&with_items(text, &["bound every { Slip: 0..=7; }"]), "served", Holds);
+    assert_holds_only_within_bound(&with_items(text, &["bound every { Slip: 0..=7; }"]), "served");
 }
 
 #[test]
@@ -97,13 +97,13 @@ fn a_command_that_reads_its_row_gets_every_value_of_it() {
         eventually out under fair Publish: all p in Page: p in Draft leads to p in Out;
         bound small {}
     }";
-    assert_rule(text, "out", Holds);
+    assert_holds_only_within_bound(text, "out");
 }
 
 #[test]
 fn a_field_of_a_rust_type_does_not_prevent_a_derived_bound() {
     let text = parcels("", "type Weight = f64;").replace("grams: Int", "grams: Weight");
-    assert_rule(&text, "leaves", Holds);
+    assert_holds_only_within_bound(&text, "leaves");
 }
 
 #[test]
@@ -183,6 +183,6 @@ fn a_fair_command_gets_a_record_that_the_derived_bound_can_store() {
         eventually drains under fair Finish, fair Unload: self in Draining leads to self in Idle;
     }";
     for number in ["u8", "u32", "i64"] {
-        assert_rule(&text.replace("NUMBER", number), "drains", Holds);
+        assert_holds_only_within_bound(&text.replace("NUMBER", number), "drains");
     }
 }

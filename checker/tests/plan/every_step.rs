@@ -1,9 +1,10 @@
-//! Rules over every step: also over creations, deletions and answers without a row.
+//! Rules over steps at creations, deletions and answers without a row.
 
 use super::{planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict::{self, Holds, Violated};
 use selvedge_tests::need;
 
@@ -38,7 +39,7 @@ const TIMER: &str = "entity Bell { key id: Int; at: Timestamp; states initial fi
 const BOUND: &str = "bound small { Crate: 2; size: {1, 8, 9}; }";
 
 /// Each rule with its verdict, and with that after `RELATED`.
-const RULES: [(&str, Verdict, Verdict); 9] = [
+const RULES: [(&str, Verdict, Verdict); 15] = [
     ("always r0: every step of Crate by Fill.made: after.size <= 8;", Holds, Holds),
     ("always r1: every step of Crate by Fill.made: after.size < 8;", Violated, Violated),
     ("always r2: every step of Crate: before is none && after is some implies after.size <= 8;", Holds, Violated),
@@ -48,6 +49,13 @@ const RULES: [(&str, Verdict, Verdict); 9] = [
     ("always r6: every step of Crate by Close.missing: all c in Crate: c in Open;", Violated, Violated),
     ("always r7: every step of Crate by Fill.large: after is some;", Violated, Violated),
     ("reach r8: every step of Crate: before in Shut && after is none;", Holds, Holds),
+    // Without `every`, a rule applies wherever the sides that it reads exist.
+    ("always r9: step of Crate: after.size <= 8;", Holds, Violated),
+    ("always r10: step of Crate by Fill.made: after.size < 8;", Violated, Violated),
+    ("never r11: step of Crate by Close.removed: before.size == 8;", Violated, Violated),
+    ("always r12: step of Crate by Close.removed: before in Shut;", Holds, Holds),
+    ("always r13: step of Crate by Close.missing: all c in Crate: c in Open;", Violated, Violated),
+    ("never r14: step of Crate: before in Shut && after in Open;", Holds, Holds),
 ];
 
 fn assert_verdicts(options: &Options, bound: &str) {
@@ -98,5 +106,28 @@ fn the_other_commands_cover_absent_rows() {
         scratch.file("bad.life", with_rule(rule));
         let ran = run_in(scratch.directory(), &["check", "bad.life"]);
         assert!(ran.exit == 3 && ran.err.contains(remedy), "{}", ran.err);
+    }
+}
+
+#[test]
+fn a_rule_that_a_deletion_can_escape_must_say_what_it_means() {
+    for (rule, alone, with_also) in [
+        ("always r: step of Crate: before in Shut implies after in Shut;", true, true),
+        ("always r: step of Crate: before in Open implies after.size <= 20;", false, true),
+        ("never r: step of Crate: after.size > before.size;", true, true),
+        ("never r: step of Crate: before in Shut && !(after in Shut);", true, true),
+        ("always r: step of Crate by Close: after in Shut;", true, true),
+        ("always r: step of Crate: basis.size == after.size;", true, true),
+        ("always r: step of Crate by Fill: after.size <= before.size;", false, false),
+        ("never r: step of Crate: before in Shut && after in Open;", false, false),
+        ("always r: step of Crate: after.size <= 20;", false, false),
+        ("reach r: step of Crate: before.size != after.size;", false, false),
+    ] {
+        for (related, is_refused) in [("", alone), (RELATED, with_also)] {
+            let problem = |rule: &str| Declaration::parse("a.life", &with_items(YARD, &[related, rule]), false).err();
+            let allowed = format!("#[allow(skipped_deletion, reason = \"meant\")] {rule}");
+            let has_lint = problem(rule).is_some_and(|error| error.message.contains("error[skipped_deletion]"));
+            assert_eq!((has_lint, problem(&allowed).is_none()), (is_refused, is_refused), "{rule} {related}");
+        }
     }
 }

@@ -65,10 +65,13 @@ fn assert_laws_of_options(plain: &Report, proof_file: &str, options: &Options) -
         assert_nothing_lost("a proof file", plain, &report.expect("it can be checked"));
     }
 
-    let mut demanding = options.clone();
-    demanding.unbounded.enabled = true;
-    let unbounded = planned(text, &demanding);
-    assert_nothing_lost("`--unbounded`", plain, &unbounded);
+    let mut skipping = options.clone();
+    skipping.unbounded.enabled = true;
+    let unbounded = planned(text, &skipping);
+    let passes_wrongly = unbounded.verdict == Verdict::Holds && plain.verdict == Verdict::Violated;
+    let declared_rules = &plain.declaration.system.rules;
+    let is_declared = |name: &&str| declared_rules.iter().any(|rule| rule.name.text == *name);
+    assert!(!passes_wrongly || !refuted(plain).iter().any(is_declared), "`--unbounded` passes {text}");
     unbounded
 }
 

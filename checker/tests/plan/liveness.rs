@@ -1,7 +1,8 @@
 //! Each liveness rule gets a bound that is small enough to finish, and no smaller bound hides what a larger one shows.
 
-use super::{assert_rule, planned, with_items, without_solver};
+use super::{assert_holds_only_within_bound, assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::{rule, shown};
+use selvedge_engine::report::internal::Omissions;
 use selvedge_engine::verdict::Verdict::{Holds, Violated};
 
 /// Clients can raise `polls` for ever, so no bound with all their commands has an end.
@@ -16,10 +17,9 @@ const REQUEST: &str = "machine Request {
 }";
 
 #[test]
-fn a_counter_of_clients_does_not_leave_a_rule_undecided() {
-    let report = assert_rule(&with_items(REQUEST, &[]), "ends", Holds);
-    assert!(shown(&report).contains("holds (1 not proved)"), "{}", shown(&report));
-    assert!(shown(&report).contains("whose clients stop once"), "{}", shown(&report));
+fn a_derived_bound_stops_the_clients_that_count_for_ever() {
+    let limited = assert_holds_only_within_bound(&with_items(REQUEST, &[]), "ends");
+    assert!(limited.contains(" until "), "{limited}");
 }
 
 #[test]
@@ -66,6 +66,6 @@ fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
                 eventually ends: self in Lapsed; }}"
         );
         let report = planned(&text, &without_solver());
-        assert_ne!(report.verdict, Holds, "{}", shown(&report));
+        assert!(report.verdict != Holds && Omissions::of(&report).derived_bounds.is_empty(), "{}", shown(&report));
     }
 }

@@ -4,10 +4,8 @@ use super::{planned, with_items, without_solver};
 use crate::unbounded::support::{declared, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_tests::need;
-use std::cell::RefCell;
 
 /// A sender has two different messages, so a capacity of one is too small.
 const PINGS: &str = "context pings {
@@ -26,22 +24,22 @@ const TWO: &str = "bound two { Sender: 2; Send.is_loud: {true}; Get.messages: 2;
 const CRAMPED_ONE: &str = "bound one { Sender: 1; Get.messages: 1; }";
 const CRAMPED_TWO: &str = "bound two { Sender: 2; Get.messages: 1; }";
 
-fn options(bound: Option<&str>, demands_proofs: bool) -> Options {
+fn options(bound: Option<&str>, skips_bounds: bool) -> Options {
     let mut options = Options { bound: bound.map(str::to_owned), ..without_solver() };
-    options.unbounded.enabled = demands_proofs;
+    options.unbounded.enabled = skips_bounds;
     options.unbounded.after_full_room = true;
     options
 }
 
-/// Asserts the verdict on a `reach` and on a `hazard` that need two senders, with and without the demand for proofs.
+/// Asserts the verdict on a `reach` and on a `hazard` that need two senders, with and without `--unbounded`.
 #[track_caller]
 fn assert_pair(within: &str, bounds: [&str; 2], chosen: Option<&str>, verdict: Verdict) {
     for kind in ["reach", "/// Two senders.\nhazard"] {
         let pair = format!("{kind} pair within {within}: count(s in Sender) == 2;");
-        for demands_proofs in [false, true] {
-            let report = planned(&with_items(PINGS, &[&pair, &bounds.concat()]), &options(chosen, demands_proofs));
+        for skips_bounds in [false, true] {
+            let report = planned(&with_items(PINGS, &[&pair, &bounds.concat()]), &options(chosen, skips_bounds));
             let verdicts = (rule(&report, "pair").verdict, report.verdict);
-            assert_eq!(verdicts, (verdict, verdict), "{pair} {bounds:?} {demands_proofs}\n{}", shown(&report));
+            assert_eq!(verdicts, (verdict, verdict), "{pair} {bounds:?} {skips_bounds}\n{}", shown(&report));
         }
     }
 }
@@ -58,12 +56,12 @@ fn an_example_must_lie_in_each_bound_that_its_rule_names() {
 }
 
 #[test]
-fn an_example_from_beyond_a_bound_without_room_counts_that_bound_as_not_finished() {
+fn an_example_from_beyond_a_bound_without_room_does_not_count_for_it() {
     let declaration = declared(&with_items(PINGS, &["reach pair within one: count(s in Sender) == 2;", CRAMPED_ONE]));
-    for (chosen, demands_proofs) in [(None, false), (None, true), (Some("one"), false), (Some("one"), true)] {
-        let report = CheckPlan::new().check_interpreted(&declaration, &options(chosen, demands_proofs));
+    for (chosen, skips_bounds) in [(None, false), (None, true), (Some("one"), false), (Some("one"), true)] {
+        let report = CheckPlan::new().check_interpreted(&declaration, &options(chosen, skips_bounds));
         let text = shown(&report.expect("it can be checked"));
-        assert!(text.lines().next().is_some_and(|line| line.ends_with("holds (1 bound not finished)")), "{text}");
+        assert!(text.lines().next().is_some_and(|line| line.ends_with(": incomplete")), "{text}");
     }
 
     let named = ["pair".to_owned()];
@@ -72,7 +70,7 @@ fn an_example_from_beyond_a_bound_without_room_counts_that_bound_as_not_finished
 }
 
 #[test]
-fn the_demand_for_proofs_loses_no_built_in_rule_that_a_further_bound_breaks() {
+fn a_further_bound_can_break_a_built_in_rule() {
     let flips = "context flips {
         entity T { key id: Int; at: Timestamp; states initial A, B; move go: A -> B; move back: B -> A; }
         command Make(id: Int) on T[id] { made when absent => create, set { at = now }; again otherwise => keep; }
@@ -89,10 +87,8 @@ fn the_demand_for_proofs_loses_no_built_in_rule_that_a_further_bound_breaks() {
         bound stuck { T: 1; Tick.delay: 1s; start { T[1] in On { at = now, gap = 0s } } }
     }";
     for (text, name) in [(flips, "time_passes"), (ticks, "timers_advance")] {
-        for demands_proofs in [false, true] {
-            let report = planned(text, &options(None, demands_proofs));
-            assert_eq!((rule(&report, name).verdict, report.verdict), (Violated, Violated), "{}", shown(&report));
-        }
+        let report = planned(text, &options(None, false));
+        assert_eq!((rule(&report, name).verdict, report.verdict), (Violated, Violated), "{}", shown(&report));
     }
 }
 
@@ -110,12 +106,7 @@ const GATE: &str = "entity Gate { key id: Int; is_armed: Bool; n: Int; states in
 fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
     need!(Z3);
     let slow = ["paths from Z3", "guided search", "swarm", "wide inference"].map(String::from);
-    let kept = RefCell::new(String::new());
-    let keeper = |text: &str| text.clone_into(&mut kept.borrow_mut());
-    let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist").keeping_proofs(&keeper);
-
-    let mut demand_for_proofs = Options::default();
-    demand_for_proofs.unbounded.enabled = true;
+    let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist");
 
     for is_armed in [true, false] {
         let start = format!("start {{ Gate[1] in On {{ is_armed = {is_armed}, n = 0 }} }}");
@@ -124,16 +115,7 @@ fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
 
         let report = plan.check_interpreted(&declaration, &Options::default()).expect("it can be checked");
         let text = shown(&report);
-        assert!(report.verdict == Holds && text.contains("has no room"), "{text}");
-        assert_eq!(text.lines().next().is_some_and(|line| line.contains("1 not proved")), is_armed, "{text}");
-        assert_eq!(kept.borrow().contains("proved: low;"), !is_armed, "{}", kept.borrow());
-
-        plan.check_interpreted(&declaration, &Options { bound: Some("one".to_owned()), ..demand_for_proofs.clone() })
-            .expect("it can be checked");
-        assert!(!kept.borrow().contains("proved: low;"), "one bound proves nothing of another: {}", kept.borrow());
-
-        let demanding = plan.check_interpreted(&with_proof_text(declaration, "proved: low;"), &Options::default());
-        let demanding = demanding.expect("it can be checked");
-        assert_eq!(demanding.verdict, if is_armed { Incomplete } else { Holds }, "{}", shown(&demanding));
+        assert!(text.contains("has no room"), "{text}");
+        assert_eq!(report.verdict, if is_armed { Incomplete } else { Holds }, "{text}");
     }
 }

@@ -14,10 +14,12 @@ mod next_step;
 mod obligations;
 mod swarm;
 mod until;
+pub(crate) mod within;
 
-use crate::unbounded::support::{declared, rule, shown};
+use crate::unbounded::support::{declared, rule, shown, with_rules};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::report::Report;
+use selvedge_engine::report::internal::Omissions;
 use selvedge_engine::verdict::Verdict;
 
 /// Nothing keeps two guests from taking one room.
@@ -64,4 +66,22 @@ fn assert_rule(text: &str, name: &str, verdict: Verdict) -> Report {
     let report = planned(text, &without_solver());
     assert_eq!(rule(&report, name).verdict, verdict, "{}", shown(&report));
     report
+}
+
+/// Asserts that an `eventually` rule is incomplete without Z3, and holds once it names the bound in which it was
+/// searched: the first declared one, or else the derived one. Returns the edited text.
+#[track_caller]
+pub(crate) fn assert_holds_only_within_bound(text: &str, name: &str) -> String {
+    let report = assert_rule(text, name, Verdict::Incomplete);
+    let (text, bound) = if let Some(bound) = report.declaration.system.bounds.first() {
+        (text.to_owned(), bound.name.as_str())
+    } else {
+        let entries = Omissions::of(&report).derived_bounds.get(name);
+        let entries = entries.unwrap_or_else(|| panic!("there is no derived bound: {}", shown(&report)));
+        (with_rules(text, &[format!("bound small {{ {entries} }}")]), "small")
+    };
+
+    let limited = text.replace(&format!("eventually {name}"), &format!("eventually {name} within {bound}"));
+    assert_rule(&limited, name, Verdict::Holds);
+    limited
 }

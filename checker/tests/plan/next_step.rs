@@ -1,5 +1,6 @@
 //! A check that neither holds nor is violated ends with a step, and taking it makes the check pass.
 
+use super::within::pasted;
 use super::{HOTEL, with_items};
 use crate::commands::support::{Ran, Scratch, run_in};
 use selvedge_tests::need;
@@ -70,9 +71,8 @@ fn a_rule_without_a_proof_gets_a_bound() {
         never odd: some d in Drawer: d.socks == 77;
         ITEMS
     }";
-    let bound = proposed(&with_items(text, &[]), &[]).pop().expect("a bound");
-    assert_passes(&with_items(text, &[&bound]), &[]);
-    assert_eq!(proposed(&with_items(text, &[&bound]), &["--unbounded"]), ["odd", "--unbounded"]);
+    let text = with_items(text, &[]);
+    assert_passes(&pasted(&text, &check(&text, &[]).out).expect("there is an edit"), &[]);
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn messages_get_more_room() {
             done otherwise => keep;
         }
         command Get(id: Int, number: Count) on Line[id] from Sent { got when present => set { got = input.number }; lost otherwise => keep; }
-        eventually arrives: all l in Line: l.sent == 6 leads to l.got == 6;
+        eventually arrives within b: all l in Line: l.sent == 6 leads to l.got == 6;
         bound b { ITEMS }
     }";
     let entry = proposed(&with_items(text, &[]), &NO_SOLVER).remove(0);

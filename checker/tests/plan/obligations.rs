@@ -5,8 +5,6 @@ use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, is_proved, rule, shown};
 use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
 use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::Omissions;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -57,7 +55,7 @@ fn a_path_beyond_the_bound_counts_for_coverage() {
 }
 
 #[test]
-fn the_demand_for_proofs_loses_no_counterexample_of_another_bound() {
+fn no_option_skips_a_bound_that_a_rule_names() {
     let scratch = Scratch::new("obligations");
     let rule = PRIVATE.replace("private:", "private within two:");
     scratch.file("a.life", with_items(HOTEL, &[&rule, "bound one { Guest: 1; }", "bound two { Guest: 2; }"]));
@@ -81,29 +79,25 @@ const COUNTER: &str = "context counter {
 }";
 
 #[test]
-fn an_unfinished_bound_is_named_with_and_without_the_demand_for_proofs() {
+fn a_rule_whose_bound_is_unfinished_is_incomplete() {
     let scratch = Scratch::new("unfinished");
     scratch.file("a.life", COUNTER);
     for limit in ["--max-worlds", "--max-depth"] {
         for demand in [&[][..], &["--unbounded"]] {
             let arguments = [&["check", "a.life", "--solver", "./no-solver", limit, "50"], demand].concat();
-            let out = run_in(scratch.directory(), &arguments).out;
-            assert!(out.contains("1 bound not finished") && out.contains("`--bound far`"), "{arguments:?}: {out}");
-
-            let out = run_in(scratch.directory(), &[&arguments[..], &["--rule", "low"]].concat()).out;
-            assert!(out.contains(&format!("Next: check again without `{limit}`")), "{arguments:?}: {out}");
+            let ran = run_in(scratch.directory(), &arguments);
+            assert!(ran.exit == 4 && ran.out.contains("`far` was not searched to its end"), "{}", ran.out);
+            assert!(ran.out.contains(&format!("Next: check again without `{limit}`")), "{}", ran.out);
         }
     }
 }
 
-/// Finding such a run takes half a minute, so the test enters it into a report.
+/// The budget of a further bound ends after about 3,000 worlds here, since each has 300 commands.
 #[test]
-fn the_headline_counts_a_rule_that_a_run_breaks_which_is_too_long_to_be_executed() {
-    let mut report = planned(&with_items(STACK, &[]), &without_solver());
-    let is_counted = |report: &Report| shown(report).lines().next().is_some_and(|it| it.contains("1 false after"));
-    assert!(!is_counted(&report));
-    Omissions::of_mut(&mut report).with_overlong_runs.push("short".to_owned());
-    assert!(is_counted(&report), "{}", shown(&report));
+fn a_bound_that_a_rule_names_is_searched_beyond_the_budget() {
+    let wide = COUNTER.replace("top: {500}", "top: 3700..=4000").replace("<= 400", "<= LIMIT");
+    assert_eq!(planned(&wide.replace("LIMIT", "4000"), &without_solver()).verdict, Verdict::Holds);
+    assert_eq!(planned(&wide.replace("LIMIT", "3999"), &without_solver()).verdict, Verdict::Violated);
 }
 
 #[test]
@@ -156,7 +150,7 @@ fn a_link_to_a_missing_proof_file_is_named() {
 }
 
 #[test]
-fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
+fn a_proof_must_cover_the_first_rows_of_every_bound() {
     need!(Z3);
     // No command arms a gate. From the second start, the rule breaks after more steps than any method takes.
     let text = "context gate {
@@ -179,79 +173,36 @@ fn a_proof_that_covers_only_the_first_rows_of_one_bound_says_so() {
 
     for is_armed in [true, false] {
         let report = plan.check_interpreted(&declared(&text.replace("ARMED", &is_armed.to_string())), &options);
-        let text = shown(&report.expect("it can be checked"));
-        assert_eq!(text.contains("Not proved from the first rows of every bound: `low`"), is_armed, "{text}");
-        assert_eq!(text.lines().next().is_some_and(|line| line.contains("1 not proved")), is_armed, "{text}");
+        let report = report.expect("it can be checked");
+        assert_eq!(report.verdict, if is_armed { Verdict::Incomplete } else { Verdict::Holds }, "{}", shown(&report));
     }
 }
 
 #[test]
-fn a_kept_proof_of_no_rule_is_named() {
-    let scratch = Scratch::new("unknown-proof");
-    scratch.file("a.life", with_items(STACK, &[]));
-    for (entry, is_named) in [("short;", false), ("shrot;", true), ("short; proved: short;", true), (";", true)] {
-        scratch.file("a.proof", format!("proved: {entry}\n"));
-        let out = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]).out;
-        assert_eq!(out.contains("a.proof lists"), is_named, "{entry}: {out}");
-    }
-}
-
-#[test]
-fn a_proof_file_in_another_encoding_still_demands_its_proofs() {
+fn a_proof_file_in_another_encoding_is_named() {
     let scratch = Scratch::new("encoded-proof");
-    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
-    let rule = "always paid: sum(g.room for g in Guest) >= 0;";
-    scratch.file("a.life", with_items(&guarded, &[rule, "bound one { room: {0, 1}; }"]));
+    scratch.file("a.life", with_items(STACK, &[]));
 
-    for (entry, exit) in [("", 0), ("proved: paid;", 4)] {
-        let latin_1 = [b"// caf\xe9\n", entry.as_bytes()].concat();
-        let utf_16 = format!("\u{feff}{entry}\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for bytes in [latin_1, utf_16] {
-            scratch.file("a.proof", bytes);
-            let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
-            assert!(ran.exit == exit && ran.out.contains("The proof file is left out"), "{}", ran.text());
-        }
-
-        let appended_utf_16: Vec<_> = format!("{entry}\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let mut files = vec![[b"// a comment\n", appended_utf_16.as_slice()].concat()];
-        files.extend(["\n", "\r\n", "\r"].map(|end| format!("// a comment{end}{entry}{end}").into_bytes()));
-        for bytes in files {
-            scratch.file("a.proof", bytes);
-            let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
-            assert_eq!(ran.exit, exit, "{}", ran.text());
-        }
+    let latin_1 = b"// caf\xe9\n".to_vec();
+    let utf_16 = "\u{feff}// a comment\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [latin_1, utf_16] {
+        scratch.file("a.proof", bytes);
+        let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
+        assert!(ran.exit == 0 && ran.out.contains("The proof file is left out"), "{}", ran.text());
     }
 }
 
 #[test]
-fn a_lost_proof_fails_if_the_proof_file_lists_it() {
-    let scratch = Scratch::new("lost-proof");
-    let check = |options: &[&str]| {
-        run_in(scratch.directory(), &[&["check", "-q", "a.life", "--solver", "./no-solver"], options].concat())
-    };
-    let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
-    let text = with_items(&guarded, &["always upstairs: all g in Guest: g.room > 0;", "bound one { room: {0, 1}; }"]);
-    scratch.file("a.life", &text);
-    assert_eq!(check(&["--keep-proofs"]).exit, 0);
-
-    // Only Z3 could prove the rule of a computed number.
-    scratch.file("a.life", text.replace("set { room }", "set { room = input.room / 2 + 1 }"));
-    let lost = check(&[]);
-    assert!(lost.exit == 4 && lost.out.contains("No longer proved"), "{}", lost.out);
-
-    scratch.file("a.proof", "");
-    assert_eq!(check(&[]).exit, 0);
-}
-
-#[test]
-fn the_demand_for_proofs_loses_no_coverage_of_another_bound() {
+fn a_bound_that_a_rule_names_adds_its_coverage_to_the_proofs() {
     let rare = HOTEL.replace(
         "came when",
         "rare when absent && input.room % 1000000007 * 123456791 % 1000000007 == 948118255 => keep; came when",
     );
     let mut options = without_solver();
     options.unbounded.enabled = true;
-    for (bound, verdict) in [("", Verdict::Incomplete), ("bound rare { room: {797578123}; }", Verdict::Holds)] {
+    for (bound, verdict) in
+        [("", Verdict::Incomplete), ("bound rare { room: {797578123}; } reach r within rare: true;", Verdict::Holds)]
+    {
         let report = planned(&with_items(&rare, &["bound low { room: {1}; }", bound]), &options);
         assert_eq!(report.verdict, verdict, "{}", shown(&report));
     }

@@ -71,21 +71,23 @@ fn one_row_ends_the_run_of_all() {
 }
 
 #[test]
-fn an_end_is_refused_where_it_would_mislead() {
-    for (items, problem) in [
-        ("bound b { until some p in Paper: p.next < now; }", "cannot read the time"),
-        ("bound b { until Issue[2] is some; } eventually e: Issue[5] is some;", "runs that never end"),
-    ] {
-        let error = Declaration::parse("press.life", &with_items(PRESS, &[items]), false).unwrap_err();
-        assert!(error.message.contains(problem), "{}", error.message);
-    }
+fn an_end_cannot_read_the_time() {
+    let text = with_items(PRESS, &["bound b { until some p in Paper: p.next < now; }"]);
+    let error = Declaration::parse("press.life", &text, false).unwrap_err();
+    assert!(error.message.contains("cannot read the time"), "{}", error.message);
 }
 
 #[test]
 fn only_a_whole_bound_refutes_that_rows_come_back() {
     let stuck = COUNTER.replace("ok when in Busy", "ok when in Busy && self.count < 3");
     for part in ["bound part { without Stop; }", "bound part { until some d in Dial: d in Busy; }"] {
-        assert_rule(&with_items(COUNTER, &[part]), "rows_come_back", Vacuous);
+        let alone = Options { bound: Some("part".to_owned()), ..without_solver() };
+        assert_eq!(rule(&planned(&with_items(COUNTER, &[part]), &alone), "rows_come_back").verdict, Vacuous);
+        assert_rule(
+            &with_items(COUNTER, &[part]).replace("resettable", "resettable within part"),
+            "rows_come_back",
+            Violated,
+        );
         assert_rule(&with_items(COUNTER, &[part, "bound whole {}"]), "rows_come_back", Holds);
         assert_rule(&with_items(&stuck, &[part, "bound whole {}"]), "rows_come_back", Violated);
     }

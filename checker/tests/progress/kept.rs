@@ -18,10 +18,10 @@ fn with_file(text: &str, proof_file: &str, options: &Options) -> Report {
 }
 
 #[test]
-fn a_rank_is_kept_and_its_loss_fails_the_check() {
+fn a_rank_is_kept_and_proved_again() {
     need!(Z3);
     let (_, file) = with_kept_proofs(COPY[0], &options());
-    assert!(file.contains("proved: ends;") && file.contains("rank ends: state, |size - done|;"), "{file}");
+    assert!(file.contains("rank ends: state, |size - done|;"), "{file}");
 
     let again = with_file(COPY[0], &file, &options());
     assert!(is_proved(&again, "ends") && !shown(&again).contains("--keep-proofs"), "{}", shown(&again));

@@ -93,8 +93,7 @@ fn without_z3_hangs_are_found_and_nothing_counts_as_proved() {
         let report = planned(faulty, &without_solver());
         assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
 
-        let report = planned(right, &without_solver());
-        assert!(shown(&report).contains("holds (1 not proved)"), "{}", shown(&report));
+        crate::plan::assert_holds_only_within_bound(right, "ends");
     }
 }
 
@@ -107,12 +106,6 @@ fn a_limit_of_depth_that_may_hide_a_hang_is_named() {
     options.limits.depth = Some(20);
     let report = planned(COPY[0], &options);
     assert!(shown(&report).contains(note), "{}", shown(&report));
-}
-
-#[test]
-fn the_line_of_a_rule_without_a_proof_names_its_values() {
-    let report = planned(COPY[0], &without_solver());
-    assert!(rule(&report, "ends").detail.contains("size: {"), "{}", shown(&report));
 }
 
 #[test]

@@ -87,11 +87,11 @@ fn an_undecided_rule_is_reported_once_in_each_format_for_ci() {
         turn(to: Int): On when input.to > 0 && input.to < 1000000 => set { a = input.to, b = input.to + 1 };
         BOUND always below: self.a <= self.b; }";
     let scratch = Scratch::new("undecided");
-    scratch.file("dial.proof", "proved: below;\n");
 
     for bound in ["", "bound one { to: {1}; }"] {
         scratch.file("dial.life", dial.replace("BOUND", bound));
-        for (format, mark) in [("github", "nor refuted: below"), ("sarif", "nor refuted: below"), ("junit", "<error ")]
+        for (format, mark) in
+            [("github", "Incomplete rules: below"), ("sarif", "Incomplete rules: below"), ("junit", "<error ")]
         {
             let ran =
                 run_in(scratch.directory(), &["check", "dial.life", "--solver", "./no-solver", "--format", format]);

@@ -96,11 +96,11 @@ fn every_format_names_the_first_rows_of_a_proof() {
 }
 
 #[test]
-fn every_format_shows_what_was_left_out_or_not_examined() {
+fn every_format_shows_what_was_left_out_or_is_incomplete() {
     let short = "make()\nbound one { E: 1; }\nbound two { E: 2; }\nalways r within two: count(x in E) < 9;";
     let cut_off = Options { limits: Limits { depth: Some(1), ..Limits::default() }, ..Options::default() };
     for (options, verdict, words) in
-        [(Options::default(), Verdict::Holds, "left out"), (cut_off, Verdict::Incomplete, "not examined")]
+        [(Options::default(), Verdict::Holds, "left out"), (cut_off, Verdict::Incomplete, "incomplete")]
     {
         let report = report(short, &options);
         assert_eq!((report.verdict, report.checklist().verdict()), (verdict, verdict));

@@ -253,7 +253,7 @@ impl<'a> BruteForce<'a> {
             for (entity, key) in others.chain([(step.entity, &step.key)]).filter(|(entity, _)| *entity == body.entity) {
                 let old = world.rows.row(entity, key);
                 let new = after.row(entity, key);
-                if old.and(new).is_none() && !body.covers_absent_rows() {
+                if (old.is_none() && body.needs.before) || (new.is_none() && body.needs.after) {
                     continue;
                 }
 

@@ -68,7 +68,7 @@ fn reports_for_people_give_each_rule_its_scope_and_its_grounds() {
         after("wrong", "by example");
         for (rule, scope, ground) in [
             ("proved", "for every value and any number of rows [", "enough for any number"),
-            ("few", "within the bound b [", "more than 8 rows"),
+            ("few", "see [", "more than 8 rows"),
         ] {
             after(&format!("[{}] searched", &after(rule, scope)[..1]), ground);
         }

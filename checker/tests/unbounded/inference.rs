@@ -208,7 +208,7 @@ fn a_list_limits_only_the_rules_that_depend_on_it() {
     let report = checked(&declared(&expanded(short)), &unbounded());
     assert_eq!(proofs(&report), [("apart", true), ("short", true), ("cheap", false)], "{}", shown(&report));
     let scope = report.scope("cheap").expect("a scope");
-    assert!(scope.extent == Extent::Bound && scope.reason.contains("does not cover"), "{}", shown(&report));
+    assert!(scope.extent == Extent::Tried && scope.reason.contains("does not cover"), "{}", shown(&report));
     assert_eq!(report.verdict, Verdict::Incomplete);
 }
 

@@ -74,7 +74,7 @@ fn too_few_values_neither_prove_a_rule_nor_refute_a_reach() {
 }
 
 #[test]
-fn the_plain_check_counts_such_a_rule_as_not_proved_and_keeps_its_exit_code() {
+fn the_plain_check_asks_for_another_example() {
     let scratch = Scratch::new("too-few-values");
     let plain = |items: &str| {
         scratch.file("badges.life", badges(TWO_EXAMPLES, UNIQUE, items));
@@ -83,11 +83,11 @@ fn the_plain_check_counts_such_a_rule_as_not_proved_and_keeps_its_exit_code() {
 
     for bound in ["", "bound two { Badge: 2; }"] {
         let ran = plain(&format!("{FEW} {bound}"));
-        assert!(ran.exit == 0 && ran.out.contains("holds (1 not proved)"), "{}{}", ran.out, ran.err);
+        assert!(ran.exit == 4 && ran.out.contains("Next: add another example"), "{}{}", ran.out, ran.err);
         assert!(!ran.out.contains("for every value"), "{}", ran.out);
     }
 
-    // No other gap is excused: a missing example, a premise that never held, or a rule without a cutoff.
+    // Nor does another gap pass: a missing example, a premise that never held, or a rule without a cutoff.
     let others = [
         MANY,
         "always r: step of Badge: count(b in Badge: b in Active) > 2 implies after in Active;",

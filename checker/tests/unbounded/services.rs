@@ -4,7 +4,7 @@ use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbou
 use selvedge_checker::mutants::{self, Case, MutantResult};
 use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::{Extent, Format, Report, Style};
+use selvedge_engine::report::{Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::{need, scaled};
 use std::collections::BTreeSet;
@@ -170,8 +170,7 @@ fn a_path_waits_as_long_as_the_delays_allow() {
     assert!(matches!(waits.collect::<Vec<_>>()[..], [wait] if wait > 95_000), "{}", shown(&report));
 
     let punctual = run(&with_rules(OFFERS, &["bound one { Offer: 1; Close.delay: 5s; }".to_owned()]));
-    assert_eq!(rule(&punctual, "late").verdict, Verdict::Holds, "{}", shown(&punctual));
-    assert_eq!(punctual.verdict, Verdict::Incomplete, "it holds only within the bound");
+    assert_eq!(rule(&punctual, "late").verdict, Verdict::Incomplete, "no path is late: {}", shown(&punctual));
 }
 
 #[test]
@@ -226,12 +225,8 @@ const INVOICES: &str = "context shop.invoices {
 #[test]
 fn a_liveness_rule_gets_a_bound_that_reaches_its_premise_and_can_be_pasted() {
     let report = run(INVOICES);
-    let extent = report.scope("paid").map(|scope| scope.extent);
-    assert_eq!((rule(&report, "paid").verdict, extent), (Verdict::Holds, Some(Extent::Bound)), "{}", shown(&report));
-
-    let notes = &report.unbounded.as_ref().expect("the check had no bound").notes;
-    let bound = notes.iter().find_map(|note| note.split_once("ready to paste: ")).expect("a note has the bound").1;
-    assert_eq!(rule(&check(&with_rules(INVOICES, &[bound.to_owned()])), "paid").verdict, Verdict::Holds);
+    assert_eq!(rule(&report, "paid").verdict, Verdict::Incomplete, "{}", shown(&report));
+    crate::plan::assert_holds_only_within_bound(INVOICES, "paid");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use selvedge_engine::GeneratedSystem;
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
-use selvedge_engine::report::{Extent, Report};
+use selvedge_engine::report::Report;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 
@@ -38,11 +38,13 @@ fn order() -> Report {
 #[test]
 fn every_safety_rule_of_the_independent_examples_is_proved() {
     let check = |name| generated(name, "", "", &without_solver());
-    for (report, arrangements, hazards) in
-        [(check("loom_agent"), 154, 11), (check("container"), 65, 4), (order(), 7, 0)]
+    // The hazards that name other bounds are left out, and the liveness rule of LoomAgent needs Z3.
+    for (report, arrangements, hazards, open) in
+        [(check("loom_agent"), 70, 8, &["checked"][..]), (check("container"), 65, 2, &[]), (order(), 7, 0, &[])]
     {
         let text = shown(&report);
-        assert_eq!((report.verdict, report.findings.len()), (Verdict::Holds, hazards), "{text}");
+        let unmet = report.rules.iter().filter(|rule| rule.verdict != Verdict::Holds).map(|rule| rule.name.as_str());
+        assert_eq!((unmet.collect::<Vec<_>>(), report.findings.len()), (open.to_vec(), hazards), "{text}");
         assert!(text.contains("Every safety rule holds for every value and any number of rows."), "{text}");
         assert!(text.contains(&format!("[1] searched {arrangements} arrangements with up to 1 row")), "{text}");
     }
@@ -83,12 +85,15 @@ fn code_that_differs_from_its_declaration_at_one_number_is_found() {
 
 #[test]
 fn ten_names_hold_like_one() {
-    // A rank would spare the search of the bound.
-    let options = Options { bound: Some("xl".to_owned()), ..without_solver() };
+    let options = Options { bound: Some("xl".to_owned()), ..Options::default() };
     let text = example("loom_agent").text.replace("LoomAgent: 4;", "LoomAgent: 10;");
     let report = checked(&Declaration::parse("ten.rs", &text, false).expect("it is valid"), &options);
-    assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
-    assert_eq!(report.scope("checked").map(|scope| scope.extent), Some(Extent::Bound));
+    assert_eq!(
+        (report.verdict, rule(&report, "checked").verdict),
+        (Verdict::Holds, Verdict::Holds),
+        "{}",
+        shown(&report)
+    );
 }
 
 fn with_short_searches() -> Options {
@@ -163,11 +168,8 @@ fn an_interrupted_check_proves_nothing() {
 
 #[test]
 fn liveness_without_any_bound_is_checked_in_a_derived_one() {
-    let report =
-        checked(&declared(&expanded("make()\neventually e under fair C0: some x in E: x in Made;")), &unbounded());
-    assert_eq!((report.verdict, rule(&report, "e").verdict), (Verdict::Holds, Verdict::Holds));
-    assert_eq!(report.scope("e").map(|scope| scope.extent), Some(Extent::Bound));
-    assert!(report.bound_says.ends_with("only within a small derived bound."), "{}", report.bound_says);
+    let text = expanded("make()\neventually e under fair C0: some x in E: x in Made;");
+    crate::plan::assert_holds_only_within_bound(&text, "e");
 }
 
 #[test]
@@ -175,8 +177,7 @@ fn a_safety_rule_that_holds_only_within_the_bound_does_not_pass() {
     need!(Z3);
     let report =
         checked(&declared(&expanded("make()\nbound b { E: 2; }\nalways r: count(x in E) < 500000;")), &unbounded());
-    assert_eq!((report.verdict, rule(&report, "r").verdict), (Verdict::Incomplete, Verdict::Holds));
-    assert_eq!(report.scope("r").map(|scope| scope.extent), Some(Extent::Bound));
+    assert_eq!((report.verdict, rule(&report, "r").verdict), (Verdict::Incomplete, Verdict::Incomplete));
 }
 
 #[allow(missing_docs, unreachable_pub, dead_code, reason = "only the checker uses the generated code")]

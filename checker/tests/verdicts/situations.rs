@@ -94,7 +94,7 @@ const SITUATIONS: &[Situation] = &[
     ("never, with a condition whose parts never hold", Door("never r: some door in Door: door.width > 2 && door in Bricked;"), Done, VACUOUS),
     ("a premise over two rows that holds nowhere", Door("always r: all one in Door: one.width > 2 implies (some other in Door: other in Open);"), Done, VACUOUS),
     ("a step that never happens", Door("never r: step of Door: before in Bricked && after in Shut && after.width == 1;"), Done, VACUOUS),
-    ("steps of an outcome that never answers so", Door("always r: step of Door by Hang.hung: after.width > 0;"), Done, VACUOUS),
+    ("steps of an outcome that never answers so", Door("always r: step of Door by Hang.hung: before.width > 0;"), Done, VACUOUS),
     ("an outcome that never answers", Other("opened  when in Shut   =>", "greeted when in Shut && input.who == \"eve\" => keep; opened when in Shut =>"), Done, VIOLATED),
     // Violations.
     ("the first world", Door("always r: some door in Door: door.width == 1;"), Done, VIOLATED),

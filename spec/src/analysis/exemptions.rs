@@ -26,7 +26,7 @@ pub(super) fn exemptions(context: &Context, system: &System) -> Vec<Exemption> {
             let part = ExemptPart::Outcome(CommandId(index), OutcomeId(outcome));
             add(&command.attributes, part, &mut found);
             add(&decl.attributes, part, &mut found);
-            if decl.is_impossible {
+            if decl.impossible.is_some() {
                 found.push(Exemption { rule: EVERY_OUTCOME, part, reason: "it is declared as impossible".to_owned() });
             }
             if decl.is_implicit {

@@ -4,7 +4,7 @@ use super::scope::GlobalScope;
 use super::state_names::StateNames;
 use super::types::{contained_types, field};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
-use crate::ast::{Context, EntityDecl, FromStates, MoveDecl, StateDecl};
+use crate::ast::{ClaimDecl, Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::internal::initial_names;
@@ -41,7 +41,8 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
         groups,
         initial: initial.next().unwrap_or(StateId(0)),
         more_initial: initial.collect(),
-        is_resettable: decl.resettable.is_some(),
+        // `rules::resettable` sets this, once the bounds are known.
+        resettable: None,
         moves,
         facts: vec![None; decl.states.len()],
         key,
@@ -63,7 +64,8 @@ pub(super) fn wire_name(state: &StateDecl, styles: &WireStyles) -> String {
 
 /// Reports states of a resettable entity from which no moves lead back to an initial state.
 fn way_back(decl: &EntityDecl, entity: &Entity, scope: &GlobalScope<'_>) {
-    let Some(at) = decl.resettable.filter(|_| decl.whole && entity.moves.len() == decl.moves.len()) else { return };
+    let is_whole = decl.whole && entity.moves.len() == decl.moves.len();
+    let Some(&ClaimDecl { at, .. }) = decl.resettable.as_ref().filter(|_| is_whole) else { return };
     let mut back: BTreeSet<_> = entity.initial_states().collect();
     let leads_back = |back: &BTreeSet<StateId>| {
         let leading = entity.moves.iter().filter(|mv| back.contains(&mv.to));

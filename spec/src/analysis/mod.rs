@@ -30,6 +30,7 @@ mod ranges;
 mod rules;
 mod rust_types;
 mod scope;
+mod skipped_deletions;
 mod state_names;
 mod supplied;
 mod tables;
@@ -105,6 +106,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     let (bounds, earliest_in_bounds) = bounds::bounds(context, &scope, &system, &members);
     system.bounds = bounds;
     system.rules = rules::rules(context, &scope, &system, &members);
+    rules::resettable(context, &scope, &mut system);
     if let Some(short) = &context.extras.machine
         && sink.count() == 0
     {
@@ -131,6 +133,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     let clean = sink.count() == 0;
     if clean {
         lints::check(context, &system, &by_entity, &scope);
+        skipped_deletions::check(context, &system, &scope);
         messages::check_cycles(context, &system, &scope);
         system.exemptions = exemptions::exemptions(context, &system);
     }

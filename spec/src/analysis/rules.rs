@@ -9,8 +9,8 @@ use crate::code::Code;
 use crate::diagnostics::{Problem, ProblemCode};
 use crate::internal::{RuleOrigin, certain_existence, every_step_condition, impossible_rule};
 use crate::ir::{
-    BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System,
-    TIMER_RULES,
+    BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Resettable, Rule, RuleBody, RuleKind, Sides,
+    StepBody, System, TIMER_RULES,
 };
 
 /// The rules that could be resolved.
@@ -26,7 +26,7 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
     let mut rules: Vec<Rule> = context.rules.iter().filter_map(|decl| rule(decl, scope, system, members)).collect();
     for rule in &rules {
         match RuleOrigin::of(rule) {
-            RuleOrigin::Until(condition) => check_end_of_runs(rule, condition, &rules, scope),
+            RuleOrigin::Until(condition) => check_end_of_runs(rule, condition, scope),
             RuleOrigin::Declared | RuleOrigin::Impossible => {}
         }
     }
@@ -35,30 +35,36 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
     if scope.problems() == 0 {
         for (index, (decl, command)) in context.commands.iter().zip(&system.commands).enumerate() {
             let outcomes = command.outcome_ids().skip(usize::from(command.due.is_some())).zip(&decl.outcomes);
-            let impossible = outcomes.filter(|(_, outcome)| outcome.is_impossible);
-            rules.extend(impossible.map(|(outcome, _)| impossible_rule(system, CommandId(index), outcome)));
+            for (outcome, decl) in outcomes {
+                let Some(claim) = &decl.impossible else { continue };
+                let within = within(&claim.within, scope, system);
+                rules.push(Rule { within, ..impossible_rule(system, CommandId(index), outcome) });
+            }
         }
     }
     rules
 }
 
-/// Refuses an `until` that would cut off the runs of a liveness rule, or that passing time can make false again.
-fn check_end_of_runs(end: &Rule, condition: &Expr, rules: &[Rule], scope: &GlobalScope<'_>) {
-    let report = |message: String, help| scope.report(Problem::new(Code::BadBound, end.name.at, message).help(help));
-    if condition.uses_time() {
-        report("`until` cannot read the time".to_owned(), "name a row or a counter that the timer changes");
+/// Gives the entities their claims `resettable`.
+pub(super) fn resettable(context: &Context, scope: &GlobalScope<'_>, system: &mut System) {
+    for (index, decl) in context.entities.iter().enumerate() {
+        let Some(claim) = &decl.resettable else { continue };
+        let within = within(&claim.within, scope, system);
+        system.entities[index].resettable = Some(Resettable { at: claim.at, within });
     }
+}
 
-    let applies = |rule: &&Rule| end.within.iter().any(|bound| rule.is_decided_within(*bound));
-    if let Some(rule) = rules.iter().filter(applies).find(|rule| rule.kind == RuleKind::Eventually) {
-        let message = format!("the rule `{}` is about runs that never end", rule.name);
-        report(message, "restrict the rule to other bounds with `within`");
+/// Refuses an `until` that passing time can make false again.
+fn check_end_of_runs(end: &Rule, condition: &Expr, scope: &GlobalScope<'_>) {
+    if condition.uses_time() {
+        let problem = Problem::new(Code::BadBound, end.name.at, "`until` cannot read the time");
+        scope.report(problem.help("name a row or a counter that the timer changes"));
     }
 }
 
 fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Members) -> Option<Rule> {
     let local = LocalScope::world(system, scope, members);
-    let within = within(decl, scope, system);
+    let within = within(&decl.within, scope, system);
     let body = match &decl.body {
         RuleBodyDecl::EveryOutcome => RuleBody::EveryOutcome,
         RuleBodyDecl::EveryMove => RuleBody::EveryMove,
@@ -92,8 +98,9 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
         .map(|it| Inputs::new(&it.inputs).with_key_parts(it.key_input, &it.key_parts));
     let mut local = local.clone();
     (local.inputs, local.step) = (inputs.as_ref(), Some(entity));
-    if !decl.covers_absent_rows {
-        return Some(StepBody { entity, command, outcome, condition: local.condition(&decl.condition)? });
+    if !decl.is_every_step {
+        let condition = local.condition(&decl.condition)?;
+        return Some(StepBody { entity, command, outcome, needs: Sides::read_by(&condition), condition });
     }
 
     let selected = command.map(|id| match outcome {
@@ -110,7 +117,13 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
         scope.report(problem.help("remove `every`: a step without a row has no basis"));
     }
 
-    Some(StepBody { entity, command, outcome, condition: every_step_condition(kind, given, claim) })
+    Some(StepBody {
+        entity,
+        command,
+        outcome,
+        needs: Sides::NEITHER,
+        condition: every_step_condition(kind, given, claim),
+    })
 }
 
 fn find_command(name: &Name, entity: EntityId, scope: &GlobalScope<'_>, system: &System) -> Option<CommandId> {
@@ -133,8 +146,8 @@ pub(super) fn find_outcome(name: &Name, command: &Command, scope: &GlobalScope<'
     found.inspect(|id| scope.add_reference(name, command.outcome(*id).name.at))
 }
 
-/// The bounds in which a rule is checked.
-fn within(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System) -> Vec<usize> {
+/// Resolves the bounds after a `within`.
+fn within(names: &[Name], scope: &GlobalScope<'_>, system: &System) -> Vec<usize> {
     let position = |name: &Name| {
         let found = system.bounds.iter().position(|bound| bound.name.text == name.text);
         if found.is_none() {
@@ -142,5 +155,5 @@ fn within(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System) -> Vec<usiz
         }
         found.inspect(|index| scope.add_reference(name, system.bounds[*index].name.at))
     };
-    decl.within.iter().filter_map(position).collect()
+    names.iter().filter_map(position).collect()
 }

@@ -32,7 +32,7 @@ pub(crate) fn warnings(context: &Context, system: &System) -> Vec<Warning> {
 /// `cancel: any -> Cancelled` next to `final Shipped`. A state that is `initial final` is one of rest, which a row may leave.
 fn leaves_final_state(context: &Context, system: &System, command: &Command, found: &mut Vec<Warning>) {
     let entity = system.entity(command.entity);
-    let is_end = |id: &_| entity.state(*id).is_final && !entity.is_initial(*id) && !entity.is_resettable;
+    let is_end = |id: &_| entity.state(*id).is_final && !entity.is_initial(*id) && !entity.is_resettable();
     for state in entity.state_ids().filter(is_end) {
         for outcome in command.answers.at(Some(state)).iter().map(|id| command.outcome(*id)) {
             if outcome.taken_move().is_some_and(|id| entity.move_(id).to != state) {

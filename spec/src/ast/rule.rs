@@ -17,7 +17,7 @@ pub(crate) struct RuleDecl {
 #[derive(Debug)]
 pub(crate) struct StepDecl {
     /// True for `every step of`.
-    pub(crate) covers_absent_rows: bool,
+    pub(crate) is_every_step: bool,
     pub(crate) entity: Name,
     pub(crate) command: Option<Name>,
     pub(crate) outcome: Option<Name>,

@@ -5,7 +5,7 @@ use super::lower::LoweringScope;
 use super::machine::{Claim, RowUpdate};
 use super::source::Source;
 use super::symbolic::{RowRef, STATE, Term, Test, When};
-use crate::ir::{Effect, Outcome, Rule, RuleBody, RuleKind, StepBody, System};
+use crate::ir::{Effect, Outcome, Rule, RuleBody, RuleKind, Sides, StepBody, System};
 
 /// The rules over worlds.
 pub(super) fn invariants(system: &System, bound: usize, scope: &LoweringScope) -> Result<Vec<Claim>, Unexportable> {
@@ -61,8 +61,9 @@ pub(super) fn step_claims(
                 // A rule that names a command or reads `basis` concerns the addressed row only.
                 body.command.is_none() && !body.reads_basis()
             };
-            let stays = !matches!(stepped.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete);
-            if speaks && (stays || body.covers_absent_rows()) && body.entity.0 == stepped.row.table {
+            let may_exist =
+                Sides { before: !stepped.effect.creates(), after: !matches!(stepped.effect, Effect::Delete) };
+            if speaks && body.applies(may_exist) && body.entity.0 == stepped.row.table {
                 claims.extend(row_claim(rule, body, stepped, scope)?);
             }
         }
@@ -85,7 +86,7 @@ fn row_claim(
     Ok(open(
         rule,
         match each {
-            None if body.covers_absent_rows() => holds,
+            None if body.needs == Sides::NEITHER || stepped.effect.creates() => holds,
             None => Test::any([Test::there(Term::Cell(row.clone(), STATE, When::Before), false), holds]),
             Some(condition) => {
                 Test::each(true, (row.table, 0), When::Before, Test::any([Test::not(condition.clone()), holds]))

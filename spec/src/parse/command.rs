@@ -116,15 +116,15 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
         Err(problem) => return Err(problem),
     };
 
-    if let Some(rejection) = impossible::take(cursor) {
-        let effects = vec![rejection];
+    if let Some(claim) = impossible::take(cursor)? {
+        let effects = vec![impossible::rejection(claim.at)];
         return Ok(OutcomeDecl {
             attributes,
             name,
             guard,
             guard_at,
             effects,
-            is_impossible: true,
+            impossible: Some(claim),
             is_implicit: false,
             whole: true,
         });
@@ -134,7 +134,7 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
     let row = PathDecl::own_row(name.at);
     let effects = parser.parse_each(cursor.split(','), |piece| effect(piece, &row));
     let whole = parser.problems() == before;
-    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, is_impossible: false, is_implicit: false, whole })
+    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, impossible: None, is_implicit: false, whole })
 }
 
 /// `when condition =>` or `otherwise =>`. Returns the condition and its location.

@@ -3,7 +3,7 @@
 use super::attributes::attributes;
 use super::cursor::Cursor;
 use super::{Parsed, Parser, condition, table, types};
-use crate::ast::{Attributes, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
+use crate::ast::{Attributes, ClaimDecl, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::{Edit, Problem};
 use crate::foreign_words;
@@ -67,9 +67,9 @@ pub(super) fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed
         entity.moves.push(move_(cursor, attributes)?);
     } else if cursor.peek_word("resettable") && !cursor.is_followed_by(':') {
         let at = cursor.word("resettable")?;
-        if let Some(first) = entity.resettable.replace(at) {
+        if let Some(first) = entity.resettable.replace(ClaimDecl { at, within: super::rule::within(cursor)? }) {
             let problem = Problem::new(Code::DuplicateName, at, "a second `resettable` of one entity");
-            return Err(problem.related(first, "the first one").into());
+            return Err(problem.related(first.at, "the first one").into());
         }
     } else if ["timer", "timeout", "after"].iter().any(|word| cursor.peek_word(word)) && !cursor.is_followed_by(':') {
         let problem = Problem::new(Code::Syntax, cursor.location(), "an entity declares no timers");

@@ -15,16 +15,16 @@ pub(super) fn rule(cursor: &mut Cursor<'_>, attributes: Attributes, kind: RuleKi
     cursor.punct(":")?;
 
     let is_before_step = matches!(cursor.peek_second(), Some(TokenTree::Ident(word)) if word == "step");
-    let covers_absent_rows = is_before_step && cursor.take_word("every").is_some();
+    let is_every_step = is_before_step && cursor.take_word("every").is_some();
     let body = match cursor.take_word("step") {
-        Some(_) => RuleBodyDecl::Step(step(cursor, covers_absent_rows)?),
+        Some(_) => RuleBodyDecl::Step(step(cursor, is_every_step)?),
         None => RuleBodyDecl::World(condition::condition(cursor)?),
     };
     Ok(RuleDecl { attributes, name, kind, within, body })
 }
 
 /// `of Entity by Command.outcome: condition`, after `step`
-fn step(cursor: &mut Cursor<'_>, covers_absent_rows: bool) -> Parsed<StepDecl> {
+fn step(cursor: &mut Cursor<'_>, is_every_step: bool) -> Parsed<StepDecl> {
     cursor.word("of")?;
     let entity = cursor.name("an entity")?;
     let mut command = None;
@@ -36,7 +36,7 @@ fn step(cursor: &mut Cursor<'_>, covers_absent_rows: bool) -> Parsed<StepDecl> {
         }
     }
     cursor.punct(":")?;
-    Ok(StepDecl { covers_absent_rows, entity, command, outcome, condition: condition::condition(cursor)? })
+    Ok(StepDecl { is_every_step, entity, command, outcome, condition: condition::condition(cursor)? })
 }
 
 /// `within s, m`

@@ -104,7 +104,7 @@ fn ticket() -> Entity {
         groups: Vec::new(),
         initial: OPEN,
         more_initial: Vec::new(),
-        is_resettable: false,
+        resettable: None,
         table: None,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
         facts: Vec::new(),

@@ -9,7 +9,7 @@ fn tally(rule: &Rule) -> (usize, usize) {
     let mut tally = (0, 0);
     let mut count = |holds| if holds { tally.0 += 1 } else { tally.1 += 1 };
     let Explored { worlds, .. } = explore(bound("s"), |before, id, input, step, after| {
-        let RuleBody::Step(StepBody { entity, command, outcome, condition }) = &rule.body else { return };
+        let RuleBody::Step(StepBody { entity, command, outcome, condition, .. }) = &rule.body else { return };
         let is_meant =
             command.is_none_or(|command| command == id) && outcome.is_none_or(|outcome| outcome == step.outcome);
         let rows = (before.row(*entity, &step.key), after.row(*entity, &step.key));

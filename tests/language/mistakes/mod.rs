@@ -75,6 +75,12 @@ const ELSEWHERE: &[(Code, &str)] = &[
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",
     ),
     (
+        Code::SkippedDeletion,
+        "context a { entity Door { key plate: Int; states initial final Hung; }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create; gone otherwise => delete; }
+         always stays: step of Door: before in Hung implies after in Hung; }",
+    ),
+    (
         Code::DeadEndState,
         "context a { entity Door { key plate: Int; states initial Hung; }
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",

@@ -34,6 +34,8 @@ pub use versions::Version;
 
 use draft::Draft;
 use fastrand::Rng;
+use selvedge_spec::Analysis;
+use selvedge_spec::code::Code;
 use selvedge_spec::diagnostics::Diagnostic;
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
@@ -181,6 +183,21 @@ impl Generator {
     }
 }
 
+fn analyse(text: &str) -> Analysis {
+    selvedge_spec::declare(selvedge_spec::source::tokens(text).unwrap_or_else(|_| panic!("no tokens:\n{text}")))
+}
+
+/// Allows the lint `skipped_deletion` at each rule that has it; `None` if there is none. A rule begins its line.
+fn allowing_skipped_deletions(text: &str, analysis: &Analysis) -> Option<String> {
+    let positions = analysis.spans.positions();
+    let lints = analysis.diagnostics.iter().filter(|it| it.code == Code::SkippedDeletion);
+    let numbers: BTreeSet<usize> = lints.map(|it| positions[it.at.0 as usize].0).collect();
+
+    let allow = |number| if numbers.contains(&number) { "#[allow(skipped_deletion, reason = \"drawn\")]" } else { "" };
+    let lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| [allow(number), line].concat());
+    if numbers.is_empty() { None } else { Some(lines.collect()) }
+}
+
 /// A valid declaration. It is displayed as its seed and its text, for the message of a failing test.
 #[derive(Clone, Debug)]
 pub struct Drawn {
@@ -205,9 +222,13 @@ impl Drawn {
     /// # Panics
     /// If its text has no tokens of Rust.
     pub fn of(seed: u64, outline: Outline) -> Result<Self, Vec<Diagnostic>> {
-        let text = outline.to_string();
-        let tokens = selvedge_spec::source::tokens(&text).unwrap_or_else(|_| panic!("no tokens:\n{text}"));
-        let (system, _) = selvedge_spec::declare(tokens).into_valid().map_err(|analysis| analysis.diagnostics)?;
+        let mut text = outline.to_string();
+        let mut analysis = analyse(&text);
+        if let Some(allowing) = allowing_skipped_deletions(&text, &analysis) {
+            text = allowing;
+            analysis = analyse(&text);
+        }
+        let (system, _) = analysis.into_valid().map_err(|analysis| analysis.diagnostics)?;
 
         let constructs = occurrence::constructs_in(&system);
         Ok(Self { seed, outline, text, system, constructs })

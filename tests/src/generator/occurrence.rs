@@ -1,6 +1,7 @@
 //! Finds the constructs in a checked declaration. It knows nothing of how the generator writes them.
 
 use super::Construct;
+use selvedge_spec::internal::StepOrigin;
 use selvedge_spec::internal::{RustType, forbids_outcome};
 use selvedge_spec::ir::{
     Arithmetic, Command, Comparison, Effect, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange, Root,
@@ -65,7 +66,7 @@ impl<'a> Survey<'a> {
 
         match construct {
             Construct::Deletion => system.changes().any(|change| matches!(change.effect, Effect::Delete)),
-            Construct::Resettable => entities.any(|entity| entity.is_resettable),
+            Construct::Resettable => entities.any(|entity| entity.is_resettable()),
             Construct::StateGroups => entities.any(|entity| !entity.groups.is_empty()),
             Construct::Optionals => self.fields.iter().any(|field| field.optional),
             Construct::Scalars => self.stores(|ty| {
@@ -121,7 +122,7 @@ impl<'a> Survey<'a> {
             Construct::ConditionalAlso => self.changes().any(ends_with_key),
             Construct::Impossible => system.rules.iter().any(forbids_outcome),
             Construct::EveryStep => {
-                system.rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows()))
+                system.rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(body) if matches!(StepOrigin::of(body), StepOrigin::EveryStep(_))))
             }
             Construct::Until => system.rules.iter().any(|rule| rule.end_of_runs().is_some()),
             Construct::Calendar => self.mentions(|part| matches!(part, Expr::Time(Time::Months(..) | Time::Next(..)))),

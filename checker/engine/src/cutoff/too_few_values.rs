@@ -31,7 +31,8 @@ impl Cutoffs<'_, '_> {
             });
             if !names.is_empty() {
                 let reason = format!("the search has too few different values for {names}; add examples after `like`");
-                self.evidence.rules[rule.0].too_few_values = Some(reason);
+                self.evidence.rules[rule.0].add_obstacle(&reason);
+                self.evidence.rules[rule.0].lacks_examples = true;
             }
         }
     }

@@ -35,7 +35,7 @@ pub(super) fn counter_beyond(system: &System, commands: &BTreeSet<CommandId>, wo
 /// Names the counters with many values of the commands that a bound cannot stop: the fair ones, timers and messages.
 pub(crate) fn endless_counters(system: &System) -> Vec<String> {
     let mut names = Vec::new();
-    for counter in counters_of(system, &sent_for_certain(system)) {
+    for counter in counters_of(system, &sent_for_certain(system, |rule| rule.within.is_empty())) {
         let possible = counter.possible_sizes();
         if possible.greatest - possible.least >= MANY_VALUES {
             names.push(format!("`{}.{}`", system.entity(counter.entity).name, counter.declared.name));

@@ -24,8 +24,7 @@ pub fn with_derived_bound(declaration: &Declaration) -> Option<(Declaration, Str
     // If no check of the declaration can begin, there is no bound to derive either.
     let Ok(Some(derived)) = chosen else { return None };
 
-    // The text of a bound without entries is `bound derived {  }`.
-    let text = derived.text.replace("{  }", "{}");
+    let text = derived.text();
     Some((derived.declaration, text))
 }
 

@@ -44,7 +44,7 @@ pub(super) fn has_every_run(system: &System, bound: &Bound) -> bool {
         && !system.commands.iter().any(reads_key)
 }
 
-/// Returns true for a safety rule that can be broken only by one row, whatever its key is.
+/// Returns true for a rule that can be broken only by one row, whatever its key is.
 pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
     match &rule.body {
         RuleBody::World(condition) => {
@@ -56,7 +56,13 @@ pub(super) fn is_about_any_row(system: &System, rule: &Rule) -> bool {
             let key_input = body.command.map(|id| system.command(id).key_input);
             !body.condition.relates_rows() && !body.reads_basis() && is_blind_to_key(rule, key_input)
         }
-        RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
+        RuleBody::Run(body) => {
+            // With fairness `on any row`, other rows can starve this one. Zones let even the last deadline pass.
+            let is_fair_to_each_row = body.fair.iter().all(|assumption| !assumption.any_row);
+            let reads_only_row = |condition: &Expr| !condition.relates_rows() && !mentions_key(condition, None);
+            body.entity.is_some() && is_fair_to_each_row && !system.uses_time() && body.conditions().all(reads_only_row)
+        }
+        RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => false,
     }
 }
 

@@ -29,7 +29,9 @@ pub(crate) use results::{take_paths, take_proofs};
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
 use crate::evidence::{Evidence, Setting};
+use crate::report::Report;
 use crate::report::internal::{with_bound, with_system};
+use crate::verdict::Verdict;
 use exhaustive::has_every_run;
 use selvedge_spec::internal::{searched_condition, until_name};
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type};
@@ -70,17 +72,42 @@ impl BoundSketch {
 
 /// A bound as text, and the declaration that has it as its last.
 pub(crate) struct DerivedBound {
-    pub(crate) text: String,
-    /// The part of it between the braces.
-    pub(crate) entries: String,
-    /// The condition at which clients stop, which the language has no words for.
-    pub(crate) clients_stop: Option<String>,
+    /// The text between the braces.
+    entries: String,
+    /// The condition of its `until`, which the text lacks.
+    clients_stop: Option<String>,
     pub(crate) declaration: Declaration,
 }
 
 impl DerivedBound {
     pub(crate) fn bound(&self) -> &Bound {
         self.declaration.system.bounds.last().expect("one was added")
+    }
+
+    /// Returns the text of the bound.
+    pub(crate) fn text(&self) -> String {
+        bound_text(self.bound().name.as_str(), &self.entries_with_until())
+    }
+
+    /// Returns the entries with which a declared bound repeats the search of `report`; `None` if they would lack the
+    /// delays and skews that it has assumed.
+    pub(crate) fn entries_to_declare(&self, report: &Report) -> Option<String> {
+        let Bound { name, delay, skew, .. } = self.bound();
+        if delay.iter().any(Option::is_some) || skew.iter().any(|skew| *skew != 0) {
+            return None;
+        }
+
+        // A declared `until` must be reached.
+        let until = until_name(name);
+        let is_reached = report.rules.iter().any(|rule| rule.name == until && rule.verdict == Verdict::Holds);
+        Some(if is_reached { self.entries_with_until() } else { self.entries.clone() })
+    }
+
+    fn entries_with_until(&self) -> String {
+        match &self.clients_stop {
+            Some(end) => format!("{} until {end};", self.entries),
+            None => self.entries.clone(),
+        }
     }
 
     /// Returns true if a complete search of the bound proves the rules about single rows.
@@ -100,13 +127,16 @@ fn with_entries(setting: &Setting<'_>, entries: &str) -> Option<DerivedBound> {
     while setting.declared_system.bounds.iter().any(|bound| bound.name.text == name) {
         name.push('_');
     }
-    let text = format!("bound {name} {{ {entries} }}");
     Some(DerivedBound {
-        declaration: with_bound(setting.declaration, &text, setting.bound)?,
-        text,
+        declaration: with_bound(setting.declaration, &bound_text(&name, entries), setting.bound)?,
         entries: entries.to_owned(),
         clients_stop: None,
     })
+}
+
+/// Writes the declaration of a bound.
+pub(crate) fn bound_text(name: &str, entries: &str) -> String {
+    if entries.is_empty() { format!("bound {name} {{}}") } else { format!("bound {name} {{ {entries} }}") }
 }
 
 /// Returns a bound with this many rows of the entities that matter to the open rules. The analysis derives the rest.

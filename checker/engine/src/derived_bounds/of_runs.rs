@@ -16,7 +16,7 @@ use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use crate::support::random::Rng;
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{CommandId, Fairness, RuleBody, RunBody, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, Fairness, Rule, RuleBody, RunBody, System, Type, TypeKind};
 use std::collections::BTreeSet;
 
 /// The number of runs that seek the keys which messages and `also` need.
@@ -84,7 +84,7 @@ impl<'a> Samples<'a> {
             entries += &format!(" without {};", left_out.join(", "));
         }
 
-        let of_clients = commands - &sent_for_certain(system);
+        let of_clients = commands - &sent_for_certain(system, is_unlimited);
         let clients_stop_at = counter_beyond(system, &of_clients, &self.worlds);
         BoundSketch { entries, last_world: clients_stop_at }
     }
@@ -92,7 +92,7 @@ impl<'a> Samples<'a> {
 
 /// Derives a bound for all liveness rules, and one with second rows; none if their values cannot be written.
 pub(crate) fn joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Vec<DerivedBound> {
-    let bodies = runs.setting.declared_system.rules.iter().map(|rule| &rule.body);
+    let bodies = runs.setting.declared_system.rules.iter().filter(|rule| is_unlimited(rule)).map(|rule| &rule.body);
     let rules = bodies.filter_map(|body| if let RuleBody::Run(body) = body { Some(body) } else { None });
 
     let mut samples = Samples::new(runs, rules.collect());
@@ -108,7 +108,7 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
     let mut samples = Samples::new(runs, vec![rule]);
 
     // Timers, messages and fair commands are sent for certain, so no bound may leave them out.
-    let needed = &sent_for_certain(system) | &commands_in(&samples.examples);
+    let needed = &sent_for_certain(system, is_unlimited) | &commands_in(&samples.examples);
     let on_same_entities = &needed | &commands_on_rows_of(system, rule);
     let all = all_commands(system).collect();
 
@@ -123,6 +123,11 @@ pub(crate) fn bounds_of_rule<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a RunBod
     let has_gained_keys = wider != growing[0];
     let with_second_row = if has_gained_keys { Some(wider) } else { None };
     RuleBounds { growing, with_second_row }
+}
+
+/// Returns true for a rule without `within`, which applies to a derived bound too.
+fn is_unlimited(rule: &Rule) -> bool {
+    rule.within.is_empty()
 }
 
 fn all_commands(system: &System) -> impl Iterator<Item = CommandId> + use<> {

@@ -2,7 +2,7 @@
 
 use super::DerivedBound;
 use super::exhaustive::is_about_any_row;
-use crate::evidence::{Evidence, RuleEvidence};
+use crate::evidence::{DerivedResult, Evidence, RuleEvidence};
 use crate::report::Report;
 use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
 use crate::support::numbers::plural;
@@ -44,29 +44,35 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
     }
 }
 
-/// Proves the open rules about single rows that have held in a complete search, if its bound has every run of a row.
-///
-/// A real violation of such a rule lies in the run of one row (`is_about_any_row`). The bound has that run too
-/// (`has_every_run`), provided that its clock starts at the same instant. So a complete search would have found it.
+/// Takes the open rules that have held in a complete search. If its bound has every run of a row (`has_every_run`), that
+/// proves the rules about single rows (`is_about_any_row`): a real violation lies in the run of one row, so the search
+/// would have found it. The other rules hold at least within that bound.
 pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
-    let system = evidence.setting.declared_system;
-    let searched = &derived.declaration.system;
-    if report.incomplete.is_some() || searched.clock_start != system.clock_start || !derived.has_every_run() {
+    if report.incomplete.is_some() {
         return;
     }
 
-    for (declared_index, rule) in system.rules.iter().enumerate() {
-        let holds = report.rules.iter().any(|it| it.name == rule.name.text && it.verdict == Verdict::Holds);
-        if holds && evidence.is_open(declared_index) && is_about_any_row(system, rule) {
-            let id = RuleId::declared(declared_index);
+    let system = evidence.setting.declared_system;
+    let has_every_run = derived.declaration.system.clock_start == system.clock_start && derived.has_every_run();
+    for (index, info) in rules_of(system).iter().enumerate() {
+        let id = RuleId(index);
+        let holds = report.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Holds);
+        if !holds || !evidence.lacks_proof(id) {
+            continue;
+        }
+
+        // The built-in rules that need a proof are about single rows.
+        if has_every_run && evidence.setting.declared_rule(id).is_none_or(|rule| is_about_any_row(system, rule)) {
             let grounds = vec![format!(
                 "visited all {} that one row can reach with any input, which is enough for any number",
                 plural(report.worlds, "world")
             )];
             // The proof replaces the obstacles that earlier methods have met.
-            evidence.rules[id.0] = RuleEvidence { grounds, ..RuleEvidence::default() };
+            evidence.rules[id.0] = RuleEvidence { grounds, is_exhausted: true, ..RuleEvidence::default() };
             // The verdict was `Holds` and not `Vacuous`, so the premise occurs.
             evidence.found.rulings[id.0].exercised += 1;
+        } else {
+            evidence.rules[id.0].in_derived_bound = derived.entries_to_declare(report).map(DerivedResult::Holds);
         }
     }
 }

@@ -5,11 +5,7 @@
 
 use super::Evidence;
 use crate::rules::{Builtin, RuleId, RuleRef, TimerRule, rules_of};
-use selvedge_spec::internal::searched_condition;
 use selvedge_spec::ir::{Rule, RuleKind};
-
-/// The reason why a rule with `within` needs a bound.
-const NAMES_BOUNDS: &str = "the rule names its bounds";
 
 /// The kind of evidence that decides a rule.
 #[derive(Clone, Copy, PartialEq)]
@@ -18,7 +14,7 @@ pub(super) enum RuleForm {
     Safety,
     /// An example, or a proof that there is none.
     Reachability,
-    /// For a liveness rule, a ranking function or a fair run that waits forever.
+    /// For a liveness rule, a proof or a fair run that waits forever.
     Progress,
     /// A check within a bound, for this reason.
     Bounded(&'static str),
@@ -40,6 +36,15 @@ impl Evidence<'_> {
     pub(crate) fn is_open(&self, index: usize) -> bool {
         let evidence = &self.rules[RuleId::declared(index).0];
         self.is_unbroken(index) && !evidence.is_proof() && !evidence.is_skipped
+    }
+
+    /// Returns true for a rule of any form that needs a proof, and has neither that nor a counterexample.
+    pub(crate) fn lacks_proof(&self, id: RuleId) -> bool {
+        match id.rule() {
+            RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && self.has_open_reset(),
+            RuleRef::Declared(index) if self.setting.declared_rule(id).is_none() => self.is_open(index),
+            RuleRef::Declared(index) => self.is_open(index) || self.is_open_liveness(index),
+        }
     }
 
     pub(crate) fn has_open_rule(&self) -> bool {
@@ -71,8 +76,9 @@ impl Evidence<'_> {
         }
 
         match id.rule() {
+            RuleRef::Builtin(Builtin::RowsComeBack) if self.rules[id.0].is_exhausted => RuleForm::Progress,
             RuleRef::Builtin(Builtin::RowsComeBack) => {
-                RuleForm::Bounded("liveness needs a bound, because a run can use up the values of a type")
+                RuleForm::Bounded("`resettable` is proved only for independent rows whose inputs have few values")
             }
             RuleRef::Builtin(
                 Builtin::EveryOutcomeReached
@@ -85,37 +91,18 @@ impl Evidence<'_> {
     }
 
     fn form_of_declared(&self, id: RuleId, declared: &Rule) -> RuleForm {
-        let names_bounds = !declared.within.is_empty();
+        let evidence = &self.rules[id.0];
         match declared.kind {
-            // A liveness rule is left to a bound until a ranking function or a counterexample has been found.
-            RuleKind::Eventually if self.rules[id.0].rank.is_some() || self.has_path(id) => RuleForm::Progress,
+            _ if !declared.within.is_empty() => RuleForm::Bounded("the rule names its bounds"),
+            // A liveness rule is left to a bound until a proof or a counterexample has been found.
+            RuleKind::Eventually if evidence.rank.is_some() || evidence.is_exhausted || self.has_path(id) => {
+                RuleForm::Progress
+            }
             RuleKind::Eventually => {
                 RuleForm::Bounded("a rank needs Z3, and `P leads to Q` about one row with a fair command or a timer")
             }
-            RuleKind::Always | RuleKind::Never if names_bounds => RuleForm::Bounded(NAMES_BOUNDS),
             RuleKind::Always | RuleKind::Never => RuleForm::Safety,
-            RuleKind::Reach | RuleKind::Hazard if names_bounds && self.needs_search_of_bound(id, declared) => {
-                RuleForm::Bounded(NAMES_BOUNDS)
-            }
             RuleKind::Reach | RuleKind::Hazard => RuleForm::Reachability,
         }
-    }
-
-    /// Returns true if a `reach` or a hazard with `within` is left to the search of a bound. Take `within small`, and a
-    /// path that was found without a bound, and so may leave `small`.
-    fn needs_search_of_bound(&self, id: RuleId, declared: &Rule) -> bool {
-        // One path is no example for a `reach` about coverage, which has no condition to search for.
-        let has_example = searched_condition(declared).is_some() && self.has_path(id);
-        if !has_example {
-            return true;
-        }
-
-        // A check of another bound reports the path, and the plan judges the rule by the search of `small`.
-        if !self.setting.has_bound_named_by(declared) {
-            return false;
-        }
-
-        // A check of `small` needs its own search. Only if that ends before it decides the rule does the path stand.
-        !self.is_left_open_by_bound(declared)
     }
 }

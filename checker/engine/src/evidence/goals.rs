@@ -99,19 +99,8 @@ impl<'a> Evidence<'a> {
         match self.earlier_bounds {
             // The worlds on the way to the examples help to decide an open rule.
             EarlierBounds::FoundAllExamples => self.has_open_rule(),
-            EarlierBounds::MissedExamples => true,
-            EarlierBounds::NotSearched => !self.leaves_examples_to_later_bound(),
+            EarlierBounds::MissedExamples | EarlierBounds::NotSearched => true,
         }
-    }
-
-    /// Returns true if the examples are to come from a declared bound that is searched at the end of this check, as with
-    /// `--unbounded`. Such examples have the user's own values.
-    ///
-    /// Without `searches_arrangements` there are no exhaustive searches of a few rows (`cutoff`), and runs and the
-    /// solver find the examples. That is the case with time or messages, where the search of a bound can take far
-    /// longer.
-    fn leaves_examples_to_later_bound(&self) -> bool {
-        self.setting.bound.is_some() && self.searches_arrangements
     }
 
     /// Returns true if some path could still add to the report: a rule is open, or there is a goal.
@@ -198,7 +187,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns the goal of the declared rule at `index`, by the first three rows of the table at the top of this file.
     fn goal_of(&self, index: usize, rule: &Rule, seeks_examples: bool) -> Option<PathGoal> {
-        // No path can be aimed at liveness, at coverage or at a safety rule with `within`, so these get no goal here.
+        // No path can be aimed at liveness, at coverage or at a rule with `within`, so these get no goal here.
         searched_condition(rule)?;
 
         let id = RuleId::declared(index);
@@ -227,9 +216,16 @@ impl<'a> Evidence<'a> {
     pub(crate) fn is_open_liveness(&self, index: usize) -> bool {
         let rule = &self.setting.declared_system.rules[index];
         let id = RuleId::declared(index);
-        // A proof of liveness leaves a `rank`. It counts only once a path has reached the premise.
-        let is_proved = self.rules[id.0].rank.is_some() && self.found.rulings[id.0].exercised > 0;
+        // A proof counts only once a path has reached the premise.
+        let evidence = &self.rules[id.0];
+        let is_proved = (evidence.rank.is_some() || evidence.is_exhausted) && self.found.rulings[id.0].exercised > 0;
         rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(id) && !is_proved
+    }
+
+    /// Returns true if an entity is `resettable` without `within`, and that is neither proved nor refuted.
+    pub(crate) fn has_open_reset(&self) -> bool {
+        let evidence = &self.rules[Builtin::RowsComeBack.index()];
+        self.setting.declared_system.is_resettable_without_bound() && !evidence.is_skipped && !evidence.is_exhausted
     }
 
     /// Lists the open liveness rules that are about one row.

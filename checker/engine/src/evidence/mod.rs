@@ -21,14 +21,13 @@
 //! | `execution`, `lockstep`, `executed_path` | execute a proposed path |
 //! | `shortening`, `recording`, `hang` | shorten an executed path, and record what it shows |
 //! | `proof_file`, `kept`, `kept_notes`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
-//! | `verdicts`, `fallback` | the verdict of one rule with its scope, without a bound or else within one |
+//! | `verdicts` | the verdict of one rule with its scope |
 //! | `reporting`, `summary`, `notes` | the report |
 //!
 //! `docs/internals/soundness.md` lists the assumptions of the proofs.
 
 mod executed_path;
 mod execution;
-mod fallback;
 mod form;
 mod goals;
 mod hang;
@@ -57,7 +56,7 @@ pub(crate) use proof_file::ProofFile;
 pub use proof_file::with_kept_paths_only;
 pub(crate) use purpose::Purpose;
 pub use purpose::is_about_coverage;
-pub(crate) use rule::RuleEvidence;
+pub(crate) use rule::{DerivedResult, RuleEvidence};
 pub(crate) use setting::Setting;
 pub use setting::{MakeSubject, interpreter};
 
@@ -65,7 +64,7 @@ use crate::declaration::{CommandError, Declaration};
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::{Report, UnboundedReport};
+use crate::report::UnboundedReport;
 use crate::rules::{Kind, RuleId, Ruling, rules_of};
 use crate::simulation::Run;
 use goals::EarlierBounds;
@@ -118,11 +117,6 @@ pub(crate) struct Evidence<'a> {
     pub(crate) run_count: usize,
     /// The limit that ended the first random runs early.
     pub(crate) runs_stop: Option<Stop>,
-    /// The search within a bound that decides the rules which no other method decides.
-    fallback: Option<Report>,
-    /// Rules over steps, by name, each with an outcome that would break the rule if it applied there. For example,
-    /// `after.size <= 8` skips an outcome that creates a row, even one of size 9. The report warns of that.
-    pub(crate) false_where_skipped: BTreeMap<String, String>,
     /// The maximum number of rows that the proofs assume of some entities, so that sums over them are exact.
     pub(crate) row_limits: BTreeMap<EntityId, u128>,
     /// The remark that there is no solver, if a method has asked for it.
@@ -171,8 +165,6 @@ impl<'a> Evidence<'a> {
             runs_to_premises: BTreeMap::new(),
             run_count: 0,
             runs_stop: None,
-            fallback: None,
-            false_where_skipped: BTreeMap::new(),
             row_limits: BTreeMap::new(),
             missing_solver: None,
             kept: KeptProofs::default(),

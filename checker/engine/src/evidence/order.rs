@@ -53,15 +53,13 @@ pub(crate) enum ProofMethod {
     PathsForRules,
     /// Guesses invariants with more premises, and with products and limits.
     WideInference,
-    /// A search for the rules that only a bound decides: in the chosen one, or else with the values of short runs.
-    RemainingInBound,
-    /// Runs that try the rules over steps at creations and deletions. They only warn.
-    SkippedSteps,
+    /// Searches for the open liveness rules, in bounds with the values of short runs.
+    LivenessInBounds,
 }
 
 impl ProofMethod {
     /// All methods, the cheapest first.
-    pub(crate) const ALL: [Self; 21] = [
+    pub(crate) const ALL: [Self; 20] = [
         Self::Cutoffs,
         // It precedes the runs, which need not seek violations of what it proves.
         Self::Induction,
@@ -88,8 +86,7 @@ impl ProofMethod {
         Self::LongCutoffs,
         // Once more, for the rules that are still open after all attempts at a proof.
         Self::FailingSteps,
-        Self::RemainingInBound,
-        Self::SkippedSteps,
+        Self::LivenessInBounds,
     ];
 
     /// Lists the methods of a plan in their order. `needs_one_row` is true if each command and each rule concerns one
@@ -115,7 +112,7 @@ impl ProofMethod {
             Self::LongCutoffs => "postponed arrangements",
             Self::Induction | Self::FailingSteps => "induction",
             Self::KeptPaths => "kept paths",
-            Self::RandomRuns | Self::SkippedSteps => "random runs",
+            Self::RandomRuns => "random runs",
             Self::GuidedSearch => "guided search",
             Self::Swarm => "swarm",
             Self::LongerSearch => "longer guided search",
@@ -126,7 +123,7 @@ impl ProofMethod {
             Self::PolyhedralInference => "polyhedral inference",
             Self::WideInference => "wide inference",
             Self::PathsToOutcomes | Self::PathsForRules => "paths from Z3",
-            Self::RemainingInBound => "search within a bound",
+            Self::LivenessInBounds => "search within a bound",
         }
     }
 }

@@ -4,20 +4,21 @@
 //!
 //! ```text
 //! always covered: CONDITION;     a lemma of the user's, which may span lines
-//! proved: shipped_is_charged;    this entry and the following ones are written by a check
-//! rank finishes: state, MEASURE;
+//! rank finishes: state, MEASURE; this entry and the following ones are written by a check
 //! inferred: CONDITION;
 //! path: to Pay.paid
 //!     wait 5
 //!     Pay {"id":1}
 //! ```
+//!
+//! A stored file can also have lines such as `proved: NAME;`, which demand a proof. Every check does that anyway.
 
 use crate::declaration::Declaration;
-use crate::report::internal::{legible_proof_text, proof_text, with_proof_text};
+use crate::report::internal::{proof_text, with_proof_text};
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",
-    "// `selvedge check --keep-proofs` rewrites the entries `proved`, `rank`, `inferred` and `path`, and keeps all other lines.",
+    "// `selvedge check --keep-proofs` rewrites the entries `rank`, `inferred` and `path`, and keeps all other lines.",
 ];
 
 /// The beginning of the second line of the header, which earlier versions have written too.
@@ -26,7 +27,7 @@ const ANY_HEADER: &str = "// `selvedge check --keep-proofs` rewrites the entries
 /// The marks of a merge that a label can follow.
 const MERGE_MARKS: [&str; 3] = ["<<<<<<<", "|||||||", ">>>>>>>"];
 
-const EXPECTED_ENTRY: &str = "expected `always`, `never`, `proved:`, `rank`, `inferred:` or `path:`";
+const EXPECTED_ENTRY: &str = "expected `always`, `never`, `rank`, `inferred:` or `path:`";
 
 /// A piece of the file, with the number of its first line.
 pub(super) type Numbered<T> = (usize, T);
@@ -35,8 +36,6 @@ pub(super) type Numbered<T> = (usize, T);
 pub(crate) struct ProofFile {
     /// The lemmas and the inferred invariants, each up to its `;`.
     pub(super) claims: Vec<Numbered<String>>,
-    /// The names of the rules that had a proof when the file was written.
-    proved: Vec<String>,
     /// The text after `rank`.
     pub(super) ranks: Vec<Numbered<String>>,
     /// The steps of each path.
@@ -66,8 +65,7 @@ enum Line<'t> {
     LemmaStart,
     LemmaContinued,
     Inferred,
-    /// It has the name of a rule.
-    Proved(&'t str),
+    Proved,
     /// It has the text after `rank`.
     Rank(&'t str),
     PathStart,
@@ -94,8 +92,8 @@ impl<'t> Line<'t> {
             Self::Blank
         } else if code.starts_with("inferred:") {
             Self::Inferred
-        } else if let Some(name) = code.strip_prefix("proved:") {
-            Self::Proved(name.trim_end_matches(';').trim())
+        } else if code.starts_with("proved:") {
+            Self::Proved
         } else if is_rank {
             Self::Rank(after_word)
         } else if code.starts_with("path:") {
@@ -117,7 +115,7 @@ impl<'t> Line<'t> {
             Self::Header | Self::MergeMark | Self::Blank | Self::Unreadable => before,
             Self::LemmaStart | Self::LemmaContinued if code.ends_with(';') => OpenEntry::None,
             Self::LemmaStart | Self::LemmaContinued => OpenEntry::Lemma,
-            Self::Inferred | Self::Proved(_) | Self::Rank(_) => OpenEntry::None,
+            Self::Inferred | Self::Proved | Self::Rank(_) => OpenEntry::None,
             Self::PathStart | Self::PathStep => OpenEntry::Path,
         }
     }
@@ -127,12 +125,6 @@ impl ProofFile {
     /// Returns the file of a declaration, which is empty if there is none, or the reason why it cannot be read.
     pub(crate) fn of(declaration: &Declaration) -> Result<Self, String> {
         proof_text(declaration).map(Self::parse)
-    }
-
-    /// Lists the rules that the file of a declaration demands proofs of. A wrong encoding does not cancel that demand.
-    pub(crate) fn proved_rules(declaration: &Declaration) -> Vec<String> {
-        // PowerShell appends UTF-16 to a file. Its zeros are valid UTF-8.
-        Self::parse(&legible_proof_text(declaration).replace('\0', "")).proved
     }
 
     fn parse(text: &str) -> Self {
@@ -154,12 +146,11 @@ impl ProofFile {
     /// Takes from a line what a check needs.
     fn read(&mut self, role: Line<'_>, number: usize, code: &str) {
         match role {
-            Line::Header | Line::Blank => {}
+            Line::Header | Line::Blank | Line::Proved => {}
             Line::MergeMark => self.problems.push((number, "this is a mark of an unfinished merge".to_owned())),
             Line::Unreadable => self.problems.push((number, EXPECTED_ENTRY.to_owned())),
             Line::LemmaStart | Line::Inferred => self.claims.push((number, code.to_owned())),
             Line::LemmaContinued => self.claims.last_mut().expect("a lemma is open").1 += &format!(" {code}"),
-            Line::Proved(name) => self.proved.push(name.to_owned()),
             Line::Rank(text) => self.ranks.push((number, text.to_owned())),
             Line::PathStart => self.paths.push(Vec::new()),
             Line::PathStep => self.paths.last_mut().expect("a path is open").push((number, code.to_owned())),
@@ -173,8 +164,8 @@ impl ProofFile {
             Line::Blank | Line::LemmaStart | Line::LemmaContinued | Line::Unreadable => {
                 self.own.push(line.trim_end().to_owned());
             }
-            Line::MergeMark => self.keep_comment(line, code),
-            Line::Inferred | Line::Proved(_) | Line::Rank(_) | Line::PathStart => {
+            Line::MergeMark | Line::Proved => self.keep_comment(line, code),
+            Line::Inferred | Line::Rank(_) | Line::PathStart => {
                 self.written.push(code.to_owned());
                 self.keep_comment(line, code);
             }
@@ -211,7 +202,6 @@ impl ProofFile {
         let sections = [
             HEADER.join("\n"),
             self.own.join("\n"),
-            entries_of("proved:").join("\n"),
             entries_of("rank").join("\n"),
             entries_of("inferred:").join("\n"),
             entries_of("path:").join("\n\n"),

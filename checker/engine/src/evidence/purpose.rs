@@ -6,7 +6,7 @@
 use super::{Evidence, Setting, TIME_OR_MESSAGES};
 use crate::declaration::CommandError;
 use crate::report::Report;
-use crate::rules::{Builtin, Kind, rules_of};
+use crate::rules::{Builtin, Kind, RuleId, rules_of};
 
 /// The built-in rules about coverage.
 const COVERAGE: [Builtin; 4] =
@@ -124,11 +124,11 @@ impl<'a> Evidence<'a> {
         Ok(())
     }
 
-    /// Skips the rules that are not selected.
+    /// Skips the rules that are not selected, and those with `within`, which only the searches of their bounds decide.
     fn select(&mut self, is_selected: RuleFilter<'_>) {
         let rules = rules_of(self.setting.declared_system);
-        for (rule, evidence) in rules.iter().zip(&mut self.rules) {
-            evidence.is_skipped |= !is_selected(&rule.name);
+        for (index, rule) in rules.iter().enumerate() {
+            self.rules[index].is_skipped |= !is_selected(&rule.name) || self.setting.names_bounds(RuleId(index));
         }
 
         // A `reach` can ask for coverage too.

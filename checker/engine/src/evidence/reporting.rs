@@ -1,15 +1,14 @@
 //! Writes the report of a check without a bound.
 //!
-//! The result of each rule passes through four functions, each of which returns a new one. Its *scope* says how far
+//! The result of each rule passes through three functions, each of which returns a new one. Its *scope* says how far
 //! its verdict reaches: to every world, to a bound, to an example, or only to what was tried.
 //!
 //! 1. `provisional_report` judges each rule as if the methods had visited every world.
 //! 2. `judge` (in `verdicts.rs`) withdraws a verdict that the evidence does not support, and adds the scope.
-//! 3. `with_fallback` (in `fallback.rs`) takes the result of a search within a bound where that says more.
-//! 4. `with_first_rows` restricts a proof that depends on the first rows of the bound.
+//! 3. `with_first_rows` restricts a proof that depends on the first rows of the bound.
 
-use super::verdicts::Judgement;
-use super::{Evidence, NO_BOUND, RuleEvidence};
+use super::summary::summary_of_liveness;
+use super::{DerivedResult, Evidence, NO_BOUND, RuleEvidence};
 use crate::entity_reads::fixed_entity;
 use crate::report::internal::{Omissions, judged};
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
@@ -45,34 +44,24 @@ impl Evidence<'_> {
             if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
                 report.findings.push(FoundHazard::of(&rule));
             }
-            if rule.verdict == Verdict::Holds && self.holds_for_too_few_values(id) {
-                Omissions::of_mut(&mut report).with_too_few_values.push(rule.name.clone());
+            if let Some(DerivedResult::Holds(entries)) = &self.rules[index].in_derived_bound {
+                Omissions::of_mut(&mut report).derived_bounds.insert(rule.name.clone(), entries.clone());
             }
             unbounded.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
         }
 
-        // The search of a declared bound may have reached more outcomes than the other methods.
-        if let Some(bounded) = &self.fallback
-            && self.setting.bound.is_some()
-            && bounded.coverage.cells.reached > report.coverage.cells.reached
-        {
-            report.coverage.clone_from(&bounded.coverage);
-            report.cells.clone_from(&bounded.cells);
-        }
-
         let omissions = Omissions::of_mut(&mut report);
-        omissions.false_where_skipped.clone_from(&self.false_where_skipped);
         omissions.with_overlong_runs = self.rules_with(|rule| rule.overlong_run.is_some());
+        omissions.with_too_few_values = self.rules_with(|rule| rule.lacks_examples);
         omissions.with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
-        omissions.unfinished_bounds.extend(self.bound_without_own_example());
         omissions.missing_solver.clone_from(&self.missing_solver);
 
         unbounded.notes.extend(self.notes_on_proofs());
         report.unbounded = Some(unbounded);
-        report.incomplete = self.incomplete(&report);
+        report.incomplete = self.limit_reached(&report);
         report.bound_says = self.summary(&report);
-        report.bound_says += &self.summary_of_liveness(&report);
+        report.bound_says += &summary_of_liveness(&report);
         report.seconds = self.setting.started.elapsed().as_secs_f64();
         judged(report)
     }
@@ -84,32 +73,33 @@ impl Evidence<'_> {
         info: &RuleInfo,
         provisional: &[RuleReport],
     ) -> Option<(RuleReport, VerdictScope)> {
-        if self.rules[id.0].is_skipped && !self.has_path(id) {
+        if self.setting.names_bounds(id) || (self.rules[id.0].is_skipped && !self.has_path(id)) {
             return None;
         }
 
-        let without_bound = self.judge(id, &info.name, provisional);
-        let Judgement { rule, scope } = self.with_fallback(id, info, without_bound);
-        Some((rule?, self.with_first_rows(id, scope)))
+        let (rule, scope) = self.judge(id, &info.name, provisional)?;
+        Some((rule, self.with_first_rows(id, scope)))
     }
 
     /// Completes the evidence before it is read. The built-in rules get the random runs as their evidence if no search
     /// has tested them, and the declared rules about coverage get the evidence of `every_outcome_reached`. It only
     /// copies, so it can be called again.
-    pub(super) fn complete_evidence(&mut self) {
+    fn complete_evidence(&mut self) {
         let system = self.setting.declared_system;
         let runs_replace_searches = self.reason_for_runs.is_some();
         if runs_replace_searches && (self.run_count > 0 || self.runs_stop.is_some()) {
-            for rule in Builtin::ALL {
-                self.rules[rule.index()].grounds = vec![format!("tried {}", plural(self.run_count, "random run"))];
-                self.rules[rule.index()].stop = self.runs_stop.map(|stop| stop.reason().to_owned());
+            for evidence in self.rules[..Builtin::ALL.len()].iter_mut().filter(|evidence| !evidence.is_exhausted) {
+                evidence.grounds = vec![format!("tried {}", plural(self.run_count, "random run"))];
+                evidence.stop = self.runs_stop.map(|stop| stop.reason().to_owned());
             }
         }
 
-        // `rows_come_back` applies only to `resettable` entities. A built-in rule that nothing has exercised is listed
-        // as not applicable.
-        let is_resettable = system.entities.iter().any(|entity| entity.is_resettable);
-        self.found.rulings[Builtin::RowsComeBack.index()].exercised = is_resettable.into();
+        // A built-in rule that nothing has exercised is listed as not applicable. These two apply whatever was reached.
+        self.found.rulings[Builtin::RowsComeBack.index()].exercised = system.is_resettable_without_bound().into();
+        if let Some(index) = self.timer_rule() {
+            let exercised = &mut self.found.rulings[RuleId::declared(index).0].exercised;
+            *exercised = (*exercised).max(1);
+        }
 
         for (index, rule) in system.rules.iter().enumerate() {
             if matches!(rule.body, RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState) {
@@ -121,7 +111,7 @@ impl Evidence<'_> {
     }
 
     /// Reports on each rule as if the methods had visited every world.
-    pub(super) fn provisional_report(&self) -> Report {
+    fn provisional_report(&self) -> Report {
         let system = self.setting.declared_system;
         // A report is built for a bound, so an empty one stands in.
         let bound = &Bound {

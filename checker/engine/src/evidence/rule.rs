@@ -1,7 +1,7 @@
 //! The evidence for one rule.
 //!
 //! A method that supports a rule adds a sentence on what it did to `grounds`. That is a proof unless something speaks
-//! against it: an entry in `obstacles`, a `stop`, or `too_few_values`. For example, a search that gives up halfway
+//! against it: an entry in `obstacles`, or a `stop`. For example, a search that gives up halfway
 //! leaves both grounds and an obstacle. The rule then stays unproved, even if another search adds grounds.
 
 use crate::report::RuleReport;
@@ -14,9 +14,8 @@ pub(crate) struct RuleEvidence {
     pub(crate) grounds: Vec<String>,
     /// The reasons why the grounds are no proof.
     pub(crate) obstacles: Vec<String>,
-    /// The reason why they are no proof if a search had too few values of a type. Unlike an obstacle, it lets the rule
-    /// pass for the values tried, unless the user demands proofs.
-    pub(crate) too_few_values: Option<String>,
+    /// True if one of the obstacles is a Rust type with too few examples.
+    pub(crate) lacks_examples: bool,
     /// The reason why not even the smallest search was complete, or why the random runs ended early.
     pub(crate) stop: Option<String>,
     /// True if induction proved the rule, which does not show whether its premise ever holds.
@@ -37,8 +36,21 @@ pub(crate) struct RuleEvidence {
     pub(crate) path_origin: Option<&'static str>,
     /// The verdict with a path that a search within a derived bound has found.
     pub(crate) from_derived_bound: Option<RuleReport>,
+    /// The result of a search within a derived bound that has neither proved nor refuted the rule.
+    pub(crate) in_derived_bound: Option<DerivedResult>,
+    /// True if a search has visited every run of a row, which proves the rule.
+    pub(crate) is_exhausted: bool,
     /// True if the caller needs no verdict on the rule.
     pub(crate) is_skipped: bool,
+}
+
+/// The result for a rule of a search within a derived bound.
+#[derive(Clone)]
+pub(crate) enum DerivedResult {
+    /// The rule holds in a bound with these entries, so its author can limit it to that bound.
+    Holds(String),
+    /// The search shows nothing, for this reason.
+    Undecided(String),
 }
 
 impl RuleEvidence {
@@ -49,17 +61,7 @@ impl RuleEvidence {
     }
 
     pub(crate) fn is_proof(&self) -> bool {
-        self.covers_known_values() && self.too_few_values.is_none()
-    }
-
-    /// Returns true if the grounds are a proof, at least for the values that the checker can make up.
-    fn covers_known_values(&self) -> bool {
         self.is_tested() && self.obstacles.is_empty()
-    }
-
-    /// Returns true if the grounds would be a proof, had no search run out of the values of some type.
-    pub(super) fn lacks_only_values(&self) -> bool {
-        self.covers_known_values() && self.too_few_values.is_some()
     }
 
     /// Returns true if some method supports the rule, and no limit has ended a search for it.
@@ -69,7 +71,6 @@ impl RuleEvidence {
 
     /// Describes the evidence. The step that the induction cannot exclude comes first, because the user can act on it.
     pub(crate) fn describe(&self) -> String {
-        let gaps = [self.stop.as_slice(), &self.obstacles, self.too_few_values.as_slice()].concat();
-        [self.failed_induction.as_slice(), &self.grounds, &gaps].concat().join("; ")
+        [self.failed_induction.as_slice(), &self.grounds, self.stop.as_slice(), &self.obstacles].concat().join("; ")
     }
 }

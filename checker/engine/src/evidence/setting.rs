@@ -126,6 +126,11 @@ impl<'a> Setting<'a> {
         }
     }
 
+    /// Returns true for a rule with `within`.
+    pub(crate) fn names_bounds(&self, id: RuleId) -> bool {
+        self.declared_rule(id).is_some_and(|rule| !rule.within.is_empty())
+    }
+
     /// Returns the shortest prefix of a run in which the conditions of `stages` hold one after another, each in a
     /// later world than the one before. There must be a stage. A condition that cannot be evaluated does not hold.
     pub(crate) fn up_to(&self, run: &Run, stages: &[Expr]) -> Option<Run> {
@@ -171,12 +176,6 @@ impl<'a> Setting<'a> {
                 Expr::Quantified { body, .. } => !body.relates_rows(),
                 _ => !condition.relates_rows(),
             })
-    }
-
-    /// Returns true if the `within` of a rule names the bound of this check.
-    pub(crate) fn has_bound_named_by(&self, rule: &Rule) -> bool {
-        let mut named = rule.within.iter().map(|index| &self.declared_system.bounds[*index]);
-        self.bound.is_some_and(|own| named.any(|bound| bound.name.text == own.name.text))
     }
 
     /// Starts a simulation in the first world with this index.

@@ -1,12 +1,9 @@
 //! The sentences of a report about the whole check: how many rules are proved, and why it is incomplete.
 
 use super::Evidence;
-use crate::checklist::Finding;
 use crate::limits::Stop;
-use crate::report::internal::finding_of;
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::{Kind, RuleId, rules_of};
-use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
 /// The number of proofs among some safety rules.
@@ -41,10 +38,9 @@ enum Counted {
 }
 
 impl Evidence<'_> {
-    /// Names the limit that left a rule undecided, or else the undecided rules.
-    pub(crate) fn incomplete(&self, report: &Report) -> Option<String> {
-        let is_open = |rule: &&RuleReport| matches!(finding_of(report, rule), Finding::NotExamined { .. });
-        let open: Vec<&RuleReport> = report.rules.iter().filter(is_open).collect();
+    /// Names the limit that has left a rule incomplete, if one has.
+    pub(super) fn limit_reached(&self, report: &Report) -> Option<String> {
+        let open: Vec<&RuleReport> = report.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete).collect();
         if open.is_empty() {
             return None;
         }
@@ -53,14 +49,12 @@ impl Evidence<'_> {
         }
 
         for (info, evidence) in rules_of(self.setting.system_with_logs).iter().zip(&self.rules) {
-            let is_stopped = open.iter().any(|rule| rule.name == info.name && rule.verdict == Verdict::Incomplete);
+            let is_stopped = open.iter().any(|rule| rule.name == info.name);
             if is_stopped && evidence.stop.is_some() {
                 return evidence.stop.clone();
             }
         }
-
-        let names: Vec<String> = open.iter().map(|rule| format!("`{}`", rule.name)).collect();
-        Some(format!("not decided without a bound: {}", names.join(", ")))
+        None
     }
 
     /// Writes a sentence such as "2 of 3 declared safety rules are proved for every value and any number of rows."
@@ -123,23 +117,14 @@ impl Evidence<'_> {
         let has_skipped_rule = self.rules.iter().any(|rule| rule.is_skipped);
         if is_all_proved && !has_skipped_rule { Counted::AllProved } else { Counted::DeclaredAndBuiltin }
     }
+}
 
-    /// Says how many liveness rules are proved, and whether others hold only within a derived bound.
-    pub(super) fn summary_of_liveness(&self, report: &Report) -> String {
-        let holding =
-            report.rules.iter().filter(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
-        let (proved, sampled): (Vec<_>, Vec<_>) =
-            holding.partition(|rule| report.scope(&rule.name).is_some_and(|scope| scope.extent == Extent::Unbounded));
-
-        let mut text = String::new();
-        if !proved.is_empty() {
-            let verb = if proved.len() == 1 { "is" } else { "are" };
-            text += &format!(" {} {verb} proved for every value.", plural(proved.len(), "liveness rule"));
-        }
-        if !sampled.is_empty() && self.setting.bound.is_none() {
-            let subject = if proved.is_empty() { "Liveness is" } else { "The others are" };
-            text += &format!(" {subject} checked only within a small derived bound.");
-        }
-        text
+/// Says how many liveness rules are proved.
+pub(super) fn summary_of_liveness(report: &Report) -> String {
+    let proved = report.rules.iter().filter(|rule| rule.kind == Kind::Eventually && rule.verdict == Verdict::Holds);
+    match proved.count() {
+        0 => String::new(),
+        1 => " 1 liveness rule is proved for every value.".to_owned(),
+        count => format!(" {count} liveness rules are proved for every value."),
     }
 }

@@ -7,7 +7,7 @@ use super::goals::EarlierBounds;
 use super::{Evidence, NO_BOUND, is_about_coverage};
 use crate::report::internal::{has_final_violation, lacks_example};
 use crate::report::{Extent, Report, RuleReport};
-use crate::rules::{Kind, RuleId, RuleInfo, rules_of};
+use crate::rules::{Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
 
 impl Evidence<'_> {
@@ -26,14 +26,14 @@ impl Evidence<'_> {
         }
 
         for (index, info) in rules_of(self.setting.declared_system).iter().enumerate() {
-            if !self.can_add_to(known, RuleId(index), info) {
+            if !Self::can_add_to(known, info) {
                 self.rules[index].is_skipped = true;
             }
         }
     }
 
     /// Returns true if the methods without a bound can say more about a rule than the report `known` does.
-    fn can_add_to(&self, known: &Report, id: RuleId, info: &RuleInfo) -> bool {
+    fn can_add_to(known: &Report, info: &RuleInfo) -> bool {
         let result = known.rules.iter().find(|rule| rule.name == info.name);
         if matches!(info.kind, Kind::Reach | Kind::Hazard) {
             // Such a rule needs one example, which may lie beyond the bounds.
@@ -41,8 +41,7 @@ impl Evidence<'_> {
         }
 
         let is_violated = result.is_some_and(|rule| rule.verdict == Verdict::Violated);
-        let claims_only_bounds = self.setting.declared_rule(id).is_some_and(|rule| !rule.within.is_empty());
-        !is_violated && !claims_only_bounds && !is_proved_for_all_bounds(known, info)
+        !is_violated && !is_proved_for_all_bounds(known, info)
     }
 }
 
@@ -54,8 +53,7 @@ fn is_proved_for_all_bounds(known: &Report, info: &RuleInfo) -> bool {
 
 /// Returns true if the report on the declared bounds is in fact that of a single check without a bound.
 ///
-/// The plan makes that substitution if the first bound has too few slots for its messages. Such a check still begins
-/// with the first rows of that bound, so its proofs say nothing about the other bounds.
+/// Such a check begins with the first rows of the first bound, so its proofs say nothing about the other bounds.
 fn is_from_single_check(known: &Report) -> bool {
     known.bound == NO_BOUND
 }

@@ -12,24 +12,17 @@
 //! | `Tests` | holds | `Tried` |
 //! | `Insufficient`, `NeedsBound` | incomplete | `Tried` |
 
-use super::Evidence;
 use super::form::RuleForm;
+use super::{DerivedResult, Evidence};
 use crate::report::{Extent, RuleReport, VerdictScope};
 use crate::rules::{Kind, RuleId, RuleRef};
 use crate::verdict::Verdict;
 
 const MAY_BE_VACUOUS: &str = "no step breaks the rule, but no search reached its premise, so it may be vacuous";
 
-/// The result of a rule, and how far it reaches.
-pub(super) struct Judgement {
-    /// `None` if the rule does not apply: a built-in rule about something that the declaration lacks, for example.
-    pub(super) rule: Option<RuleReport>,
-    pub(super) scope: VerdictScope,
-}
-
 /// The best evidence for the provisional result of a rule.
 enum BestEvidence {
-    /// Only a search within a bound can decide the rule, for this reason.
+    /// No method without a bound has decided the rule, for this reason.
     NeedsBound(&'static str),
     /// An executed path is a counterexample, or reaches what the rule asks for.
     Path,
@@ -44,17 +37,20 @@ enum BestEvidence {
 }
 
 impl Evidence<'_> {
-    /// Judges a rule, given the provisional results of all rules.
-    pub(super) fn judge(&self, id: RuleId, name: &str, provisional: &[RuleReport]) -> Judgement {
+    /// Judges a rule, given the provisional results of all rules. Returns `None` for a built-in rule about something
+    /// that the declaration lacks.
+    pub(super) fn judge(
+        &self,
+        id: RuleId,
+        name: &str,
+        provisional: &[RuleReport],
+    ) -> Option<(RuleReport, VerdictScope)> {
         let evidence = &self.rules[id.0];
         let scope = |extent, reason| VerdictScope { extent, bound: None, reason };
 
         // A path that was found in a derived bound comes with its own result.
         let result = evidence.from_derived_bound.as_ref().or_else(|| provisional.iter().find(|rule| rule.name == name));
-        let Some(mut rule) = result.cloned() else {
-            let extent = if evidence.is_proof() { Extent::Unbounded } else { Extent::Tried };
-            return Judgement { rule: None, scope: scope(extent, evidence.describe()) };
-        };
+        let mut rule = result?.clone();
 
         let (verdict, scope) = match self.best_evidence(id, &rule) {
             BestEvidence::NeedsBound(why) => {
@@ -73,7 +69,13 @@ impl Evidence<'_> {
             BestEvidence::Tests => (Verdict::Holds, scope(Extent::Tried, evidence.describe())),
             BestEvidence::Insufficient => (Verdict::Incomplete, scope(Extent::Tried, evidence.describe())),
         };
-        Judgement { rule: Some(RuleReport { verdict, ..rule }), scope }
+        if verdict == Verdict::Incomplete && scope.extent == Extent::Tried {
+            match &evidence.in_derived_bound {
+                Some(DerivedResult::Undecided(reason)) => rule.detail.clone_from(reason),
+                Some(DerivedResult::Holds(_)) | None => {}
+            }
+        }
+        Some((RuleReport { verdict, ..rule }, scope))
     }
 
     fn best_evidence(&self, id: RuleId, provisional: &RuleReport) -> BestEvidence {
@@ -94,7 +96,7 @@ impl Evidence<'_> {
             // A complete search that misses the premise proves the rule vacuous. Induction says nothing about premises.
             let lacks_premise = evidence.is_inductive && provisional.verdict == Verdict::Vacuous;
             if lacks_premise { BestEvidence::ProofWithoutPremise } else { BestEvidence::Proof }
-        } else if self.is_tested(id) || holds && self.holds_for_too_few_values(id) {
+        } else if self.is_tested(id) {
             BestEvidence::Tests
         } else {
             BestEvidence::Insufficient
@@ -102,17 +104,8 @@ impl Evidence<'_> {
     }
 
     /// Returns true for a built-in safety rule that some method has tested, without being ended by a limit.
-    pub(super) fn is_tested(&self, id: RuleId) -> bool {
+    fn is_tested(&self, id: RuleId) -> bool {
         let is_builtin = matches!(id.rule(), RuleRef::Builtin(_));
         is_builtin && self.is_safety_rule(id) && self.rules[id.0].is_tested()
-    }
-
-    /// Returns true if a safety rule lacks its proof only because a search had too few values of some type, and the
-    /// user has not asked for proofs.
-    ///
-    /// Earlier releases pass such a rule, and only a counterexample may change their exit code of 0. So it holds for the
-    /// values tried, and the headline counts it as not proved.
-    pub(super) fn holds_for_too_few_values(&self, rule: RuleId) -> bool {
-        self.rules[rule.0].lacks_only_values() && self.is_safety_rule(rule) && !self.setting.options.unbounded.enabled
     }
 }

@@ -7,20 +7,24 @@
 use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::rules::Ruling;
 use crate::state_graph::WorldId;
+use crate::task::Task;
 use selvedge_spec::internal::initial_names;
-use selvedge_spec::ir::{Entity, EntityId, StateId, System};
+use selvedge_spec::ir::{Entity, EntityId, StateId};
 use std::sync::Arc;
 
 /// Checks the rule on each row of the graph.
-pub(crate) fn check_resettable(system: &System, graph: &dyn WorldGraph) -> Ruling {
-    if !system.entities.iter().any(|entity| entity.is_resettable) {
+pub(crate) fn check_resettable(task: &Task, graph: &dyn WorldGraph) -> Ruling {
+    let system = &task.system;
+    if !system.entities.iter().any(|entity| entity.is_resettable_within(task.bound)) {
         return Ruling::default();
     }
 
     let predecessors = Predecessors::new(graph);
     let mut is_exercised = vec![false; graph.size() as usize];
     let mut nearest: Option<(WorldId, String)> = None;
-    for (index, entity) in system.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable) {
+    for (index, entity) in
+        system.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable_within(task.bound))
+    {
         let must_reset = |state: &StateId| !entity.is_initial(*state) && !entity.state(*state).is_final;
         for key in graph.keys(EntityId(index)) {
             let states = graph.states_of(EntityId(index), &key);

@@ -4,11 +4,12 @@
 //! is the result that `obligations.rs` chooses among those of all methods. For example, a counterexample from a random
 //! run replaces "holds" from the bound. The *scope* of an answer says how far it reaches.
 
-use super::obligations::{MethodResult, Source, answer, bounds_named_by};
+use super::claims::bounds_named_by;
+use super::obligations::{MethodResult, Source, answer_for_all_worlds, answer_for_bounds};
 use super::run::PlanRun;
 use super::sources::find;
 use crate::report::{Extent, FoundHazard, Report, RuleReport, UnboundedReport, VerdictScope};
-use crate::rules::{Kind, rules_of};
+use crate::rules::{Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
 
 impl PlanRun<'_> {
@@ -27,7 +28,7 @@ impl PlanRun<'_> {
         }
 
         for answer in answers {
-            if let Some(bound) = self.bound_left_by(&answer, &report) {
+            if let Some(bound) = self.bound_left_by(&answer) {
                 self.advise_on_bound(&mut report, &answer.result, bound);
             }
             set_rule(&mut report, answer.result.into_owned(), answer.scope);
@@ -39,8 +40,7 @@ impl PlanRun<'_> {
     fn new_answers(&self, main: &Report) -> Vec<MethodResult<'static>> {
         let mut answers = Vec::new();
         for rule in rules_of(&main.declaration.system) {
-            let is_selected_by_user = self.plan.rules.contains(&rule.name);
-            let Some(answer) = answer(main, &self.reports, &rule.name, is_selected_by_user) else { continue };
+            let Some(answer) = self.answer(main, &rule) else { continue };
             let is_new = match answer.source {
                 // The answer comes from another report.
                 Source::DeclaredBounds | Source::BeyondBounds => true,
@@ -56,13 +56,29 @@ impl PlanRun<'_> {
         answers
     }
 
+    fn answer<'r>(&'r self, main: &'r Report, rule: &RuleInfo) -> Option<MethodResult<'r>> {
+        let system = &self.declaration.system;
+        let mut named = bounds_named_by(system, &rule.name);
+        if named.is_empty() {
+            return answer_for_all_worlds(main, &self.reports, rule);
+        }
+
+        named.retain(|bound| self.bounds.contains(bound));
+        let names: Vec<_> = named.iter().map(|bound| system.bounds[*bound].name.as_str()).collect();
+        if names.is_empty() { None } else { answer_for_bounds(&self.reports, rule, &names) }
+    }
+
     /// Returns the name of the chosen bound if an answer is a counterexample that leaves it, to a rule without `within`.
     ///
     /// A path is known to leave that bound if another method has found it, although the search of the bound was complete.
-    fn bound_left_by(&self, answer: &MethodResult<'_>, report: &Report) -> Option<&str> {
+    fn bound_left_by(&self, answer: &MethodResult<'_>) -> Option<&str> {
         let chosen = self.reports.chosen.as_ref()?;
         let leaves_bound = !answer.source.is_main() && answer.is_counterexample() && chosen.incomplete.is_none();
-        if leaves_bound && bounds_named_by(report, &answer.result.name).is_empty() { Some(&chosen.bound) } else { None }
+        if leaves_bound && bounds_named_by(&self.declaration.system, &answer.result.name).is_empty() {
+            Some(&chosen.bound)
+        } else {
+            None
+        }
     }
 
     /// Adds a note on how to restrict a rule to a bound.
@@ -85,7 +101,7 @@ fn states_scope(MethodResult { result, scope, .. }: &MethodResult<'_>) -> bool {
 }
 
 /// Replaces the verdict and the scope of a rule, or adds them in the order of the rules.
-fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScope) {
+pub(super) fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScope) {
     let scopes = &mut report.unbounded.get_or_insert_default().scopes;
     scopes.retain(|(name, _)| *name != rule.name);
     scopes.push((rule.name.clone(), scope));

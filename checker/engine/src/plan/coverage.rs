@@ -6,9 +6,8 @@
 use super::mode::Mode;
 use super::run::PlanRun;
 use super::sources::{OtherBound, find};
-use crate::checklist::Finding;
 use crate::evidence::is_about_coverage;
-use crate::report::internal::{add_coverage, finding_of, has_final_violation};
+use crate::report::internal::{add_coverage, has_final_violation};
 use crate::report::{Extent, Report, RuleReport};
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
@@ -19,7 +18,7 @@ use crate::verdict::Verdict;
 pub(super) fn lacks_coverage(report: &Report) -> bool {
     let has_executed_command = report.steps > 0;
     report.rules.iter().any(|rule| rule.verdict == Verdict::Vacuous)
-        && report.verdict != Verdict::Incomplete
+        && report.incomplete.is_none()
         && has_executed_command
         && !has_final_violation(report)
 }
@@ -44,7 +43,7 @@ impl PlanRun<'_> {
             if !lacks_coverage(&report) {
                 break;
             }
-            let Some(other) = other else {
+            let Ok(other) = other else {
                 report.method += &format!("; the bound `{name}` adds no coverage, because it cannot be checked");
                 continue;
             };
@@ -87,11 +86,10 @@ impl PlanRun<'_> {
     }
 }
 
-/// Adds to the `report` of a check with `--unbounded` the outcomes and premises that only `recheck` has reached. That
-/// is the report on the declared bounds, which are checked afterwards.
-pub(super) fn take_coverage_of(recheck: &Report, report: &mut Report) {
-    let holds_in_recheck = |name: &str| find(recheck, name).is_some_and(|rule| rule.verdict == Verdict::Holds);
-    let completed = report.rules.iter().filter(|rule| lacks_only_paths(report, rule) && holds_in_recheck(&rule.name));
+/// Adds to the `report` on an attempt the outcomes and premises that only the search of a `bound` has reached.
+pub(super) fn take_coverage_of(bound: &Report, report: &mut Report) {
+    let holds_in_bound = |name: &str| find(bound, name).is_some_and(|rule| rule.verdict == Verdict::Holds);
+    let completed = report.rules.iter().filter(|rule| lacks_only_paths(report, rule) && holds_in_bound(&rule.name));
     let completed: Vec<_> = completed.map(|rule| rule.name.clone()).collect();
 
     for rule in report.rules.iter_mut().filter(|rule| completed.contains(&rule.name)) {
@@ -99,12 +97,11 @@ pub(super) fn take_coverage_of(recheck: &Report, report: &mut Report) {
         rule.detail.clear();
     }
     if completed.iter().any(|name| is_about_coverage(name)) {
-        report.coverage.clone_from(&recheck.coverage);
-        report.cells.clone_from(&recheck.cells);
+        report.coverage.clone_from(&bound.coverage);
+        report.cells.clone_from(&bound.cells);
     }
 
-    let has_open_rule = report.rules.iter().any(|rule| matches!(finding_of(report, rule), Finding::NotExamined { .. }));
-    if !has_open_rule {
+    if report.rules.iter().all(|rule| rule.verdict != Verdict::Incomplete) {
         report.incomplete = None;
     }
 }

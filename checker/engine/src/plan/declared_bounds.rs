@@ -1,19 +1,22 @@
 //! Searches the bounds that the user has declared.
 //!
 //! The *chosen* bound is the one that the options name, or else the first. Only the user's limits end its search. The
-//! *other* bounds each get a budget, so that a huge one does not keep the check from ending.
+//! *other* bounds each get a budget, so that a huge one does not keep the check from ending. But a rule that names a
+//! bound with `within` cannot pass without its search, which therefore goes on beyond the budget.
 
 use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
+use super::claims::bounds_named_by;
 use super::coverage::lacks_coverage;
 use super::mode::Mode;
-use super::run::{PlanRun, unless_refused};
+use super::run::PlanRun;
+use super::sources::find;
 use crate::declaration::CommandError;
 use crate::limits::Stop;
 use crate::options::EngineChoice;
 use crate::report::Report;
 use crate::report::internal::has_final_violation;
-use crate::rules::Kind;
-use crate::verdict::Verdict;
+use crate::rules::{Kind, RuleInfo, rules_of};
+use crate::verdict::{Exit, Verdict};
 use selvedge_spec::ir::{CommandId, EntityId, Inbox};
 
 /// The work that is spent on each of the other bounds.
@@ -23,6 +26,8 @@ pub(super) enum Effort {
     Short,
     /// The whole budget.
     Long,
+    /// No budget, for the bounds that an incomplete rule names.
+    Unlimited,
 }
 
 impl PlanRun<'_> {
@@ -36,33 +41,69 @@ impl PlanRun<'_> {
         Ok(())
     }
 
-    /// Searches the bounds other than the chosen one, unless an earlier search has reached their end.
+    /// Searches the other bounds that are worth this effort, unless an earlier search has reached their end.
     pub(super) fn search_other_bounds(&mut self, effort: Effort) -> Result<(), CommandError> {
         let system = &self.declaration.system;
-        let (chosen, _) = self.declaration.bound(self.options.bound.as_deref())?;
-
-        for (_, bound) in system.bounds.iter().enumerate().filter(|(index, _)| *index != chosen) {
-            let needs_coverage = self.needs_coverage();
-            let is_wanted = self.mode != Mode::OneBound || needs_coverage;
-            if !is_wanted || self.stop().is_some() {
-                break;
-            }
-            if self.reports.has_reached_end_of(bound.name.as_str()) {
+        for (index, bound) in system.bounds.iter().enumerate() {
+            let name = bound.name.as_str();
+            let is_chosen = self.reports.chosen.as_ref().is_some_and(|chosen| chosen.bound == name);
+            if is_chosen || self.reports.has_reached_end_of(name) || !self.is_worth(index, effort) {
                 continue;
             }
-            self.announce(&format!("bound {}", bound.name));
+            if self.stop().is_some() {
+                break;
+            }
+            self.announce(&format!("bound {name}"));
 
-            let mut options = self.remaining_options(Some(bound.name.as_str()));
-            let budget = if needs_coverage { FOR_COVERAGE } else { FOR_VIOLATIONS };
+            let mut options = self.remaining_options(Some(name));
+            let budget = if self.needs_coverage() { FOR_COVERAGE } else { FOR_VIOLATIONS };
             let long_limit = options.limits.worlds.unwrap_or(budget.worlds_in(system, bound));
-            options.limits.worlds = Some(match effort {
-                Effort::Long => long_limit,
-                Effort::Short => SHORT.worlds_in(system, bound).min(long_limit).max(1),
-            });
-            let report = unless_refused(self.search(self.declaration, &options))?;
-            self.reports.set_other(bound.name.as_str(), report);
+            match effort {
+                Effort::Short => options.limits.worlds = Some(SHORT.worlds_in(system, bound).min(long_limit).max(1)),
+                Effort::Long => options.limits.worlds = Some(long_limit),
+                Effort::Unlimited => {}
+            }
+            let report = match self.search(self.declaration, &options) {
+                Err(error) if error.exit == Exit::Internal => return Err(error),
+                searched => searched.map_err(|error| error.message.trim_start_matches("error: ").to_owned()),
+            };
+            self.reports.set_other(name, report);
         }
         Ok(())
+    }
+
+    /// Returns true if the bound with this index gets a search with some effort.
+    fn is_worth(&self, bound: usize, effort: Effort) -> bool {
+        if self.mode == Mode::OneBound {
+            return self.needs_coverage();
+        }
+
+        let waiting = self.rules_that_wait_for(bound);
+        if !self.bounds.contains(&bound) || (self.mode == Mode::ProofsFirst && waiting.is_empty()) {
+            return false;
+        }
+        // An example may turn up within the budget. Any other rule needs the end of the search.
+        let needs_end = waiting.iter().any(|rule| !rule.kind.is_search());
+        match effort {
+            Effort::Short => true,
+            Effort::Long => !needs_end || self.is_violated(),
+            Effort::Unlimited => !waiting.is_empty() && !self.is_violated(),
+        }
+    }
+
+    /// Lists the selected rules that name the bound with this index, and that no search of it has decided.
+    fn rules_that_wait_for(&self, bound: usize) -> Vec<RuleInfo> {
+        let system = &self.declaration.system;
+        let searched = self.reports.of_bound(system.bounds[bound].name.as_str()).ok();
+        let is_decided = |rule: &RuleInfo| {
+            let result = searched.and_then(|report| find(report, &rule.name));
+            result.is_some_and(|result| result.verdict != Verdict::Incomplete)
+        };
+
+        let mut rules = rules_of(system);
+        rules.retain(|rule| self.plan.selects(&rule.name) && bounds_named_by(system, &rule.name).contains(&bound));
+        rules.retain(|rule| !is_decided(rule));
+        rules
     }
 
     /// Returns true if the check is vacuous so far, and a further bound could change that. It is vacuous if the
@@ -70,7 +111,7 @@ impl PlanRun<'_> {
     fn needs_coverage(&self) -> bool {
         self.reports.chosen.as_ref().is_some_and(lacks_coverage)
             && !self.reports.other_reports().any(has_final_violation)
-            && self.report().as_ref().is_some_and(lacks_coverage)
+            && self.findings().as_ref().is_some_and(lacks_coverage)
     }
 
     /// Names the command for whose messages the search of the chosen bound had too few slots, if a proof may take the

@@ -33,7 +33,9 @@ impl PlanRun<'_> {
         for rows in 1..=MAX_SMALL_ROWS {
             // Liveness needs a second row, which can starve the first. It gets no third, because a search for cycles
             // among three rows rarely ends within its budget.
-            let is_useful = evidence.lacks_path() || rows < MAX_SMALL_ROWS && evidence.has_open_liveness();
+            let is_useful = evidence.lacks_path()
+                || rows < MAX_SMALL_ROWS && evidence.has_open_liveness()
+                || rows == 1 && evidence.has_open_reset();
             if !is_useful || evidence.stop().is_some() {
                 return;
             }

@@ -2,7 +2,7 @@
 //!
 //! It first searches a *joint* bound for all rules. If that is too large, each rule gets a bound with only the commands
 //! that it needs, which grows while the budget lasts. Either kind is also tried with a second row, which can starve the
-//! first. If the user has declared bounds, these searches only add counterexamples.
+//! first. These searches can refute a rule. If it holds in them, the report proposes their bound for its `within`.
 
 use super::budget::{BoundBudget, FOR_PATHS, LARGE_FOR_LIVENESS, SMALL_FOR_LIVENESS};
 use super::derived::{MAY_LACK_INPUT, limited_engine};
@@ -10,11 +10,11 @@ use super::run::PlanRun;
 use crate::derived_bounds::{
     BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, endless_counters, joint_bounds, take_paths,
 };
-use crate::evidence::Evidence;
+use crate::evidence::{DerivedResult, Evidence};
 use crate::limits::Stop;
 use crate::report::internal::with_rules;
 use crate::report::{Report, RuleReport};
-use crate::rules::Kind;
+use crate::rules::{Kind, RuleId};
 use crate::runs::RandomRuns;
 use crate::verdict::Verdict;
 use crate::zones::ENDLESS_RUN;
@@ -70,25 +70,20 @@ impl SearchedBound {
         }
     }
 
-    /// Adds to the result of a rule the values for which it has held, or the counters that have kept it undecided.
-    fn explained(&self, rule: &RuleReport) -> RuleReport {
+    /// Returns the result for a rule that is still open after the search; `None` if it has none to offer.
+    fn result_of(&self, rule: &Rule) -> Option<DerivedResult> {
+        let result = self.results().find(|result| result.name == rule.name.text)?;
         let counters = endless_counters(self.bound.declaration.system.as_declared());
-        let detail = match rule.verdict {
-            Verdict::Holds => format!("checked only for `{}`", self.bound.entries),
-            Verdict::Incomplete if rule.detail.contains(Stop::Worlds.reason()) && !counters.is_empty() => {
-                format!("{}{KEPT_GROWING}{}", rule.detail, counters.join(" or "))
+        let reason = match result.verdict {
+            Verdict::Holds => return self.bound.entries_to_declare(&self.report).map(DerivedResult::Holds),
+            // The path was not taken, because it needs another start of the clock.
+            Verdict::Violated => "it fails in the derived bound".to_owned(),
+            _ if result.detail.contains(Stop::Worlds.reason()) && !counters.is_empty() => {
+                format!("{}{KEPT_GROWING}{}", result.detail, counters.join(" or "))
             }
-            _ => return rule.clone(),
+            Verdict::Incomplete | Verdict::Vacuous => result.detail.clone(),
         };
-        RuleReport { detail, ..rule.clone() }
-    }
-
-    /// Describes the bound after a title.
-    fn note(&self, title: &str) -> String {
-        match &self.bound.clients_stop {
-            None => format!("{title}, ready to paste: {}", self.bound.text),
-            Some(end) => format!("{title}, whose clients stop once `{end}`: {}", self.bound.text),
-        }
+        Some(DerivedResult::Undecided(reason))
     }
 }
 
@@ -105,39 +100,28 @@ fn is_in_doubt(rule: &RuleReport) -> bool {
 impl PlanRun<'_> {
     pub(super) fn check_liveness_in_derived_bounds(&self, runs: &mut RandomRuns<'_, '_>) {
         let Some(joint) = self.search_joint_bounds(runs) else { return };
-        let mut report = joint.report.clone();
-        let mut notes_on_own_bounds = Vec::new();
-
         for (index, rule) in runs.setting.declared_system.rules.iter().enumerate() {
-            let Some(result) = report.rules.iter_mut().find(|it| it.name == rule.name.text) else { continue };
+            let Some(result) = joint.results().find(|it| it.name == rule.name.text) else { continue };
             if !runs.evidence.is_open_liveness(index) {
                 continue;
             }
 
-            // After a run that breaks the rule or may do so, a bound with fewer commands must not make it pass.
+            // After a run that breaks the rule or may do so, a bound with fewer commands must not be proposed.
             let is_final = joint.is_complete() || result.verdict == Verdict::Violated || is_in_doubt(result);
-            *result = joint.explained(result);
-            if !is_final
-                && let Some(own) = self.search_own_bounds(runs, rule)
-                && let Some(own_result) = own.results().next()
-            {
-                *result = own.explained(own_result);
-                notes_on_own_bounds.push(own.note(&format!("The derived bound for `{}`", rule.name)));
-            }
-        }
+            let own = if is_final { None } else { self.search_own_bounds(runs, rule) };
+            let searched = own.as_ref().unwrap_or(&joint);
 
-        if self.decides_in_derived_bounds() {
-            let rules_with_own_bound = notes_on_own_bounds.len();
-            if rules_with_own_bound < joint.results().count() {
-                runs.evidence.note(joint.note("The derived bound"));
+            let result = searched.result_of(rule);
+            let is_undecided = matches!(result, Some(DerivedResult::Undecided(_)));
+            if is_undecided && self.has_only_derived_bounds() && runs.evidence.is_open_liveness(index) {
+                runs.evidence.note(format!("The derived bound, ready to paste: `{}`", searched.bound.text()));
             }
-            notes_on_own_bounds.into_iter().for_each(|note| runs.evidence.note(note));
-            runs.evidence.fall_back_on(report);
+            runs.evidence.rules[RuleId::declared(index).0].in_derived_bound = result;
         }
     }
 
-    /// Returns true if the results within derived bounds become verdicts. Otherwise only their paths count.
-    fn decides_in_derived_bounds(&self) -> bool {
+    /// Returns true if the user has declared no bound. The derived ones then get a larger budget.
+    fn has_only_derived_bounds(&self) -> bool {
         self.declaration.system.bounds.is_empty()
     }
 
@@ -226,7 +210,7 @@ impl PlanRun<'_> {
         budget: BoundBudget,
     ) -> Option<SearchedBound> {
         let system = &bound.declaration.system;
-        let options = if self.decides_in_derived_bounds() {
+        let options = if self.has_only_derived_bounds() {
             let mut options = self.remaining_options(Some(bound.bound().name.as_str()));
             options.limits.worlds.get_or_insert(budget.worlds_in(system, bound.bound()));
             options.engine = limited_engine(system);
@@ -236,11 +220,7 @@ impl PlanRun<'_> {
         };
 
         let report = self.search_derived(&bound, options)?;
-        // A check that is restricted to proofs takes no path as evidence. It shows a counterexample only through the
-        // returned report, as a result within this bound.
-        if self.mode.uses_all_methods() {
-            take_paths(evidence, &bound, &report);
-        }
+        take_paths(evidence, &bound, &report);
         Some(SearchedBound { bound, report })
     }
 }

@@ -16,7 +16,7 @@ use crate::evidence::{Evidence, PlanKind};
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
 use crate::rules::RuleId;
-use crate::runs::{RandomRuns, RunCorpus, SwarmEffort, one_sided_rules};
+use crate::runs::{RandomRuns, RunCorpus, SwarmEffort};
 
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
@@ -72,8 +72,11 @@ impl<'e, 'a> Methods<'e, 'a> {
             ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
             ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
             ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
-            ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness(),
-            ProofMethod::OneRow => evidence.has_open_rule() && !self.is_one_row_visited,
+            ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness() || evidence.has_open_reset(),
+            ProofMethod::OneRow => {
+                let is_open = evidence.has_open_rule() || evidence.has_open_liveness() || evidence.has_open_reset();
+                is_open && !self.is_one_row_visited
+            }
             ProofMethod::Induction
             | ProofMethod::FailingSteps
             | ProofMethod::PlainInference
@@ -81,10 +84,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             | ProofMethod::WideInference => evidence.has_open_rule(),
             ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
             ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
-            ProofMethod::SkippedSteps => !one_sided_rules(evidence).is_empty(),
-            // The declared bounds have been searched already. What remains are the derived bounds for liveness.
-            ProofMethod::RemainingInBound if evidence.adds_to_bounds() => evidence.has_open_liveness(),
-            ProofMethod::RemainingInBound => !evidence.rules_for_bound().is_empty(),
+            ProofMethod::LivenessInBounds => evidence.has_open_liveness(),
         }
     }
 
@@ -101,7 +101,6 @@ impl<'e, 'a> Methods<'e, 'a> {
             }
             ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
             ProofMethod::RandomRuns => self.runs().run_randomly(),
-            ProofMethod::SkippedSteps => self.runs().try_skipped_steps(),
             ProofMethod::Progress => self.decide_liveness(),
             ProofMethod::Induction
             | ProofMethod::FailingSteps
@@ -110,7 +109,7 @@ impl<'e, 'a> Methods<'e, 'a> {
             | ProofMethod::WideInference
             | ProofMethod::PathsToOutcomes
             | ProofMethod::PathsForRules => self.use_solver(method),
-            ProofMethod::SmallBounds | ProofMethod::OneRow | ProofMethod::RemainingInBound => {
+            ProofMethod::SmallBounds | ProofMethod::OneRow | ProofMethod::LivenessInBounds => {
                 unreachable!("this method searches a bound")
             }
         }
@@ -168,8 +167,8 @@ impl<'e, 'a> Methods<'e, 'a> {
 
     #[cfg(not(feature = "solver"))]
     fn use_solver(&mut self, method: ProofMethod) {
-        if method == ProofMethod::FailingSteps {
-            let text = "Induction was not tried: enable the feature `solver` of `selvedge-engine`.";
+        if matches!(method, ProofMethod::FailingSteps | ProofMethod::Progress) {
+            let text = "Z3 was not asked for proofs: enable the feature `solver` of `selvedge-engine`.";
             self.evidence.note_missing_solver(text.to_owned());
         }
     }

@@ -4,17 +4,20 @@
 //! |---|---|
 //! | `methods` | says when each method without a bound is needed, and holds their state |
 //! | `mode`, `run` | choose the steps of a check, and run them in order |
-//! | `declared_bounds`, `attempt`, `recheck` | the steps: search the declared bounds, apply the methods without a bound, and return to the bounds after `--unbounded` |
+//! | `declared_bounds`, `attempt` | the steps: search the declared bounds, and apply the methods without a bound |
 //! | `budget` | the share of work of each search that the user has not chosen |
 //! | `derived`, `liveness` | search bounds that the user has not declared |
 //! | `refutation` | applies the cheapest methods to many variants of a declaration |
 //! | `sources` | keeps the report of each method |
-//! | `obligations`, `coverage` | all that the check owes, and what these reports show for each part of it |
-//! | `verdict`, `answers`, `next_step`, `mixed_tenants` | write the one report that follows from it, with its advice |
+//! | `claims` | says of each rule whether it needs a proof or the searches of some bounds |
+//! | `obligations`, `coverage` | find what these reports show for each rule, and what they have reached |
+//! | `verdict`, `answers` | write the one report that follows from it |
+//! | `next_step`, `within_edits`, `mixed_tenants` | add its advice |
 
 mod answers;
 mod attempt;
 mod budget;
+mod claims;
 mod coverage;
 mod declared_bounds;
 mod derived;
@@ -24,11 +27,11 @@ mod mixed_tenants;
 mod mode;
 mod next_step;
 mod obligations;
-mod recheck;
 mod refutation;
 mod run;
 mod sources;
 mod verdict;
+mod within_edits;
 
 pub use refutation::RefutationPlan;
 
@@ -44,7 +47,8 @@ use std::fmt;
 
 /// A check with every method, as `selvedge check` runs it: all declared bounds, random runs, derived bounds and proofs.
 ///
-/// [`Options::bound`] restricts it to one bound, and [`Options::unbounded`] adds the demand for proofs.
+/// A declared rule passes if it is proved, or if `within` limits it to bounds that were searched to their end.
+/// [`Options::bound`] limits all rules to one bound, and [`Options::unbounded`] skips the bounds that no rule names.
 ///
 /// ```
 /// use selvedge_engine::check::{CheckPlan, Options};
@@ -66,6 +70,8 @@ pub struct CheckPlan<'a> {
     observer: Option<&'a dyn Fn(&PlanProgress<'_>)>,
     /// True if the check either searches one bound or tries the proofs, but not both, even without `Options::bound`.
     is_restricted: bool,
+    /// True if a check within one bound also tries the quick proofs, without demanding them.
+    tries_proofs: bool,
     /// Gets the new text of the proof file.
     keeper: Option<&'a dyn Fn(&str)>,
     /// The methods that `without_methods` has switched off, by the ends of their names.
@@ -157,7 +163,8 @@ impl<'a> CheckPlan<'a> {
     }
 
     fn omits(self, method: ProofMethod) -> bool {
-        self.omitted_methods.iter().any(|name| method.name().ends_with(name))
+        let is_quick_proof = matches!(method, ProofMethod::Cutoffs | ProofMethod::Induction | ProofMethod::Progress);
+        (self.tries_proofs && !is_quick_proof) || self.omitted_methods.iter().any(|name| method.name().ends_with(name))
     }
 
     fn selects(self, rule: &str) -> bool {
@@ -182,6 +189,12 @@ pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<C
         return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));
     }
     Ok(CheckPlan { omitted_methods: names, ..plan })
+}
+
+/// Lets a check within one bound also try to prove its rules, with the lemmas that it is given. A missing proof does not fail it.
+#[must_use]
+pub fn trying_proofs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
+    CheckPlan { tries_proofs: true, ..plan }
 }
 
 /// Checks a subject for every value and any number of rows.

@@ -1,40 +1,81 @@
 //! The advice at the end of an incomplete or vacuous report. Each function below handles one cause, and returns `None`
 //! if that does not apply. The first advice wins.
 //!
-//! A *rank* is the ranking function that proves a liveness rule. A *kept* proof is one that the proof file lists.
-//! `Omissions` is the part of a report that says what the check could not do. For example, `with_kept_proofs` names
-//! the rules with a kept proof. A *derived* bound is one that the check has made up, and that a user can declare.
+//! A *rank* is the ranking function that proves a liveness rule. `Omissions` is the part of a report that says what the
+//! check could not do. A *derived* bound is one that the check has made up, and that a user can declare.
 
 use super::declared_bounds::command_with_full_inbox;
 use super::liveness::KEPT_GROWING;
 use super::mixed_tenants::edits_against_mixed_tenants;
+use super::mode::Mode;
+use super::run::PlanRun;
+use super::within_edits::unproved_rules;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
-use crate::report::internal::{Omissions, open_rules, proof_path, written_part};
+use crate::report::internal::{NextStep, Omissions, open_rules, proof_path, written_part};
 use crate::report::{Extent, Report, RuleReport};
 use crate::rules::row_liveness::RowLiveness;
-use crate::rules::{Builtin, Kind};
+use crate::rules::{Builtin, Kind, RuleInfo, TimerRule};
 use crate::verdict::Verdict;
+use selvedge_spec::ir::Rule;
 
 /// The unit of `--memory`, in bytes.
 const MEBIBYTE: u64 = 1 << 20;
 
-/// Adds the next step to a report that is incomplete or vacuous.
-pub(super) fn add_next_step(report: &mut Report, options: &Options, can_advise_empty_bound: bool) {
-    if matches!(report.verdict, Verdict::Holds | Verdict::Violated) {
-        return;
+impl PlanRun<'_> {
+    /// Adds the next step to a report that is incomplete or vacuous.
+    pub(super) fn add_next_step(&self, report: &mut Report) {
+        if matches!(report.verdict, Verdict::Holds | Verdict::Violated) {
+            return;
+        }
+
+        let unproved = if self.mode == Mode::OneBound { Vec::new() } else { unproved_rules(report) };
+        // No `within` is proposed while a method that could refute the rule is missing, or has a run against it.
+        let first = raise_limit(report, self.options)
+            .or_else(|| raise_capacity(report))
+            .or_else(|| shorten_path(report))
+            .or_else(|| add_example(report))
+            .or_else(|| install_solver(report, &unproved))
+            .or_else(|| refuse_mixed_tenants(report));
+        let otherwise = || {
+            prove_by_lemma(report, &unproved)
+                .or_else(|| allow_outcome(report))
+                .or_else(|| decide_rule(report))
+                .unwrap_or_else(|| "check again with `--verbose`, which has the grounds of each verdict".to_owned())
+        };
+
+        let step = first.map(NextStep::new).or_else(|| self.claim_what_was_shown(report, &unproved));
+        Omissions::of_mut(report).next_step = Some(step.unwrap_or_else(|| NextStep::new(otherwise())));
     }
 
-    Omissions::of_mut(report).next_step = raise_limit(report, options)
-        .or_else(|| raise_capacity(report))
-        .or_else(|| shorten_path(report))
-        .or_else(|| install_solver(report))
-        .or_else(|| refuse_mixed_tenants(report))
-        .or_else(|| do_without_proof(report, options, can_advise_empty_bound))
-        .or_else(|| give_up_rank(report))
-        .or_else(|| allow_outcome(report))
-        .or_else(|| decide_rule(report))
-        .or_else(|| Some("check again with `--verbose`, which has the grounds of each verdict".to_owned()));
+    /// Advises on rules without a proof, if all of them have held within bounds.
+    fn claim_what_was_shown(&self, report: &Report, unproved: &[RuleInfo]) -> Option<NextStep> {
+        let first = unproved.first()?;
+        // A proof that covers only the first rows of a bound lacks no lemma, and has no run against it.
+        let is_proved_for_first_rows = |rule: &RuleInfo| {
+            let mut scopes = self.reports.attempt_reports().map(|attempt| attempt.scope(&rule.name));
+            scopes.all(|scope| scope.is_some_and(|scope| scope.extent == Extent::Bound))
+        };
+        let seek = if unproved.iter().all(is_proved_for_first_rows) {
+            "add a command that creates those rows".to_owned()
+        } else {
+            prove_by_lemma(report, unproved).unwrap_or_else(|| format!("look for a run that breaks `{}`", first.name))
+        };
+
+        let Some(edits) = self.within_edits(report, unproved) else {
+            // `timers_advance` has no place for `within`.
+            let bound = self.declared_bounds_of(first).into_iter().next()?;
+            return Some(NextStep::new(format!("{seek}. Or check only what was shown, with `--bound {bound}`")));
+        };
+
+        let rules = &self.declaration.system.as_declared().rules;
+        let is_limited = |rule: &&Rule| unproved.iter().any(|info| info.name == rule.name.text);
+        let loss = match rules.iter().filter(is_limited).find(|rule| rule.row_constraint().is_some()) {
+            Some(rule) => format!(", although no SQL constraint or decoder tests `{}` then", rule.name),
+            None => String::new(),
+        };
+        Some(NextStep { advice: format!("{seek}. Or claim only what was shown{loss}"), edits: edits.into_lines() })
+    }
 }
 
 /// Advises to raise or drop the limit that has ended the check.
@@ -79,26 +120,27 @@ fn raise_capacity(report: &Report) -> Option<String> {
     Some(format!("write `{entry}` in the bound `{}`", bound.name))
 }
 
-fn install_solver(report: &Report) -> Option<String> {
+fn install_solver(report: &Report, unproved: &[RuleInfo]) -> Option<String> {
     Omissions::of(report).missing_solver.as_ref()?;
-    if unproved_rule(report).is_none() && !report.rules.iter().any(|rule| lacks_rank(report, rule)) {
-        return None;
-    }
+    unproved.iter().find(|rule| is_for_induction(rule) || may_have_rank(report, rule))?;
+
     let step = if cfg!(feature = "solver") {
         "install Z3 with `apt install z3` or `brew install z3`"
     } else {
-        "write `features = [\"solver\"]` at the dependency `selvedge-engine`"
+        "remove `default-features = false` from the dependency `selvedge-engine`"
     };
     Some(step.to_owned())
 }
 
-/// Returns true for a liveness rule that a rank might prove, and that keeps the check from passing.
-fn lacks_rank(report: &Report, rule: &RuleReport) -> bool {
+fn is_for_induction(rule: &RuleInfo) -> bool {
+    matches!(rule.kind, Kind::Always | Kind::Never) || rule.name == TimerRule::TimersAdvance.name()
+}
+
+/// Returns true for a liveness rule of the form that a rank can prove.
+fn may_have_rank(report: &Report, rule: &RuleInfo) -> bool {
     let system = report.declaration.system.as_declared();
     let index = system.rules.iter().position(|declared| declared.name.text == rule.name);
-    let is_demanded =
-        rule.verdict == Verdict::Incomplete || Omissions::of(report).with_kept_proofs.contains(&rule.name);
-    is_demanded && index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
+    index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
 }
 
 /// Advises on a rule whose path is known but too long. No solver and no lemma can help there.
@@ -108,6 +150,13 @@ fn shorten_path(report: &Report) -> Option<String> {
     Some(format!("check once with smaller limits in the guards, to see the run that decides `{rule}`"))
 }
 
+/// Advises on a rule whose search has had too few values of a Rust type. Another one may refute the rule.
+fn add_example(report: &Report) -> Option<String> {
+    let open = open_rules(report);
+    let rule = Omissions::of(report).with_too_few_values.iter().find(|rule| open.contains(&rule.as_str()))?;
+    Some(format!("add another example after `like` to each Rust type that `{rule}` depends on"))
+}
+
 /// Advises on a rule that a command with several tenants may break. No lemma can help there, and no run sends one.
 fn refuse_mixed_tenants(report: &Report) -> Option<String> {
     let open = open_rules(report);
@@ -115,54 +164,13 @@ fn refuse_mixed_tenants(report: &Report) -> Option<String> {
     edits_against_mixed_tenants(report.declaration.system.as_declared())
 }
 
-/// Returns a safety rule that has neither a proof nor a counterexample.
-fn unproved_rule(report: &Report) -> Option<&RuleReport> {
-    let open = open_rules(report);
-    report.rules.iter().find(|rule| {
-        matches!(rule.kind, Kind::Always | Kind::Never)
-            && open.contains(&rule.name.as_str())
-            && report.scope(&rule.name).is_some_and(|scope| scope.extent != Extent::Unbounded)
-    })
-}
-
-/// Advises on a safety rule without a proof. Only the author can find a lemma, so it also offers a way to ask for less.
-/// `can_advise_empty_bound` says that a search of `bound small {}` is known to end.
-fn do_without_proof(report: &Report, options: &Options, can_advise_empty_bound: bool) -> Option<String> {
-    let rule = &unproved_rule(report)?.name;
-    let has_bounds = !report.declaration.system.bounds.is_empty();
+/// Advises on a safety rule without a proof. Only the author can find its lemma.
+fn prove_by_lemma(report: &Report, unproved: &[RuleInfo]) -> Option<String> {
+    let rule = &unproved.iter().find(|rule| is_for_induction(rule))?.name;
     let file = proof_path(&report.declaration);
-    let lemma = format!(
+    Some(format!(
         "look for a run that breaks `{rule}`, and if there is none, prove it with a lemma in {}",
         file.display()
-    );
-
-    // The way to ask for less depends on what demands the proof: the proof file, `--unbounded`, or the lack of a bound.
-    let otherwise = if Omissions::of(report).with_kept_proofs.contains(rule) {
-        "check once with `--keep-proofs`".to_owned()
-    } else if has_bounds {
-        if !options.unbounded.enabled {
-            // Nothing demands it, so the report has another cause.
-            return None;
-        }
-        without("--unbounded")
-    } else if can_advise_empty_bound && !options.unbounded.enabled {
-        "write `bound small {}` in the declaration".to_owned()
-    } else {
-        // A bound might be too large to search, or `--unbounded` would still demand the proof.
-        return Some(lemma);
-    };
-    Some(format!("{lemma}; or, to go on without that proof, {otherwise}"))
-}
-
-/// Advises on a liveness rule that the proof file lists as proved, and that now holds only within a bound.
-fn give_up_rank(report: &Report) -> Option<String> {
-    let open = open_rules(report);
-    let has_lost_rank = |rule: &&RuleReport| {
-        rule.verdict == Verdict::Holds && open.contains(&rule.name.as_str()) && lacks_rank(report, rule)
-    };
-    let name = &report.rules.iter().find(has_lost_rank)?.name;
-    Some(format!(
-        "look for a run that breaks `{name}`; or, to go on without that proof, check once with `--keep-proofs`"
     ))
 }
 

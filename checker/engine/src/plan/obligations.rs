@@ -1,14 +1,8 @@
 //! Chooses the *answer* for a rule among the results that the methods of a check have for it.
 //!
-//! The final report is made from the *main* report. The results come from that and from these others:
-//!
-//! | check | main report | reports on declared bounds | reports beyond bounds |
-//! |---|---|---|---|
-//! | by default | the search of the first bound | the search of each bound | each *attempt* |
-//! | with `--unbounded` | the only attempt | the *recheck* | that attempt |
-//!
-//! An attempt is one pass of the methods without a bound. The recheck is a second check, without `--unbounded`. The main
-//! report also occurs in one of the other columns. That does no harm, because its results are listed first.
+//! The final report is made from the *main* report: that on the first bound, or else that on the first *attempt*, which
+//! is one pass of the methods without a bound. The main report also occurs among the others. That does no harm, because
+//! its results are listed first.
 //!
 //! A rule has one or more *obligations*:
 //!
@@ -25,13 +19,13 @@
 //! |---|---|---|---|---|
 //! | `always r` | holds | holds | a counterexample | that counterexample |
 //! | `always r` | holds | holds | a proof | holds, with the scope of the proof |
-//! | `always r` | holds | holds | undecided | holds within `a` |
+//! | `always r` | holds | holds | undecided | holds within `a`, which `verdict.rs` does not accept |
 //! | `always r within a, b` | holds | a counterexample | | that counterexample |
-//! | `always r within a, b` | holds | unfinished | | holds within `a`; incomplete with `--rule r` |
+//! | `always r within a, b` | holds | unfinished | | incomplete |
 
 use super::sources::{MethodReports, ProofStatus, find};
-use crate::report::{Extent, Report, RuleReport, VerdictScope};
-use crate::rules::Kind;
+use crate::report::{Report, RuleReport, VerdictScope};
+use crate::rules::{Kind, RuleInfo};
 use crate::verdict::Verdict;
 use std::borrow::Cow;
 
@@ -43,7 +37,7 @@ pub(super) enum Source {
     /// The main report, if it is on an attempt. Besides `--unbounded`, that is so if no bound is declared, or if an
     /// attempt has replaced a search that had too few slots for its messages.
     MainAttempt,
-    /// The search of one declared bound, or the recheck.
+    /// The search of one declared bound.
     DeclaredBounds,
     /// The methods without a bound. Such a result counts only if it is an example or a counterexample.
     BeyondBounds,
@@ -93,26 +87,26 @@ impl MethodResult<'_> {
     }
 }
 
-/// Returns the answer for a rule; `None` if no result counts. `is_named` says that the user has selected the rule by name.
-pub(super) fn answer<'r>(
+/// Returns the answer for a rule that names no bound; `None` if no result counts.
+pub(super) fn answer_for_all_worlds<'r>(
     main: &'r Report,
     reports: &'r MethodReports,
-    rule: &str,
-    is_named: bool,
+    rule: &RuleInfo,
 ) -> Option<MethodResult<'r>> {
-    let results = results_for(rule, main, reports);
-    let bounds = bounds_named_by(main, rule);
-    let decisive = if bounds.is_empty() {
-        decide_for_all_worlds(&results)
-    } else {
-        decide_for_bounds(&results, &bounds, is_named)
-    };
-    let mut answer = decisive?.clone();
+    // The order only decides which of several paths is shown.
+    let name = &rule.name;
+    let mut results = Vec::from_iter(result_in(main, name, Source::of_main(main)));
+    results.extend(reports.bound_reports().filter_map(|report| result_in(report, name, Source::DeclaredBounds)));
+    results.extend(reports.attempt_reports().filter_map(|report| result_in(report, name, Source::BeyondBounds)));
 
-    let can_be_proved = !answer.is(Verdict::Violated) && !answer.seeks_example();
+    // A result of another method that has no path says nothing about the worlds of the main report.
+    let with_path =
+        results.iter().find(|it| it.is_counterexample()).or_else(|| results.iter().find(|it| it.is_example()));
+    let mut answer = with_path.or_else(|| results.iter().find(|result| result.source.is_main()))?.clone();
+
     // Only an answer from the search of a bound lacks the proofs. The report on an attempt has its own already.
-    if answer.source == Source::MainBound && can_be_proved {
-        match reports.proof_status(&answer.result) {
+    if answer.source == Source::MainBound && !answer.is_counterexample() && !answer.is_example() {
+        match reports.proof_status(rule) {
             ProofStatus::Proved(attempt) => add_proof(&mut answer, attempt),
             ProofStatus::Failed(attempt) => explain_missing_proof(&mut answer, attempt),
             ProofStatus::NotTried => {}
@@ -121,23 +115,34 @@ pub(super) fn answer<'r>(
     Some(answer)
 }
 
-/// Lists the bounds after the `within` of a rule.
-pub(super) fn bounds_named_by<'r>(report: &'r Report, rule: &str) -> Vec<&'r str> {
-    let system = &report.declaration.system;
-    let within =
-        system.rules.iter().filter(|declared| declared.name.text == rule).flat_map(|declared| &declared.within);
-    within.map(|bound| system.bounds[*bound].name.as_str()).collect()
+/// Returns the answer for a rule with `within`: the worst of the results in these bounds. That is `None` for
+/// `rows_come_back` if no row has left its initial state in them.
+pub(super) fn answer_for_bounds<'r>(
+    reports: &'r MethodReports,
+    rule: &RuleInfo,
+    bounds: &[&str],
+) -> Option<MethodResult<'r>> {
+    let result_within = |bound: &str| {
+        let searched = reports.of_bound(bound);
+        let result = searched.ok().and_then(|report| result_in(report, &rule.name, Source::DeclaredBounds));
+        let gap = searched.map_or_else(Some, |report| report.incomplete.as_deref());
+        result.or_else(|| Some(unsearched(rule, bound, gap?)))
+    };
+
+    // `rows_come_back` also applies in other bounds, if only some entities name theirs.
+    let elsewhere = reports.bound_reports().filter_map(|report| result_in(report, &rule.name, Source::DeclaredBounds));
+    let named = bounds.iter().filter_map(|bound| result_within(bound));
+    named.chain(elsewhere.filter(MethodResult::is_counterexample)).min_by_key(precedence)
 }
 
-/// Lists the results that all reports have for a rule. Their order only decides which of several paths is shown.
-fn results_for<'r>(rule: &str, main: &'r Report, reports: &'r MethodReports) -> Vec<MethodResult<'r>> {
-    // `chosen` is the search of the first bound. It is needed here if the main report is on an attempt.
-    let of_bounds = reports.chosen.iter().chain(reports.other_reports()).chain(reports.recheck.report());
+/// Returns the result for a rule in a bound whose search has not come to it, for some reason.
+fn unsearched(rule: &RuleInfo, bound: &str, reason: &str) -> MethodResult<'static> {
+    let result = RuleReport { detail: unfinished(bound, reason), ..RuleReport::incomplete(rule.clone()) };
+    MethodResult { result: Cow::Owned(result), scope: VerdictScope::within(bound), source: Source::DeclaredBounds }
+}
 
-    let mut results = Vec::from_iter(result_in(main, rule, Source::of_main(main)));
-    results.extend(of_bounds.filter_map(|report| result_in(report, rule, Source::DeclaredBounds)));
-    results.extend(reports.attempt_reports().filter_map(|report| result_in(report, rule, Source::BeyondBounds)));
-    results
+fn unfinished(bound: &str, reason: &str) -> String {
+    format!("the bound `{bound}` was not searched to its end: {reason}")
 }
 
 fn result_in<'r>(report: &'r Report, rule: &str, source: Source) -> Option<MethodResult<'r>> {
@@ -146,53 +151,10 @@ fn result_in<'r>(report: &'r Report, rule: &str, source: Source) -> Option<Metho
     if let (Source::DeclaredBounds, Verdict::Incomplete, Some(reason)) = (source, result.verdict, &report.incomplete)
         && result.detail.is_empty()
     {
-        result.to_mut().detail.clone_from(reason);
+        result.to_mut().detail = unfinished(&report.bound, reason);
     }
-    let within = || VerdictScope { extent: Extent::Bound, bound: Some(report.bound.clone()), reason: String::new() };
-    Some(MethodResult { result, scope: report.scope(rule).cloned().unwrap_or_else(within), source })
-}
-
-/// Returns the result that decides a rule without `within`.
-fn decide_for_all_worlds<'a, 'r>(results: &'a [MethodResult<'r>]) -> Option<&'a MethodResult<'r>> {
-    // A result of another method that has no path says nothing about the worlds of the main report.
-    first_with_path(results.iter()).or_else(|| results.iter().find(|result| result.source.is_main()))
-}
-
-/// Returns the result that decides a rule with `within`: the worst of those for its bounds.
-fn decide_for_bounds<'a, 'r>(
-    results: &'a [MethodResult<'r>],
-    bounds: &[&str],
-    is_named: bool,
-) -> Option<&'a MethodResult<'r>> {
-    let decided = bounds.iter().filter_map(|bound| {
-        let mut for_bound = results.iter().filter(|result| is_for_bound(result, bound));
-        first_with_path(for_bound.clone()).or_else(|| for_bound.next())
-    });
-
-    // An unfinished search of a further bound is left out, unless the user has named the rule. Earlier releases pass
-    // such a check, so only the headline of the report mentions it.
-    let counted = decided.filter(|result| result.source.is_main() || is_named || !result.is(Verdict::Incomplete));
-    // Of two equally bad results, that of the main report wins.
-    counted.min_by_key(|result| (precedence(result), !result.source.is_main()))
-}
-
-/// Returns true if a result can decide the obligation for a bound.
-///
-/// The scope of a result names a bound if its verdict is limited to that one. It names none if a method without a bound
-/// has given the verdict. Such a result stands for every bound, but only in the main report. An example stands for none,
-/// because its path may need keys or inputs that the bound lacks.
-fn is_for_bound(result: &MethodResult<'_>, bound: &str) -> bool {
-    match &result.scope.bound {
-        Some(name) => name == bound && result.source != Source::BeyondBounds,
-        None => result.source.is_main() && !result.is_example(),
-    }
-}
-
-/// Returns the first counterexample, or else the first example of a `reach` or a `hazard`.
-fn first_with_path<'a, 'r>(
-    mut results: impl Iterator<Item = &'a MethodResult<'r>> + Clone,
-) -> Option<&'a MethodResult<'r>> {
-    results.clone().find(|result| result.is_counterexample()).or_else(|| results.find(|result| result.is_example()))
+    let scope = report.scope(rule).cloned().unwrap_or_else(|| VerdictScope::within(&report.bound));
+    Some(MethodResult { result, scope, source })
 }
 
 /// Orders the results for the bounds of a rule; the lowest gives the verdict. `Vacuous` comes after `Holds`,
@@ -217,6 +179,8 @@ fn add_proof(answer: &mut MethodResult<'_>, attempt: &Report) {
     let attempt_has_premise = find(attempt, &result.name).is_some_and(|rule| rule.verdict == Verdict::Holds);
     match result.verdict {
         Verdict::Vacuous => "no step breaks the rule, but no bound reaches its premise".clone_into(&mut result.detail),
+        // The proof for a `reach` or a `hazard` shows that it has no example.
+        Verdict::Incomplete if result.kind.is_search() => result.verdict = Verdict::Violated,
         Verdict::Incomplete if attempt_has_premise => {
             result.verdict = Verdict::Holds;
             result.detail.clear();

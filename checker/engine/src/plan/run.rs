@@ -8,17 +8,15 @@
 use super::attempt::has_one_start;
 use super::declared_bounds::Effort;
 use super::mode::Mode;
-use super::next_step::add_next_step;
 use super::sources::MethodReports;
 use super::{CheckPlan, PlanProgress};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, ProofFile};
+use crate::evidence::{MakeSubject, PlanKind, ProofFile};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::internal::{Omissions, has_final_violation, with_rules};
-use crate::report::{Extent, Report};
-use crate::rules::Kind;
+use crate::report::Report;
+use crate::report::internal::{has_final_violation, with_rules};
 use crate::support::Instant;
 use crate::verdict::{Exit, Verdict};
 
@@ -31,6 +29,8 @@ pub(super) struct PlanRun<'a> {
     pub(super) make: MakeSubject<'a>,
     pub(super) started: Instant,
     pub(super) mode: Mode,
+    /// The indices of the declared bounds that the check considers: the chosen one alone, or all.
+    pub(super) bounds: Vec<usize>,
     pub(super) reports: MethodReports,
     /// The entries that the attempts have found for the proof file, if the plan keeps proofs.
     pub(super) proof_entries: Vec<String>,
@@ -44,6 +44,11 @@ pub(super) fn check(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
+    let mut bounds = Vec::from_iter(0..declaration.system.bounds.len());
+    if !bounds.is_empty() && (plan.is_restricted || options.bound.is_some()) {
+        bounds = vec![declaration.bound(options.bound.as_deref())?.0];
+    }
+
     let mut run = PlanRun {
         plan,
         declaration,
@@ -51,17 +56,18 @@ pub(super) fn check(
         make,
         started: Instant::now(),
         mode: Mode::of(plan, &declaration.system, options),
+        bounds,
         reports: MethodReports::default(),
         proof_entries: Vec::new(),
     };
     run.apply_methods()?;
 
     let mut report = run.report().expect("the first method has left a report");
-    add_next_step(&mut report, options, run.reports.can_advise_empty_bound);
+    run.add_next_step(&mut report);
     if let Some(keeper) = plan.keeper
         && report.verdict != Verdict::Violated
     {
-        keeper(&run.into_proof_file(&report)?);
+        keeper(&run.into_proof_file()?);
     }
     Ok(report)
 }
@@ -69,45 +75,47 @@ pub(super) fn check(
 impl PlanRun<'_> {
     fn apply_methods(&mut self) -> Result<(), CommandError> {
         match self.mode {
-            // A time limit must not be used up by proofs before the bounds that the user has declared are searched.
-            Mode::BoundsThenProofs if self.options.limits.time.is_some() => {
+            Mode::BoundsFirst => {
                 self.search_chosen_bound()?;
-                self.search_other_bounds(Effort::Long)?;
-                self.attempt_beyond_each_bound()
-            }
-            // `Short` spends a small part of the budget, which is enough for most bounds, and `Long` all of it.
-            Mode::BoundsThenProofs => {
-                self.search_chosen_bound()?;
+                // A time limit must not be used up by proofs before the bounds that the user has declared are searched.
+                if self.options.limits.time.is_some() {
+                    self.finish_other_bounds()?;
+                    return self.attempt_beyond_each_bound();
+                }
                 self.search_other_bounds(Effort::Short)?;
                 self.attempt_beyond_each_bound()?;
-                self.search_other_bounds(Effort::Long)
+                self.finish_other_bounds()
+            }
+            Mode::ProofsFirst => {
+                self.attempt_beyond_each_bound()?;
+                self.search_other_bounds(Effort::Short)?;
+                self.finish_other_bounds()
             }
             Mode::OneBound => {
                 self.search_chosen_bound()?;
                 self.search_other_bounds(Effort::Long)?;
                 // A proof can stand in for a search that had too few slots for its messages.
-                if self.reports.overflowing_command.is_some() && self.stop().is_none() {
-                    unless_refused(self.attempt_once())?;
+                if self.reports.overflowing_command.is_some() || self.plan.tries_proofs {
+                    self.attempt_beyond_each_bound()?;
                 }
                 Ok(())
             }
-            Mode::ProofsThenBounds => {
-                self.attempt_once()?;
-                self.recheck_with_bounds()
-            }
-            Mode::OnlyProofs => self.attempt_once(),
         }
     }
 
-    /// Returns the new text of the proof file, given the final report.
-    fn into_proof_file(mut self, report: &Report) -> Result<String, CommandError> {
-        // An entry `proved` makes later checks demand that proof, from the first rows (the *start*) of every bound. A
-        // check of one bound has tried only its own start, which is enough if all bounds have the same.
-        let has_tried_every_start =
-            self.mode.uses_all_methods() || has_one_start(self.declaration.system.as_declared());
-        if has_tried_every_start {
-            self.proof_entries.extend(proved_rules(report).map(|name| format!("proved: {name};")));
-        }
+    fn finish_other_bounds(&mut self) -> Result<(), CommandError> {
+        self.search_other_bounds(Effort::Long)?;
+        self.search_other_bounds(Effort::Unlimited)
+    }
+
+    pub(super) fn plan_kind(&self) -> PlanKind {
+        if self.plan.is_restricted || self.mode == Mode::OneBound { PlanKind::Restricted } else { PlanKind::Whole }
+    }
+
+    /// Returns the new text of the proof file.
+    fn into_proof_file(self) -> Result<String, CommandError> {
+        let system = self.declaration.system.as_declared();
+        let has_tried_every_start = self.bounds.len() == system.bounds.len() || has_one_start(system);
 
         // A check that has left work undone does not know which of the old entries are needless.
         let selects_rules = !self.plan.rules.is_empty();
@@ -134,10 +142,15 @@ impl PlanRun<'_> {
 
     /// Returns the reason to start no further method, if there is one.
     pub(super) fn stop(&self) -> Option<Stop> {
-        if self.options.limits.fail_fast && self.report().as_ref().is_some_and(has_final_violation) {
+        if self.options.limits.fail_fast && self.is_violated() {
             return Some(Stop::Violation);
         }
         self.options.limits.over(self.started, &self.options.watch)
+    }
+
+    /// Returns true if a rule is violated, whatever further methods find.
+    pub(super) fn is_violated(&self) -> bool {
+        self.findings().as_ref().is_some_and(has_final_violation)
     }
 
     /// Tells the observer of the plan which method comes next.
@@ -155,12 +168,4 @@ pub(super) fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Optio
         Err(error) if error.exit == Exit::Internal => Err(error),
         result => Ok(result.ok()),
     }
-}
-
-/// Lists the declared rules that hold for every value and any number of rows, from the first rows of every bound.
-fn proved_rules(report: &Report) -> impl Iterator<Item = &str> {
-    let claims = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually));
-    let for_one_start = &Omissions::of(report).proved_for_one_start;
-    let names = claims.filter(|rule| !for_one_start.contains(&rule.name)).map(|rule| rule.name.as_str());
-    names.filter(|name| report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded))
 }

@@ -1,15 +1,14 @@
 //! The reports of the methods of a plan. Methods only add to these, and the verdict follows from them.
 //!
 //! An *attempt* is one pass of all methods without a bound. It may prove some rules and fail on others. It assumes the
-//! first rows, delays and skews of one bound, so a check makes either a single attempt for the chosen bound, or a
-//! *series*: an attempt for each set of these that some bound has.
+//! first rows, delays and skews of one bound, so a check makes an attempt for each set of these that some bound has.
 //!
 //! For example, the bounds `a` and `b` begin without rows, and `c` begins with an administrator. Then `a` and `b` have
 //! one *start*, and `c` has another. If `a` and `b` differ in a delay, their start gets two attempts. A rule counts as
 //! proved only if, for each start, some attempt proves it.
 
-use crate::report::{Extent, Report, RuleReport};
-use crate::rules::Kind;
+use crate::report::{Report, RuleReport};
+use crate::rules::{Kind, RuleInfo, TimerRule};
 use crate::verdict::Verdict;
 
 /// The worlds in which the runs of a bound begin, as the index of the first bound that has these worlds.
@@ -18,16 +17,15 @@ pub(super) struct Start(pub(super) usize);
 
 /// One pass of the methods without a bound.
 pub(super) struct ProofAttempt {
-    /// The start that an attempt of a series assumes; `None` for a single attempt.
-    pub(super) start: Option<Start>,
+    pub(super) start: Start,
     pub(super) report: Report,
 }
 
 /// The search of a bound other than the chosen one.
 pub(super) struct OtherBound {
     pub(super) name: String,
-    /// `None` if the bound is too large to begin.
-    pub(super) report: Option<Report>,
+    /// The report, or the reason why the bound is too large to begin.
+    pub(super) report: Result<Report, String>,
 }
 
 /// The joint result of all attempts for one rule.
@@ -37,29 +35,8 @@ pub(super) enum ProofStatus<'r> {
     Proved(&'r Report),
     /// Some start has no proof. This is the report of its first attempt.
     Failed(&'r Report),
-    /// Some start has had no attempt, or there is no series of attempts.
+    /// Some start has had no attempt.
     NotTried,
-}
-
-/// The second check that follows one with `--unbounded`. It runs without that option, for the rules about which the
-/// declared bounds may say more.
-#[derive(Default)]
-pub(super) enum Recheck {
-    /// There are no such rules, or the check is not one with `--unbounded`.
-    #[default]
-    NotNeeded,
-    /// There are such rules, but the recheck has not ended: a limit may have prevented it, or a bound is too large.
-    Missing,
-    Done(Box<Report>),
-}
-
-impl Recheck {
-    pub(super) fn report(&self) -> Option<&Report> {
-        match self {
-            Self::Done(report) => Some(report),
-            Self::NotNeeded | Self::Missing => None,
-        }
-    }
 }
 
 /// The results of the methods so far.
@@ -72,12 +49,8 @@ pub(super) struct MethodReports {
     pub(super) others: Vec<OtherBound>,
     /// The first attempt has the assumptions of the chosen bound.
     pub(super) attempts: Vec<ProofAttempt>,
-    /// The start of each declared bound. It is empty until the series of attempts begins.
+    /// The start of each considered bound. It is empty until the attempts begin.
     pub(super) starts: Vec<Start>,
-    pub(super) recheck: Recheck,
-    /// True if a derived bound without entries has been searched to its end. Only then may the next step advise the user
-    /// to declare `bound small {}`.
-    pub(super) can_advise_empty_bound: bool,
 }
 
 impl MethodReports {
@@ -92,9 +65,9 @@ impl MethodReports {
     }
 
     /// Stores the search of a further bound, unless an earlier search of it has got further.
-    pub(super) fn set_other(&mut self, bound: &str, report: Option<Report>) {
+    pub(super) fn set_other(&mut self, bound: &str, report: Result<Report, String>) {
         // A complete search beats an incomplete one, and otherwise the search with more worlds wins.
-        let progress = |report: &Option<Report>| report.as_ref().map(|it| (it.incomplete.is_none(), it.worlds));
+        let progress = |report: &Result<Report, _>| report.as_ref().ok().map(|it| (it.incomplete.is_none(), it.worlds));
         match self.others.iter_mut().find(|other| other.name == bound) {
             Some(known) if progress(&report) >= progress(&known.report) => known.report = report,
             Some(_) => {}
@@ -108,7 +81,21 @@ impl MethodReports {
     }
 
     pub(super) fn other_reports(&self) -> impl Iterator<Item = &Report> {
-        self.others.iter().filter_map(|other| other.report.as_ref())
+        self.others.iter().filter_map(|other| other.report.as_ref().ok())
+    }
+
+    /// Lists the searches of all declared bounds.
+    pub(super) fn bound_reports(&self) -> impl Iterator<Item = &Report> {
+        self.chosen.iter().chain(self.other_reports())
+    }
+
+    /// Returns the search of a declared bound, or the reason why there is none.
+    pub(super) fn of_bound(&self, bound: &str) -> Result<&Report, &str> {
+        if let Some(chosen) = self.chosen.as_ref().filter(|chosen| chosen.bound == bound) {
+            return Ok(chosen);
+        }
+        let other = self.others.iter().find(|other| other.name == bound).ok_or("the check ended before its search")?;
+        other.report.as_ref().map_err(String::as_str)
     }
 
     /// Returns the report of the first attempt, if the chosen bound had too few slots for its messages and the attempt
@@ -127,13 +114,14 @@ impl MethodReports {
         Some(proof)
     }
 
-    /// Tells whether a rule is proved from every start. The first start without a proof decides.
+    /// Tells whether a rule is proved from every start. The first start without a proof decides. For a `reach` or a
+    /// `hazard`, a proof shows that there is no example.
     ///
     /// One proof for each start is enough, because it holds for all delays and for the greatest skews.
-    pub(super) fn proof_status(&self, rule: &RuleReport) -> ProofStatus<'_> {
+    pub(super) fn proof_status(&self, rule: &RuleInfo) -> ProofStatus<'_> {
         let mut first_proof = None;
         for &start in &self.starts {
-            let from_start = self.attempts.iter().filter(|attempt| attempt.start == Some(start));
+            let from_start = self.attempts.iter().filter(|attempt| attempt.start == start);
             let mut reports = from_start.map(|attempt| &attempt.report);
             let Some(proof) = reports.clone().find(|report| proves(report, rule)) else {
                 return reports.next().map_or(ProofStatus::NotTried, ProofStatus::Failed);
@@ -145,15 +133,21 @@ impl MethodReports {
 }
 
 /// Returns true if the report of an attempt has a proof of a rule.
-fn proves(attempt: &Report, rule: &RuleReport) -> bool {
-    if attempt.scope(&rule.name).is_none_or(|scope| scope.extent != Extent::Unbounded) {
+fn proves(attempt: &Report, rule: &RuleInfo) -> bool {
+    // An attempt passes `timers_advance` only with a proof. Its scope can still be a bound, if no command creates some
+    // rows. That is enough, because nobody has made a claim about other first rows.
+    if !attempt.is_proved(&rule.name) && rule.name != TimerRule::TimersAdvance.name() {
         return false;
     }
 
     // A vacuous verdict can be unbounded too: something is never reached. Nothing breaks a declared rule then. But a
     // built-in rule about coverage has failed, so a built-in rule must hold.
     let verdict = find(attempt, &rule.name).map(|attempted| attempted.verdict);
-    if rule.kind == Kind::Builtin { verdict == Some(Verdict::Holds) } else { verdict != Some(Verdict::Violated) }
+    match rule.kind {
+        Kind::Builtin => verdict == Some(Verdict::Holds),
+        Kind::Always | Kind::Never | Kind::Eventually => verdict != Some(Verdict::Violated),
+        Kind::Reach | Kind::Hazard => verdict == Some(Verdict::Violated),
+    }
 }
 
 pub(super) fn find<'r>(report: &'r Report, name: &str) -> Option<&'r RuleReport> {

@@ -1,47 +1,42 @@
 //! Makes one report of the reports of all methods.
 //!
-//! It begins with the *main* report, and adds what the [`Mode`] of the check allows:
+//! It begins with the *main* report, and adds the results of the other methods:
 //!
-//! | mode | option | main report | additions |
-//! |---|---|---|---|
-//! | `BoundsThenProofs` | none | the chosen bound | the results of the further bounds and of the attempts |
-//! | `OneBound` | `--bound` | the chosen bound | the names of the rules that an attempt has refuted |
-//! | `ProofsThenBounds` | `--unbounded` | the attempt | the results of the recheck |
-//! | `OnlyProofs` | both | the attempt | none |
+//! | mode | option | main report |
+//! |---|---|---|
+//! | `BoundsFirst` | none | the first bound |
+//! | `ProofsFirst` | `--unbounded` | the first *attempt*, which is one pass of all methods that need no bound |
+//! | `OneBound` | `--bound` | that bound |
 //!
-//! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
-//! need no bound. The *recheck* is a check without `--unbounded`, for the rules about which the bounds may say more.
-//! In the first two modes, an attempt that holds is the main report if the chosen bound has too few slots for messages.
+//! An attempt that holds is also the main report if that bound has too few slots for its messages. The result has the
+//! *findings*. Unless `--bound` limits the check, the report then withdraws each verdict that lacks its proof.
 
-use super::answers::note;
-use super::attempt::has_one_start;
+use super::answers::{note, set_rule};
+use super::claims::needs_proof;
 use super::coverage::take_coverage_of;
 use super::mode::Mode;
 use super::obligations::Source;
 use super::run::PlanRun;
-use super::sources::{ProofStatus, Recheck, find};
-use crate::evidence::ProofFile;
+use super::sources::{ProofStatus, find};
 use crate::memory::peak_bytes;
-use crate::report::internal::{Omissions, judged, open_rules, proof_path};
-use crate::report::{Extent, Report, RuleReport};
-use crate::rules::{Kind, rules_of};
+use crate::report::internal::{Omissions, judged, lacks_example};
+use crate::report::{Extent, Report, RuleReport, VerdictScope};
+use crate::rules::{RuleInfo, rules_of};
 use crate::verdict::Verdict;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
     pub(super) fn report(&self) -> Option<Report> {
-        let mut report = self.with_additions(self.main_report()?);
-        self.leave_out_unselected(&mut report);
-
-        if self.mode.uses_all_methods() {
-            // `judged` below fails the check if one of these rules has lost its proof.
-            let kept_proofs = ProofFile::proved_rules(self.declaration);
-            Omissions::of_mut(&mut report).with_kept_proofs.clone_from(&kept_proofs);
-            note_lost_proofs(&kept_proofs, &mut report);
-            // An incomplete report has the interruption as its reason.
+        let mut report = self.findings()?;
+        if self.mode != Mode::OneBound {
+            self.demand_proofs(&mut report);
+            // A report that is incomplete for a limit has the interruption as its reason.
             if self.options.watch.is_interrupted() && report.incomplete.is_none() {
                 note(&mut report, "The check was interrupted.".to_owned());
             }
+        }
+        if self.mode == Mode::BoundsFirst {
+            self.name_partly_searched_bounds(&mut report);
         }
 
         // If only the chosen bound has been searched, its report has the right figures already.
@@ -52,75 +47,83 @@ impl PlanRun<'_> {
         Some(judged(report))
     }
 
+    /// Reports on what the methods have found so far, as if it were enough that a rule holds within a bound.
+    pub(super) fn findings(&self) -> Option<Report> {
+        let mut report = self.main_report()?;
+        let is_on_attempt = Source::of_main(&report) == Source::MainAttempt;
+        if self.mode != Mode::OneBound || self.plan.tries_proofs || is_on_attempt {
+            report = self.with_answers(report);
+        } else {
+            self.name_violations_beyond_bound(&mut report);
+        }
+        if self.mode == Mode::ProofsFirst {
+            self.reports.other_reports().for_each(|bound| take_coverage_of(bound, &mut report));
+        }
+
+        self.leave_out_unselected(&mut report);
+        Some(judged(report))
+    }
+
     fn main_report(&self) -> Option<Report> {
         let mut report = match self.mode {
-            Mode::BoundsThenProofs | Mode::OneBound => {
+            Mode::BoundsFirst | Mode::OneBound => {
                 let chosen = self.reports.chosen.as_ref()?;
                 // A successful attempt takes the place of a search that had too few slots for its messages.
                 // Otherwise the search's report also gets the coverage that other bounds and methods have reached.
                 self.reports.proof_in_place_of(chosen).unwrap_or_else(|| self.with_joint_coverage(chosen))
             }
-            Mode::ProofsThenBounds | Mode::OnlyProofs => self.reports.attempts.first()?.report.clone(),
+            Mode::ProofsFirst => self.reports.attempts.first()?.report.clone(),
         };
         report.declaration = self.declaration.clone();
         *Omissions::of_mut(&mut report) = self.omissions();
         Some(report)
     }
 
-    /// Makes the additions of the table above. `with_answers` gives each rule its deciding result among all methods.
-    fn with_additions(&self, mut main: Report) -> Report {
-        match self.mode {
-            Mode::BoundsThenProofs => {
-                let main_is_attempt = Source::of_main(&main) == Source::MainAttempt;
-                let mut report = self.with_answers(main);
-                if main_is_attempt {
-                    let lacks_proof_from_some_bound =
-                        |rule: &RuleReport| !matches!(self.reports.proof_status(rule), ProofStatus::Proved(_));
-                    name_proofs_of_one_start(&mut report, lacks_proof_from_some_bound);
-                }
-                report
-            }
-            Mode::OneBound => {
-                self.name_violations_beyond_bound(&mut main);
-                main
-            }
-            Mode::ProofsThenBounds => {
-                let mut report = self.with_answers(main);
-                if let Recheck::Done(recheck) = &self.reports.recheck {
-                    take_coverage_of(recheck, &mut report);
-                    let is_rechecked_without_proof =
-                        |rule: &RuleReport| find(recheck, &rule.name).is_some() && !is_proved(recheck, &rule.name);
-                    name_proofs_of_one_start(&mut report, is_rechecked_without_proof);
-                }
-                report
-            }
-            Mode::OnlyProofs => main,
-        }
-    }
-
     /// Collects the work that the methods have left undone.
     fn omissions(&self) -> Omissions {
-        let mut all = Omissions { unfinished_bounds: self.unfinished_bounds(), ..Omissions::default() };
+        let mut all = Omissions { looks_beyond_bound: self.mode != Mode::OneBound, ..Omissions::default() };
         for own in self.reports.attempt_reports().map(Omissions::of) {
-            all.unfinished_bounds.extend(own.unfinished_bounds.clone());
-            all.false_where_skipped.extend(own.false_where_skipped.clone());
-            all.with_too_few_values.extend(own.with_too_few_values.clone());
+            all.derived_bounds.extend(own.derived_bounds.clone());
             all.with_overlong_runs.extend(own.with_overlong_runs.clone());
+            all.with_too_few_values.extend(own.with_too_few_values.clone());
             all.with_mixed_tenants.extend(own.with_mixed_tenants.clone());
             all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
         }
         all
     }
 
-    /// Names the bounds after the first that the check should have searched to their end, and has not.
-    fn unfinished_bounds(&self) -> Vec<String> {
-        match (self.mode, &self.reports.recheck) {
-            (Mode::OneBound | Mode::OnlyProofs, _) | (Mode::ProofsThenBounds, Recheck::NotNeeded) => Vec::new(),
-            (Mode::ProofsThenBounds, Recheck::Done(recheck)) => Omissions::of(recheck).unfinished_bounds.clone(),
-            (Mode::BoundsThenProofs, _) | (Mode::ProofsThenBounds, Recheck::Missing) => {
-                let further = self.declaration.system.bounds.iter().skip(1).map(|bound| bound.name.text.clone());
-                further.filter(|name| !self.reports.has_reached_end_of(name)).collect()
+    /// Makes each rule incomplete whose verdict is about all worlds, and rests on neither a proof nor a path.
+    fn demand_proofs(&self, report: &mut Report) {
+        let system = &self.declaration.system;
+        for rule in rules_of(system).into_iter().filter(|rule| self.plan.selects(&rule.name)) {
+            let result = find(report, &rule.name);
+            // A built-in rule has no result if the main report has no instance of it.
+            let passes = result.is_none_or(|result| result.verdict == Verdict::Holds);
+            let fails_without_path = result.is_some_and(|result| lacks_example(report, result));
+            if !(passes && needs_proof(system, &rule) || fails_without_path) {
+                continue;
             }
+
+            let obstacle = match self.reports.proof_status(&rule) {
+                ProofStatus::Proved(_) => continue,
+                ProofStatus::Failed(attempt) => obstacle_in(attempt, &rule),
+                ProofStatus::NotTried => String::new(),
+            };
+            let scope = report.scope(&rule.name).cloned().unwrap_or_else(|| VerdictScope::within(&report.bound));
+            let extent = if scope.bound.is_some() { Extent::Bound } else { Extent::Tried };
+            let result = result.cloned().unwrap_or_else(|| RuleReport::incomplete(rule));
+            let detail = if fails_without_path { result.detail.clone() } else { String::new() };
+            let result = RuleReport { verdict: Verdict::Incomplete, detail, ..result };
+            set_rule(report, result, VerdictScope { extent, reason: obstacle, ..scope });
+        }
+    }
+
+    /// Adds to the description of the method the further bounds that were not searched to their end.
+    fn name_partly_searched_bounds(&self, report: &mut Report) {
+        let further = self.declaration.system.bounds.iter().skip(1).map(|bound| bound.name.as_str());
+        let names: Vec<_> = further.filter(|name| !self.reports.has_reached_end_of(name)).collect();
+        if !names.is_empty() {
+            report.method += &format!("; searched only in part: `{}`", names.join("`, `"));
         }
     }
 
@@ -159,50 +162,9 @@ impl PlanRun<'_> {
     }
 }
 
-/// Names the rules that are proved from the first rows of the first bound, but not from those of every bound.
-///
-/// A proof covers only runs that begin with certain rows, and the attempt behind `report` begins with those of the first
-/// bound. For example, the bound `a` begins without rows, and `b` with an administrator. A rule that only `report`
-/// proves may fail from `b`. `lacks_other_proof` tells if a rule has no proof from the first rows of some bound.
-fn name_proofs_of_one_start(report: &mut Report, lacks_other_proof: impl Fn(&RuleReport) -> bool) {
-    if has_one_start(report.declaration.system.as_declared()) {
-        return;
-    }
-
-    let proved = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && is_proved(report, &rule.name));
-    let names: Vec<_> = proved.filter(|rule| lacks_other_proof(rule)).map(|rule| rule.name.clone()).collect();
-    if !names.is_empty() {
-        note(report, format!("Not proved from the first rows of every bound: `{}`.", names.join("`, `")));
-        Omissions::of_mut(report).proved_for_one_start = names;
-    }
-}
-
-/// Adds notes on the rules that the proof file lists as `proved`, but that do not exist or have no proof in the report.
-///
-/// The report must have these names in `with_kept_proofs` already. Otherwise [`open_rules`] would miss a liveness rule
-/// that holds within a bound, since no proof is normally expected of it.
-fn note_lost_proofs(proved: &[String], report: &mut Report) {
-    let rules = rules_of(&report.declaration.system);
-    for name in proved.iter().filter(|name| rules.iter().all(|rule| rule.name != **name)) {
-        let path = proof_path(&report.declaration);
-        let text = format!("{} lists `{name}` as proved, but no rule has that name", path.display());
-        note(report, format!("{text}: `--keep-proofs` renews the file."));
-    }
-
-    let lost: Vec<_> = open_rules(report).into_iter().filter(|name| proved.iter().any(|it| it == name)).collect();
-    if !lost.is_empty() {
-        let text = format!(
-            "No longer proved, although {} says so: `{}`. To accept that, delete the line, or check with `--keep-proofs`.",
-            proof_path(&report.declaration).display(),
-            lost.join("`, `")
-        );
-        note(report, text);
-    }
-}
-
-/// Returns true if a report has a proof of the rule with this name.
-fn is_proved(report: &Report, name: &str) -> bool {
-    report.scope(name).is_some_and(|scope| scope.extent == Extent::Unbounded)
+/// Says why an attempt has no proof of a rule.
+fn obstacle_in(attempt: &Report, rule: &RuleInfo) -> String {
+    attempt.scope(&rule.name).map(|scope| scope.reason.clone()).unwrap_or_default()
 }
 
 /// Returns true if a rule has a counterexample.

@@ -16,14 +16,12 @@ pub(crate) struct CompiledRules {
     pub(crate) count: usize,
     /// For each declared rule, the [`premise`] under which it counts as exercised.
     pub(crate) premises: Vec<Expr>,
-    /// For each declared rule, true if it is over `every step`: also those before or after which its row is absent.
-    pub(crate) covers_absent_rows: Vec<bool>,
     /// The condition after the `until` of the bound.
     pub(crate) end_of_runs: Option<Expr>,
     /// The commands that are still sent once `end_of_runs` holds; `None` if the run ends there.
     ///
     /// A liveness rule needs endless runs, so only the clients stop. Real clients may stop at any time, so these runs
-    /// are real. Only a derived bound has both an `until` and a liveness rule.
+    /// are real.
     pub(crate) sent_after_end: Option<BTreeSet<CommandId>>,
     /// The indices of the declared rules that the evaluator applies to each new world.
     pub(crate) over_worlds: Vec<usize>,
@@ -53,12 +51,15 @@ impl CompiledRules {
         Self {
             count: rules_of(system).len(),
             premises: system.rules.iter().map(premise_of).collect(),
-            covers_absent_rows: system.rules.iter().map(is_over_every_step).collect(),
             end_of_runs: system.end_of_runs(bound).cloned(),
-            sent_after_end: if has_liveness { Some(sent_for_certain(system)) } else { None },
+            sent_after_end: if has_liveness {
+                Some(sent_for_certain(system, |rule| rule.is_decided_within(bound)))
+            } else {
+                None
+            },
             over_worlds: over_worlds.collect(),
             view_columns: (0..system.entities.len()).map(|index| view_columns(system, EntityId(index))).collect(),
-            needs_edges: has_liveness || system.entities.iter().any(|entity| entity.is_resettable),
+            needs_edges: has_liveness || system.entities.iter().any(|entity| entity.is_resettable_within(bound)),
             time: TimeAssumptions::new(system, bound),
             kinds: system.rules.iter().map(|rule| kind_within(rule, bound)).collect(),
         }
@@ -100,10 +101,6 @@ fn premise_of(rule: &Rule) -> Expr {
     }
 }
 
-fn is_over_every_step(rule: &Rule) -> bool {
-    matches!(&rule.body, RuleBody::Step(body) if body.covers_absent_rows())
-}
-
 /// Returns the kind of a rule; `None` if it does not apply to the bound with this index.
 fn kind_within(rule: &Rule, bound: usize) -> Option<Kind> {
     if rule.is_decided_within(bound) { Some(rule.kind.into()) } else { None }
@@ -132,15 +129,16 @@ fn column(path: &Path) -> Option<Slot> {
     }
 }
 
-/// Lists the commands that no fair run can leave out: those of timers and messages, and the fair ones.
-pub(crate) fn sent_for_certain(system: &System) -> BTreeSet<CommandId> {
+/// Lists the commands that no fair run can leave out: those of timers and messages, and those that some of the rules call
+/// fair.
+pub(crate) fn sent_for_certain(system: &System, applies: impl Fn(&Rule) -> bool) -> BTreeSet<CommandId> {
     let mut commands = BTreeSet::new();
     for (index, command) in system.commands.iter().enumerate() {
         if command.from.is_some() || command.due.is_some() {
             commands.insert(CommandId(index));
         }
     }
-    for rule in &system.rules {
+    for rule in system.rules.iter().filter(|rule| applies(rule)) {
         if let RuleBody::Run(body) = &rule.body {
             commands.extend(body.fair.iter().flat_map(Fairness::commands).map(|(id, _)| id));
         }

@@ -14,8 +14,8 @@ use crate::rules::{Builtin, RuleId};
 use crate::state_graph::{InFlightCommand, StateGraph, Witness, WorldId};
 use crate::subject::{Opaque, OpaqueWorld, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
-use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Row, Scope, World};
-use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, StepBody, System, View};
+use selvedge_spec::interpret::{self, EvalError, Input, OtherChange, Scope, World};
+use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, Sides, StepBody, System, View};
 
 /// The result of a declared rule on one world or one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -202,17 +202,12 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Returns true if a row is absent before or after a step, and the rule with this index is not about such steps.
-    fn skips_absent_row(&self, index: usize, before: Option<&Row>, after: Option<&Row>) -> bool {
-        (before.is_none() || after.is_none()) && !self.rules.covers_absent_rows[index]
-    }
-
     /// Evaluates a rule over steps on the addressed row.
     fn rule_on_addressed_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>) {
         let system = self.system;
         let before = step.row_before();
         let after = step.row_after();
-        if self.skips_absent_row(index, before, after) {
+        if !body.applies(Sides { before: before.is_some(), after: after.is_some() }) {
             return;
         }
 
@@ -237,7 +232,10 @@ impl Evaluator<'_> {
     fn rule_on_related_row(&mut self, index: usize, body: &StepBody, step: &ObservedStep<'_>, related: &OtherChange) {
         let before = step.before.row(related.entity, &related.key);
         let after = step.after.row(related.entity, &related.key);
-        if self.skips_absent_row(index, before, after) || body.command.is_some() || body.reads_basis() {
+        if !body.applies(Sides { before: before.is_some(), after: after.is_some() })
+            || body.command.is_some()
+            || body.reads_basis()
+        {
             return;
         }
         let scope = Scope::step(self.system, step.after, body.entity, before, after).at(self.now);

@@ -14,7 +14,6 @@
 //! | `hangs` | seeks a fair run in which one row waits forever |
 //! | `aimed` | runs towards the command that a mutant has changed |
 //! | `shrinking` | makes a long run shorter by other numbers |
-//! | `skipped_steps` | try the rules over steps where they do not apply |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
 //! | `exchange` | the runs that `selvedge diff` and `selvedge migrate` take from one version to another |
 //! | `comparison`, `edges` | the runs as a test of generated code |
@@ -32,7 +31,6 @@ mod inputs;
 mod odds;
 mod seeds;
 mod shrinking;
-mod skipped_steps;
 mod stored;
 mod style;
 mod swarm;
@@ -42,7 +40,6 @@ mod text_lengths;
 pub(crate) use boundaries::constants_of;
 #[cfg(feature = "solver")]
 pub(crate) use hangs::HangSolver;
-pub(crate) use skipped_steps::one_sided_rules;
 pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};

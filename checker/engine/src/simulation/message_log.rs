@@ -117,7 +117,7 @@ impl MessageLog {
             groups: Vec::new(),
             initial: StateId(0),
             more_initial: Vec::new(),
-            is_resettable: false,
+            resettable: None,
             moves: Vec::new(),
             facts: vec![Some(unknown)],
             table: None,

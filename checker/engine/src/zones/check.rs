@@ -63,7 +63,7 @@ impl<'a> ZoneCheck<'a> {
         // A `separate_rows` of 1 means that all rows are searched together.
         let mut summary = ZoneSummary { separate_rows: 1, ..ZoneSummary::default() };
         let mut leave_open = |rule: Builtin, reason: &str| summary.open.insert(rule.into(), reason.to_owned());
-        if task.system.entities.iter().any(|entity| entity.is_resettable) {
+        if task.system.entities.iter().any(|entity| entity.is_resettable_within(task.bound)) {
             leave_open(Builtin::RowsComeBack, "zones do not decide whether a `resettable` row can come back");
         }
         if task.subject.lags() {

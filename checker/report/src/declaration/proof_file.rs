@@ -9,14 +9,6 @@ use std::sync::Arc;
 
 const EXTENSION: &str = "proof";
 
-/// A proof file that is not a text in UTF-8, or cannot be opened.
-#[derive(Clone, Debug)]
-pub(super) struct UnreadableProofs {
-    reason: String,
-    /// Its ASCII characters, which are the same in the common encodings. UTF-16 adds only zeros to them.
-    ascii: Arc<str>,
-}
-
 /// Returns the path of the proof file, as messages print it.
 #[must_use]
 pub fn proof_path(declaration: &Declaration) -> PathBuf {
@@ -28,13 +20,7 @@ pub fn proof_path(declaration: &Declaration) -> PathBuf {
 /// # Errors
 /// If the file exists and cannot be read.
 pub fn proof_text(declaration: &Declaration) -> Result<&str, String> {
-    declaration.proof_text.as_deref().map_err(|unreadable| unreadable.reason.clone())
-}
-
-/// Returns the text of the proof file, or as much of it as can be made out. That must never be written back.
-#[must_use]
-pub fn legible_proof_text(declaration: &Declaration) -> &str {
-    declaration.proof_text.as_ref().unwrap_or_else(|unreadable| &unreadable.ascii)
+    declaration.proof_text.as_deref().map_err(String::clone)
 }
 
 /// The same declaration with the proof file that belongs to a declaring file.
@@ -47,32 +33,23 @@ pub fn with_proof_file(declaration: Declaration, declaring_file: &Path) -> Decla
     }
 
     let proof_text = if path == declaring_file {
-        Err(UnreadableProofs { reason: format!("`{}` is the declaration itself", path.display()), ascii: "".into() })
+        Err(format!("`{}` is the declaration itself", path.display()))
     } else {
         read_proofs(&path)
     };
     Declaration { proof_text, ..declaration }
 }
 
-fn read_proofs(path: &Path) -> Result<Arc<str>, UnreadableProofs> {
-    read_text(&path.to_string_lossy()).map(Arc::from).map_err(|refusal| {
-        let reason = refusal.error.message.trim_start_matches("error: ").to_owned();
-        UnreadableProofs { reason, ascii: ascii_of(&std::fs::read(path).unwrap_or_default()) }
-    })
+fn read_proofs(path: &Path) -> Result<Arc<str>, String> {
+    let text = read_text(&path.to_string_lossy());
+    text.map(Arc::from).map_err(|refusal| refusal.error.message.trim_start_matches("error: ").to_owned())
 }
 
 /// The same declaration with these bytes as its proof file, which messages call `name`.
 #[must_use]
 pub fn with_proof_bytes(declaration: Declaration, name: &str, bytes: &[u8]) -> Declaration {
-    let proof_text = match utf8_text(bytes.to_vec()) {
-        Ok(text) => Ok(text.into()),
-        Err(problem) => Err(UnreadableProofs { reason: format!("`{name}` {problem}"), ascii: ascii_of(bytes) }),
-    };
+    let proof_text = utf8_text(bytes.to_vec()).map(Arc::from).map_err(|problem| format!("`{name}` {problem}"));
     Declaration { proof_text, ..declaration }
-}
-
-fn ascii_of(bytes: &[u8]) -> Arc<str> {
-    bytes.iter().copied().filter(u8::is_ascii).map(char::from).collect::<String>().into()
 }
 
 /// The same declaration with this text as its proof file.

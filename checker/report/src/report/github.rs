@@ -92,14 +92,13 @@ impl WorkflowLine {
 fn undecided(report: &Report) -> Option<WorkflowLine> {
     let (reason, names) = report.unfinished()?;
     let (line, _) = report.declaration.line(report.declaration.system.name.at);
-    let rules =
-        if names.is_empty() { String::new() } else { format!("\nNeither proved nor refuted: {}", names.join(", ")) };
+    let rules = if names.is_empty() { String::new() } else { format!("\nIncomplete rules: {}", names.join(", ")) };
     Some(WorkflowLine::Annotation {
         level: "warning",
         file: path_in_repository(&report.path),
         line,
         title: format!("incomplete ({}, bound {})", report.system, report.bound),
-        text: format!("The exploration is not complete: {reason}.{rules}"),
+        text: format!("The check is incomplete: {reason}.{rules}"),
     })
 }
 

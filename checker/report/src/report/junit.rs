@@ -123,7 +123,7 @@ fn properties(out: &mut String, report: &Report) {
 
     out.push_str("    <properties>\n");
     let saturated = if report.has_saturated_counts() { Some(("counts_saturated", true.to_string())) } else { None };
-    let gaps = report.gaps().map(|gaps| ("gaps", gaps));
+    let gaps = report.checklist().gaps().map(|gaps| ("gaps", gaps));
     let scope = if report.has_no_bound() { Some(("scope", report.bound_says.clone())) } else { None };
     for (name, value) in all.into_iter().chain(saturated).chain(gaps).chain(scope) {
         let _ = writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", xml(&value));

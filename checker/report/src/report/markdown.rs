@@ -1,5 +1,6 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
+use crate::declaration::omissions::NextStep;
 use crate::numbers::{grouped, plural};
 use crate::report::grounds::NumberedGrounds;
 use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
@@ -81,8 +82,11 @@ fn system(out: &mut String, report: &Report) {
     let how = how.map(|(name, value)| format!("- {name}: {value}\n"));
     let _ = writeln!(out, "{}", how.concat());
     failures(out, report);
-    if let Some(step) = &report.declaration.omissions.next_step {
-        let _ = writeln!(out, "**Next:** {}.\n", prose(step));
+    if let Some(NextStep { advice, edits }) = &report.declaration.omissions.next_step {
+        let _ = writeln!(out, "**Next:** {}{}\n", prose(advice), if edits.is_empty() { '.' } else { ':' });
+        for edit in edits {
+            let _ = writeln!(out, "- {}\n", code(edit));
+        }
     }
 }
 
@@ -184,7 +188,7 @@ fn rules(out: &mut String, report: &Report) {
     }
     for name in &report.not_applicable {
         let reason = report.not_applicable_reason(name);
-        table.row(["not applicable".to_owned(), code(name), String::new(), String::new(), reason]);
+        table.row([report.not_applicable_word(name).to_owned(), code(name), String::new(), String::new(), reason]);
     }
     folded(out, &summary, |out| {
         table.write(out);

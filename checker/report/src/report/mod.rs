@@ -23,13 +23,11 @@ mod other_bounds;
 mod path;
 mod permanent_rows;
 mod phrases;
-mod proofs;
 mod refused;
 mod repeats;
 mod repository;
 mod sarif;
 mod scope;
-mod skipped_steps;
 mod source_line;
 mod text;
 mod time;
@@ -57,7 +55,7 @@ pub use FoundHazard as Finding;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use super::checklist::{finding_of, has_final_violation, judged, lacks_example, open_rules};
+    pub use super::checklist::{has_final_violation, judged, lacks_example, open_rules};
     pub use super::coverage::coverage_within;
     pub use super::demands::Demands;
     pub use super::flights::messages_in_flight;
@@ -72,9 +70,9 @@ pub mod internal {
     pub use super::text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
     pub use super::text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
     pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
-    pub use crate::declaration::omissions::Omissions;
+    pub use crate::declaration::omissions::{NextStep, Omissions};
     pub use crate::declaration::proof_file::{
-        legible_proof_text, lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text,
+        lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text,
     };
     pub use crate::declaration::refusal::examine_text;
     pub use crate::declaration::warnings::{located_warnings, warning_lines};
@@ -82,7 +80,7 @@ pub mod internal {
 
 use crate::EngineChoice;
 use crate::declaration::Declaration;
-use crate::rules::{Builtin, Kind, rules_of};
+use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::slicing::Sliced;
 use crate::verdict::Verdict;
 use checklist::judged;
@@ -211,6 +209,24 @@ pub struct RuleReport {
     pub loop_from: Option<usize>,
 }
 
+impl RuleReport {
+    /// The result for a rule about which nothing is known.
+    #[must_use]
+    pub fn incomplete(rule: RuleInfo) -> Self {
+        Self {
+            name: rule.name,
+            kind: rule.kind,
+            says: rule.says,
+            verdict: Verdict::Incomplete,
+            worlds_exercised: 0,
+            detail: String::new(),
+            path: None,
+            start: Vec::new(),
+            loop_from: None,
+        }
+    }
+}
+
 /// A danger that the declaration permits.
 #[derive(Clone, Debug)]
 pub struct FoundHazard {
@@ -267,17 +283,7 @@ impl Report {
     /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
     #[must_use]
     pub fn unexamined(declaration: &Declaration, bound: Option<&Bound>, engine: EngineChoice, reason: String) -> Self {
-        let rules = rules_of(&declaration.system).into_iter().map(|rule| RuleReport {
-            name: rule.name,
-            kind: rule.kind,
-            says: rule.says,
-            verdict: Verdict::Incomplete,
-            worlds_exercised: 0,
-            detail: String::new(),
-            path: None,
-            start: Vec::new(),
-            loop_from: None,
-        });
+        let rules = rules_of(&declaration.system).into_iter().map(RuleReport::incomplete);
 
         let report = Self {
             declaration: declaration.clone(),

@@ -1,8 +1,8 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::numbers::plural;
-use crate::report::{Change, Extent, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
-use crate::rules::{Builtin, Kind};
+use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use crate::rules::Kind;
 use crate::verdict::Verdict;
 
 /// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
@@ -132,13 +132,6 @@ impl Report {
         self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
     }
 
-    /// Returns `complete` or `sampled` for a check that reached no limit. Without a bound, `one_outcome` tells which: it
-    /// applies to every step, so it is proved only if the searches have covered all worlds.
-    pub(super) fn finished_text(&self) -> &'static str {
-        let is_proved = self.scope(Builtin::OneOutcome.name()).is_some_and(|scope| scope.extent == Extent::Unbounded);
-        if self.has_no_bound() && !is_proved { "sampled" } else { "complete" }
-    }
-
     /// `bound small` or `unbounded`. `style` formats the bound's name.
     pub(super) fn bound_text(&self, style: fn(&str) -> String) -> String {
         if self.has_no_bound() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
@@ -161,16 +154,17 @@ impl Report {
 
 /// The reason why rules are neither proved nor refuted.
 pub(super) fn undecided_reason(report: &Report) -> String {
-    let why = report.incomplete.as_deref().unwrap_or("the exploration is not complete");
-    format!("Neither proved nor refuted: {why}.")
+    match &report.incomplete {
+        Some(limit) => format!("The search is incomplete: {limit}."),
+        None => "There is neither a proof nor a counterexample.".to_owned(),
+    }
 }
 
-/// Describes whether the exploration is complete, and the reason if it is not.
+/// Describes whether the search of a bound is complete, and the reason if it is not.
 pub(super) fn complete(report: &Report) -> String {
     match &report.incomplete {
-        None if report.has_no_bound() => report.finished_text().to_owned(),
         None => "complete within the bound".to_owned(),
-        Some(reason) => format!("not complete: {reason}"),
+        Some(reason) => format!("incomplete: {reason}"),
     }
 }
 
@@ -179,7 +173,8 @@ pub(super) fn sizes(report: &Report) -> String {
     if report.has_no_bound() {
         // Without a bound, `bound_says` is a summary of the proofs.
         let proved = report.bound_says.trim_end_matches('.');
-        return format!("{} · {} · {proved}", report.worlds_text(), complete(report));
+        let limit = if report.incomplete.is_some() { format!(" · {}", complete(report)) } else { String::new() };
+        return format!("{}{limit} · {proved}", report.worlds_text());
     }
     let assumptions: String = report.assumptions().iter().map(|text| format!(" · assumed: {text}")).collect();
     format!(

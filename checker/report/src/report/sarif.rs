@@ -84,7 +84,7 @@ impl RuleIndex {
             "name": "exploration",
             "shortDescription": { "text": "complete exploration" },
             "fullDescription": { "text": "The checker explores every world within the bound." },
-            "help": { "text": "An exploration that is not complete proves no rule. Choose a smaller bound, or raise the limit that stopped it." },
+            "help": { "text": "A rule is incomplete if it has no proof, or if a limit has ended the search of its bound. The text report ends with the next step." },
             "defaultConfiguration": { "level": "warning" },
         }))
     }
@@ -183,7 +183,7 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
     let (reason, names) = report.unfinished()?;
     let names = names.join(", ");
     let text = format!(
-        "The exploration is not complete: {reason}. Neither proved nor refuted: {names} ({}, bound {})",
+        "The check is incomplete: {reason}. Incomplete rules: {names} ({}, bound {})",
         report.system, report.bound
     );
     let (line, text_of_line) = report.declaration.line(report.declaration.system.name.at);
@@ -247,7 +247,7 @@ pub(super) fn uri(path: &str) -> String {
 
 fn notification(report: &Report) -> Option<Value> {
     let reason = report.incomplete.as_ref()?;
-    let text = format!("{}, bound {}: not complete: {reason}", report.system, report.bound);
+    let text = format!("{}, bound {}: incomplete: {reason}", report.system, report.bound);
     Some(json!({ "level": "warning", "message": { "text": text } }))
 }
 

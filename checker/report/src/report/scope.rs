@@ -4,6 +4,7 @@
 //! `[1]` has its *ground*: the method that gave the verdict, or the reason why none went further.
 
 use crate::report::{Report, RuleReport};
+use crate::verdict::Verdict;
 use serde::Serialize;
 
 /// The worlds about which a verdict speaks.
@@ -35,6 +36,12 @@ pub struct VerdictScope {
 }
 
 impl VerdictScope {
+    /// The scope of a verdict from the search of the bound with this name.
+    #[must_use]
+    pub fn within(bound: &str) -> Self {
+        Self { extent: Extent::Bound, bound: Some(bound.to_owned()), reason: String::new() }
+    }
+
     /// Returns the extent in words that can follow a verdict.
     #[must_use]
     pub fn words(&self) -> String {
@@ -67,6 +74,12 @@ impl Report {
         self.unbounded.as_ref()?.scopes.iter().find(|(name, _)| name == rule).map(|(_, scope)| scope)
     }
 
+    /// Returns true if the verdict on a rule rests on a proof, for every value and any number of rows.
+    #[must_use]
+    pub fn is_proved(&self, rule: &str) -> bool {
+        self.scope(rule).is_some_and(|scope| scope.extent == Extent::Unbounded)
+    }
+
     pub(super) fn has_extent(&self, rule: &RuleReport, extent: Extent) -> bool {
         self.scope(&rule.name).is_some_and(|scope| scope.extent == extent)
     }
@@ -80,13 +93,15 @@ impl Report {
     /// Lists the remarks on the whole check.
     pub(super) fn notes(&self) -> Vec<String> {
         let mut notes = self.unbounded.as_ref().map(|unbounded| unbounded.notes.clone()).unwrap_or_default();
-        notes.extend(self.warnings_of_skipped_steps());
-
-        let unfinished = &self.declaration.omissions.unfinished_bounds;
-        if !unfinished.is_empty() {
-            notes.push(format!("Not searched to the end: `--bound {}`.", unfinished.join("`, `--bound ")));
+        if self.missing_solver().is_none() {
+            notes.retain(|note| Some(note) != self.declaration.omissions.missing_solver.as_ref());
         }
         notes
+    }
+
+    /// Returns the note that there is no solver, unless the check has passed without one.
+    pub(super) fn missing_solver(&self) -> Option<&String> {
+        if self.verdict == Verdict::Holds { None } else { self.declaration.omissions.missing_solver.as_ref() }
     }
 
     /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in

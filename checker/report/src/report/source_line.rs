@@ -45,6 +45,11 @@ impl Report {
         Some(SourceLine { path: &self.path, line: line.parse().ok()?, text: step.source.clone() })
     }
 
+    /// The words in place of the verdict on a rule that is not applicable.
+    pub(super) fn not_applicable_word(&self, name: &str) -> &'static str {
+        if self.is_left_out(name) { "left out" } else { "nothing to check" }
+    }
+
     /// The reason why a rule is not applicable within this bound.
     pub(super) fn not_applicable_reason(&self, name: &str) -> String {
         if self.is_unselected(name) {

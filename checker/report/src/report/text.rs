@@ -19,6 +19,7 @@ mod wording;
 pub use brief::{Caption, captioned_overview};
 pub use causes::{Blame, Cause};
 
+use crate::declaration::omissions::NextStep;
 use crate::numbers::{grouped, plural};
 use crate::report::grounds::NumberedGrounds;
 use crate::report::phrases::complete as completeness_text;
@@ -105,10 +106,7 @@ impl Page {
 
     fn report(mut self, report: &Report) -> String {
         self.head(report);
-        let missing_solver = report.declaration.omissions.missing_solver.as_ref();
-        if !self.style.verbose
-            && let Some(note) = missing_solver
-        {
+        if let Some(note) = report.missing_solver() {
             self.line(2, &self.inked(Ink::Warn, note));
         }
         self.rules(report);
@@ -128,13 +126,17 @@ impl Page {
     /// Leaves out the note on a missing solver, with which a report begins.
     fn assumptions_and_notes(&mut self, report: &Report) {
         self.assumptions(&report.needed_assumptions());
-        let missing_solver = report.declaration.omissions.missing_solver.as_ref();
+        let missing_solver = report.missing_solver();
         report.notes().iter().filter(|note| Some(*note) != missing_solver).for_each(|note| self.line(2, note));
     }
 
     fn next_step(&mut self, report: &Report) {
-        if let Some(step) = &report.declaration.omissions.next_step {
-            self.line(2, &format!("{} {}.", self.inked(Ink::Strong, "Next:"), unbroken_code(step)));
+        let Some(NextStep { advice, edits }) = &report.declaration.omissions.next_step else { return };
+        let end = if edits.is_empty() { '.' } else { ':' };
+        self.line(2, &format!("{} {}{end}", self.inked(Ink::Strong, "Next:"), unbroken_code(advice)));
+        // A break could fall into a string, and the pasted bound would then be another.
+        for edit in edits {
+            let _ = writeln!(self.out, "{}{edit}", " ".repeat(INDENT));
         }
     }
 
@@ -163,11 +165,12 @@ impl Page {
 
     fn sizes(&self, report: &Report) -> String {
         let completeness = match &report.incomplete {
-            None => report.finished_text().to_owned(),
-            Some(reason) => self.inked(Ink::Warn, &format!("not complete: {reason}")),
+            None if report.has_no_bound() => String::new(),
+            None => " · complete".to_owned(),
+            Some(_) => format!(" · {}", self.inked(Ink::Warn, &completeness_text(report))),
         };
         format!(
-            "{} · {} · depth {} · {completeness}",
+            "{} · {} · depth {}{completeness}",
             report.worlds_text(),
             report.qualified(plural(report.steps, "step")),
             report.depth
@@ -239,8 +242,11 @@ impl Page {
         let length = name.chars().count();
         let gap = column.saturating_sub(length);
         let needed = INDENT + VERDICTS + length + gap + 1 + worlds.chars().count();
+        let is_blank = worlds.is_empty();
         let worlds = self.inked(Ink::Faint, worlds);
-        if needed <= self.style.width {
+        if is_blank {
+            self.line(INDENT, &format!("{word}{name}"));
+        } else if needed <= self.style.width {
             let _ = writeln!(self.out, "{}{word}{name}{} {worlds}", " ".repeat(INDENT), " ".repeat(gap));
         } else {
             self.line(INDENT, &format!("{word}{name} {worlds}"));

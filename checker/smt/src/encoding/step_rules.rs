@@ -7,7 +7,7 @@
 //! 2. `x` has a row before and after the step, and
 //! 3. `total_after(x) >= total(x)` is false.
 //!
-//! A rule with `every step of` also covers the creation and the deletion of a row, so it omits the second part.
+//! The second part names only the sides that the rule needs, so other rules also cover a creation or a deletion.
 //!
 //! A function that "states" something returns a formula as SMT-LIB text. A proof shows that the formula has no model. So
 //! the formula must be true of each real violation, and may be true of more.
@@ -49,10 +49,11 @@ impl SmtScript<'_> {
             self.assert(&known);
         }
 
-        Some(if body.covers_absent_rows() {
-            self.at_any_key(&violation)
+        let is_broken_at = |script: &mut Self, key: &str| script.is_broken_at(&violation, key);
+        Some(if body.needs.after {
+            self.quantify(body.entity, Quantifier::Some, Moment::After, &is_broken_at)
         } else {
-            self.at_row_before_and_after(&violation)
+            self.quantify_keys(body.entity, Quantifier::Some, &is_broken_at)
         })
     }
 
@@ -76,20 +77,14 @@ impl SmtScript<'_> {
             .collect()
     }
 
-    /// States a violation at some key, whether it has a row or not.
-    fn at_any_key(&mut self, violation: &Violation<'_>) -> String {
-        self.quantify_keys(violation.body.entity, Quantifier::Some, &|script, key| {
-            and(&[for_key(key, &violation.is_changed), script.has_breaking_value(violation, key)])
-        })
-    }
-
-    /// States a violation at some row of the world after the step that also existed before it.
-    fn at_row_before_and_after(&mut self, violation: &Violation<'_>) -> String {
-        let entity = violation.body.entity;
-        self.quantify(entity, Quantifier::Some, Moment::After, &|script, key| {
-            let existed = script.read(entity, RowFunction::Exists, key, Moment::Before);
-            and(&[for_key(key, &violation.is_changed), existed, script.has_breaking_value(violation, key)])
-        })
+    /// States a violation at a key. The caller states that its row exists after the step, if the rule needs that.
+    fn is_broken_at(&mut self, violation: &Violation<'_>, key: &str) -> String {
+        let mut parts = vec![for_key(key, &violation.is_changed)];
+        if violation.body.needs.before {
+            parts.push(self.read(violation.body.entity, RowFunction::Exists, key, Moment::Before));
+        }
+        parts.push(self.has_breaking_value(violation, key));
+        and(&parts)
     }
 
     /// States that the condition of the rule has the breaking value for the row with a key.

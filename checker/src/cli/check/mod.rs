@@ -22,7 +22,7 @@ use planning::{PlannedCheck, check_options, checks_of, is_main_job, uses_default
 use publish::{ReportDestination, publish_errors};
 use selvedge_engine::check::{CheckPlan, PlanProgress};
 use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
-use selvedge_engine::internal::{proof_file_problems, require_rules, without_methods};
+use selvedge_engine::internal::{proof_file_problems, require_rules, trying_proofs, without_methods};
 use selvedge_engine::limits::Stop;
 use selvedge_engine::report::internal::{proof_path, proof_text, with_proof_file};
 use selvedge_engine::report::{Format, Report, Style};
@@ -120,7 +120,7 @@ struct FinishedCheck {
 /// methods that have ended.
 fn run_check(
     args: &CheckArgs,
-    PlannedCheck { target, options }: &PlannedCheck<'_>,
+    PlannedCheck { target, options, tries_proofs }: &PlannedCheck<'_>,
     output: &Output,
     give_up: impl FnOnce(Stop, Option<Report>) + Send,
 ) -> Result<FinishedCheck, CommandError> {
@@ -141,7 +141,7 @@ fn run_check(
         let plan = without_methods(CheckPlan::new(), &args.without_method)?;
         let plan = plan.only_rules(&args.rule).observed_by(&observer);
         let plan = if args.keep_proofs { plan.keeping_proofs(&keep_proofs) } else { plan };
-        target.check_with(options, plan)
+        target.check_with(options, if *tries_proofs { trying_proofs(plan) } else { plan })
     };
     let report = guarded(options.limits, &options.watch, check, |stop| give_up(stop, so_far.take()))?;
     Ok(FinishedCheck { report, proofs: proofs.take() })

@@ -2,7 +2,8 @@
 //!
 //! A target usually gets one check. Only the compiled examples get several, if no target is named:
 //!
-//! - The *main job*, which names no bound either, checks each example within each of its `main_bounds`.
+//! - The *main job*, which names no bound either, checks each example within each of its `main_bounds`. With the first,
+//!   it also tries the proofs.
 //! - A system with a controller (`is_loop`) is checked under each *policy*, which is a variant of that controller.
 
 use crate::check::CheckOptions;
@@ -21,6 +22,8 @@ use std::time::Duration;
 pub(super) struct PlannedCheck<'a> {
     pub(super) target: &'a CliTarget,
     pub(super) options: CheckOptions,
+    /// True if the check also tries the proofs, although it is limited to a bound.
+    pub(super) tries_proofs: bool,
 }
 
 /// The options that all checks have in common.
@@ -44,7 +47,9 @@ pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions
         threads: args.threads.map(std::num::NonZero::get),
         watch,
         unbounded: UnboundedOptions {
-            enabled: args.unbounded || args.certificate.is_some(),
+            // The search of one bound has no proofs to certify.
+            enabled: args.unbounded
+                || (args.certificate.is_some() && (args.bound.is_some() || uses_default_targets(args))),
             solver: args.solver.clone(),
             certificate: args.certificate.is_some(),
             // If more messages wait than the bound has room for, try again without a bound.
@@ -69,8 +74,9 @@ pub(super) fn checks_of<'a>(args: &CheckArgs, target: &'a CliTarget, common: &Ch
 
     let mut checks = Vec::new();
     for &policy in policies(args, target) {
-        checks.extend(bounds.iter().map(|bound| PlannedCheck {
+        checks.extend(bounds.iter().enumerate().map(|(index, bound)| PlannedCheck {
             target,
+            tries_proofs: is_main_job(args) && index == 0,
             options: CheckOptions { policy, bound: bound.clone(), ..options.clone() },
         }));
     }

@@ -4,7 +4,7 @@ use crate::diff::Versions;
 use crate::diff::logic::not;
 use crate::diff::translate::{Gap, Translator};
 use selvedge_spec::ir::{
-    CommandId, Expr, NestedPremise, OutcomeId, Rule, RuleBody, RuleKind, RunBody, StepBody, System,
+    CommandId, Expr, NestedPremise, OutcomeId, Rule, RuleBody, RuleKind, RunBody, Sides, StepBody, System,
 };
 
 /// The normal form of a rule, without its bounds and its fairness assumptions.
@@ -23,7 +23,7 @@ enum RuleFrame {
     Step {
         entity: String,
         by: Option<String>,
-        covers_absent_rows: bool,
+        needs: Sides,
     },
     /// `has_premise` and `has_triggers`, with an entry for each nested premise, tell the role of each condition.
     Run {
@@ -52,7 +52,7 @@ impl NormalRule {
                 conditions.push(condition);
                 RuleFrame::World
             }
-            RuleBody::Step(body @ StepBody { entity, command, outcome, condition }) => {
+            RuleBody::Step(StepBody { entity, command, outcome, needs, condition }) => {
                 translator = translator.on(*entity);
                 if let Some(command) = command {
                     translator = translator.in_command(system.command(*command))?;
@@ -61,7 +61,7 @@ impl NormalRule {
                 RuleFrame::Step {
                     entity: system.entity(*entity).name.text.clone(),
                     by: command.map(|command| step_name(system, (command, *outcome))),
-                    covers_absent_rows: body.covers_absent_rows(),
+                    needs: *needs,
                 }
             }
             RuleBody::Run(body @ RunBody { entity, premise, nested, forever, goal: _, fair: _ }) => {

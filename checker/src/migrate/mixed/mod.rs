@@ -95,7 +95,7 @@ impl<'a> MixedSystem<'a> {
         // The static analysis has seen only the commands of one version.
         forget_analysis(&mut system);
         // The engine would check `rows_come_back` for a resettable entity, and this system is not asked for that rule.
-        system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
+        system.entities.iter_mut().for_each(|entity| entity.resettable = None);
         Ok(Self { union, system, union_indices, changed })
     }
 

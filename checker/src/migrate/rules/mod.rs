@@ -100,7 +100,7 @@ impl<'a> RuleClaims<'a> {
         for rule in &system.as_declared().rules {
             claims.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
-        if system.entities.iter().any(|entity| entity.is_resettable) {
+        if system.entities.iter().any(|entity| entity.is_resettable()) {
             claims.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
         }
 

@@ -19,7 +19,9 @@ use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::RunEffort;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::internal::{compare, implies};
-use selvedge_spec::ir::{CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, StepBody, System};
+use selvedge_spec::ir::{
+    CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, Sides, StepBody, System,
+};
 
 const UNPROVED: &str =
     "no induction proves that the new timers advance for old rows, and no run found one that stays due";
@@ -101,6 +103,7 @@ fn advancing_timers(system: &System) -> Vec<Rule> {
                 entity: command.entity,
                 command: Some(CommandId(index)),
                 outcome: Some(outcome),
+                needs: Sides::BOTH,
                 condition: condition.clone(),
             };
             let name = Name { text: TimerRule::TimersAdvance.name().to_owned(), at: command.name.at };

@@ -138,7 +138,7 @@ fn append_state(entity: &mut Entity, old: &State) -> StateId {
 
 fn append_removed_entity(system: &mut System, old: &Entity) -> EntityPlace {
     let id = EntityId(system.entities.len());
-    system.entities.push(Entity { name: as_old(&old.name), moves: Vec::new(), is_resettable: false, ..old.clone() });
+    system.entities.push(Entity { name: as_old(&old.name), moves: Vec::new(), resettable: None, ..old.clone() });
 
     let fields = (0..old.fields.len()).map(FieldId).collect();
     EntityPlace { id, fields, states: old.state_ids().collect(), first_move: 0 }

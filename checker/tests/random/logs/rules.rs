@@ -14,7 +14,7 @@ use selvedge_tests::generator::{Construct, Generator};
 use std::collections::BTreeMap;
 
 /// A declaration with a rule for each form of index, and for each way in which one index reads another.
-const BOOKED: &str = "context indexed.booked {
+const BOOKED: &str = r#"context indexed.booked {
     newtype Level(Int in 0..=2);
     error Refused { id: Int }
     entity Show { key id: Int; level: Level; states initial S0, S1; move on: S0 -> S1; move off: S1 -> S0; }
@@ -63,11 +63,13 @@ const BOOKED: &str = "context indexed.booked {
     never fresh: some s in Show: count(x in Seat: x.show == s.id && now < x.until) > 1;
     never ending: some x in Seat: x.until == now && x in S1 && Show[x.show] is some;
     always each: all x in Seat: x in S0 || x.level < 2 || Show[x.show] is some;
+    #[allow(skipped_deletion, reason = "a new row begins anew")]
     never rises: step of Seat: before in S0 && after.level > before.level + 1;
+    #[allow(skipped_deletion, reason = "a new row begins anew")]
     never falls: step of Show: before.level > after.level && count(x in Seat: x in S1) > 1;
     always room: step of Seat: count(x in Seat: x.show == after.show && x.level > 0) <= 2;
     never lit: step of Seat by Go.lit: input.n == 2 && Show[after.show] in S1;
-}";
+}"#;
 
 /// The rules whose entry in the checklist has this kind of finding.
 fn rules_with<'a>(system: &'a System, found: &Traced, is: fn(&Finding) -> bool) -> Vec<&'a Rule> {

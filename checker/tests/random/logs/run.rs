@@ -249,7 +249,7 @@ pub(super) fn breaks(
     let addressed = command.iter().filter(|(taken, _)| taken.entity == body.entity).map(|(taken, _)| &taken.key);
     stored.chain(addressed).collect::<BTreeSet<_>>().into_iter().any(|key| {
         let [old, new] = [before, after].map(|world| world.row(body.entity, key));
-        if old.and(new).is_none() && !body.covers_absent_rows() {
+        if (old.is_none() && body.needs.before) || (new.is_none() && body.needs.after) {
             return false;
         }
 

@@ -188,59 +188,58 @@ checker/tests/a desk.life:43</error>
       <property name="states" value="1/2"/>
       <property name="cells" value="2/6"/>
       <property name="hazards" value="0"/>
-      <property name="gaps" value="18 not examined"/>
     </properties>
     <testcase name="exploration is complete" classname="office.desk.two.exploration">
       <error type="incomplete" message="the depth limit was reached">the depth limit was reached
-3 worlds · 4 steps · depth 1 · not complete: the depth limit was reached</error>
+3 worlds · 4 steps · depth 1 · incomplete: the depth limit was reached</error>
     </testcase>
     <testcase name="one_outcome" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 Exactly one declared outcome answers, and it is the first whose guard holds.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="declared_moves" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 A row changes its state only along the move that its outcome declares.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="rejections_change_nothing" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 A rejection changes no row and emits no event.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="effects_as_declared" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 A step changes each row that it affects exactly as declared.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="events_as_declared" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 The declared event is emitted with the declared payload, and no other.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="errors_as_declared" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 The declared error is reported with the declared payload, and no other.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="read_your_writes" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 Every view is current when the command returns.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="events_rebuild_rows" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 The events alone are enough to rebuild every row that their commands address.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="facts_hold" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 Every row has its declared types, and satisfies the facts that the static analysis proved for its state.
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="wire_as_declared" classname="office.desk.two.builtin">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 The JSON of rows, views, commands and replies is exactly as declared.
 checker/tests/a desk.life:2</error>
     </testcase>
@@ -265,12 +264,12 @@ Every outcome answers in each state in which it can. Commands whose guards read 
 checker/tests/a desk.life:2</error>
     </testcase>
     <testcase name="shut_has_note" classname="office.desk.two.always">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 A desk that is shut has a note.
 checker/tests/a desk.life:39</error>
     </testcase>
     <testcase name="all_shut" classname="office.desk.two.hazard">
-      <error type="incomplete" message="Neither proved nor refuted: the depth limit was reached.">Neither proved nor refuted: the depth limit was reached.
+      <error type="incomplete" message="The search is incomplete: the depth limit was reached.">The search is incomplete: the depth limit was reached.
 Both desks are shut: nobody works.
 checker/tests/a desk.life:41</error>
     </testcase>

@@ -23,7 +23,7 @@ use super::symbolic::{RowRef, Term, TermEvaluator};
 use crate::line::{RowId, Window};
 use budget::Metered;
 use selvedge_spec::interpret::{Input, Row};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, StepBody, System};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, Sides, StepBody, System};
 use std::cell::Cell;
 
 /// A rule that an evaluation did not find kept.
@@ -65,8 +65,8 @@ pub(crate) struct JudgedStep<'a> {
 impl JudgedStep<'_> {
     /// Returns true if a rule is about the steps of this row from `before` to `after`, whatever their command is.
     fn has_rows_for(&self, rule: &StepBody) -> bool {
-        let creates_or_deletes = self.before.is_absent() || self.after.is_absent();
-        rule.entity == self.entity && (!creates_or_deletes || rule.covers_absent_rows())
+        let exists = Sides { before: !self.before.is_absent(), after: !self.after.is_absent() };
+        rule.entity == self.entity && rule.applies(exists)
     }
 
     /// Returns true if a rule is about this step. If the log hides its command, [`Judge::when_kept`] takes over.

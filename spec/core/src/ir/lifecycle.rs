@@ -22,8 +22,8 @@ pub struct Entity {
     pub initial: StateId,
     /// The other initial states, in declared order.
     pub more_initial: Vec<StateId>,
-    /// True if every row must be able to return to an initial state from each state that is not final.
-    pub is_resettable: bool,
+    /// The claim `resettable`, if the entity has it.
+    pub resettable: Option<Resettable>,
     /// The permitted transitions.
     pub moves: Vec<Move>,
     /// The facts that hold in each state, indexed by [`StateId`]. `None` if no row can be in the state.
@@ -32,7 +32,28 @@ pub struct Entity {
     pub table: Option<TableMapping>,
 }
 
+/// The claim that every row of an entity can return to an initial state from each state that is not final.
+#[derive(Clone, Debug)]
+pub struct Resettable {
+    /// The location of the keyword.
+    pub at: super::SpanId,
+    /// The bounds to which the claim is limited, as in [`Rule::within`](super::Rule::within).
+    pub within: Vec<usize>,
+}
+
 impl Entity {
+    /// Returns true if the entity is `resettable`, in all bounds or in some.
+    #[must_use]
+    pub fn is_resettable(&self) -> bool {
+        self.resettable.is_some()
+    }
+
+    /// Returns true if the entity is `resettable` in the bound with this index.
+    #[must_use]
+    pub fn is_resettable_within(&self, bound: usize) -> bool {
+        self.resettable.as_ref().is_some_and(|claim| claim.within.is_empty() || claim.within.contains(&bound))
+    }
+
     /// The state with this id.
     #[must_use]
     pub fn state(&self, id: StateId) -> &State {

@@ -38,7 +38,7 @@ pub use command::{
     Actor, Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr,
 };
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
-pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Slot, State, StateGroup};
+pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
 #[cfg(feature = "interpreter")]
@@ -47,7 +47,7 @@ pub use outside::{Boundary, Trigger};
 pub use query::{Query, Selector, SortKey};
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
-    RuleKind, RunBody, StepBody, TIMER_RULES, View, ViewField,
+    RuleKind, RunBody, Sides, StepBody, TIMER_RULES, View, ViewField,
 };
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};

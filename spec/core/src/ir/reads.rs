@@ -65,9 +65,14 @@ impl Expr {
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
-        let mut reads =
-            self.contains(|part| matches!(part, Self::Gone | Self::In(Root::Basis, _) | Self::Exists(Root::Basis, _)));
-        self.visit_paths(&mut |path| reads |= path.root == Root::Basis);
+        self.contains(|part| matches!(part, Self::Gone)) || self.reads_root(&Root::Basis)
+    }
+
+    /// Returns true if the condition reads the state, a field or the existence of a row.
+    #[must_use]
+    pub fn reads_root(&self, row: &Root) -> bool {
+        let mut reads = self.contains(|part| matches!(part, Self::In(root, _) | Self::Exists(root, _) if root == row));
+        self.visit_paths(&mut |path| reads |= path.root == *row);
         reads
     }
 

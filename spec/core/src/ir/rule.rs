@@ -1,7 +1,7 @@
 //! Views, bounds and rules.
 
-use super::origin::{RuleOrigin, StepOrigin};
-use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Slot, Start};
+use super::origin::RuleOrigin;
+use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Root, Slot, Start};
 
 /// The names of the checker's built-in rules, in its order. Declared rules cannot have these names.
 pub const BUILTIN_RULES: [&str; 19] = [
@@ -130,6 +130,12 @@ impl Bound {
 }
 
 impl super::System {
+    /// Returns true if some entity is `resettable` without `within`.
+    #[must_use]
+    pub fn is_resettable_without_bound(&self) -> bool {
+        self.entities.iter().flat_map(|entity| &entity.resettable).any(|claim| claim.within.is_empty())
+    }
+
     /// Returns the condition at which the runs end within the bound with this index. A search may ignore it, because
     /// longer runs are real too.
     #[must_use]
@@ -147,8 +153,8 @@ pub struct Rule {
     pub docs: String,
     /// The kind of rule.
     pub kind: RuleKind,
-    /// The bounds in which the rule is checked, as indices into [`System::bounds`](super::System::bounds). Empty means
-    /// all bounds.
+    /// The bounds to which the claim is limited, as indices into [`System::bounds`](super::System::bounds). Empty if it
+    /// is not limited.
     pub within: Vec<usize>,
     /// The condition.
     pub body: RuleBody,
@@ -210,8 +216,7 @@ impl RuleKind {
     }
 }
 
-/// A condition on steps. It is evaluated for rows that exist before and after the step, unless it
-/// [covers absent rows](StepBody::covers_absent_rows).
+/// A condition on steps.
 #[derive(Clone, Debug)]
 pub struct StepBody {
     /// The entity of the row.
@@ -220,8 +225,35 @@ pub struct StepBody {
     pub command: Option<CommandId>,
     /// The outcome of the steps. `None` selects the steps of all outcomes.
     pub outcome: Option<OutcomeId>,
+    /// The sides of a step on which the row must exist for the condition to be evaluated.
+    pub needs: Sides,
     /// The condition.
     pub condition: Expr,
+}
+
+/// A set of the two sides of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sides {
+    /// True if it has the side before the step.
+    pub before: bool,
+    /// True if it has the side after the step.
+    pub after: bool,
+}
+
+impl Sides {
+    /// The empty set.
+    pub const NEITHER: Self = Self { before: false, after: false };
+    /// The set of both sides.
+    pub const BOTH: Self = Self { before: true, after: true };
+
+    /// Returns the sides whose row a condition reads. `basis` is an earlier form of the row before the step.
+    #[must_use]
+    pub fn read_by(condition: &Expr) -> Self {
+        Self {
+            before: condition.reads_root(&Root::Before) || condition.reads_basis(),
+            after: condition.reads_root(&Root::After),
+        }
+    }
 }
 
 impl StepBody {
@@ -231,14 +263,10 @@ impl StepBody {
         self.condition.reads_basis()
     }
 
-    /// Returns true for `every step of`, which also applies if the row is absent before or after the step. The condition
-    /// of such a rule, and of no other, tests whether `before` or `after` exists.
+    /// Returns true if the condition is evaluated in a step whose row exists on these sides.
     #[must_use]
-    pub fn covers_absent_rows(&self) -> bool {
-        match StepOrigin::of(self) {
-            StepOrigin::Step => false,
-            StepOrigin::EveryStep(_) => true,
-        }
+    pub fn applies(&self, exists: Sides) -> bool {
+        (exists.before || !self.needs.before) && (exists.after || !self.needs.after)
     }
 }
 

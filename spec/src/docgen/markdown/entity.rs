@@ -54,7 +54,7 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     if entity.table.is_some() {
         let _ = writeln!(out, "- Stored in the table {}.", code(&crate::storage::table_name(entity)));
     }
-    if entity.is_resettable {
+    if entity.is_resettable() {
         let _ = writeln!(out, "- Can come back to {} from every state that is not final.", initial_names(entity,));
     }
 

@@ -87,6 +87,7 @@ impl DeclarationWriter<'_> {
 
     fn entity(&self, id: EntityId) -> JsonObject {
         let entity = self.system.entity(id);
+        let limited_to = entity.resettable.as_ref().map(|claim| &claim.within).filter(|within| !within.is_empty());
         let moves = list(&entity.moves, |mv| {
             JsonObject::named(&mv.name, &mv.docs)
                 .with("wire", mv.wire.as_str())
@@ -101,7 +102,8 @@ impl DeclarationWriter<'_> {
                 "more_initial",
                 (!entity.more_initial.is_empty()).then(|| list(&entity.more_initial, |id| state_name(entity, *id))),
             )
-            .with("resettable", entity.is_resettable)
+            .with("resettable", entity.is_resettable())
+            .with_some("resettable_within", limited_to.map(|within| self.bound_names(within)))
             .with("states", list(entity.state_ids(), |state| self.state(entity, state)))
             .with("moves", moves)
     }
@@ -189,7 +191,11 @@ impl DeclarationWriter<'_> {
         JsonObject::named(&rule.name, &rule.docs)
             .with("kind", rule.kind.keyword())
             .with("claims", self.printer.rule(&rule.body))
-            .with("within", list(&rule.within, |index| self.system.bounds[*index].name.as_str()))
+            .with("within", self.bound_names(&rule.within))
+    }
+
+    fn bound_names(&self, bounds: &[usize]) -> Value {
+        list(bounds, |index| self.system.bounds[*index].name.as_str())
     }
 }
 

@@ -89,7 +89,7 @@ fn outcome(name: Name, guard: Option<ConditionDecl>, effects: Vec<EffectDecl>) -
         name,
         guard,
         effects,
-        is_impossible: false,
+        impossible: None,
         is_implicit: false,
         whole: true,
     }

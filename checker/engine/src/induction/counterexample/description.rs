@@ -81,6 +81,10 @@ impl Prover<'_, '_> {
                 "Z3 could not prove that `{}` keeps the rule: induction does not cover {construct}",
                 self.step_name(step)
             ),
+            // The solver has more values of a Rust type than there are examples, so the shown step can be another.
+            None if !self.interpreter_confirms(&example, claim) => {
+                format!("Z3 could not prove that `{}` keeps the rule", self.step_name(step))
+            }
             _ => format!("{}\n{advice}", self.describe_step(example)),
         };
         Some(ShownStep { text, numbers: model.numbers, mixes_tenants: has_mixed_tenants })

@@ -18,7 +18,7 @@ use crate::runs::targets::{MAX_HITS, RuleTarget};
 use crate::simulation::{Simulation, TakenStep};
 use crate::state_graph::Cell;
 use selvedge_spec::interpret::{Input, Row, Scope, Value, World};
-use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, StateId, StepBody, System};
+use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Sides, StateId, StepBody, System};
 use std::collections::BTreeSet;
 
 /// A step that a simulation has just taken.
@@ -251,8 +251,7 @@ fn step_scopes<'s>(
         let old = before.row(body.entity, &row.key);
         let new = after.row(body.entity, &row.key);
         let is_concerned = is_addressed(row) || (body.command.is_none() && old != new);
-        let exists_throughout = old.is_some() && new.is_some();
-        if is_concerned && (exists_throughout || body.covers_absent_rows()) {
+        if is_concerned && body.applies(Sides { before: old.is_some(), after: new.is_some() }) {
             scopes.push(Scope::step(system, after, body.entity, old, new).with_command(command, input));
         }
     }

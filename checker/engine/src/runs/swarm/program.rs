@@ -14,7 +14,8 @@ use selvedge_spec::internal::entered_state;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, StateId, StepBody, System, ValueExpr,
+    Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, Sides, StateId, StepBody, System,
+    ValueExpr,
 };
 
 pub(super) struct RowProgram<'a> {
@@ -252,11 +253,8 @@ impl<'a> RowTransition<'a> {
             None => self.outcome.changes_rows(),
         };
         let fits_outcome = steps.outcome.is_none_or(|only| only == outcome);
-        let exists_throughout = from.is_some() && self.to.is_some();
-        steps.entity == self.command.entity
-            && fits_command
-            && fits_outcome
-            && (exists_throughout || steps.covers_absent_rows())
+        let exists = Sides { before: from.is_some(), after: self.to.is_some() };
+        steps.entity == self.command.entity && fits_command && fits_outcome && steps.applies(exists)
     }
 
     /// Returns true if it creates or changes a row of an entity, and does not delete it.

@@ -74,7 +74,7 @@ fn first_rows_need_steps(task: &Task) -> bool {
     let system = &task.system;
     let mut first_rows = system.bounds[task.bound].start.iter().flat_map(|start| &start.rows);
     first_rows.any(|row| {
-        system.entity(row.entity).is_resettable
+        system.entity(row.entity).is_resettable()
             || system.commands_on(row.entity).any(|(_, command)| command.due.is_some())
     })
 }

@@ -163,7 +163,7 @@ impl ProductSearch<'_> {
 
     /// Returns the result of the rule about resettable entities: the nearest violation of all rows.
     fn resettable_ruling(&self, worlds: u64) -> Ruling {
-        let rulings = self.rows.iter().map(|row| liveness::check_resettable(&self.task.system, &row.graph));
+        let rulings = self.rows.iter().map(|row| liveness::check_resettable(self.task, &row.graph));
         let rulings: Vec<Ruling> = rulings.collect();
         let exercised = self.count_with_any(rulings.iter().map(|ruling| ruling.exercised), worlds);
         let length = |ruling: &Ruling| ruling.decided.as_ref().map_or(usize::MAX, Vec::len);

@@ -69,7 +69,7 @@ impl RelatedRows<'_> {
         };
 
         // This built-in rule gets its ruling after any limit, that of memory too.
-        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(&self.task.system, self));
+        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(self.task, self));
         Ok(liveness)
     }
 

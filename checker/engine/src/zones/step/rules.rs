@@ -10,7 +10,7 @@ use crate::state_graph::Delivery;
 use crate::zones::branch::{BranchOf, DeclinedItem};
 use crate::zones::symbolic::Surroundings;
 use selvedge_spec::interpret::{Scope, Value, World};
-use selvedge_spec::ir::{OutcomeId, RuleBody, StepBody};
+use selvedge_spec::ir::{OutcomeId, RuleBody, Sides, StepBody};
 
 impl<'a> SymbolicStep<'a, '_> {
     /// Evaluates the declared rules over steps on each touched row to which they apply.
@@ -19,9 +19,8 @@ impl<'a> SymbolicStep<'a, '_> {
         for rule in &input.step_rules {
             let RuleBody::Step(body) = &input.task.system.rules[rule.index].body else { continue };
             for (entity, key) in touched.iter().filter(|(entity, _)| *entity == body.entity) {
-                // Only a rule over `every step` applies to a row that is absent before or after the step.
-                let exists_throughout = self.from.rows.row(*entity, key).is_some() && after.row(*entity, key).is_some();
-                if !exists_throughout && !input.rules.covers_absent_rows[rule.index] {
+                let before = self.from.rows.row(*entity, key).is_some();
+                if !body.applies(Sides { before, after: after.row(*entity, key).is_some() }) {
                     continue;
                 }
 

@@ -119,7 +119,7 @@ fn system_for_rules(untimed: &WithoutClocks, rules: &BTreeSet<usize>) -> (System
     // for each stored instant, and that for `resettable`, because a way back may exist only without clocks.
     let exempted = Builtin::EventsRebuildRows.name();
     system.exemptions.push(Exemption { rule: exempted, part: ExemptPart::System, reason: String::new() });
-    system.entities.iter_mut().for_each(|entity| entity.is_resettable = false);
+    system.entities.iter_mut().for_each(|entity| entity.resettable = None);
     (system, obligation_rules)
 }
 

@@ -33,7 +33,7 @@ pub(super) fn table(report: &Report) -> String {
     }
     for name in &report.not_applicable {
         let reason = text(&report.not_applicable_reason(name));
-        table.row(&code(name), [plain("not applicable"), plain(""), plain(""), plain(reason)]);
+        table.row(&code(name), [plain(report.not_applicable_word(name)), plain(""), plain(""), plain(reason)]);
     }
     let footnotes: String = grounds.into_lines(report).iter().map(|line| format!("<p>{}</p>\n", prose(line))).collect();
     table.finish() + &footnotes + &invariants(report)

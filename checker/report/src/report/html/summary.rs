@@ -64,7 +64,7 @@ fn sentence(report: &Report) -> String {
     }
     let mut sentence = format!("{}.", parts.join(", "));
     if let Some(reason) = &report.incomplete {
-        let _ = write!(sentence, " The exploration is not complete: {reason}.");
+        let _ = write!(sentence, " The search is incomplete: {reason}.");
     } else if report.steps == 0 {
         sentence.push_str(" No command was executed.");
     }

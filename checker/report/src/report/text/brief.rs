@@ -3,7 +3,7 @@
 //! Consecutive reports are grouped twice. Those of one *system* share a title. Within a system, those of one *check*
 //! differ only in their bound, and share a headline such as `orders, bounds small, large: holds (none left out)`.
 //!
-//! A report that does not hold, or goes beyond its bound, is printed in full.
+//! A report that does not hold, or is not limited to its bound, is printed in full.
 
 use super::{Cause, Ink, Page, Style};
 use crate::checklist::Checklist;
@@ -76,7 +76,7 @@ fn is_same_system(report: &Report, next: &Report, title_of: impl Fn(&Report) -> 
 
 /// Returns true if a report is shortened to a few lines.
 fn is_brief(report: &Report) -> bool {
-    report.verdict == Verdict::Holds && report.unbounded.is_none()
+    report.verdict == Verdict::Holds && !report.declaration.omissions.looks_beyond_bound
 }
 
 /// Returns true if two reports are about the same check in two bounds.
@@ -124,7 +124,33 @@ impl Page {
             Some(sentence) => self.sentence_and_totals(reports, sentence, rules.len()),
             None => self.sizes_and_counts(reports, &rules),
         }
+        self.proofs(first);
         self.assumptions(&first.assumptions());
+    }
+
+    /// Says which declared rules are proved, if the check has tried that.
+    fn proofs(&mut self, report: &Report) {
+        if report.unbounded.is_none() {
+            return;
+        }
+
+        let claims = report.claims().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually));
+        let (proved, bounded): (Vec<_>, Vec<_>) =
+            claims.map(|rule| rule.name.as_str()).partition(|name| report.is_proved(name));
+        // The names are needed only to tell the two groups apart.
+        let is_mixed = !proved.is_empty() && !bounded.is_empty();
+        let text = |names: &[&str]| {
+            if is_mixed { names.join(", ") } else { format!("all {} rules of safety and liveness", names.len()) }
+        };
+
+        if !proved.is_empty() {
+            self.line(2, &format!("proved for every value and any number of rows: {}", text(&proved)));
+        }
+        if !bounded.is_empty() {
+            let lacks_solver = report.declaration.omissions.missing_solver.is_some();
+            let cause = if lacks_solver { ", for lack of Z3 (`apt install z3`)" } else { "" };
+            self.line(2, &format!("only within these bounds{cause}: {}", text(&bounded)));
+        }
     }
 
     /// Writes the sentence of a caption, and one line for all bounds together.

@@ -87,7 +87,7 @@ impl Outline {
             report.claims().partition(|rule| rule.kind == Kind::Builtin && page.is_routine(report, rule));
         listed.sort_by_key(|rule| (Reverse(rule.verdict), rule.kind == Kind::Builtin));
 
-        let mut obstacles = Vec::from_iter(report.declaration.omissions.missing_solver.clone());
+        let mut obstacles = Vec::from_iter(report.missing_solver().cloned());
         if report.incomplete.is_some() {
             obstacles.push(complete(report));
         }

@@ -17,11 +17,6 @@ const REACH_OUTCOMES: [Builtin; 2] = [Builtin::EveryOutcomeReached, Builtin::Eve
 impl Page {
     /// Writes the lines below the verdict on a rule.
     pub(super) fn remarks(&mut self, report: &Report, rule: &RuleReport) {
-        // A rule over steps may skip the outcomes in which its row is absent. That matters only if no path decides it.
-        let skipped = report.skipped_outcomes(rule);
-        if !skipped.is_empty() && rule.path.is_none() {
-            self.line(REMARK_INDENT, &format!("not evaluated at {}", skipped.join(", ")));
-        }
         if rule.verdict != Verdict::Holds {
             self.explain(report, rule);
         }
@@ -80,14 +75,11 @@ impl Page {
     }
 }
 
-/// Returns what keeps a rule from being proved or decided, unless its detail says that already.
+/// Returns what has kept an incomplete rule from being proved.
 fn obstacle<'r>(report: &'r Report, rule: &RuleReport) -> Option<&'r str> {
-    // If a rule is proved from the first rows of only some bounds, `reason` has the grounds of that proof, and not an
-    // obstacle. A note of the report names such rules.
-    let is_unproved = report.lacks_proof(rule) && !report.is_proved_for_one_start(rule);
-    let is_undecided = rule.verdict == Verdict::Incomplete && rule.detail.is_empty();
     let reason = &report.scope(&rule.name)?.reason;
-    if (is_unproved || is_undecided) && !reason.is_empty() { Some(reason) } else { None }
+    let is_unproved = rule.verdict == Verdict::Incomplete && !report.is_proved(&rule.name);
+    if is_unproved && !reason.is_empty() { Some(reason) } else { None }
 }
 
 fn remedy_for_unreached_outcome(report: &Report) -> String {

@@ -13,8 +13,8 @@ const NAME_WIDTH: usize = 34;
 /// The sections for rules that do not hold, the worst first.
 const SECTIONS: [(Verdict, &str); 3] = [
     (Verdict::Violated, "Rules that are violated"),
-    (Verdict::Incomplete, "Rules that are neither proved nor refuted"),
-    (Verdict::Vacuous, "Rules that were never exercised"),
+    (Verdict::Incomplete, "Rules that are incomplete"),
+    (Verdict::Vacuous, "Rules that are vacuous"),
 ];
 
 impl Page {
@@ -23,7 +23,7 @@ impl Page {
         unmet.sort_by_key(|rule| rule.kind == Kind::Builtin);
         for (verdict, title) in SECTIONS {
             let rules: Vec<_> = unmet.iter().copied().filter(|rule| rule.verdict == verdict).collect();
-            self.section(report, title, &rules, &[]);
+            self.section(report, title, &rules);
         }
         self.routine_rules(report, routine);
 
@@ -41,9 +41,12 @@ impl Page {
         let inapplicable = report.not_applicable.iter().map(String::as_str).filter(|name| !report.is_unselected(name));
         let (inapplicable_declared, inapplicable_built_in): (Vec<_>, Vec<_>) = inapplicable.partition(is_declared);
 
-        self.section(report, "Declared rules", &declared, &inapplicable_declared);
+        self.section(report, "Declared rules", &declared);
+        self.names("left out, by their `within`", &inapplicable_declared);
         if self.style.verbose {
-            self.section(report, "Built-in rules", &built_in, &inapplicable_built_in);
+            self.section(report, "Built-in rules", &built_in);
+            let label = if report.incomplete.is_some() { "nothing to check so far" } else { "nothing to check" };
+            self.names(label, &inapplicable_built_in);
         } else {
             self.count_built_in(report, &built_in);
         }
@@ -54,25 +57,25 @@ impl Page {
     pub(super) fn is_routine(&self, report: &Report, rule: &RuleReport) -> bool {
         let is_short_with_violation = !self.style.verbose && report.verdict == Verdict::Violated;
         let is_open_built_in = rule.kind == Kind::Builtin && rule.verdict == Verdict::Incomplete;
-        rule.verdict == Verdict::Holds || (is_open_built_in && (rule.detail.is_empty() || is_short_with_violation))
+        let has_own_reason =
+            !rule.detail.is_empty() || (report.incomplete.is_none() && report.scope(&rule.name).is_some());
+        rule.verdict == Verdict::Holds || (is_open_built_in && (!has_own_reason || is_short_with_violation))
     }
 
-    /// Writes a line for each rule, and the names of those that are not applicable.
-    fn section(&mut self, report: &Report, title: &str, rules: &[&RuleReport], not_applicable: &[&str]) {
-        if self.style.verbose && (!rules.is_empty() || !not_applicable.is_empty()) {
+    /// Writes a line for each rule.
+    fn section(&mut self, report: &Report, title: &str, rules: &[&RuleReport]) {
+        if self.style.verbose && !rules.is_empty() {
             self.title(title);
         }
         for rule in rules {
             self.rule(report, rule);
         }
-        if !not_applicable.is_empty() {
-            let within = match report.incomplete {
-                _ if report.has_no_bound() => "",
-                Some(_) => " so far",
-                None => " within this bound",
-            };
-            let names = format!("not applicable{within}: {}", not_applicable.join(", "));
-            self.line(INDENT, &self.inked(Ink::Faint, &names));
+    }
+
+    /// Writes the names of rules that have no verdict, if there are any.
+    fn names(&mut self, label: &str, rules: &[&str]) {
+        if !rules.is_empty() {
+            self.line(INDENT, &self.inked(Ink::Faint, &format!("{label}: {}", rules.join(", "))));
         }
     }
 
@@ -105,7 +108,7 @@ impl Page {
     pub(super) fn extent(&mut self, report: &Report, rule: &RuleReport) -> String {
         match report.scope(&rule.name) {
             Some(scope) if self.style.verbose => self.grounds.cite(rule.verdict, scope),
-            Some(_) if rule.verdict == Verdict::Incomplete => "not decided".to_owned(),
+            Some(_) if rule.verdict == Verdict::Incomplete => String::new(),
             Some(scope) => scope.words(),
             None => format!("in {}", report.qualified(plural(rule.worlds_exercised, "world"))),
         }

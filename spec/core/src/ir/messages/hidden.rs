@@ -120,7 +120,7 @@ fn entity(name: Name, key: Type, fields: Vec<Field>, states: &[&str], moves: &[(
         groups: Vec::new(),
         initial: FREE,
         more_initial: Vec::new(),
-        is_resettable: false,
+        resettable: None,
         moves: moves.iter().map(move_).collect(),
         facts: vec![Some(unknown); states.len()],
         table: None,

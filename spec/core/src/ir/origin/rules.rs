@@ -1,7 +1,7 @@
 //! `until`, `impossible` and `every step`.
 
 use crate::ir::{
-    CommandId, Effect, Expr, Literal, Name, Outcome, OutcomeId, Root, Rule, RuleBody, RuleKind, StepBody, System,
+    CommandId, Effect, Expr, Literal, Name, Outcome, OutcomeId, Root, Rule, RuleBody, RuleKind, Sides, StepBody, System,
 };
 
 /// The part after the dot in the name of the rule for an `until`.
@@ -62,14 +62,20 @@ pub fn impossible_rule(system: &System, id: CommandId, outcome: OutcomeId) -> Ru
         docs: if docs.is_empty() { "The outcome is declared as impossible.".to_owned() } else { docs.clone() },
         kind: RuleKind::Never,
         within: Vec::new(),
-        body: RuleBody::Step(StepBody { entity: command.entity, command: Some(id), outcome: Some(outcome), condition }),
+        body: RuleBody::Step(StepBody {
+            entity: command.entity,
+            command: Some(id),
+            outcome: Some(outcome),
+            needs: Sides::NEITHER,
+            condition,
+        }),
     }
 }
 
 /// The written form from which a condition on steps comes.
 #[derive(Clone, Copy, Debug)]
 pub enum StepOrigin<'a> {
-    /// `step of`, which skips a step whose row is absent before or after it.
+    /// `step of`.
     Step,
     /// `every step of`, with the condition after it.
     EveryStep(&'a Expr),

@@ -47,7 +47,7 @@ fn values_at(run: &Run, step: &Step, body: &StepBody) -> Vec<bool> {
     let value = |(entity, key)| {
         let before = step.before.row(entity, key);
         let after = step.after.row(entity, key);
-        let is_covered = body.covers_absent_rows() || (before.is_some() && after.is_some());
+        let is_covered = (before.is_some() || !body.needs.before) && (after.is_some() || !body.needs.after);
         if entity != body.entity || !is_covered {
             return None;
         }

@@ -80,7 +80,7 @@ fn need_for_all_worlds(task: &Task) -> Option<String> {
             rule.name
         ));
     }
-    if let Some(entity) = task.system.entities.iter().find(|entity| entity.is_resettable) {
+    if let Some(entity) = task.system.entities.iter().find(|entity| entity.is_resettable_within(task.bound)) {
         return Some(format!("`resettable` in `{}` is checked without it, on all worlds", entity.name));
     }
     let has_limit = task.limits.depth.is_some() || task.limits.worlds.is_some();

@@ -192,7 +192,7 @@ impl<'a> ValueUses<'a> {
         let Rule { name, body, docs: _, kind: _, within: _ } = rule;
         match body {
             RuleBody::World(body) => self.condition(body, &self.scope(name.as_str(), None, None)),
-            RuleBody::Step(StepBody { entity, command, condition, outcome: _ }) => {
+            RuleBody::Step(StepBody { entity, command, condition, outcome: _, needs: _ }) => {
                 self.condition(condition, &self.scope(name.as_str(), Some(*entity), *command));
             }
             // Liveness rules are checked without the reduction, and rules about coverage read no value.
