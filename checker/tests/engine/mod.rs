@@ -16,6 +16,7 @@ mod language;
 mod limits;
 mod lists;
 mod model;
+mod pages;
 mod planted;
 mod related;
 mod several;

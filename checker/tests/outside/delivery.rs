@@ -6,6 +6,8 @@ use crate::unbounded::support::{checked, rule, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_spec::ir::{Expr, RuleBody};
+use std::sync::Arc;
 
 /// A row emits 1 and then 2, and a copy keeps the first and the last number that it gets.
 const COPY: &str = "context copies {
@@ -75,6 +77,43 @@ fn a_message_beyond_the_bound_proves_nothing() {
         let text = edited(COPY, from, to);
         assert_eq!(verdicts(&text), [Incomplete; 3]);
         assert!(report(&text).incomplete.is_some_and(|said| said.contains(reason)));
+    }
+}
+
+/// The analysis accepts only rules that always have a value, so this test removes a precondition after it.
+#[test]
+fn a_rule_that_has_no_value_after_a_lost_message_is_not_violated() {
+    fn without_presence(expr: &Expr) -> Expr {
+        if let Expr::Is(..) = expr {
+            Expr::All(Vec::new())
+        } else {
+            expr.map_children(|part, _| without_presence(part))
+        }
+    }
+
+    let text = edited(
+        COPY,
+        "states initial One",
+        "at: Timestamp; #[allow(field_never_written, reason = \"absent\")] note: Int?; states initial One",
+    );
+    let text = edited(
+        &edited(&text, "=> create, emit", "=> create, set { at = now }, emit"),
+        "move next, emit",
+        "move next, set { at = now }, emit",
+    );
+    let late = "never late: some s in Source: s in Two && now > s.at && s.note is some && s.note > 0; always in_order";
+    let text = edited(&text, "always in_order", late);
+    for (key, verdict) in [(1, Violated), (7, Incomplete)] {
+        let text = edited(&text, "id = 1, n = 2", &format!("id = {key}, n = 2"));
+        let mut declaration =
+            Declaration::parse("late.life", &text, false).unwrap_or_else(|no| panic!("{}", no.message));
+        let rules = &mut Arc::make_mut(&mut declaration.system).rules;
+        let late = rules.iter_mut().find(|rule| rule.name.text == "late").expect("it is declared");
+        let RuleBody::World(condition) = &mut late.body else { panic!("it is about worlds") };
+        *condition = without_presence(condition);
+
+        let report = checked(&declaration, &Options::default());
+        assert_eq!(rule(&report, "late").verdict, verdict, "{}", shown(&report));
     }
 }
 

@@ -1,8 +1,9 @@
 //! A machine owes the goal of `eventually ...: Q` once, from its creation or from the first world.
 
 use super::options;
-use crate::plan::planned;
+use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{is_proved, rule, shown};
+use selvedge_engine::check::Options;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 
@@ -146,4 +147,54 @@ fn a_field_counts_if_it_decides_whether_a_fair_transition_changes_anything() {
         eventually ends under fair Swap || Begin: self in Busy;
     }";
     assert_proved(text);
+}
+
+/// Machines that come back to `Idle` for good, with values that no condition tells from those of a new one. Each has
+/// an edit after which a new one hangs too.
+const LIKE_NEW: [(&str, [&str; 2]); 2] = [
+    (
+        "machine Turns {
+            queue: Vec<u8> = [1, 2];
+            states initial Idle, Busy;
+            go: Idle -> Busy when first head in self.queue: head == 1 => set { queue = [2, 1] };
+            back: Busy -> Idle;
+            eventually ends under fair go: self in Busy;
+        }",
+        ["back:", "swap: Idle => set { queue = [2, 1] }; back:"],
+    ),
+    (
+        "machine Lease {
+            born: Timestamp = now;
+            used: Timestamp = now;
+            states initial Idle, Busy;
+            go: Idle -> Busy when self.used == self.born => set { used = self.born + 1s };
+            back: Busy -> Idle;
+            eventually ends under fair go: self in Busy;
+        }",
+        ["back:", "touch: Idle => set { used = self.born + 1s }; back:"],
+    ),
+];
+
+#[test]
+fn a_run_that_has_met_the_goal_is_no_hang() {
+    let within_bound = Options { bound: Some("one".to_owned()), ..without_solver() };
+    for (text, [from, to]) in LIKE_NEW {
+        let bounded = text.replace("eventually", "bound one {} eventually");
+        let verdict = |text: &str, options| rule(&planned(text, options), "ends").verdict;
+        assert_eq!(verdict(&bounded, &within_bound), Verdict::Holds, "{text}");
+        assert_eq!(verdict(&bounded.replace(from, to), &within_bound), Verdict::Violated, "{text}");
+
+        let plain = without_solver();
+        assert_ne!(verdict(text, &plain), Verdict::Violated, "{text}");
+        assert_eq!(verdict(&text.replace(from, to), &plain), Verdict::Violated, "{text}");
+    }
+}
+
+#[test]
+fn a_rank_need_not_cover_the_rows_after_the_goal() {
+    need!(Z3);
+    for (text, [from, to]) in LIKE_NEW {
+        assert_proved(text);
+        assert_refuted(&text.replace(from, to));
+    }
 }

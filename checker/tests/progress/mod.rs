@@ -2,6 +2,7 @@
 
 mod beginnings;
 mod counters;
+mod deadlines;
 mod kept;
 mod random;
 

@@ -13,6 +13,7 @@ mod random;
 mod rust_types;
 mod services;
 mod single_rows;
+mod solver_errors;
 mod solver_paths;
 pub(crate) mod support;
 mod systems;

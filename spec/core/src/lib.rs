@@ -25,6 +25,7 @@ pub mod internal {
     pub use crate::ir::aggregate::Aggregate;
     pub use crate::ir::binders::{Binder, PathRoots};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
+    pub use crate::ir::clock_start::names_time_beyond_clock;
     pub use crate::ir::command::{declared_paths, key_sources, sends_message, with_built_key};
     pub use crate::ir::constants::{constants_in, outcome_conditions, rule_conditions};
     pub use crate::ir::influence::{add_fields, influencing_fields, operands};
@@ -38,10 +39,10 @@ pub mod internal {
     pub use crate::ir::records::RecordComparison;
     pub use crate::ir::rust_type::{Entering, Legality, RustType};
     pub use crate::ir::text::{Lengths, made_up};
-    pub use crate::ir::time::timestamps_of_max;
+    pub use crate::ir::time::{CLOCK_END, timestamps_of_max};
     pub use crate::ir::types::range;
     #[cfg(feature = "interpreter")]
-    pub use crate::proof_scope::{CLOCK_END, behaviour_reads_elements, has_list_operations, searched_condition};
+    pub use crate::proof_scope::{behaviour_reads_elements, has_list_operations, searched_condition};
     pub use crate::sort::{inserted, sort, sort_by, sort_by_key};
 
     /// The numbered places of all values in rows and inputs.

@@ -4,9 +4,6 @@
 
 use crate::ir::{Expr, Outcome, Rule, RuleBody, System, Target, ValueExpr};
 
-/// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.
-pub const CLOCK_END: i64 = 741_442 * 24 * 60 * 60 * 1000;
-
 /// Returns the condition of a rule that a search can decide. A rule that names bounds claims nothing beyond them.
 #[must_use]
 pub fn searched_condition(rule: &Rule) -> Option<&Expr> {

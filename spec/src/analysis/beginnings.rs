@@ -21,7 +21,7 @@ const ROW: Root = Root::Bound(0);
 /// an influence has the runs of that beginning, so it may owe `Q` again.
 ///
 /// The premise is true of every beginning, so no proof misses one. Where no condition can name a first value, such as `now`,
-/// it is true of further rows.
+/// it is true of further rows. So a counterexample also has to keep to [`RunBody::is_owed_once`].
 pub(super) fn start_at_creation(short: &ShortForm, system: &mut System) {
     for index in 0..system.rules.len() {
         let rule = &system.rules[index];
@@ -31,6 +31,7 @@ pub(super) fn start_at_creation(short: &ShortForm, system: &mut System) {
             let premise = is_at_beginning(system, body, &rule.within);
             if let RuleBody::Run(body) = &mut system.rules[index].body {
                 body.premise = Some(premise);
+                body.is_owed_once = true;
             }
         }
     }

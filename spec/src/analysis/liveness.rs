@@ -30,6 +30,7 @@ pub(super) fn run_body(decl: &RunDecl, local: &LocalScope<'_>) -> Option<RunBody
     Some(RunBody {
         entity,
         premise,
+        is_owed_once: false,
         nested,
         forever: decl.forever,
         goal: goal?,

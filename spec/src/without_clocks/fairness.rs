@@ -5,13 +5,17 @@
 //! either may affect is dropped, which only adds runs.
 
 use super::dependence::TimedFields;
+use crate::internal::names_time_beyond_clock;
 use crate::interpret::internal::has_transactions;
 use crate::ir::{Change, Command, CommandId, Due, Effect, Fairness, Outcome, OutcomeId, Slot, StateId, Step, System};
 
 /// Returns the assumptions that remain of the declared ones, and one for each timer that is sure to fire.
 pub(super) fn without_clocks(system: &System, fields: &TimedFields, declared: &[Fairness]) -> Vec<Fairness> {
     let remains = |it: &&Fairness| it.commands().all(|(id, _)| stays_fair(system, fields, system.command(id)));
-    let timers = (0..system.commands.len()).map(CommandId).filter(|id| fires_in_the_end(system, fields, *id));
+    // A deadline beyond the end of the clock does not pass, and only zones can tell which timers have one.
+    let deadlines_pass = !names_time_beyond_clock(system);
+    let timers =
+        (0..system.commands.len()).map(CommandId).filter(|id| deadlines_pass && fires_in_the_end(system, fields, *id));
     let weak = |command| Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
 
     declared.iter().filter(remains).cloned().chain(timers.map(weak)).collect()

@@ -76,8 +76,7 @@ impl Evidence<'_> {
             return Some(path.len());
         }
 
-        let ruling = &self.found.rulings[rule.0];
-        ruling.meaningless.as_ref().or(ruling.decided.as_ref()).map(Vec::len)
+        self.found.rulings[rule.0].path().map(<[_]>::len)
     }
 
     /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.

@@ -38,7 +38,7 @@ impl<'a> ConditionSolver<'a> {
     /// # Errors
     /// If the program cannot be run, or a limit is reached.
     pub fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
-        SmtSolver::start(options, started).map(Self)
+        SmtSolver::start(options, started).map(Self).map_err(|error| error.to_string())
     }
 
     /// Decides a condition in the scope of a command's guards.
@@ -60,13 +60,13 @@ impl<'a> ConditionSolver<'a> {
         if let Some(construct) = any_rows.unsupported {
             return Err(format!("the encoding for Z3 does not cover {construct}"));
         }
-        let answer = self.0.is_satisfiable(&any_rows.text)?;
+        let answer = self.0.is_satisfiable(&any_rows.text).map_err(|error| error.to_string())?;
         if answer == SolverAnswer::Unsat {
             return Ok(Satisfiability::Never);
         }
 
         let mut small = encode(&places, Some(&vec![MAX_ROWS; system.entities.len()]));
-        if self.0.is_satisfiable(&small.text)? == SolverAnswer::Sat {
+        if self.0.is_satisfiable(&small.text).map_err(|error| error.to_string())? == SolverAnswer::Sat {
             return Ok(Satisfiability::Possible(self.values(&mut small)));
         }
         if answer == SolverAnswer::Sat {

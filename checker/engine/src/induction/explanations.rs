@@ -37,14 +37,24 @@ impl<'a> Prover<'_, 'a> {
         let claims = self.unbroken_claims(state);
         // The budget begins at 0, because `counterexample` renews it for each failure. Without a session, each failure
         // gets its plain reason below.
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, 0).ok();
+        let mut session = SmtSession::start(self.setting.options, self.setting.started, 0);
         let mut numbers = Vec::new();
         for (failure, explained) in failures {
-            let shown = session.as_mut().and_then(|session| self.counterexample(session, failure, &claims).ok());
-            let Some(shown) = shown else {
-                // The solver has ended, and a note says so. An explanation from an earlier call stays.
-                self.explanation_of(explained).get_or_insert_with(|| failure.reason.clone());
-                continue;
+            let shown = match &mut session {
+                Ok(session) => self.counterexample(session, failure, &claims),
+                Err(error) => Err(error.clone()),
+            };
+            let shown = match shown {
+                Ok(shown) => shown,
+                Err(error) => {
+                    // If the solver has ended before, a note says so already.
+                    if !self.state.has_ended {
+                        self.evidence.note(format!("The search for a failing step ended early: {error}."));
+                    }
+                    // An explanation from an earlier call stays.
+                    self.explanation_of(explained).get_or_insert_with(|| failure.reason.clone());
+                    continue;
+                }
             };
 
             *self.explanation_of(explained) = Some(shown.text);

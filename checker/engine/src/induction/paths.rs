@@ -17,7 +17,7 @@ use super::path_goals::{conditions_of, reaches};
 use super::path_sizes::{PathRows, SIZES};
 use super::pattern::{Loops, SymbolicPath};
 use super::session::SmtSession;
-use super::solver::SolverAnswer;
+use super::solver::{SolverAnswer, SolverError};
 use crate::entity_reads::quantifier_depth;
 use crate::evidence::{Evidence, PathGoal};
 use crate::simulation::Run;
@@ -62,7 +62,7 @@ struct OpenGoal {
 
 impl<'a> Prover<'_, 'a> {
     /// Looks for paths to the goals that `wanted` lists, and executes each.
-    pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), String> {
+    pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), SolverError> {
         let declared = self.setting.declared_system;
         let with_logs = self.setting.system_with_logs;
 
@@ -106,7 +106,7 @@ impl<'a> Prover<'_, 'a> {
         session: &mut SmtSession<'_>,
         mut path: SymbolicPath<'a>,
         wanted: Wanted<'a>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let last = path.script.last_step();
         let mut open = Vec::new();
         for goal in wanted(self.evidence) {
@@ -130,7 +130,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Looks for a short path with one row of each entity to a world that satisfies a condition.
-    pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, String> {
+    pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, SolverError> {
         let with_logs = self.setting.system_with_logs;
         let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
         path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
@@ -146,7 +146,9 @@ impl<'a> Prover<'_, 'a> {
         if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
             return Ok(None);
         }
-        Ok(path.run_in_model(&mut session))
+        let run = path.run_in_model(&mut session);
+        session.solver.check()?;
+        Ok(run)
     }
 }
 
@@ -170,7 +172,7 @@ fn short_run(
     session: &mut SmtSession<'_>,
     path: &mut SymbolicPath<'_>,
     goals: &[String],
-) -> Result<Option<SolvedPath>, String> {
+) -> Result<Option<SolvedPath>, SolverError> {
     session.add(&mut path.script)?;
     let mut solve_within = |limit| session.with(&path.limit_on_skips(limit), |session| solve(session, path, goals));
     let Some(mut shortest) = solve_within(MAX_SKIPPED_STEPS)? else { return Ok(None) };
@@ -190,7 +192,7 @@ fn solve(
     session: &mut SmtSession<'_>,
     path: &mut SymbolicPath<'_>,
     goals: &[String],
-) -> Result<Option<SolvedPath>, String> {
+) -> Result<Option<SolvedPath>, SolverError> {
     if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
         return Ok(None);
     }

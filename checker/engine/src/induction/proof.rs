@@ -9,7 +9,7 @@
 use super::Prover;
 use super::claims::{InductiveClaim, StepId};
 use super::refutation::{Proof, refute};
-use super::solver::SmtSolver;
+use super::solver::{SmtSolver, SolverError};
 use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use selvedge_smt::encoding::script::SmtScript;
@@ -116,7 +116,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
-    ) -> Result<InductionResult<'a>, String> {
+    ) -> Result<InductionResult<'a>, SolverError> {
         let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::Never)?;
         Ok(InductionResult { proved: claims, failures })
     }
@@ -128,7 +128,7 @@ impl<'a> Prover<'_, 'a> {
         solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
         questions: usize,
-    ) -> Result<Option<InductionResult<'a>>, String> {
+    ) -> Result<Option<InductionResult<'a>>, SolverError> {
         let failures =
             self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::IfRuleFailsAfter(questions))?;
         let is_complete = claims.iter().all(|claim| claim.is_proved);
@@ -147,7 +147,7 @@ impl<'a> Prover<'_, 'a> {
         claims: &mut Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
         give_up: GiveUp,
-    ) -> Result<Vec<FailedClaim<'a>>, String> {
+    ) -> Result<Vec<FailedClaim<'a>>, SolverError> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
         claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
 
@@ -227,7 +227,7 @@ impl<'a> Prover<'_, 'a> {
         solver: &mut SmtSolver<'_>,
         all: &[InductiveClaim<'a>],
         index: usize,
-    ) -> Result<Inductive<'a>, String> {
+    ) -> Result<Inductive<'a>, SolverError> {
         let claim = &all[index];
         let mut proof = Proof::default();
         if claim.is_proved {

@@ -6,7 +6,7 @@
 
 use super::assumptions::assume;
 use super::claims::{InductiveClaim, assume_invariants_after};
-use super::solver::{SmtSolver, Tactic};
+use super::solver::{SmtSolver, SolverError, Tactic};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
@@ -77,7 +77,7 @@ pub(super) fn refute(
     broken: &SmtScript<'_>,
     all: &[InductiveClaim<'_>],
     index: usize,
-) -> Result<Option<Refutation>, String> {
+) -> Result<Option<Refutation>, SolverError> {
     let mut tries = Tries { solver, asked: Vec::new() };
 
     let cheap_claims = all.iter().enumerate().filter(|(other, claim)| *other == index || !claim.is_costly());
@@ -140,7 +140,7 @@ struct Tries<'s, 'a> {
 }
 
 impl Tries<'_, '_> {
-    fn ask(&mut self, script: &SmtScript<'_>, tactic: Tactic) -> Result<Option<Refutation>, String> {
+    fn ask(&mut self, script: &SmtScript<'_>, tactic: Tactic) -> Result<Option<Refutation>, SolverError> {
         let question = (tactic, script.text.clone());
         if self.asked.contains(&question) {
             return Ok(None);
@@ -160,7 +160,7 @@ impl Tries<'_, '_> {
         domains: &RestDomains,
         laws: Laws,
         sums: Sums,
-    ) -> Result<Option<Refutation>, String> {
+    ) -> Result<Option<Refutation>, SolverError> {
         if laws == Laws::Further {
             script.relate_sums_further(domains);
         }

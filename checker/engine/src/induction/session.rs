@@ -4,7 +4,7 @@
 //! the system executes.
 
 use super::assumptions::switch_name;
-use super::solver::{SmtSolver, SolverAnswer, Tactic, UNLIMITED_WORK};
+use super::solver::{SmtSolver, SolverAnswer, SolverError, Tactic, UNLIMITED_WORK};
 use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::LOGIC;
@@ -18,7 +18,7 @@ pub(super) struct SmtSession<'a> {
 }
 
 impl<'a> SmtSession<'a> {
-    pub(super) fn start(options: &'a Options, started: Instant, budget: u64) -> Result<Self, String> {
+    pub(super) fn start(options: &'a Options, started: Instant, budget: u64) -> Result<Self, SolverError> {
         let mut session = Self { solver: SmtSolver::start(options, started)?, budget, spent: 0 };
         let reset = session.solver.reset(UNLIMITED_WORK);
         session.execute(&format!(
@@ -42,17 +42,17 @@ impl<'a> SmtSession<'a> {
     }
 
     /// Calls [`SmtSession::check`] with the [switches](super::assumptions) that have these numbers turned on.
-    pub(super) fn check_numbered(&mut self, numbers: &[usize], work: u64) -> Result<SolverAnswer, String> {
+    pub(super) fn check_numbered(&mut self, numbers: &[usize], work: u64) -> Result<SolverAnswer, SolverError> {
         self.check(&numbers.iter().copied().map(switch_name).collect::<Vec<_>>(), work)
     }
 
     /// Sends commands that have no answer.
-    pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
+    pub(super) fn execute(&mut self, commands: &str) -> Result<(), SolverError> {
         self.solver.execute(commands)
     }
 
     /// Sends what a script has gained since the last time.
-    pub(super) fn add(&mut self, script: &mut SmtScript<'_>) -> Result<(), String> {
+    pub(super) fn add(&mut self, script: &mut SmtScript<'_>) -> Result<(), SolverError> {
         let text = std::mem::take(&mut script.text);
         self.execute(without_logic(&text))
     }
@@ -61,8 +61,8 @@ impl<'a> SmtSession<'a> {
     pub(super) fn with<T>(
         &mut self,
         commands: &str,
-        work: impl FnOnce(&mut Self) -> Result<T, String>,
-    ) -> Result<T, String> {
+        work: impl FnOnce(&mut Self) -> Result<T, SolverError>,
+    ) -> Result<T, SolverError> {
         self.execute(&format!("(push)\n{}", without_logic(commands)))?;
         let result = work(self)?;
         self.execute("(pop)")?;
@@ -74,34 +74,33 @@ impl<'a> SmtSession<'a> {
     pub(super) fn with_script<'s, T>(
         &mut self,
         mut script: SmtScript<'s>,
-        work: impl FnOnce(&mut Self, SmtScript<'s>) -> Result<T, String>,
-    ) -> Result<T, String> {
+        work: impl FnOnce(&mut Self, SmtScript<'s>) -> Result<T, SolverError>,
+    ) -> Result<T, SolverError> {
         let text = std::mem::take(&mut script.text);
         self.with(&text, |session| work(session, script))
     }
 
     /// Asks whether the assertions can be satisfied together with some literals, within `work` and the remaining
     /// budget.
-    pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<SolverAnswer, String> {
+    pub(super) fn check(&mut self, literals: &[String], work: u64) -> Result<SolverAnswer, SolverError> {
         self.ask(&format!("(check-sat-assuming ({}))", literals.join(" ")), work)
     }
 
     /// Asks without literals about a large formula without quantifiers. Z3 first substitutes its equations, and then
     /// uses its newer solver for arithmetic, which gets stuck less often on chains of counters.
-    pub(super) fn check_unrolled(&mut self, work: u64) -> Result<SolverAnswer, String> {
+    pub(super) fn check_unrolled(&mut self, work: u64) -> Result<SolverAnswer, SolverError> {
         let tactic =
             "(then simplify propagate-values solve-eqs elim-uncnstr (! smt :arith.solver 6 :auto_config false))";
         self.ask(&format!("(check-sat-using {tactic})"), work)
     }
 
-    fn ask(&mut self, question: &str, work: u64) -> Result<SolverAnswer, String> {
+    fn ask(&mut self, question: &str, work: u64) -> Result<SolverAnswer, SolverError> {
         if self.is_exhausted() {
             return Ok(SolverAnswer::Unknown);
         }
 
         let work = work.min(self.budget - self.spent);
         let answer = self.solver.ask(&format!("(set-option :rlimit {work})\n{question}"))?;
-        self.solver.check_time()?;
         // The limit is lifted again. If it were still in force at a later `push`, it would apply to that whole scope.
         self.solver.execute("(set-option :rlimit 0)")?;
         self.spent = self.solver.spent_work()?;
@@ -109,15 +108,16 @@ impl<'a> SmtSession<'a> {
     }
 
     /// Returns the numbers of the switches that the last proof used.
-    pub(super) fn core(&mut self) -> Result<Vec<usize>, String> {
-        Ok(switch_numbers(&self.solver.send("(get-unsat-core)")?.join(" ")).collect())
+    pub(super) fn core(&mut self) -> Result<Vec<usize>, SolverError> {
+        self.solver.query("(get-unsat-core)", |answer| Some(switch_numbers(answer).collect()))
     }
 
     /// Returns the values of some Boolean constants in the last model.
-    pub(super) fn values(&mut self, names: &[String]) -> Result<Vec<bool>, String> {
-        let answer = self.solver.send(&format!("(get-value ({}))", names.join(" ")))?.join(" ");
-        let values: Vec<bool> = answer.split([' ', '(', ')']).filter_map(|word| word.parse().ok()).collect();
-        if values.len() == names.len() { Ok(values) } else { Err(format!("the solver answered `{answer}`")) }
+    pub(super) fn values(&mut self, names: &[String]) -> Result<Vec<bool>, SolverError> {
+        self.solver.query(&format!("(get-value ({}))", names.join(" ")), |answer| {
+            let values: Vec<bool> = answer.split([' ', '\n', '(', ')']).filter_map(|word| word.parse().ok()).collect();
+            if values.len() == names.len() { Some(values) } else { None }
+        })
     }
 }
 

@@ -9,7 +9,7 @@
 use super::Prover;
 use super::claims::InductiveClaim;
 use super::proof::{FailedClaim, InductionResult};
-use super::solver::SmtSolver;
+use super::solver::{SmtSolver, SolverError};
 use std::mem::take;
 
 /// The number of questions after which the failure of a rule postpones the induction. They take about a second.
@@ -42,13 +42,13 @@ pub(super) struct InductionState<'a> {
 
 impl<'a> Prover<'_, 'a> {
     /// Runs the whole induction, however long it is.
-    pub(super) fn induce(&mut self) -> Result<InductionState<'a>, String> {
+    pub(super) fn induce(&mut self) -> Result<InductionState<'a>, SolverError> {
         let begun = self.begin_induction()?;
         self.end_induction(begun)
     }
 
     /// Runs the induction, but postpones its second part if a rule fails after many questions.
-    pub(super) fn induce_or_postpone(&mut self) -> Result<InductionStage<'a>, String> {
+    pub(super) fn induce_or_postpone(&mut self) -> Result<InductionStage<'a>, SolverError> {
         let mut begun = self.begin_induction()?;
         let claims = self.with_rules_and_kept_claims(&begun.auxiliary);
         Ok(match self.prove_all_unless_rule_fails_after(&mut begun.solver, claims, MANY_QUESTIONS)? {
@@ -58,7 +58,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Runs the second part of the induction if it is postponed, and otherwise does nothing.
-    pub(super) fn end_postponed_induction(&mut self, stage: &mut InductionStage<'a>) -> Result<(), String> {
+    pub(super) fn end_postponed_induction(&mut self, stage: &mut InductionStage<'a>) -> Result<(), SolverError> {
         *stage = match take(stage) {
             InductionStage::Postponed(begun) => InductionStage::Done(self.end_induction(begun)?),
             other => other,
@@ -70,7 +70,7 @@ impl<'a> Prover<'_, 'a> {
     pub(super) fn finished_induction<'s>(
         &mut self,
         stage: &'s mut InductionStage<'a>,
-    ) -> Result<&'s InductionState<'a>, String> {
+    ) -> Result<&'s InductionState<'a>, SolverError> {
         *stage = InductionStage::Done(match take(stage) {
             InductionStage::NotBegun => self.induce()?,
             InductionStage::Postponed(begun) => self.end_induction(begun)?,
@@ -82,7 +82,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Runs the first part. The auxiliary claims seldom need a rule, and once they are proved, a rule that fails does
     /// not make their proofs start again.
-    fn begin_induction(&mut self) -> Result<BegunInduction<'a>, String> {
+    fn begin_induction(&mut self) -> Result<BegunInduction<'a>, SolverError> {
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
         let mut claims = self.claims();
         claims.retain(|claim| !claim.is_rule());
@@ -94,7 +94,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Runs the second part, which also tries the auxiliary claims that have failed on their own.
-    fn end_induction(&mut self, mut begun: BegunInduction<'a>) -> Result<InductionState<'a>, String> {
+    fn end_induction(&mut self, mut begun: BegunInduction<'a>) -> Result<InductionState<'a>, SolverError> {
         let claims = self.with_rules_and_kept_claims(&begun.auxiliary);
         let result = self.prove_all(&mut begun.solver, claims)?;
         Ok(self.record_induction(begun.solver, result))

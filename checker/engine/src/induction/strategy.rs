@@ -6,7 +6,7 @@
 
 use super::Prover;
 use super::ranks::RankEffort;
-use super::solver::CANNOT_RUN;
+use super::solver::SolverError;
 use super::stages::{InductionStage, InductionState};
 use crate::evidence::Evidence;
 use crate::rules::RuleId;
@@ -67,14 +67,14 @@ impl<'a> Prover<'_, 'a> {
             self.end_solver(task, &reason);
         }
         if let InductionStage::Done(state) = &stage
-            && let Err(reason) = state.solver.check_time()
+            && state.solver.has_timed_out
         {
-            self.evidence.note(format!("{reason}."));
+            self.evidence.note(format!("{}.", SolverError::QuestionTimedOut));
         }
         self.state.stage = stage;
     }
 
-    fn run_task(&mut self, task: SolverTask, stage: &mut InductionStage<'a>) -> Result<(), String> {
+    fn run_task(&mut self, task: SolverTask, stage: &mut InductionStage<'a>) -> Result<(), SolverError> {
         let every_rule = &|_| true;
         match (task, stage) {
             (SolverTask::Induction { may_be_postponed: true }, stage) => *stage = self.induce_or_postpone()?,
@@ -108,7 +108,7 @@ impl<'a> Prover<'_, 'a> {
     ///
     /// A newly proved rule needs a path to its premise, to show that it is not vacuous. And since it needs no
     /// counterexample, more of the budget for paths is left for the rules that are still open.
-    fn infer_widely_and_renew_paths(&mut self, state: &mut InductionState<'a>) -> Result<(), String> {
+    fn infer_widely_and_renew_paths(&mut self, state: &mut InductionState<'a>) -> Result<(), SolverError> {
         let missing_paths_before = self.evidence.rule_goals();
         self.infer_widely(state, &|_| true)?;
         if self.evidence.rule_goals() == missing_paths_before {
@@ -122,11 +122,11 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Records that the solver has failed or reached a limit during a task, and adds a note that says what is lost.
-    fn end_solver(&mut self, task: SolverTask, reason: &str) {
+    fn end_solver(&mut self, task: SolverTask, reason: &SolverError) {
         self.state.has_ended = true;
         self.evidence.kept.is_cut_short = true;
 
-        let is_missing = reason.starts_with(CANNOT_RUN);
+        let is_missing = matches!(reason, SolverError::CannotRun(_));
         match task {
             SolverTask::Induction { .. } if is_missing => {
                 self.evidence.note_missing_solver(format!("Induction proved nothing: {reason}."));
@@ -149,7 +149,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let mut failed_rules = state.failures.iter().filter_map(|failure| failure.claim.rule());
         if failed_rules.any(|rule| is_goal(rule) && self.evidence.is_open(rule)) {
             self.runs().continue_runs_to_rare_cells();
@@ -158,7 +158,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Tries to decide the liveness rules about one row, unless it has done so with the same proved claims.
-    fn seek_ranks(&mut self, stage: &mut InductionStage<'a>) -> Result<(), String> {
+    fn seek_ranks(&mut self, stage: &mut InductionStage<'a>) -> Result<(), SolverError> {
         let mut rules = self.evidence.open_row_liveness();
         rules.retain(|rule| rule.has_fairness() && self.evidence.rules[RuleId::declared(rule.index).0].rank.is_none());
         if rules.is_empty() {

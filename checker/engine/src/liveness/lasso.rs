@@ -173,8 +173,9 @@ impl Lasso {
             steps().zip(&worlds).all(|(step, from)| step.from == *from && graph.steps(*from).any(|real| real == *step));
 
         let stays_pending = |from: usize| worlds[from..].iter().all(|world| obligations.pending[*world as usize]);
-        let is_violation =
-            (0..=self.stem.len()).any(|index| obligations.starts[worlds[index] as usize] && stays_pending(index));
+        let is_discharged = worlds.iter().any(|world| obligations.discharges[*world as usize]);
+        let is_violation = !is_discharged
+            && (0..=self.stem.len()).any(|index| obligations.starts[worlds[index] as usize] && stays_pending(index));
 
         let cycle = &worlds[self.stem.len()..];
         let mut status = FairnessStatus::new(constraints);

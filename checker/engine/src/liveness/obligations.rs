@@ -29,6 +29,8 @@ pub(super) struct Obligations {
     pub(super) pending: Vec<bool>,
     /// An obligation starts in the world and is pending there.
     pub(super) starts: Vec<bool>,
+    /// The world meets a goal that is owed only once, so no obligation starts after it.
+    pub(super) discharges: Vec<bool>,
     /// The Streett pairs, each by world. There are none if a single world can fulfil the obligation.
     pub(super) recurrences: Vec<Vec<Recurrence>>,
 }
@@ -66,7 +68,12 @@ pub(super) struct RuleError {
 impl Obligations {
     /// Creates an obligation that starts in every world and is never fulfilled, so that every run violates it.
     pub(super) fn unfulfillable(worlds: usize) -> Self {
-        Self { pending: vec![true; worlds], starts: vec![true; worlds], recurrences: Vec::new() }
+        Self {
+            pending: vec![true; worlds],
+            starts: vec![true; worlds],
+            discharges: vec![false; worlds],
+            recurrences: Vec::new(),
+        }
     }
 
     /// Evaluates the rule in each world, for the row with this key if the rule quantifies over rows. A world whose rows
@@ -110,6 +117,7 @@ struct WorldTable<'a> {
     rule: &'a RunBody,
     pending: Vec<bool>,
     starts: Vec<bool>,
+    discharges: Vec<bool>,
     /// One pair for each nested premise of the rule.
     premise_pairs: Vec<Vec<Recurrence>>,
     /// The pair of the goal; `None` if a single world can fulfil the obligation.
@@ -125,6 +133,7 @@ impl<'a> WorldTable<'a> {
             rule,
             pending: vec![false; worlds],
             starts: vec![false; worlds],
+            discharges: vec![false; worlds],
             premise_pairs: rule.nested.iter().map(|_| empty_pair()).collect(),
             goal_pair: if is_decided_by_cycle { Some(empty_pair()) } else { None },
         }
@@ -136,6 +145,7 @@ impl<'a> WorldTable<'a> {
         let is_goal = scope.holds(&rule.goal)?;
         let fulfils_obligation = is_goal && self.goal_pair.is_none();
         if fulfils_obligation {
+            self.discharges[world] = rule.is_owed_once;
             return Ok(());
         }
 
@@ -160,6 +170,7 @@ impl<'a> WorldTable<'a> {
     fn copy(&mut self, from: usize, to: usize) {
         self.pending[to] = self.pending[from];
         self.starts[to] = self.starts[from];
+        self.discharges[to] = self.discharges[from];
         for pair in self.premise_pairs.iter_mut().chain(&mut self.goal_pair) {
             pair[to] = pair[from];
         }
@@ -168,12 +179,12 @@ impl<'a> WorldTable<'a> {
     /// Returns the obligations. If no cycle can satisfy one of the pairs, the rule is vacuous, and none starts. That
     /// happens if `R` holds in every world, or if the `Q` of `P leads to (Q leads to R)` holds in none.
     fn into_obligations(self) -> Obligations {
-        let Self { pending, mut starts, premise_pairs: mut recurrences, goal_pair, .. } = self;
+        let Self { pending, mut starts, discharges, premise_pairs: mut recurrences, goal_pair, .. } = self;
         recurrences.extend(goal_pair);
         if !recurrences.iter().all(|pair| is_satisfiable(pair, &pending)) {
             starts.fill(false);
         }
-        Obligations { pending, starts, recurrences }
+        Obligations { pending, starts, discharges, recurrences }
     }
 }
 

@@ -79,7 +79,8 @@ impl StemSearch {
         &self.pending
     }
 
-    /// Enqueues a node unless it was visited. Where an obligation starts, the node with the flag has the same depth.
+    /// Enqueues a node unless it was visited, or no obligation can follow it. Where an obligation starts, the node with
+    /// the flag has the same depth.
     fn visit(
         &mut self,
         queue: &mut VecDeque<(StemNode, usize)>,
@@ -88,7 +89,7 @@ impl StemSearch {
         depth: usize,
         parent: StemNode,
     ) {
-        if self.parents[node.index()] != StemNode::UNREACHED {
+        if self.parents[node.index()] != StemNode::UNREACHED || obligations.discharges[node.world() as usize] {
             return;
         }
 

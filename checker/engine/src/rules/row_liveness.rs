@@ -15,6 +15,8 @@ pub(crate) struct RowLiveness<'a> {
     pub(crate) index: usize,
     pub(crate) entity: EntityId,
     pub(crate) premise: &'a Expr,
+    /// True if a row that has met the goal never waits again.
+    pub(crate) is_owed_once: bool,
     pub(crate) goal: &'a Expr,
     pub(crate) fair: &'a [Fairness],
 }
@@ -34,6 +36,7 @@ impl<'a> RowLiveness<'a> {
             index,
             entity: body.entity?,
             premise: body.premise.as_ref()?,
+            is_owed_once: body.is_owed_once,
             goal: &body.goal,
             fair: &body.fair,
         })
@@ -46,10 +49,23 @@ impl<'a> RowLiveness<'a> {
         scope.holds(self.goal).ok() == Some(false) && (has_waited || scope.holds(self.premise).ok() == Some(true))
     }
 
+    /// Returns true if a row will never wait from now on, because it meets a goal that it owes only once.
+    pub(crate) fn is_discharged(&self, world: &World, row: &Row) -> bool {
+        let scope = Scope::world(self.system, world).with_bound_row(self.entity, row);
+        self.is_owed_once && scope.holds(self.goal).ok() != Some(false)
+    }
+
     /// Returns the condition that some row begins to wait. The rule is vacuous if no world satisfies it.
     pub(crate) fn premise_of_some_row(&self) -> Expr {
         let body = all([self.premise.clone(), not(self.goal.clone())]).into();
         Expr::Quantified { all: false, entity: self.entity, body }
+    }
+
+    /// Lists the rows of the entity with which any bound can start.
+    #[cfg(feature = "solver")]
+    pub(crate) fn first_rows(&self) -> Vec<Row> {
+        let declared = self.system.bounds.iter().flat_map(|bound| &bound.start).flat_map(|start| &start.rows);
+        declared.filter(|first| first.entity == self.entity).flat_map(selvedge_spec::interpret::first_rows).collect()
     }
 
     /// Lists the timers of the row.

@@ -22,3 +22,10 @@ pub struct Ruling {
     /// A description of the finding.
     pub detail: String,
 }
+
+impl Ruling {
+    /// Returns the path on which the verdict rests: `meaningless` if there is one, and else `decided`.
+    pub(crate) fn path(&self) -> Option<&[PathStep]> {
+        self.meaningless.as_deref().or(self.decided.as_deref())
+    }
+}

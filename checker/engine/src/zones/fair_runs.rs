@@ -19,7 +19,7 @@ use super::duties::{Duty, duties};
 use super::model::TimedModel;
 use super::run_graph::{RunEdge, RunGraph, RunNode, Vertex};
 use super::shape::SlotId;
-use super::zone::{Offset, ZERO, ZoneVariable};
+use super::zone::{Offset, ZERO};
 use crate::liveness::Recurrence;
 use selvedge_spec::ir::RunBody;
 use std::collections::BTreeSet;
@@ -31,7 +31,7 @@ enum Demand<'a> {
     VisitsNodes,
     /// A millisecond passes again and again.
     TimePasses,
-    /// `now` does not stay before a fixed instant.
+    /// `now` does not stay before a fixed instant, unless that lies beyond the end of the clock.
     PassesConstants,
     /// A slot that keeps limiting `now` keeps changing or disappearing: `now` cannot stay within a constant of a value
     /// that never changes again.
@@ -45,9 +45,9 @@ impl Demand<'_> {
         match self {
             Self::VisitsNodes => Recurrence { is_request: true, is_response: true },
             Self::TimePasses => request_if(true),
-            Self::PassesConstants => request_if(limits_now(node, ZERO)),
+            Self::PassesConstants => request_if(node.limits_now_by(ZERO)),
             Self::SlotChanges(slot) => match model.shapes.get(node.shape).variable(*slot) {
-                Some(variable) => request_if(limits_now(node, variable)),
+                Some(variable) => request_if(node.limits_now_by(variable)),
                 None => response_if(true),
             },
             Self::Duty(duty) => duty.recurrence_in(model, node),
@@ -115,9 +115,4 @@ fn changes_slot(model: &TimedModel<'_>, from: &RunNode, step: &Branch, slot: Slo
     let old_value = model.shapes.get(from.shape).variable(slot).map(Offset::from);
     let new_value = model.shapes.get(arrival.shape).variable(slot).map(|variable| arrival.values[variable]);
     new_value != old_value
-}
-
-/// Returns true if a run can stay in a node only while `now <= variable + c`, for some constant `c`.
-fn limits_now(node: &RunNode, variable: ZoneVariable) -> bool {
-    node.sides.iter().any(|side| side.limits_now_by(variable))
 }

@@ -208,7 +208,11 @@ impl ZoneCheck<'_> {
         let ruling = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, fairness) } else { None };
         let Some(ruling) = ruling else {
             let whole = Route { first: stem_route.first, legs: [stem_route.legs, cycle_legs].concat() };
-            let cause = "the checker only finds cycles whose rounds are equally long";
+            let cause = if graph.nodes_among(cycle).any(|node| graph.nodes[node].waits_beyond_clock()) {
+                "it waits for a deadline after the year 4000, which does not pass"
+            } else {
+                "the checker only finds cycles whose rounds are equally long"
+            };
             let reason = whole.doubt_or(model.input, ENDLESS_RUN, cause);
             return Err((Observation::Decides(rule), reason));
         };

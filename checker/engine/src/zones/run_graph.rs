@@ -21,9 +21,10 @@ mod vertices;
 pub(super) use vertices::Vertex;
 
 use super::branch::{Branch, DeclinedItem};
+use super::drift::LAST_CLOCK;
 use super::route::{Leg, Route};
 use super::shape::ShapeId;
-use super::zone::{Constraint, Zone};
+use super::zone::{Constraint, Zone, ZoneVariable};
 use crate::limits::Stop;
 use selvedge_spec::interpret::World;
 use std::collections::BTreeMap;
@@ -51,6 +52,21 @@ pub(super) struct RunNode {
 }
 
 impl RunNode {
+    /// Returns true if a run has to leave the node once `now` passes a variable by some constant, unless that instant
+    /// lies beyond the end of the clock in the whole node.
+    pub(super) fn limits_now_by(&self, variable: ZoneVariable) -> bool {
+        self.sides.iter().any(|side| side.limits_now_by(variable) && !self.is_beyond_clock(*side))
+    }
+
+    /// Returns true if some deadline lies beyond the end of the clock in the whole node.
+    pub(super) fn waits_beyond_clock(&self) -> bool {
+        self.sides.iter().any(|side| side.limits_now_by(side.right) && self.is_beyond_clock(*side))
+    }
+
+    fn is_beyond_clock(&self, limit: Constraint) -> bool {
+        self.zone.least(limit.right).saturating_add(limit.most) >= LAST_CLOCK
+    }
+
     /// Iterates over the steps that are possible here, each as the branches that it can take.
     pub(super) fn steps(&self) -> impl Iterator<Item = &[Rc<Branch>]> {
         self.possible.chunk_by(|one, next| one.is_alternative_to(next))

@@ -112,6 +112,11 @@ impl Zone {
         self.limits[left * self.size + right]
     }
 
+    /// Returns the lowest value of a variable, or about `i64::MIN` if it has none.
+    pub(super) fn least(&self, variable: ZoneVariable) -> i64 {
+        -self.most(ZERO, variable)
+    }
+
     fn most_mut(&mut self, left: ZoneVariable, right: ZoneVariable) -> &mut i64 {
         &mut self.limits[left * self.size + right]
     }

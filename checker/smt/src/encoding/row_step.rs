@@ -7,7 +7,7 @@
 
 use super::formula::{Moment, TermScope};
 use super::script::{RowFunction, SmtScript, for_key};
-use super::{and, or};
+use super::{and, between, or};
 use selvedge_spec::internal::{PathRoots, sends_message};
 use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, System};
 
@@ -31,6 +31,8 @@ struct OutcomeChoice {
     /// The unknown: an index into `outcomes`, or -1 for no step.
     index: String,
     outcomes: Vec<(CommandId, OutcomeId)>,
+    /// The unknown for the time that each of their commands reads.
+    clocks: Vec<String>,
 }
 
 impl OutcomeChoice {
@@ -65,6 +67,11 @@ impl RowStep {
         self.choice.is_one_of(is_meant)
     }
 
+    /// States that the time which the step reads lies between two instants.
+    pub fn reads_clock_within(&self, first: i64, last: i64) -> String {
+        and(&self.choice.clocks.iter().map(|clock| between(clock, (first.into(), last.into()))).collect::<Vec<_>>())
+    }
+
     /// Lists formulas of which one is always true: that there is no step, and that each outcome answers.
     pub fn cases(&self) -> Vec<String> {
         let outcomes = (0..self.choice.outcomes.len()).map(|index| self.choice.is(index));
@@ -89,7 +96,7 @@ impl SmtScript<'_> {
         let key = self.new_key(entity);
         // Quantifiers and sums then treat this row on its own.
         self.name_key(entity, &key);
-        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new() };
+        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new(), clocks: Vec::new() };
         self.assert_lengths_are_not_negative(entity, &key);
 
         self.offer_outcomes(entity, &key, &mut choice);
@@ -121,6 +128,7 @@ impl SmtScript<'_> {
             // The command may read any time. That covers each skew, and runs that never end.
             let scope = self.declare_inputs(CommandId(index));
             let scope = TermScope { clock: self.constant(), ..scope };
+            choice.clocks.push(scope.clock.clone());
             for outcome in outcomes {
                 let is_chosen = choice.offer(CommandId(index), outcome);
                 self.under_condition(&is_chosen, |script| {

@@ -64,7 +64,7 @@ impl NormalRule {
                     needs: *needs,
                 }
             }
-            RuleBody::Run(body @ RunBody { entity, premise, nested, forever, goal: _, fair: _ }) => {
+            RuleBody::Run(body @ RunBody { entity, premise, nested, forever, is_owed_once: _, goal: _, fair: _ }) => {
                 if let Some(entity) = entity {
                     translator = translator.bind(*entity);
                 }

@@ -1,10 +1,10 @@
-//! The instant at which a check starts its clock.
+//! The instant at which a check starts its clock, and the constants that lie beyond its end.
 //!
 //! A declaration that names no instant behaves alike whenever it starts, so [`CLOCK_START`] does for it. One that names
 //! an instant may behave differently before it, and a run that starts earlier can wait for any later start.
 
-use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, ValueExpr};
-use crate::internal::rule_conditions;
+use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, Type, ValueExpr};
+use crate::internal::{CLOCK_END, constants_in, outcome_conditions, rule_conditions};
 use selvedge_instant::Instant;
 
 const DAY: i64 = 86_400_000;
@@ -14,6 +14,9 @@ const LEAP_CYCLE: i64 = 1_461 * DAY;
 
 /// `1972-01-01T00:00:00Z`. Earlier constants, such as the Unix epoch, stand for "long ago", and no clock shows them.
 const EARLIEST_START: i64 = CLOCK_START - 14 * LEAP_CYCLE;
+
+/// The time from the latest start of the clock to its end.
+const CLOCK_SPAN: i64 = CLOCK_END - CLOCK_START;
 
 impl Literal {
     /// Returns the earliest instant in a constant, in milliseconds since the Unix epoch.
@@ -115,6 +118,38 @@ fn sum_over_children(expr: &Expr, measure: fn(&Expr) -> i64) -> i64 {
     let mut sum = 0_i64;
     expr.for_each_child(|child, _| sum = sum.saturating_add(measure(child)));
     sum
+}
+
+/// Returns true if the constants of the commands or the bounds may put a deadline beyond the end of the clock.
+#[must_use]
+pub fn names_time_beyond_clock(system: &System) -> bool {
+    let mut named = NamedInstants::default();
+    let mut constants = Vec::new();
+    for outcome in system.commands.iter().flat_map(|command| &command.outcomes) {
+        named.add_outcome(outcome);
+        let conditions: Vec<_> = outcome_conditions(outcome).collect();
+        let values: Vec<_> = outcome.sources().collect();
+        constants.extend(constants_in(&conditions, &values));
+    }
+    for bound in &system.bounds {
+        let first_fields = bound.start.iter().flat_map(|start| &start.rows).flat_map(|row| &row.fields);
+        constants.extend(bound.inputs.iter().flatten().chain(first_fields).flatten().flatten().cloned());
+    }
+    named.shift > CLOCK_SPAN || constants.iter().any(|constant| exceeds_clock(system, constant))
+}
+
+/// Returns true if a constant has an instant after the end of the clock, or a duration that leads there.
+fn exceeds_clock(system: &System, constant: &Literal) -> bool {
+    match constant {
+        Literal::Timestamp(_) => constant.earliest_instant().is_some_and(|instant| instant >= CLOCK_END),
+        Literal::Newtype(id, base) if let Literal::Int(number) = **base => {
+            system.is_duration(&Type::Named(*id)) && number > CLOCK_SPAN
+        }
+        Literal::Newtype(_, base) => exceeds_clock(system, base),
+        Literal::Record(_, fields) => fields.iter().flatten().any(|field| exceeds_clock(system, field)),
+        Literal::List(items) => items.iter().any(|item| exceeds_clock(system, item)),
+        Literal::Bool(_) | Literal::Int(_) | Literal::Text(_) | Literal::Variant(..) | Literal::Json(_) => false,
+    }
 }
 
 impl System {

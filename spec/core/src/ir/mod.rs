@@ -7,7 +7,7 @@
 pub(crate) mod aggregate;
 pub(crate) mod binders;
 pub(crate) mod build;
-mod clock_start;
+pub(crate) mod clock_start;
 pub(crate) mod command;
 pub(crate) mod constants;
 mod edit_paths;

@@ -295,6 +295,9 @@ pub struct RunBody {
     pub entity: Option<EntityId>,
     /// The condition that starts an obligation. `None` if the rule has no `leads to`, or starts with a nested one.
     pub premise: Option<Expr>,
+    /// True for a machine's `eventually ...: Q`. A row that has met the goal owes nothing more, even if it satisfies the
+    /// premise later.
+    pub is_owed_once: bool,
     /// The other premises of a rule with several `leads to`, from left to right.
     pub nested: Vec<NestedPremise>,
     /// The condition that fulfils the obligation.

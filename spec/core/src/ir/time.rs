@@ -9,6 +9,9 @@ use crate::internal::rule_conditions;
 /// The latest [start of the clock](System::clock_start) in a check: `2028-01-01T00:00:00Z`, the start of a leap year.
 pub const CLOCK_START: i64 = 1_830_297_600_000;
 
+/// 4000-01-01T00:00:00Z. Verdicts are about clocks up to here: at the very end of the range every deadline is cut short.
+pub const CLOCK_END: i64 = 741_442 * 24 * 60 * 60 * 1000;
+
 /// An instant. Except for [`Time::Instant`] it is a number: the milliseconds since the Unix epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Time {

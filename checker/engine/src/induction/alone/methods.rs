@@ -16,6 +16,7 @@ use crate::evidence::{PlanKind, ProofMethod};
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::explanations::FailingNumbers;
+use crate::induction::solver::SolverError;
 use crate::induction::stages::InductionState;
 use crate::induction::strategy::PLAIN as OVER_ONE_OR_TWO_ROWS;
 use crate::runs::SwarmEffort;
@@ -26,7 +27,7 @@ const OVER_ONE_ROW: [Breadth; 1] = [Breadth::Plain];
 impl<'a> Prover<'_, 'a> {
     /// Runs only the induction, with inferred invariants. Returns each rule that fails, with the integers of the step
     /// that breaks it.
-    pub(super) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<FailingNumbers>, String> {
+    pub(super) fn prove_alone(&mut self, task: ProofTask<'_>) -> Result<Vec<FailingNumbers>, SolverError> {
         if task.inference != Inference::None {
             self.evidence.read_proof_file();
         }
@@ -54,7 +55,7 @@ impl<'a> Prover<'_, 'a> {
 
         // After a try with the proof file alone, the caller has further attempts, which explain a failure.
         let numbers = if task.inference == Inference::Kept { Vec::new() } else { self.explain_failures(state) };
-        self.evidence.stop().map_or(Ok(numbers), |stop| Err(stop.reason().to_owned()))
+        self.evidence.stop().map_or(Ok(numbers), |stop| Err(SolverError::Stopped(stop)))
     }
 
     /// Applies a method of a check if it infers invariants about one row, or cheaply supplies the worlds for that.
@@ -63,7 +64,7 @@ impl<'a> Prover<'_, 'a> {
         method: ProofMethod,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         match method {
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::RandomRuns => self.runs().explore(),
@@ -80,7 +81,7 @@ impl<'a> Prover<'_, 'a> {
         method: ProofMethod,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         match method {
             ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
             ProofMethod::RandomRuns => self.runs().explore(),

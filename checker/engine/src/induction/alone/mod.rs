@@ -159,7 +159,8 @@ pub fn all_invariants(
     let mut own = declaration.clone();
     own.system = Arc::new(system);
 
-    with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted)).map_err(|refusal| refusal.message)?
+    let proved = with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted));
+    proved.map_err(|refusal| refusal.message)?.map_err(|error| error.to_string())
 }
 
 /// Runs some work on a new prover. An error means that the declaration or the options are refused before the work begins.
@@ -178,7 +179,7 @@ fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String>
     let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
     // Proofs reason about the declared entities and about further ones, which log the messages.
     let system = prover.setting.system_with_logs;
-    let failing = prover.prove_alone(task)?;
+    let failing = prover.prove_alone(task).map_err(|error| error.to_string())?;
     let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(&prover, rule, &failing)).collect();
 
     let mut results = system.rules.iter().zip(&rules);

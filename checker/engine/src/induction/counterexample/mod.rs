@@ -21,7 +21,7 @@ use super::claims::{InductiveClaim, StepId};
 use super::model::SolverModel;
 use super::proof::FailedClaim;
 use super::session::SmtSession;
-use super::solver::SolverAnswer;
+use super::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::ir::EntityId;
 
@@ -78,7 +78,7 @@ impl<'a> Prover<'_, 'a> {
         session: &mut SmtSession<'_>,
         failure: &FailedClaim<'a>,
         claims: &[InductiveClaim<'a>],
-    ) -> Result<ShownStep, String> {
+    ) -> Result<ShownStep, SolverError> {
         let Some(failed_step) = failure.step else { return Ok(ShownStep::without_world(failure.reason.clone())) };
         let claim = &failure.claim;
         let (proved, likely) = claims.iter().chain(&failure.guesses).partition(|it| it.is_proved);
@@ -98,7 +98,7 @@ impl<'a> Prover<'_, 'a> {
             }
         }
 
-        Ok(ShownStep::without_world(self.describe_missing_world(session, claim, failed_step, gave_up)))
+        Ok(ShownStep::without_world(self.describe_missing_world(session, claim, failed_step, gave_up)?))
     }
 
     /// Seeks a world from which a step breaks a claim, with `spare` rows beyond those that these two name.
@@ -109,7 +109,7 @@ impl<'a> Prover<'_, 'a> {
         step: StepId,
         spare: usize,
         background: &Background<'_, 'a>,
-    ) -> Result<WorldSearch, String> {
+    ) -> Result<WorldSearch, SolverError> {
         // The question about any number of rows is written, but not sent. It tells which rows the small world needs,
         // and whether the encoding has to approximate a construct.
         let places = self.setting.places;
@@ -143,7 +143,7 @@ impl<'a> Prover<'_, 'a> {
         claim: &InductiveClaim<'_>,
         step: StepId,
         gave_up: bool,
-    ) -> String {
+    ) -> Result<String, SolverError> {
         let unbounded = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
         let has_sums =
             unbounded.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
@@ -156,10 +156,7 @@ impl<'a> Prover<'_, 'a> {
             }
             (false, false) => none_found,
         };
-        format!(
-            "{} gave up on proving that `{}` keeps the rule, {outcome}",
-            session.solver.name(),
-            self.step_name(step)
-        )
+        let solver = session.solver.name()?;
+        Ok(format!("{solver} gave up on proving that `{}` keeps the rule, {outcome}", self.step_name(step)))
     }
 }

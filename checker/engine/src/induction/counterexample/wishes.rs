@@ -8,7 +8,7 @@ use super::QUESTION_WORK;
 use crate::induction::assumptions::{assert_if, assume_if};
 use crate::induction::claims::{InductiveClaim, StepId};
 use crate::induction::session::SmtSession;
-use crate::induction::solver::SolverAnswer;
+use crate::induction::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
@@ -26,7 +26,7 @@ pub(super) fn simplify(
     script: &mut SmtScript<'_>,
     step: StepId,
     likely: &[&InductiveClaim<'_>],
-) -> Result<(), String> {
+) -> Result<(), SolverError> {
     let mut wishes = write_wishes(script, step, likely);
     session.add(script)?;
 
@@ -51,7 +51,7 @@ pub(super) fn simplify(
 ///
 /// Say the unsat core is {1, 4}. A core need not be minimal, so the next question has only the wishes before 4. If these
 /// can be fulfilled, the result is wish 4. Otherwise their core leads to an earlier one.
-fn wish_to_give_up(session: &mut SmtSession<'_>, wishes: &[usize]) -> Result<Option<usize>, String> {
+fn wish_to_give_up(session: &mut SmtSession<'_>, wishes: &[usize]) -> Result<Option<usize>, SolverError> {
     loop {
         let core = session.core()?;
         let Some(last) = wishes.iter().rposition(|wish| core.contains(wish)) else { return Ok(None) };

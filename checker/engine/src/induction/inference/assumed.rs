@@ -14,7 +14,7 @@ use super::selection::Selection;
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::session::SmtSession;
-use crate::induction::solver::SmtSolver;
+use crate::induction::solver::{SmtSolver, SolverError};
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_spec::ir::{Expr, Rule};
@@ -29,7 +29,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         is_goal: &dyn Fn(&Rule) -> bool,
         is_costly: &dyn Fn(&Expr) -> bool,
-    ) -> Result<Option<Vec<Expr>>, String> {
+    ) -> Result<Option<Vec<Expr>>, SolverError> {
         let (costly, free): (Vec<_>, Vec<_>) = self.state.invariants.iter().cloned().partition(is_costly);
         if costly.is_empty() {
             return Ok(None);
@@ -81,7 +81,7 @@ impl<'a> Prover<'_, 'a> {
     pub(in crate::induction) fn prove_guesses(
         &mut self,
         is_wanted: &dyn Fn(&Expr) -> bool,
-    ) -> Result<Vec<Expr>, String> {
+    ) -> Result<Vec<Expr>, SolverError> {
         let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
         let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
 

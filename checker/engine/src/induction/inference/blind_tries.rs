@@ -23,6 +23,7 @@ use super::pool::ClaimSet;
 use super::question::{Question, SumLaws};
 use super::selection::Selection;
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverError;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::ir::{Comparison, EntityId, Expr};
 
@@ -49,7 +50,7 @@ impl<'a> Selection<'_, 'a> {
         session: &mut SmtSession<'_>,
         question: &Question<'a>,
         costly_guesses: &[usize],
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         let of_rows = self.add_row_guesses(&question.script);
         let base = self.base_guesses(question, costly_guesses, of_rows.list_limits);
         let extras = self.extra_guesses(question, &base, of_rows.with_aggregates);

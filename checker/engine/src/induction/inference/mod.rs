@@ -57,6 +57,7 @@ use super::proof::{GiveUp, ProofTarget};
 use super::session::SmtSession;
 use super::stages::InductionState;
 use crate::induction::Prover;
+use crate::induction::solver::SolverError;
 use crate::rules::RuleId;
 use candidates::Candidates;
 use pool::ClaimSet;
@@ -80,7 +81,7 @@ impl<'a> Prover<'_, 'a> {
         breadths: &[Breadth],
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let flow = ValueFlow::new(self.setting.places);
         for breadth in breadths {
             // The inference works on the step at which a claim fails. A failure without a step, such as a missing
@@ -111,7 +112,7 @@ impl<'a> Prover<'_, 'a> {
         breadth: Breadth,
         flow: &ValueFlow<'a>,
         state: &mut InductionState<'a>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         // The solver gets its budget for each goal, below.
         let first_budget = 0;
         let mut session = SmtSession::start(self.setting.options, self.setting.started, first_budget)?;
@@ -149,7 +150,7 @@ impl<'a> Prover<'_, 'a> {
         selection: &mut Selection<'_, 'a>,
         needed: ClaimSet,
         goal: &InductiveClaim<'a>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
         let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
         // If none was dropped, the two lists have the same order.
@@ -171,7 +172,7 @@ impl<'a> Prover<'_, 'a> {
         state: &mut InductionState<'a>,
         mut claims: Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
-    ) -> Result<Vec<InductiveClaim<'a>>, String> {
+    ) -> Result<Vec<InductiveClaim<'a>>, SolverError> {
         let names_of_guesses = self.name_guesses(&mut claims);
         let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
         self.prove_until(&mut state.solver, &mut claims, target, GiveUp::Never)?;

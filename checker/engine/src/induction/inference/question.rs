@@ -14,7 +14,7 @@ use super::selection::Selection;
 use crate::induction::assumptions::assume_if;
 use crate::induction::claims::StepId;
 use crate::induction::session::SmtSession;
-use crate::induction::solver::SolverAnswer;
+use crate::induction::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_spec::internal::places::PlaceId;
@@ -77,7 +77,7 @@ impl Selection<'_, '_> {
         question: &Question<'_>,
         guesses: &[usize],
         laws: SumLaws,
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         self.core(session, &question.script, &question.always_assumed, guesses, laws)
     }
 
@@ -87,7 +87,7 @@ impl Selection<'_, '_> {
         session: &mut SmtSession<'_>,
         script: &SmtScript<'_>,
         assumed: &[usize],
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         self.core(session, script, assumed, &[], SumLaws::Basic)
     }
 
@@ -99,7 +99,7 @@ impl Selection<'_, '_> {
         always_assumed: &[usize],
         guesses: &[usize],
         laws: SumLaws,
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         let mut script = script.clone();
         let domains = self.assume(&mut script, &[always_assumed, guesses].concat());
         script.assume_exact_sums();
@@ -135,7 +135,7 @@ pub(super) fn best_core(
     session: &mut SmtSession<'_>,
     always_assumed: &[usize],
     guesses: &[usize],
-) -> Result<Option<ClaimSet>, String> {
+) -> Result<Option<ClaimSet>, SolverError> {
     let Some(mut core) = any_core(session, &[always_assumed, guesses].concat())? else { return Ok(None) };
 
     let mut required = always_assumed.to_vec();
@@ -152,7 +152,7 @@ pub(super) fn best_core(
 }
 
 /// Returns those of some claims that the solver's proof happens to use; `None` if there is no proof.
-fn any_core(session: &mut SmtSession<'_>, claims: &[usize]) -> Result<Option<ClaimSet>, String> {
+fn any_core(session: &mut SmtSession<'_>, claims: &[usize]) -> Result<Option<ClaimSet>, SolverError> {
     match session.check_numbered(claims, WORK)? {
         SolverAnswer::Unsat => Ok(Some(session.core()?.into_iter().collect())),
         SolverAnswer::Sat | SolverAnswer::Unknown => Ok(None),

@@ -11,7 +11,7 @@ use crate::induction::Prover;
 use crate::induction::assumptions::{declare_switch, switch_name, under_switch};
 use crate::induction::claims::{InductiveClaim, StepId, steps_of};
 use crate::induction::session::SmtSession;
-use crate::induction::solver::SolverAnswer;
+use crate::induction::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::candidates::Candidate;
 use selvedge_smt::guesses::merging::merge;
@@ -60,7 +60,7 @@ impl<'a> Prover<'_, 'a> {
         session: &mut SmtSession<'_>,
         claims: Vec<InductiveClaim<'a>>,
         candidates: &[Candidate],
-    ) -> Result<Vec<InductiveClaim<'a>>, String> {
+    ) -> Result<Vec<InductiveClaim<'a>>, SolverError> {
         let system = self.setting.system_with_logs;
         let claim_count = claims.len();
         let mut all = claims;
@@ -76,7 +76,7 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Asks about each outcome in turn, until none breaks a claim.
-    fn drop_claims(&self, session: &mut SmtSession<'_>, screening: &mut Screening<'_, 'a>) -> Result<(), String> {
+    fn drop_claims(&self, session: &mut SmtSession<'_>, screening: &mut Screening<'_, 'a>) -> Result<(), SolverError> {
         let system = self.setting.system_with_logs;
         let changes_rows = |&(command, outcome): &StepId| system.command(command).outcome(outcome).changes_rows();
         let mut waiting: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
@@ -180,7 +180,7 @@ impl<'s, 'a> Screening<'s, 'a> {
     }
 
     /// Asks a question again and again, and drops the claims that each model breaks.
-    fn drop_broken(&mut self, session: &mut SmtSession<'_>, question: &StepQuestion) -> Result<StepEnd, String> {
+    fn drop_broken(&mut self, session: &mut SmtSession<'_>, question: &StepQuestion) -> Result<StepEnd, SolverError> {
         let names: Vec<_> = question.concerned.iter().copied().map(broken_name).collect();
         loop {
             match session.check(&self.switch_positions(), WORK)? {

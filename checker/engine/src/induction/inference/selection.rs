@@ -17,6 +17,7 @@ use super::support::Support;
 use crate::evidence::Evidence;
 use crate::induction::claims::{InductiveClaim, StepId};
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverError;
 use selvedge_smt::guesses::terms::is_aggregate;
 use selvedge_spec::ir::{Comparison, Expr, System};
 use std::collections::BTreeMap;
@@ -79,7 +80,7 @@ impl<'f, 'a> Selection<'f, 'a> {
         evidence: &Evidence<'a>,
         session: &mut SmtSession<'_>,
         goals: &[usize],
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         self.counterexamples = 0;
         while !self.is_exhausted(session) && !goals.iter().any(|goal| self.failed.contains(goal)) {
             let needed = self.needed(goals);
@@ -140,7 +141,7 @@ impl<'f, 'a> Selection<'f, 'a> {
         claim: usize,
         step: StepId,
         needed: &ClaimSet,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         match self.support(evidence, session, claim, step, needed)? {
             // If the solver has only given up, the caller's induction may still succeed, so that counts like a proof.
             Support::Proved(assumed) | Support::LeftToInduction(assumed) => self.proofs.record(claim, step, assumed),
@@ -195,7 +196,7 @@ impl<'f, 'a> Selection<'f, 'a> {
     }
 
     /// Returns the claims that the finished proofs of the goals need, after trying to do without each guess.
-    fn minimise(&mut self, session: &mut SmtSession<'_>, goals: &[usize]) -> Result<ClaimSet, String> {
+    fn minimise(&mut self, session: &mut SmtSession<'_>, goals: &[usize]) -> Result<ClaimSet, SolverError> {
         let indices_of_guesses = self.claims.guesses();
         for guess in self.needed(goals).range(indices_of_guesses).rev() {
             self.try_without(session, goals, *guess)?;
@@ -209,7 +210,7 @@ impl<'f, 'a> Selection<'f, 'a> {
     }
 
     /// Gives up a guess if each step that assumes it can be proved with the other needed claims.
-    fn try_without(&mut self, session: &mut SmtSession<'_>, goals: &[usize], guess: usize) -> Result<(), String> {
+    fn try_without(&mut self, session: &mut SmtSession<'_>, goals: &[usize], guess: usize) -> Result<(), SolverError> {
         let mut others = self.needed(goals);
         if !others.remove(&guess) || self.claims[guess].is_proved {
             return Ok(());

@@ -13,6 +13,7 @@ use super::polyhedra::{self, BRIEF, THOROUGH};
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::proof::ProofTarget;
+use crate::induction::solver::SolverError;
 use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
@@ -43,7 +44,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         state: &mut InductionState<'a>,
         is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
         let proved_at_start = state.proved.clone();
         for claim in failed {
@@ -125,7 +126,7 @@ impl<'a> Prover<'_, 'a> {
         &mut self,
         problem: &RowProblem<'a>,
         state: &mut InductionState<'a>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let RowProblem { entity, tuple, goal } = problem;
         let known = facts_about(*entity, &state.proved);
         for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {

@@ -17,7 +17,7 @@ use crate::evidence::Evidence;
 use crate::induction::counterexample::rows_for_step;
 use crate::induction::model::SolverModel;
 use crate::induction::session::SmtSession;
-use crate::induction::solver::SolverAnswer;
+use crate::induction::solver::{SolverAnswer, SolverError};
 use crate::runs::worlds_from;
 use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
@@ -65,7 +65,7 @@ impl<'a> Selection<'_, 'a> {
         session: &mut SmtSession<'_>,
         question: &mut Question<'a>,
         size: WorldSize,
-    ) -> Result<SmallWorlds, String> {
+    ) -> Result<SmallWorlds, SolverError> {
         let claim = &self.claims[question.claim];
         let places = evidence.setting.places;
         let world = match size {
@@ -92,7 +92,7 @@ impl<'a> Selection<'_, 'a> {
         session: &mut SmtSession<'_>,
         mut posed: PosedQuestion<'_, 'a>,
         size: WorldSize,
-    ) -> Result<SmallWorlds, String> {
+    ) -> Result<SmallWorlds, SolverError> {
         loop {
             let answer = session.check_numbered(&posed.assumed, WORK)?;
             if answer == SolverAnswer::Unknown || self.is_exhausted(session) {
@@ -145,7 +145,7 @@ impl<'a> Selection<'_, 'a> {
         session: &mut SmtSession<'_>,
         posed: &mut PosedQuestion<'_, 'a>,
         guesses: Vec<RankedGuess>,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         let claims: Vec<_> = guesses.iter().map(|guess| guess.claim).collect();
         self.assume(&mut posed.script, &claims);
         session.add(&mut posed.script)?;
@@ -158,7 +158,11 @@ impl<'a> Selection<'_, 'a> {
     ///
     /// The solver is asked again to do without as many costly guesses as it can, while all other assumptions stay. If it
     /// gives up, all costly guesses count as needed.
-    fn needed_costly(&self, session: &mut SmtSession<'_>, posed: &PosedQuestion<'_, 'a>) -> Result<Vec<usize>, String> {
+    fn needed_costly(
+        &self,
+        session: &mut SmtSession<'_>,
+        posed: &PosedQuestion<'_, 'a>,
+    ) -> Result<Vec<usize>, SolverError> {
         let costly = posed.question.guesses_by_rank(|it| self.claims[it].is_costly());
         if costly.is_empty() {
             return Ok(costly);

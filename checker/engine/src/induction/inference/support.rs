@@ -24,6 +24,7 @@ use crate::evidence::Evidence;
 use crate::induction::claims::StepId;
 use crate::induction::counterexample::MAX_SPARE;
 use crate::induction::session::SmtSession;
+use crate::induction::solver::SolverError;
 use selvedge_smt::encoding::script::SmtScript;
 
 /// The result of the search for the claims with which a step keeps a claim.
@@ -61,7 +62,7 @@ impl<'a> Selection<'_, 'a> {
         claim: usize,
         step: StepId,
         needed: &ClaimSet,
-    ) -> Result<Support, String> {
+    ) -> Result<Support, SolverError> {
         let Some(script) = self.claims[claim].broken_by(SmtScript::untyped(evidence.setting.places, None), step) else {
             // The step does not concern the claim, so it keeps it without help.
             return Ok(Support::Proved(ClaimSet::new()));
@@ -108,7 +109,7 @@ impl<'a> Selection<'_, 'a> {
         evidence: &Evidence<'a>,
         session: &mut SmtSession<'_>,
         question: &mut Question<'a>,
-    ) -> Result<GuidedProof, String> {
+    ) -> Result<GuidedProof, SolverError> {
         let mut needed_costly_guesses = Vec::new();
         for spare in 0..=MAX_SPARE {
             let count_before = question.guesses.len();
@@ -144,7 +145,7 @@ impl<'a> Selection<'_, 'a> {
         session: &mut SmtSession<'_>,
         mut question: Question<'a>,
         costly_guesses: &[usize],
-    ) -> Result<Support, String> {
+    ) -> Result<Support, SolverError> {
         // If the claim fails, the report shows a small world. So its explanation takes only the guesses so far.
         self.note_obstacle(question.claim, question.step, question.all_guesses());
 
@@ -171,7 +172,7 @@ impl<'a> Selection<'_, 'a> {
         claim: usize,
         step: StepId,
         assumed: &[usize],
-    ) -> Result<Option<ClaimSet>, String> {
+    ) -> Result<Option<ClaimSet>, SolverError> {
         let script = self.claims[claim].broken_by(SmtScript::untyped(self.candidates.flow.places, None), step);
         // A script is missing only if the step does not concern the claim, and the caller asks about no such step.
         let Some(script) = script else { return Ok(None) };

@@ -15,11 +15,13 @@
 //! the fact `is_urgent`. A step `Start` adds the node `Running`, which has that fact too unless `Start` can clear it.
 //! A step `Finish` reaches the goal, and so adds nothing.
 
+use super::deadlines::early_rows;
 use super::elimination::{Elimination, EliminationEnd, EndlessWait};
 use super::fairness::Assumption;
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Growth, Regions};
 use crate::induction::Prover;
+use crate::induction::solver::SolverError;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
@@ -35,14 +37,35 @@ pub(super) enum Attempt {
     Failed(Vec<Expr>),
 }
 
+/// Formulas about the row before a step, which an attempt may assume.
+struct AssumedRows {
+    /// It is true of every row that a run can have.
+    reachable: String,
+    /// The result of [`early_rows`].
+    early: String,
+}
+
+impl AssumedRows {
+    fn new<'a>(
+        rule: RowLiveness<'a>,
+        questions: &mut RowQuestions<'a>,
+        reachable: String,
+        flags: Vec<Expr>,
+    ) -> Result<Self, SolverError> {
+        let early = unless_given_up(early_rows(rule, questions, &reachable, flags))?.unwrap_or_else(any_row);
+        Ok(Self { reachable, early })
+    }
+}
+
 impl<'a> Prover<'_, 'a> {
     /// Makes the first attempt.
     pub(super) fn attempt_without_facts(
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-    ) -> Result<Attempt, String> {
-        self.attempt(rule, questions, &any_row(), Vec::new())
+    ) -> Result<Attempt, SolverError> {
+        let rows = AssumedRows::new(rule, questions, any_row(), Vec::new())?;
+        self.attempt(rule, questions, &rows, Vec::new())
     }
 
     /// Makes the second attempt with some guessed facts, and the third if that fails.
@@ -51,7 +74,7 @@ impl<'a> Prover<'_, 'a> {
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
         guesses: &[Expr],
-    ) -> Result<Attempt, String> {
+    ) -> Result<Attempt, SolverError> {
         // A proof that is found here rests on none of the earlier questions.
         questions.clear_certificate();
         let reachable = unless_given_up(self.reachable_rows(rule, questions, guesses))?.unwrap_or_else(any_row);
@@ -60,23 +83,24 @@ impl<'a> Prover<'_, 'a> {
         let coarse = flags(rule.system, rule.entity, &read, Vec::new());
         let fine = flags(rule.system, rule.entity, &read, row_comparisons(rule.system, rule.entity, Some(rule.goal)));
         let is_finer = fine.len() > coarse.len();
-        match self.attempt(rule, questions, &reachable, coarse)? {
-            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, &reachable, fine),
+        let rows = AssumedRows::new(rule, questions, reachable, coarse.clone())?;
+        match self.attempt(rule, questions, &rows, coarse)? {
+            Attempt::Failed(_) if is_finer => self.attempt(rule, questions, &rows, fine),
             attempt => Ok(attempt),
         }
     }
 
-    /// Seeks a rank for the rows that satisfy the formula `reachable`, divided into nodes by some flags. Each attempt
-    /// has a budget of its own.
+    /// Seeks a rank for the reachable rows, divided into nodes by some flags. Each attempt has a budget of its own.
     fn attempt(
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        reachable: &str,
+        rows: &AssumedRows,
         flags: Vec<Expr>,
-    ) -> Result<Attempt, String> {
+    ) -> Result<Attempt, SolverError> {
         questions.start_budget(QuestionBudget::FOR_PROOF);
-        let attempt = unless_given_up(self.try_to_prove(rule, questions, reachable, flags))?;
+        questions.too_late.clear();
+        let attempt = unless_given_up(self.try_to_prove(rule, questions, rows, flags))?;
         Ok(attempt.unwrap_or(Attempt::Failed(Vec::new())))
     }
 
@@ -84,14 +108,15 @@ impl<'a> Prover<'_, 'a> {
         &self,
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
-        reachable: &str,
+        rows: &AssumedRows,
         flags: Vec<Expr>,
     ) -> Result<Attempt, Abort> {
-        let waiting = &waiting_rows(rule, questions, reachable, flags)?;
+        let AssumedRows { reachable, early } = rows;
+        let assumptions = &Assumption::all(rule, &questions.formulas.step);
+        let waiting = &waiting_rows(rule, questions, reachable, flags, assumptions)?;
 
         let groups = self.measures_in_order_of_trial(rule);
-        let assumptions = &Assumption::all(rule, &questions.formulas.step);
-        let wait = EndlessWait { rule, waiting, reachable, assumptions };
+        let wait = EndlessWait { rule, waiting, reachable, early, assumptions };
         let elimination = Elimination { wait, questions, measures: &groups };
 
         Ok(match elimination.run()? {
@@ -147,7 +172,7 @@ fn any_row() -> String {
 }
 
 /// Returns `None` if the solver has given up, which ends only the attempt. A failure of the solver stays an error.
-fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, String> {
+fn unless_given_up<T>(result: Result<T, Abort>) -> Result<Option<T>, SolverError> {
     match result {
         Ok(value) => Ok(Some(value)),
         Err(Abort::GaveUp) => Ok(None),
@@ -161,18 +186,32 @@ fn waiting_rows<'a>(
     questions: &mut RowQuestions<'a>,
     reachable: &str,
     flags: Vec<Expr>,
+    assumptions: &[Assumption],
 ) -> Result<Regions<'a>, Abort> {
-    let candidate_facts = parts_of(rule.premise);
+    // Without first rows, a goal that is owed once is owed from the creation. The premise may not say all that is true
+    // then, such as that a fair command is enabled.
+    let starts_at_creation = rule.is_owed_once && rule.first_rows().is_empty();
+    let mut candidate_facts = parts_of(rule.premise);
+    if starts_at_creation {
+        candidate_facts.extend(assumptions.iter().map(|it| it.enabling.condition.clone()));
+    }
     let mut waiting = Regions::new(rule, flags, candidate_facts);
-    let starts =
-        and(&[questions.formulas.exists(Moment::Before), questions.formulas.holds(rule.premise, Moment::Before)]);
-    let lacks_goal = [Moment::Before, Moment::After].map(|moment| questions.formulas.fails(rule.goal, moment));
+    let formulas = &mut questions.formulas;
+    let [lacks_goal, still_lacks_goal] =
+        [Moment::Before, Moment::After].map(|moment| formulas.fails(rule.goal, moment));
+    let waits_in = |rows: String| and(&[reachable.to_owned(), rows, lacks_goal.clone()]);
 
     // The solver may also choose a step that leaves the row unchanged. So `grow` adds the rows that satisfy the premise
     // themselves, and not only their successors.
+    let starts = if starts_at_creation {
+        formulas.is_absent(Moment::Before)
+    } else {
+        waits_in(and(&[formulas.exists(Moment::Before), formulas.holds(rule.premise, Moment::Before)]))
+    };
+
     loop {
-        let source = or(&[starts.clone(), waiting.contains_row(&mut questions.formulas)]);
-        let step_while_waiting = [[reachable.to_owned(), source], lacks_goal.clone()].concat();
+        let source = or(&[starts.clone(), waits_in(waiting.contains_row(&mut questions.formulas))]);
+        let step_while_waiting = [source, still_lacks_goal.clone()];
         if waiting.grow(questions, &step_while_waiting)? == Growth::Closed {
             return Ok(waiting);
         }

@@ -54,6 +54,8 @@ pub(super) struct EndlessWait<'p, 'a> {
     pub(super) waiting: &'p Regions<'a>,
     /// A formula that is true of every reachable row.
     pub(super) reachable: &'p str,
+    /// A formula under which [deadlines](super::deadlines) are judged.
+    pub(super) early: &'p str,
     /// The assumptions of fairness, each about some commands.
     pub(super) assumptions: &'p [Assumption],
 }
@@ -156,11 +158,23 @@ impl<'p, 'a> Elimination<'p, 'a> {
             // The commands are never executed, so strong fairness has them disabled for good. Weak fairness has them
             // disabled only again and again, which comes to the same if no step takes them from enabled to disabled.
             let is_interrupted = assumption.is_interrupted(&mut self.questions.formulas);
-            if assumption.is_strong || !self.some_step(remainder, is_interrupted)? {
+            let stays_disabled = assumption.is_strong || !self.some_step(remainder, is_interrupted)?;
+            if stays_disabled && self.has_passing_deadlines(remainder, assumption)? {
                 return Ok(Some(index));
             }
         }
         Ok(None)
+    }
+
+    /// Returns true if no row that is left enables the commands of an assumption only after the end of the clock.
+    fn has_passing_deadlines(&mut self, remainder: &Remainder, assumption: &Assumption) -> Result<bool, Abort> {
+        let Some(too_late) = &assumption.enabling.too_late else { return Ok(true) };
+        let too_late = self.questions.formulas.holds(too_late, Moment::Before);
+        let may_be_late = self.questions.is_possible(&[remainder.row.clone(), self.wait.early.to_owned(), too_late])?;
+        if may_be_late {
+            self.questions.too_late.insert(assumption.command);
+        }
+        Ok(!may_be_late)
     }
 
     /// Returns false if none of the steps that are left satisfies a formula.

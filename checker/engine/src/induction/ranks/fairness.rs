@@ -6,10 +6,12 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::enabling::Enabling;
-use selvedge_spec::ir::{Due, Expr};
+use selvedge_spec::ir::{CommandId, Due, Expr};
 
 /// An assumption of fairness about the row. A timer is a weak one.
 pub(super) struct Assumption {
+    /// The first of its commands.
+    pub(super) command: CommandId,
     /// True if a command has to be executed when it is enabled again and again, and not only when it stays enabled.
     pub(super) is_strong: bool,
     /// States that the step is one of its commands.
@@ -32,12 +34,13 @@ impl Assumption {
             let enabling = Enabling::of_assumption(system, fair);
             let executes = step.is_answered_by(|command, outcome| covers(fair, command, outcome));
             // With a deadline, a strong assumption counts as weak, which only admits more runs.
-            all.push(Self { is_strong: fair.strong && enabling.deadlines.is_empty(), executes, enabling });
+            let is_strong = fair.strong && enabling.deadlines.is_empty();
+            all.push(Self { command: fair.command, is_strong, executes, enabling });
         }
         for timer in rule.timers() {
             let executes = step.is_answered_by(|command, outcome| command == timer && outcome != Due::NOT_DUE);
             let enabling = Enabling::of_timer(system.command(timer));
-            all.extend(enabling.map(|enabling| Self { is_strong: false, executes, enabling }));
+            all.extend(enabling.map(|enabling| Self { command: timer, is_strong: false, executes, enabling }));
         }
         all
     }

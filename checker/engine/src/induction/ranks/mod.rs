@@ -9,6 +9,7 @@
 //! | `formulas`, `questions` | talk to the solver about one row and one step |
 //! | `regions` | finds a set that has all reachable rows, and one that has all waiting rows |
 //! | `elimination`, `fairness`, `components` | the proof by ranks and fairness |
+//! | `deadlines` | keeps that proof from waiting for a deadline beyond the end of the clock |
 //! | `traps` | helps the search for hangs, if there is no proof |
 //!
 //! In `P leads to G`, `P` is the *premise* and `G` the *goal*. A row *waits* from the premise until the goal, and a
@@ -17,6 +18,7 @@
 
 mod attempts;
 mod components;
+mod deadlines;
 mod elimination;
 mod fairness;
 mod formulas;
@@ -27,6 +29,7 @@ mod traps;
 use super::Prover;
 use super::claims::InductiveClaim;
 use crate::evidence::RuleEvidence;
+use crate::induction::solver::SolverError;
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use attempts::Attempt;
@@ -74,7 +77,7 @@ impl<'a> Prover<'_, 'a> {
         rule: RowLiveness<'a>,
         proved: &[InductiveClaim<'a>],
         effort: RankEffort,
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         // If a message changes the row within a transaction, the row may satisfy the goal only where no rule sees it. A
         // rank would count that as the end of the wait.
         if is_changed_by_message(self.setting.declared_system, rule.entity)
@@ -90,13 +93,13 @@ impl<'a> Prover<'_, 'a> {
         match self.seek_rank(rule, &mut questions, effort)? {
             RankSearch::Proved(rank) => self.record_rank(rule, rank, &questions),
             RankSearch::Refuted => {}
-            RankSearch::Abandoned => self.record_missing_rank(rule),
+            RankSearch::Abandoned => self.record_missing_rank(rule, &questions),
             RankSearch::Stuck { stuck, guesses } => {
-                self.record_missing_rank(rule);
+                self.record_missing_rank(rule, &questions);
                 self.seek_hang_among(rule, &mut questions, stuck, &guesses)?;
             }
         }
-        Ok(())
+        questions.check()
     }
 
     /// Makes ever costlier attempts to find a rank, with a brief search for a hang after the first.
@@ -105,7 +108,7 @@ impl<'a> Prover<'_, 'a> {
         rule: RowLiveness<'a>,
         questions: &mut RowQuestions<'a>,
         effort: RankEffort,
-    ) -> Result<RankSearch, String> {
+    ) -> Result<RankSearch, SolverError> {
         // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang,
         // but that follows a single row. It is impossible if, say, a fair command touches a second one.
         if !self.runs().can_seek_hang(rule)
@@ -140,7 +143,7 @@ impl<'a> Prover<'_, 'a> {
         questions: &mut RowQuestions<'a>,
         stuck: Vec<Expr>,
         guesses: &[Expr],
-    ) -> Result<(), String> {
+    ) -> Result<(), SolverError> {
         // The paths are only worth the work if a search for a hang can use them.
         if !self.runs().can_seek_hang(rule) {
             return Ok(());
@@ -176,8 +179,14 @@ impl<'a> Prover<'_, 'a> {
         facts(&ValueFlow::new(self.setting.places), rule.entity, &rule.read_fields(), &states)
     }
 
-    fn record_missing_rank(&mut self, rule: RowLiveness<'a>) {
-        let reason = "Z3 found no rank that shows progress for every value".to_owned();
+    fn record_missing_rank(&mut self, rule: RowLiveness<'a>, questions: &RowQuestions<'a>) {
+        let reason = match questions.too_late.first() {
+            Some(command) => format!(
+                "a deadline of `{}` may lie after the year 4000, and so never pass: limit it by a guard or a type",
+                rule.system.command(*command).name
+            ),
+            None => "Z3 found no rank that shows progress for every value".to_owned(),
+        };
         self.evidence.rules[RuleId::declared(rule.index).0].failed_induction = Some(reason);
     }
 

@@ -10,9 +10,10 @@
 use super::formulas::RowFormulas;
 use crate::evidence::Setting;
 use crate::induction::claims::InductiveClaim;
-use crate::induction::solver::{SmtSolver, SolverAnswer, Tactic, UNLIMITED_WORK};
+use crate::induction::solver::{SmtSolver, SolverAnswer, SolverError, Tactic, UNLIMITED_WORK};
 use selvedge_smt::encoding::{LOGIC, and, question};
-use selvedge_spec::ir::EntityId;
+use selvedge_spec::ir::{CommandId, EntityId};
+use std::collections::BTreeSet;
 
 /// The work for most questions, in the solver's units.
 const QUESTION_WORK: u32 = 300_000;
@@ -51,13 +52,13 @@ impl QuestionBudget {
 /// The reason why an attempt ends without a result.
 pub(super) enum Abort {
     /// The solver has failed, or a limit of the check is reached.
-    Solver(String),
+    Solver(SolverError),
     /// A question was too hard, or there were too many.
     GaveUp,
 }
 
-impl From<String> for Abort {
-    fn from(reason: String) -> Self {
+impl From<SolverError> for Abort {
+    fn from(reason: SolverError) -> Self {
         Self::Solver(reason)
     }
 }
@@ -76,6 +77,8 @@ enum ExampleAnswer {
 pub(super) struct RowQuestions<'a> {
     solver: SmtSolver<'a>,
     pub(super) formulas: RowFormulas<'a>,
+    /// The commands on which a proof could not rely, because a deadline of theirs may lie beyond the end of the clock.
+    pub(super) too_late: BTreeSet<CommandId>,
     /// The definitions that the solver has received.
     sent: String,
     /// The questions without an example, on which a proof may rest.
@@ -91,13 +94,21 @@ impl<'a> RowQuestions<'a> {
         setting: &Setting<'a>,
         entity: EntityId,
         proved: &[InductiveClaim<'a>],
-    ) -> Result<Option<Self>, String> {
+    ) -> Result<Option<Self>, SolverError> {
         let Some(formulas) = RowFormulas::new(setting.places, entity, proved) else { return Ok(None) };
 
         let mut solver = SmtSolver::start(setting.options, setting.started)?;
         solver.execute(&(solver.reset(UNLIMITED_WORK) + &Tactic::Triggers.settings()))?;
         let budget = QuestionBudget::FOR_PROOF;
-        Ok(Some(Self { solver, formulas, sent: String::new(), refuted: Vec::new(), budget, spent: 0 }))
+        Ok(Some(Self {
+            solver,
+            formulas,
+            too_late: BTreeSet::new(),
+            sent: String::new(),
+            refuted: Vec::new(),
+            budget,
+            spent: 0,
+        }))
     }
 
     /// Gives the next questions a budget, in place of what is left of the previous one.
@@ -107,6 +118,11 @@ impl<'a> RowQuestions<'a> {
 
     pub(super) fn questions_left(&self) -> usize {
         self.budget.questions
+    }
+
+    /// Returns the error of an earlier question, if there was one.
+    pub(super) fn check(&self) -> Result<(), SolverError> {
+        self.solver.check()
     }
 
     /// Leaves the questions so far out of the certificate.
@@ -145,7 +161,7 @@ impl<'a> RowQuestions<'a> {
     }
 
     /// Asks about one outcome at a time, which is far easier than all at once. The cases cover all steps.
-    fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<ExampleAnswer, String> {
+    fn ask_in_cases(&mut self, parts: &[String], terms: &[String]) -> Result<ExampleAnswer, SolverError> {
         for case in self.formulas.step.cases() {
             let answer = self.ask(&and(&[parts, &[case]].concat()), terms, CASE_WORK)?;
             if matches!(answer, ExampleAnswer::Possible { .. }) {
@@ -155,12 +171,11 @@ impl<'a> RowQuestions<'a> {
         Ok(ExampleAnswer::Impossible)
     }
 
-    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<ExampleAnswer, String> {
+    fn ask(&mut self, formula: &str, terms: &[String], work: u32) -> Result<ExampleAnswer, SolverError> {
         let assertion = format!("(push)\n(assert {formula})\n");
         // A limit that stayed would apply to the whole scope.
         let check = format!("(set-option :rlimit {work})\n(check-sat)\n(set-option :rlimit 0)");
         let verdict = self.solver.ask(&format!("{assertion}{check}"))?;
-        self.solver.check_time()?;
 
         let answer = match verdict {
             SolverAnswer::Unsat => ExampleAnswer::Impossible,
@@ -181,7 +196,7 @@ impl<'a> RowQuestions<'a> {
     }
 
     /// Takes the work since the last question from the budget.
-    fn charge_work(&mut self) -> Result<(), String> {
+    fn charge_work(&mut self) -> Result<(), SolverError> {
         let spent = self.solver.spent_work()?;
         self.budget.work = self.budget.work.saturating_sub(spent.saturating_sub(self.spent));
         self.spent = spent;

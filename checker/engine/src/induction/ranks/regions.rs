@@ -51,6 +51,7 @@ pub(super) enum Growth {
     Closed,
 }
 
+#[derive(Clone)]
 pub(super) struct Regions<'a> {
     rule: RowLiveness<'a>,
     /// The path to the state of the row.
@@ -103,6 +104,11 @@ impl<'a> Regions<'a> {
         let count_before = facts.len();
         facts.retain(|index| holds(*index, &self.guesses[*index]));
         is_new || facts.len() < count_before
+    }
+
+    /// Returns a copy in which each guess is replaced by the one with the same index.
+    pub(super) fn with_guesses(&self, guesses: Vec<Expr>) -> Self {
+        Self { guesses, ..self.clone() }
     }
 
     /// Lists the expressions whose values make a node: the state, and then the flags.

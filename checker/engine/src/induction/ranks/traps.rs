@@ -99,8 +99,8 @@ fn like_row(rule: RowLiveness<'_>, row: &Row, fields: &BTreeSet<FieldId>) -> Exp
     Expr::All(parts)
 }
 
-/// If Z3 fails, these methods return `false` or `None`, which claims nothing. The next task of the plan reports the
-/// failure.
+/// If Z3 fails, these methods return `false` or `None`, which claims nothing. [`RowQuestions::check`] then
+/// returns the failure.
 impl HangSolver for TrapSolver<'_, '_> {
     /// Returns true if Z3 proves that the steps of `fair` have no effect on any row that is [like this one](like_row).
     fn is_disabled(&mut self, fair: &Fairness, row: &Row, fields: &BTreeSet<FieldId>) -> bool {

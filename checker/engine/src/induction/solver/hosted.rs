@@ -1,11 +1,14 @@
 //! Z3 for WebAssembly, which cannot start a process. The program around the engine supplies it.
 
-use super::{CANNOT_RUN, CheckLimits};
+use super::{CheckLimits, SolverError};
 use crate::options::Options;
 use std::cell::Cell;
 
 /// A solver with a state of its own. It executes commands of SMT-LIB, and returns what they print.
 pub type EvaluateSmt = Box<dyn FnMut(&str) -> String>;
+
+/// The answer of such a solver to a question that has reached its time limit.
+const TIMEOUT: &str = "timeout";
 
 /// Starts a solver, or says why it cannot.
 type StartSolver = fn() -> Result<EvaluateSmt, String>;
@@ -22,13 +25,14 @@ pub fn supply_solver(start: StartSolver) {
 pub(super) struct HostedSolver(EvaluateSmt);
 
 impl HostedSolver {
-    pub(super) fn start(_: &Options, check_limits: CheckLimits<'_>) -> Result<Self, String> {
+    pub(super) fn start(_: &Options, check_limits: CheckLimits<'_>) -> Result<Self, SolverError> {
         check_limits()?;
-        START.get()().map(Self).map_err(|reason| format!("{CANNOT_RUN} Z3: {reason}"))
+        START.get()().map(Self).map_err(|reason| SolverError::CannotRun(format!("Z3: {reason}")))
     }
 
-    pub(super) fn send(&mut self, commands: &str, check_limits: CheckLimits<'_>) -> Result<Vec<String>, String> {
+    pub(super) fn send(&mut self, commands: &str, check_limits: CheckLimits<'_>) -> Result<Vec<String>, SolverError> {
         check_limits()?;
-        Ok(self.0(commands).lines().map(str::to_owned).collect())
+        let lines: Vec<_> = self.0(commands).lines().map(str::to_owned).collect();
+        if lines == [TIMEOUT] { Err(SolverError::QuestionTimedOut) } else { Ok(lines) }
     }
 }

@@ -1,13 +1,18 @@
 //! Questions to Z3, with their tactics and budgets.
+//!
+//! Z3 skips a command that fails, and a caller that gets an error may leave a `push` without its `pop`. Either way, later
+//! questions would be about other assertions than the caller means. So after its first error, a solver only repeats it.
 
 #[cfg(not(target_family = "wasm"))]
 mod clock;
+mod error;
 #[cfg(target_family = "wasm")]
 pub(crate) mod hosted;
 #[cfg(not(target_family = "wasm"))]
 mod process;
 mod tactic;
 
+pub(super) use error::SolverError;
 pub(super) use tactic::Tactic;
 
 use crate::options::Options;
@@ -32,17 +37,14 @@ pub(super) const UNLIMITED_WORK: u32 = 0;
 /// The time after which a question is given up, because Z3 does not count all its work. The connection measures it.
 const MAX_TIME: Duration = Duration::from_secs(30);
 
-/// The answer of a connection to a question that has reached that time. Z3 may have forgotten all earlier commands.
-const TIMEOUT: &str = "timeout";
-
 /// The mebibytes that Z3 gets even under a smaller memory limit. It needs most of them to start.
 const MIN_MEBIBYTES: u64 = 128;
 
 /// The bytes of the refuted scripts that a solver remembers.
 const MAX_REMEMBERED_BYTES: usize = 16 << 20;
 
-/// The beginning of the error for a solver that is not installed.
-pub(super) const CANNOT_RUN: &str = "cannot run";
+/// Z3's words for a term that it cannot evaluate, which is usual after `unknown`. That changes nothing in the solver.
+const NO_MODEL: &str = "model is not available";
 
 /// The answer to the question whether some assertions can be satisfied.
 #[derive(Clone, Copy, PartialEq)]
@@ -85,8 +87,10 @@ pub(super) struct SmtSolver<'a> {
     options: &'a Options,
     started: Instant,
     setup: Setup,
-    /// Set once any question has reached the time limit, and never cleared.
-    has_timed_out: bool,
+    /// The first error, which is the result of every later call.
+    failure: Option<SolverError>,
+    /// True if a question about a whole script has reached the time limit. A faster machine might have got an answer.
+    pub(super) has_timed_out: bool,
     refuted: RefutedScripts,
     /// The number of questions that [`Self::refutes`] has sent.
     pub(super) questions: usize,
@@ -94,13 +98,14 @@ pub(super) struct SmtSolver<'a> {
 
 impl<'a> SmtSolver<'a> {
     /// Starts the solver for a check that began at `started`.
-    pub(super) fn start(options: &'a Options, started: Instant) -> Result<Self, String> {
+    pub(super) fn start(options: &'a Options, started: Instant) -> Result<Self, SolverError> {
         let connection = Connection::start(options, &|| check_limits(options, started))?;
         Ok(Self {
             connection,
             options,
             started,
             setup: Setup::Unknown,
+            failure: None,
             has_timed_out: false,
             refuted: RefutedScripts::default(),
             questions: 0,
@@ -108,9 +113,8 @@ impl<'a> SmtSolver<'a> {
     }
 
     /// Returns the name and the version of the solver, on which it depends how far a budget of work reaches.
-    pub(super) fn name(&mut self) -> String {
-        let answer = self.send("(get-info :version)").unwrap_or_default().concat();
-        answer.split('"').nth(1).map_or_else(|| "Z3".to_owned(), |version| format!("Z3 {version}"))
+    pub(super) fn name(&mut self) -> Result<String, SolverError> {
+        self.query("(get-info :version)", |answer| Some(format!("Z3 {}", answer.split('"').nth(1)?)))
     }
 
     /// Returns the commands that clear the solver, and limit its work for each question.
@@ -120,7 +124,8 @@ impl<'a> SmtSolver<'a> {
     }
 
     /// Returns true if the solver shows that a script cannot be satisfied.
-    pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, String> {
+    pub(super) fn refutes(&mut self, script: &str, tactic: Tactic) -> Result<bool, SolverError> {
+        self.check()?;
         let question = (tactic, script.to_owned());
         if self.refuted.questions.contains(&question) {
             return Ok(true);
@@ -141,7 +146,7 @@ impl<'a> SmtSolver<'a> {
     }
 
     /// Asks about a script between `push` and `pop`, because a reset takes Z3 several times as long as a usual question.
-    fn ask_with_triggers(&mut self, script: &str) -> Result<SolverAnswer, String> {
+    fn ask_with_triggers(&mut self, script: &str) -> Result<SolverAnswer, SolverError> {
         let preparation = match self.setup {
             Setup::ReadyForTriggers => String::new(),
             Setup::Unknown => self.reset(UNLIMITED_WORK) + &Tactic::Triggers.settings() + LOGIC,
@@ -152,51 +157,53 @@ impl<'a> SmtSolver<'a> {
         let assertions = script.strip_prefix(LOGIC).unwrap_or(script);
         let question =
             format!("(set-option :rlimit {TRIGGER_WORK})\n(check-sat)\n(set-option :rlimit {UNLIMITED_WORK})");
-        self.ask(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))
+        self.ask_about_script(&format!("{preparation}(push)\n{assertions}{question}\n(pop)"))
     }
 
     /// Resets the solver, and asks whether a script can be satisfied.
-    pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<SolverAnswer, String> {
+    pub(super) fn is_satisfiable(&mut self, script: &str) -> Result<SolverAnswer, SolverError> {
         self.ask_anew(script, Tactic::Models)
     }
 
-    fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, String> {
+    fn ask_anew(&mut self, script: &str, tactic: Tactic) -> Result<SolverAnswer, SolverError> {
         self.setup = Setup::Unknown;
-        self.ask(&format!("{}{}{script}{}", self.reset(MAX_WORK), tactic.settings(), tactic.question()))
+        self.ask_about_script(&format!("{}{}{script}{}", self.reset(MAX_WORK), tactic.settings(), tactic.question()))
+    }
+
+    /// Asks a question that needs no earlier assertions. If it takes too long, the connection has a new process, which
+    /// can take the next one.
+    fn ask_about_script(&mut self, commands: &str) -> Result<SolverAnswer, SolverError> {
+        self.check()?;
+        let answer = self.ask(commands);
+        if answer != Err(SolverError::QuestionTimedOut) {
+            return answer;
+        }
+
+        self.failure = None;
+        self.setup = Setup::Unknown;
+        self.has_timed_out = true;
+        Ok(SolverAnswer::Unknown)
     }
 
     /// Sends commands that end with a question, and returns its answer.
-    pub(super) fn ask(&mut self, commands: &str) -> Result<SolverAnswer, String> {
-        // Z3 skips a command that it cannot read, so any further line makes the answer worthless.
-        match self.send(commands)?.join(" ").as_str() {
-            "sat" => Ok(SolverAnswer::Sat),
-            "unsat" => Ok(SolverAnswer::Unsat),
-            "unknown" | TIMEOUT => Ok(SolverAnswer::Unknown),
-            other => Err(format!("the solver answered `{other}`")),
-        }
+    pub(super) fn ask(&mut self, commands: &str) -> Result<SolverAnswer, SolverError> {
+        self.query(commands, |answer| match answer {
+            "sat" => Some(SolverAnswer::Sat),
+            "unsat" => Some(SolverAnswer::Unsat),
+            "unknown" => Some(SolverAnswer::Unknown),
+            _ => None,
+        })
     }
 
     /// Returns true if more work might answer the last question. Z3 also gives up if it knows no method for one, and
     /// then its reason has the word `incomplete`.
-    pub(super) fn has_used_up_work(&mut self) -> Result<bool, String> {
-        Ok(!self.send("(get-info :reason-unknown)")?.concat().contains("incomplete"))
+    pub(super) fn has_used_up_work(&mut self) -> Result<bool, SolverError> {
+        self.query("(get-info :reason-unknown)", |reason| Some(!reason.contains("incomplete")))
     }
 
     /// Returns the work that Z3 has done since the last reset.
-    pub(super) fn spent_work(&mut self) -> Result<u64, String> {
-        let answer = self.send("(get-info :rlimit)")?.concat();
-        let digits = answer.trim_matches(|letter: char| !letter.is_ascii_digit());
-        digits.parse().map_err(|_| format!("the solver answered `{answer}`"))
-    }
-
-    /// Fails if Z3 has given up on a question because of the time. A faster machine might have got an answer.
-    pub(super) fn check_time(&self) -> Result<(), String> {
-        let seconds = MAX_TIME.as_secs();
-        if self.has_timed_out {
-            Err(format!("Z3 reached its time limit of {seconds} seconds for one question"))
-        } else {
-            Ok(())
-        }
+    pub(super) fn spent_work(&mut self) -> Result<u64, SolverError> {
+        self.query("(get-info :rlimit)", |answer| answer.trim_matches(|it: char| !it.is_ascii_digit()).parse().ok())
     }
 
     /// Evaluates a term in the model of the last script. True is 1.
@@ -204,44 +211,49 @@ impl<'a> SmtSolver<'a> {
         self.evaluate_all(&[term])?.pop()
     }
 
+    /// Evaluates terms; `None` if one has no value, or the solver fails. The next call returns that failure.
     pub(super) fn evaluate_all(&mut self, terms: &[&str]) -> Option<Vec<i128>> {
         let commands: String = terms.iter().map(|term| format!("(eval {term} :completion true)\n")).collect();
-        let number = |line: &String| match line.as_str() {
+        let number = |line: &str| match line {
             "true" => Some(1),
             "false" => Some(0),
             number => number.replace(['(', ')', ' '], "").parse().ok(),
         };
-        let lines = self.send(&commands).ok()?;
-        if lines.len() == terms.len() { lines.iter().map(number).collect() } else { None }
+        let values: Option<Vec<_>> = self.query(&commands, |answer| Some(answer.lines().map(number).collect())).ok()?;
+        values.filter(|values| values.len() == terms.len())
     }
 
     /// Sends commands that have no answer.
-    pub(super) fn execute(&mut self, commands: &str) -> Result<(), String> {
-        match self.send(commands)?.first() {
-            Some(answer) if answer == TIMEOUT => self.check_time(),
-            Some(answer) => Err(format!("the solver answered `{answer}`")),
-            None => Ok(()),
-        }
+    pub(super) fn execute(&mut self, commands: &str) -> Result<(), SolverError> {
+        self.query(commands, |answer| if answer.is_empty() { Some(()) } else { None })
     }
 
-    /// Sends commands, and returns the lines that the solver prints for them.
-    pub(super) fn send(&mut self, commands: &str) -> Result<Vec<String>, String> {
-        let answer = self.connection.send(commands, &|| check_limits(self.options, self.started))?;
-        if answer == [TIMEOUT] {
-            self.has_timed_out = true;
-            self.setup = Setup::Unknown;
-        }
-        Ok(answer)
+    /// Sends commands, and reads what the solver prints for them. It is a failure if that has an error, or `read`
+    /// returns `None`. Every exchange with the solver goes through this method.
+    pub(super) fn query<T>(&mut self, commands: &str, read: impl FnOnce(&str) -> Option<T>) -> Result<T, SolverError> {
+        self.check()?;
+        let lines = self.connection.send(commands, &|| check_limits(self.options, self.started));
+        let result = lines.and_then(|lines| {
+            let has_error = lines.iter().any(|line| line.starts_with("(error") && !line.contains(NO_MODEL));
+            let value = if has_error { None } else { read(&lines.join("\n")) };
+            value.ok_or_else(|| SolverError::Unexpected(lines.join(" ")))
+        });
+        result.inspect_err(|error| self.failure = Some(error.clone()))
+    }
+
+    /// Returns the error of an earlier call, if there was one.
+    pub(super) fn check(&self) -> Result<(), SolverError> {
+        self.failure.clone().map_or(Ok(()), Err)
     }
 }
 
 /// A call of [`check_limits`].
-type CheckLimits<'a> = &'a dyn Fn() -> Result<(), String>;
+type CheckLimits<'a> = &'a dyn Fn() -> Result<(), SolverError>;
 
 /// Fails if the time is over or the check was interrupted.
-fn check_limits(options: &Options, started: Instant) -> Result<(), String> {
+fn check_limits(options: &Options, started: Instant) -> Result<(), SolverError> {
     match options.limits.over(started, &options.watch) {
-        Some(stop) => Err(stop.reason().to_owned()),
+        Some(stop) => Err(SolverError::Stopped(stop)),
         None => Ok(()),
     }
 }

@@ -1,7 +1,7 @@
 //! Z3 as a child process. It obeys the limits of the check, also in the middle of a question.
 
 use super::clock::QuestionClock;
-use super::{CANNOT_RUN, CheckLimits, MAX_TIME, TIMEOUT};
+use super::{CheckLimits, MAX_TIME, SolverError};
 use crate::options::Options;
 use crate::support::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::support::sync::thread;
@@ -29,7 +29,7 @@ pub(super) struct SolverProcess {
 }
 
 impl SolverProcess {
-    pub(super) fn start(options: &Options, check_limits: CheckLimits<'_>) -> Result<Self, String> {
+    pub(super) fn start(options: &Options, check_limits: CheckLimits<'_>) -> Result<Self, SolverError> {
         let program = &options.unbounded.solver.clone().or_else(z3_beside_program).unwrap_or_else(|| "z3".into());
         let mut process = Self::spawn(program)?;
         if process.send("(check-sat)", check_limits).is_ok_and(|answer| answer == ["sat"]) {
@@ -40,7 +40,7 @@ impl SolverProcess {
         }
     }
 
-    fn spawn(program: &Path) -> Result<Self, String> {
+    fn spawn(program: &Path) -> Result<Self, SolverError> {
         let spawned =
             Command::new(program).arg("-in").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
         let mut child = spawned.map_err(|error| cannot_run(program, &error.to_string()))?;
@@ -53,11 +53,11 @@ impl SolverProcess {
         Ok(Self { program: program.to_owned(), child, input: Arc::new(input), output: lines })
     }
 
-    /// Returns the answer to some commands. If they take too long, that is [`TIMEOUT`], and a new process with no
-    /// declarations takes the place of this one.
-    pub(super) fn send(&mut self, commands: &str, check_limits: CheckLimits<'_>) -> Result<Vec<String>, String> {
+    /// Returns the answer to some commands. If they take too long, a new process with no declarations takes the place of
+    /// this one.
+    pub(super) fn send(&mut self, commands: &str, check_limits: CheckLimits<'_>) -> Result<Vec<String>, SolverError> {
         check_limits()?;
-        self.write(format!("{commands}\n(echo \"{END}\")\n")).map_err(|error| format!("the solver ended: {error}"))?;
+        self.write(format!("{commands}\n(echo \"{END}\")\n")).map_err(|_| SolverError::Ended)?;
 
         let mut answer = Vec::new();
         // Most answers come within the first pause, and so need no clock.
@@ -69,11 +69,11 @@ impl SolverProcess {
             match line {
                 Ok(line) if line.contains(END) => return Ok(answer),
                 Ok(line) => answer.push(line),
-                Err(RecvTimeoutError::Disconnected) => return Err("the solver ended without an answer".to_owned()),
+                Err(RecvTimeoutError::Disconnected) => return Err(SolverError::Ended),
                 Err(RecvTimeoutError::Timeout) => {
                     if clock.get_or_insert_with(|| QuestionClock::start(self.child.id())).elapsed() >= MAX_TIME {
                         *self = Self::spawn(&self.program)?;
-                        return Ok(vec![TIMEOUT.to_owned()]);
+                        return Err(SolverError::QuestionTimedOut);
                     }
                 }
             }
@@ -101,9 +101,9 @@ impl Drop for SolverProcess {
     }
 }
 
-fn cannot_run(program: &Path, reason: &str) -> String {
+fn cannot_run(program: &Path, reason: &str) -> SolverError {
     let remedy = "Install Z3 (`apt install z3`, `brew install z3`), or name the program with `--solver`";
-    format!("{CANNOT_RUN} `{}`: {reason}. {remedy}", program.display())
+    SolverError::CannotRun(format!("`{}`: {reason}. {remedy}", program.display()))
 }
 
 /// Returns the Z3 in the folder of the running program. A wheel installs both there, but may link only ours into the `PATH`.

@@ -130,7 +130,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
         let pairs = random.below(3);
         let mut recurrence = || Recurrence { is_request: random.below(2) == 0, is_response: random.below(4) == 0 };
         let recurrences = (0..pairs).map(|_| (0..WORLDS).map(|_| recurrence()).collect()).collect();
-        let obligations = Obligations { pending, starts, recurrences };
+        let obligations = Obligations { discharges: vec![false; pending.len()], pending, starts, recurrences };
         let found = Lasso::find(&graph, &obligations, &constraints).expect("the lasso is valid");
         let expected = lasso_exists(&graph, &obligations, &constraints);
         assert_eq!(found.is_some(), expected, "{assumptions:?}");
@@ -198,7 +198,8 @@ fn an_invalid_lasso_is_rejected() {
     let assumptions =
         [Fairness { strong: false, command: CommandId(1), outcome: None, alternatives: Vec::new(), any_row: false }];
     let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 2]);
-    let obligations = Obligations { pending: vec![true; 3], starts: vec![true, false, false], recurrences: Vec::new() };
+    let obligations =
+        Obligations { pending: vec![true; 3], starts: vec![true, false, false], ..Obligations::unfulfillable(3) };
     let step = |from, to| graph.steps(from).find(|step| step.to == to).unwrap();
     let valid = Lasso { start: 0, stem: vec![step(0, 1)], cycle: vec![step(1, 2), step(2, 1)] };
     assert!(valid.is_valid(&graph, &obligations, &constraints));
@@ -210,7 +211,10 @@ fn an_invalid_lasso_is_rejected() {
     for invalid in [unfair, not_closed, disconnected, not_from_the_start, no_such_step] {
         assert!(!invalid.is_valid(&graph, &obligations, &constraints), "{invalid:?}");
     }
-    let fulfilled =
-        Obligations { pending: vec![true, false, true], starts: vec![true, false, false], recurrences: Vec::new() };
+    let fulfilled = Obligations {
+        pending: vec![true, false, true],
+        starts: vec![true, false, false],
+        ..Obligations::unfulfillable(3)
+    };
     assert!(!valid.is_valid(&graph, &fulfilled, &constraints), "the obligation is fulfilled on the stem");
 }

@@ -23,11 +23,12 @@ pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)],
     if system.commands.iter().all(|command| command.inbox.is_none()) {
         return None;
     }
-    let path = ruling.decided.as_ref()?;
+    let path = ruling.path()?;
 
     // Each inbox is identified by the entity of its slots.
     let mut miscounted = BTreeSet::new();
-    for (step, now) in steps_with_times(system, path, ruling.again) {
+    let cycle_start = if ruling.meaningless.is_some() { None } else { ruling.again };
+    for (step, now) in steps_with_times(system, path, cycle_start) {
         let Some(executed) = ExecutedCommand::of(system, commands, step, now) else { continue };
         if executed.relies_on_uncounted_copy(&miscounted) {
             let name = &executed.command.name;

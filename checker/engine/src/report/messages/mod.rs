@@ -56,7 +56,7 @@ pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: Rule
     let system = &run.declaration.system;
     let ruling = &explored.rulings[rule.0];
 
-    let merged = match &ruling.decided {
+    let merged = match ruling.path() {
         // Merging adds runs, so a path that goes on after a merge may not be real.
         Some(path) => merged_on(system, path),
         // It can also hide a run that waits forever, so the absence of such a run proves nothing.
@@ -133,10 +133,17 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
 pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Explored {
     let mut explored = explored.clone();
     for ruling in &mut explored.rulings {
+        if ruling.meaningless.as_ref().is_some_and(|path| goes_on_after_loss(system, path, false)) {
+            ruling.meaningless = None;
+            ruling.detail.clear();
+        }
+
         let is_endless = ruling.again.is_some();
         if ruling.decided.as_ref().is_some_and(|path| goes_on_after_loss(system, path, is_endless)) {
             ruling.decided = None;
-            ruling.detail.clear();
+            if ruling.meaningless.is_none() {
+                ruling.detail.clear();
+            }
         }
     }
 

@@ -25,7 +25,7 @@ pub(super) fn rollback_text(system: &System, command: &Command) -> String {
 ///
 /// Only a rollback that the interpreter reaches discounts a path. If it cannot continue the path, the result is `None`.
 pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
-    let path = ruling.decided.as_ref()?;
+    let path = ruling.path()?;
     if !interpret::internal::has_transactions(system) {
         return None;
     }

@@ -21,6 +21,8 @@ pub(super) struct RowWalk<'a> {
     pub(super) steps: Vec<RunStep>,
     pub(super) end: Simulation<'a>,
     pub(super) waits: bool,
+    /// True if the row has met a goal that it owes only once.
+    pub(super) is_discharged: bool,
     /// The command, the row's state and the outcome of the last step; `None` if that step only lets time pass.
     pub(super) last_cell: Option<Cell>,
 }
@@ -61,8 +63,13 @@ pub(super) fn usable_commands(setting: &Setting<'_>, rule: RowLiveness<'_>) -> O
 impl<'a> HangSearch<'_, '_, 'a> {
     /// Takes some steps from the empty world, and leaves out those that change nothing.
     pub(super) fn walk(&mut self, steps: &[RunStep]) -> RowWalk<'a> {
-        let mut walk =
-            RowWalk { steps: Vec::new(), end: self.runs.setting.simulation(START), waits: false, last_cell: None };
+        let mut walk = RowWalk {
+            steps: Vec::new(),
+            end: self.runs.setting.simulation(START),
+            waits: false,
+            is_discharged: false,
+            last_cell: None,
+        };
         for step in steps {
             self.take(&mut walk, step);
         }
@@ -90,7 +97,9 @@ impl<'a> HangSearch<'_, '_, 'a> {
         let Some(taken) = walk.end.take(&step).filter(|taken| taken.has_effect) else { return false };
         walk.steps.push(step);
         walk.last_cell = taken.cells.first().copied();
-        walk.waits = walk.row().is_some_and(|row| self.rule.waits(&walk.end.world, row, walk.waits));
+        walk.is_discharged |= walk.row().is_some_and(|row| self.rule.is_discharged(&walk.end.world, row));
+        walk.waits =
+            !walk.is_discharged && walk.row().is_some_and(|row| self.rule.waits(&walk.end.world, row, walk.waits));
         true
     }
 }

@@ -27,10 +27,10 @@
 //! A declared rule reads only its own group, and only the search of that group counts for it. The built-in rules count
 //! in every search. Of these, only the one about `resettable` rows asks for steps, so no first row may be such a row.
 //!
-//! Three things still cross the groups. The joint search tests the first two, but only in its own worlds:
+//! Two things still cross the groups:
 //!
-//! - The code under check might read or change more than its declaration says.
-//! - The pages of a view may read another group through `View::related`. No step and no declared rule reads pages.
+//! - The code under check might read or change more than its declaration says. The joint search tests that, but only in
+//!   its own worlds.
 //! - A lost message stops all groups. It also makes the check incomplete, whichever search finds it.
 
 use crate::entity_reads::{EntityReads, join, related_groups};
@@ -87,9 +87,14 @@ pub(super) fn groups(task: &Task) -> Vec<Group> {
     // The entities of each group. Commands relate some, and views and rules join further sets.
     let mut entity_sets = related_groups(system);
 
+    // Only generated code has pages, which also read the rows of `View::related`.
+    let checks_code = !task.subject.interprets(&task.system);
     for view in &system.views {
         let mut read = EntityReads([view.entity].into());
         view.filter.iter().for_each(|filter| read.expr(filter));
+        if checks_code && let Some(related) = view.related() {
+            read.expr(related);
+        }
         join(&mut entity_sets, read.0);
     }
     let rules = system.rules.iter().enumerate().filter(|(_, rule)| rule.is_decided_within(task.bound));

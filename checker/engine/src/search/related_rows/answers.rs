@@ -46,6 +46,8 @@ pub(super) enum Query<'a> {
     Rule(usize, &'a Expr),
     /// The presence of a row in a view with this filter, which reads other rows.
     View(Identity, &'a Expr),
+    /// The pages that generated code returns for a row, if their filter reads a second one.
+    Pages([Identity; 2]),
 }
 
 /// An index into [`AnswerTable::queries`].
@@ -138,6 +140,7 @@ impl<'a> AnswerTable<'a> {
             Query::Command(index) => grounder.command_key(KeySettings { task, rules, stuttering }, index),
             Query::Rule(index, body) => grounder.conditions_key([body, &rules.premises[index]]),
             Query::View(row, filter) => grounder.view_key(filter, row),
+            Query::Pages(rows) => grounder.pages_key(rows),
         };
 
         let mut parts = vec![key];
@@ -184,7 +187,7 @@ impl<'a> AnswerTable<'a> {
         let tally = match query {
             Query::Command(command) => return self.execute_command(command, id, world),
             Query::Rule(index, body) => self.executor.rule(index, body, id, world),
-            Query::View(..) => {
+            Query::View(..) | Query::Pages(_) => {
                 self.check_views(world)?;
                 QueryTally::new(&self.executor.rules)
             }

@@ -14,6 +14,7 @@
 
 mod group;
 
+use crate::entity_reads::EntityReads;
 use crate::rules::Builtin;
 use crate::search::related_rows::answers::{AnswerTable, Query};
 use crate::search::related_rows::content_set::ContentSet;
@@ -26,7 +27,7 @@ use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::{RuleSet, WorldId};
 use crate::task::Task;
 use group::{GroupKind, QueryGroup};
-use selvedge_spec::ir::{RuleBody, System};
+use selvedge_spec::ir::RuleBody;
 use std::collections::BTreeMap;
 
 /// The largest number of queries in a group.
@@ -84,7 +85,7 @@ impl<'a> AnswerCache<'a> {
         for queries in commands_by_row(task, cache.identities()).values() {
             cache.add_groups(queries, GroupKind::Commands)?;
         }
-        cache.add_groups(&queries_over_worlds(&task.system, cache.identities()), GroupKind::OverWorlds)?;
+        cache.add_groups(&queries_over_worlds(task, cache.identities()), GroupKind::OverWorlds)?;
         Ok(cache)
     }
 
@@ -208,8 +209,11 @@ fn commands_by_row<'a>(task: &Task, identities: &Identities) -> BTreeMap<Option<
     commands
 }
 
-/// Lists the declared rules over worlds, and each row of each view whose filter reads other rows.
-fn queries_over_worlds<'a>(system: &'a System, identities: &Identities) -> Vec<Query<'a>> {
+/// Lists the declared rules over worlds, and each row of each view whose filter reads other rows. For generated
+/// code, it adds each pair of rows that the pages of a view can relate.
+fn queries_over_worlds<'a>(task: &'a Task, identities: &Identities) -> Vec<Query<'a>> {
+    let system = &task.system;
+    let checks_code = !task.subject.interprets(system);
     let mut queries = Vec::new();
     for (index, rule) in system.rules.iter().enumerate() {
         if let RuleBody::World(body) = &rule.body {
@@ -220,6 +224,13 @@ fn queries_over_worlds<'a>(system: &'a System, identities: &Identities) -> Vec<Q
         if let Some(filter) = view.filter.as_ref().filter(|filter| filter.relates_rows()) {
             let rows = identities.of_entity(view.entity).into_iter();
             queries.extend(rows.map(|row| Query::View(row, filter)));
+        }
+        if checks_code && let Some(related) = view.related() {
+            let mut read = EntityReads::default();
+            read.expr(related);
+            for other in read.0.into_iter().flat_map(|entity| identities.of_entity(entity)) {
+                queries.extend(identities.of_entity(view.entity).into_iter().map(|row| Query::Pages([row, other])));
+            }
         }
     }
     queries

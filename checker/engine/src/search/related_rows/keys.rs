@@ -123,6 +123,12 @@ impl<'a> Grounder<'a> {
         self.tuple(&parts)
     }
 
+    /// Returns the key of the pages of a view: the contents of two rows. The parameters take their values from these.
+    pub(super) fn pages_key(&mut self, rows: [Identity; 2]) -> GroundTerm {
+        let contents = rows.map(|row| self.content(row));
+        self.tuple(&contents)
+    }
+
     /// Returns the key of the bound's command with this index: the addressed row, the outcome that answers, and that
     /// outcome's key.
     pub(super) fn command_key(&mut self, settings: KeySettings<'a>, index: usize) -> GroundTerm {

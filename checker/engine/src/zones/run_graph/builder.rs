@@ -16,6 +16,7 @@ use crate::zones::branch::{Branch, DeclinedItem};
 use crate::zones::chooser::earliest_point;
 use crate::zones::control::{PassEnd, SearchControl, WorkLimit};
 use crate::zones::cuts::{Cuts, ZonePiece};
+use crate::zones::drift::LAST_CLOCK;
 use crate::zones::input::RunRule;
 use crate::zones::location::TimedLocation;
 use crate::zones::model::TimedModel;
@@ -152,7 +153,7 @@ impl GraphBuilder<'_, '_> {
             // Time has already passed in the zone of a node, so without crossing a cut the run stays in it.
             if later.sides == self.graph.nodes[node].sides {
                 self.add_edge(node, node, None);
-            } else {
+            } else if later.zone.least(NOW) <= LAST_CLOCK {
                 self.add_edge_to_piece(node, None, shape, later);
             }
         }

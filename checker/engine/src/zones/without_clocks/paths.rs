@@ -136,7 +136,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
     /// Returns the path to where a rule cannot be evaluated (`meaningless`), or else the path that decides the rule.
     fn path_of(&self, ruling: &Ruling) -> Option<UntimedPath> {
         let first_world = ruling.first.as_ref()?;
-        let steps = ruling.meaningless.as_ref().or(ruling.decided.as_ref())?;
+        let steps = ruling.path()?;
         self.task.path(first_world, steps)
     }
 

@@ -18,9 +18,10 @@ mod changes;
 mod inputs;
 mod witnesses;
 
+use crate::guesses::terms::{compare, int};
 use cases::witnessed;
-use selvedge_spec::internal::any;
-use selvedge_spec::ir::{Command, Expr, Fairness, Path, System};
+use selvedge_spec::internal::{CLOCK_END, all, any, not};
+use selvedge_spec::ir::{Command, Comparison, Expr, Fairness, Path, System, Time};
 use std::collections::BTreeSet;
 
 /// A condition on `self` under which a command is enabled, once its deadlines have passed.
@@ -29,6 +30,8 @@ pub struct Enabling {
     pub condition: Expr,
     /// The values that the condition compares with `now`. Time is sure to pass them only if no step changes them.
     pub deadlines: BTreeSet<Path>,
+    /// The condition that the command is enabled only after the end of the clock; `None` if time does not matter.
+    pub too_late: Option<Expr>,
 }
 
 impl Enabling {
@@ -52,7 +55,13 @@ impl Enabling {
                 part.visit_paths(&mut |path| _ = deadlines.insert(path.clone()));
             }
         });
-        Self { condition, deadlines }
+
+        let too_late = if condition.reads_clock() {
+            Some(all([condition.clone(), not(at_end_of_clock(&condition))]))
+        } else {
+            None
+        };
+        Self { condition, deadlines, too_late }
     }
 
     /// Returns the condition under which a timer will be due; `None` for another command.
@@ -69,6 +78,12 @@ impl Enabling {
 
         let mut deadlines = BTreeSet::new();
         due.instant.visit_paths(&mut |path| _ = deadlines.insert(path.clone()));
-        Some(Self { condition: due.condition.clone(), deadlines })
+        let too_late = all([due.condition.clone(), compare(Comparison::Gt, &due.instant, &int(CLOCK_END))]);
+        Some(Self { condition: due.condition.clone(), deadlines, too_late: Some(too_late) })
     }
+}
+
+/// Replaces `now` by the last instant of the clock.
+fn at_end_of_clock(expr: &Expr) -> Expr {
+    if *expr == Expr::Time(Time::Now) { int(CLOCK_END) } else { expr.map_children(|child, _| at_end_of_clock(child)) }
 }

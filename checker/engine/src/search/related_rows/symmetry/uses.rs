@@ -82,7 +82,16 @@ impl<'a> ValueUses<'a> {
             (None, Some(entity)) => printer.on(entity),
             (None, None) => printer,
         };
-        UseScope { item, printer, enclosing: None, entity, command, bound: Vec::new(), elements: Vec::new() }
+        UseScope {
+            item,
+            printer,
+            enclosing: None,
+            entity,
+            command,
+            parameters: None,
+            bound: Vec::new(),
+            elements: Vec::new(),
+        }
     }
 
     fn key(&self, entity: EntityId) -> ValueShape {
@@ -174,11 +183,16 @@ impl<'a> ValueUses<'a> {
         let scope = self.scope(name.as_str(), Some(*entity), None);
         filter.iter().for_each(|filter| self.condition(filter, &scope));
 
-        // The order of a view matters only for the pages that generated code returns. Elsewhere, a check sorts the rows
-        // of a view before it compares them.
-        if let Some(Query { selectors, order, parameters: _, condition: _, related: _, tenant: _ }) = query
+        // The order of a view and its tests of other rows matter only for the pages that generated code returns.
+        // Elsewhere, a check compares the sorted rows that pass the filter.
+        if let Some(Query { selectors, order, related, parameters, condition: _, tenant: _ }) = query
             && checks_code
         {
+            let printer = scope.printer.clone().with_inputs(parameters);
+            let parameters = Some(self.sorts.add_record(self.system, parameters));
+            let scope = UseScope { printer, parameters, ..scope };
+            related.iter().for_each(|related| self.condition(related, &scope));
+
             // A selector compares a column with a parameter of the view. Any but `==` depends on the order of values.
             let ranges = selectors.iter().filter(|it| it.comparison != Comparison::Eq).map(|it| &it.column);
             for column in order.iter().map(|key| &key.column).chain(ranges) {

@@ -184,7 +184,7 @@ impl<'a> ValueUses<'a> {
     /// Returns the places of the row, the inputs or the element at which a path starts.
     fn root(&mut self, root: &'a Root, scope: &UseScope<'a>) -> ValueShape {
         let shape = match root {
-            Root::Input => scope.command.map(|command| &self.inputs[command.0]),
+            Root::Input => scope.command.map(|command| &self.inputs[command.0]).or(scope.parameters.as_ref()),
             Root::Row | Root::Before | Root::After | Root::Basis => scope.entity.map(|entity| &self.rows[entity.0]),
             Root::Bound(depth) => scope.bound.get(*depth).map(|entity| &self.rows[entity.0]),
             Root::Element(depth) => scope.elements.get(*depth),

@@ -29,6 +29,8 @@ pub(super) struct UseScope<'a> {
     pub(super) entity: Option<EntityId>,
     /// The command whose inputs are in scope.
     pub(super) command: Option<CommandId>,
+    /// The record of the parameters of a view, which `input` names there.
+    pub(super) parameters: Option<ValueShape>,
     /// The entities of the rows that quantifiers bind, outermost first.
     pub(super) bound: Vec<EntityId>,
     /// For each element of a list that is bound, outermost first, the places at which its values occur.
