@@ -1,11 +1,12 @@
 //! A system with the code that was generated from its declaration, ready to be checked.
 
 use crate::check::{CheckPlan, Options};
+use crate::comparison::{Comparison, compare};
 use crate::declaration::{CommandError, Declaration};
+use crate::evidence::proof_file_problems;
 use crate::interactive::{DynSession, Session, SessionInput};
 use crate::report::internal::with_proof_file;
 use crate::report::{Report, Style, text};
-use crate::runs::comparison::{Comparison, compare};
 use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
 use selvedge::Store;
@@ -117,36 +118,41 @@ impl GeneratedSystem {
         plan.check(declaration, options, &self.make_subject)
     }
 
-    /// Asserts that the generated code does what the declaration says, in a few hundred random runs. That takes seconds, and
-    /// needs neither a bound nor Z3. It does not judge the declared rules: [`assert_all_hold`](Self::assert_all_hold) does.
+    /// Asserts that the generated code does what the declaration says: in random runs, and in steps from rows at the
+    /// limits of guards and types. That takes seconds, and needs neither a bound nor Z3. It does not judge the declared
+    /// rules: [`assert_all_hold`](Self::assert_all_hold) does.
     ///
-    /// Returns the outcomes that no run has executed, such as `Pay.late`, and names them in the output of `cargo test`.
+    /// Returns the outcomes that were not executed and that the declaration excuses, such as `Pay.late`.
     ///
     /// # Panics
-    /// If an outcome, a row, an event, an error, a view or their JSON differs, with the path to it as the message.
+    /// If an outcome, a row, an event, an error, a view or their JSON differs, with the steps to it as the message. Also
+    /// if any other outcome was not executed.
     #[track_caller]
-    #[expect(clippy::must_use_candidate, reason = "the outcomes are printed too")]
+    #[expect(clippy::must_use_candidate, reason = "the declaration names these outcomes too")]
     pub fn assert_matches_declaration(&self) -> Vec<String> {
-        let compared = self.declaration(false).and_then(|declaration| compare(&declaration, &self.make_subject));
-        let Comparison { difference, unexecuted, proof_file_problems } =
-            compared.unwrap_or_else(|error| panic!("{}", error.message));
-        if let Some(difference) = difference {
-            panic!(
+        let compared = self.declaration(false).and_then(|declaration| {
+            for problem in proof_file_problems(&declaration) {
+                // Cargo would hide the output of `eprintln`. The result does not depend on whether anybody can read this.
+                let _ = std::io::stderr().write_all(format!("note: {problem}\n").as_bytes());
+            }
+            compare(&declaration, &Options::default(), &self.make_subject)
+        });
+
+        match compared.unwrap_or_else(|error| panic!("{}", error.message)) {
+            Comparison::Matches { excused } => excused,
+            Comparison::Differs(difference) => panic!(
                 "`{}` does not do what `{}` declares, so no proof applies to it:\n{difference}\
                  help: if the store is generated from this file, that is a fault of Selvedge; please report it",
                 self.store, self.path
-            );
+            ),
+            Comparison::Incomplete(outcomes) => panic!(
+                "no step has executed these outcomes of `{}`, so their code is untested:\n    {}\n\
+                 help: if one cannot answer, mend its guard or delete it. To do without its test, write \
+                 `#[allow(every_outcome_reached, reason = \"...\")]` before it",
+                self.store,
+                outcomes.join("\n    ")
+            ),
         }
-
-        let mut notes = proof_file_problems;
-        if !unexecuted.is_empty() {
-            notes.push(format!("no run of `{}` has executed `{}`", self.name, unexecuted.join("`, `")));
-        }
-        for note in notes {
-            // Cargo would hide the output of `eprintln`. The result does not depend on whether anybody can read this.
-            let _ = std::io::stderr().write_all(format!("note: {note}\n").as_bytes());
-        }
-        unexecuted
     }
 
     /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. A

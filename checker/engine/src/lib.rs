@@ -42,12 +42,14 @@
 //! | | `runs`, `cutoff`, `induction` | random runs; proofs by a few rows; proofs by a solver |
 //! | | `derived_bounds` | bounds that the user has not declared |
 //! | plan | [`check`], [`unbounded`] | the order of the methods, and the verdict from their evidence |
-//! | other uses | [`interactive`] | a session in which a person chooses the steps |
+//! | other uses | `comparison` | the test that generated code does what its declaration says |
+//! | | [`interactive`] | a session in which a person chooses the steps |
 //! | | `model` | a generated store as a model of stateright (feature `stateright`) |
 //! | | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
 mod bounded;
 pub mod check;
+mod comparison;
 mod cutoff;
 mod derived_bounds;
 mod engines;

@@ -7,14 +7,15 @@ mod left_out;
 
 use crate::commands::support::run_in;
 use crate::plan::laws::with_kept_proofs;
-use crate::plan::planned;
+use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{declared, is_proved, shown};
 use left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::{proof_file_problems, without_methods};
+use selvedge_engine::internal::{Comparison, compare, proof_file_problems, without_methods};
 use selvedge_engine::report::RuleReport;
 use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::rules::Kind;
+use selvedge_engine::unbounded::internal::interpreter;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 use std::path::{Path, PathBuf};
@@ -240,5 +241,15 @@ fn assert_invariants_can_be_kept(designs: &[&str]) {
             "{proof_file}\n{}",
             shown(&report)
         );
+    }
+}
+
+#[test]
+#[ignore = "slow: compares over a hundred designs"]
+fn without_z3_the_comparison_of_code_executes_every_outcome_of_the_right_designs() {
+    for name in designs_in("right", &[]) {
+        let text = std::fs::read_to_string(corpus().join(format!("right/{name}.life"))).expect("a design");
+        let compared = compare(&declared(&text), &without_solver(), &interpreter).expect("it is not too large");
+        assert!(matches!(compared, Comparison::Matches { .. }), "{name}: {compared:?}");
     }
 }

@@ -6,7 +6,7 @@ use selvedge_sql_schema::{Dialect, schema};
 
 const TICKETS: GeneratedSystem = system!("tickets", TicketsStore, "src/lifecycle.life");
 
-/// Random runs compare the generated code with the declaration. The output names the outcomes that they did not execute.
+/// Compares the generated code with the declaration, in every outcome.
 #[test]
 fn the_code_does_what_is_declared() {
     TICKETS.assert_matches_declaration();

@@ -7,13 +7,14 @@ pub(crate) struct Pieces {
 }
 
 impl Pieces {
-    /// Splits a text at white space outside of strings and comments.
+    /// Splits a text at white space outside of strings, bytes and comments.
     pub(crate) fn of(text: &str) -> Self {
         let (mut pieces, mut piece, mut rest) = (Vec::new(), String::new(), text);
         let mut have_comments = false;
         while let Some(first) = rest.chars().next() {
             let length = match first {
                 '"' => quoted(rest),
+                '\'' if rest.starts_with("' '") => 3,
                 '/' if rest.starts_with("//") => rest.find('\n').unwrap_or(rest.len()),
                 '/' if rest.starts_with("/*") => rest.find("*/").expect("no nested comments here") + 2,
                 first => first.len_utf8(),

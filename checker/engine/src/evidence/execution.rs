@@ -76,6 +76,21 @@ impl Evidence<'_> {
         rules
     }
 
+    /// Loads some rows into the system under check, and executes one command at an instant. The rows need not be
+    /// reachable, so this says nothing about the design. It adds to the coverage, and can break the sought rules.
+    pub(crate) fn probe(&mut self, rows: &World, now: i64, command: (CommandId, Input)) {
+        let time = now - self.setting.declared_system.clock_start;
+        let mut actions = if time > 0 { vec![Action::wait(time)] } else { Vec::new() };
+        actions.push(Action::send(CommandIndex::new(0), Delivery::AtOnce));
+
+        let path = PlannedPath { commands: vec![command], actions, settled: Settled::All, cells: Vec::new() };
+        let Some(executed) = self.execute(rows, path) else { return };
+        self.found.cells.extend(&executed.graph.cells);
+        for rule in self.sought.clone() {
+            self.record(rule, &executed);
+        }
+    }
+
     /// Lists the rules that a finite run can decide.
     pub(super) fn rules_of_runs(&self) -> Vec<RuleId> {
         let system = self.setting.declared_system;

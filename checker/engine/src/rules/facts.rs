@@ -1,7 +1,9 @@
 //! Checks rows against their types, and against the facts that the static analysis proved for their state.
 
+use selvedge_spec::internal::values::nth;
 use selvedge_spec::interpret::{Row, Value, admits};
-use selvedge_spec::ir::{Entity, Fact, Known, Presence, System};
+use selvedge_spec::ir::{Entity, Fact, Field, Known, Presence, System, TypeKind};
+use std::sync::Arc;
 
 /// Describes the key or the first field that is outside the range of its type; `None` if there is none.
 #[must_use]
@@ -51,6 +53,41 @@ pub(crate) fn is_one_of(known: &Known, value: &Value) -> bool {
         }
         // `Known::Any` allows every value, and a fact says nothing about a value of another type.
         _ => true,
+    }
+}
+
+/// Changes the fields of a row as little as possible, so that they satisfy the facts of its state.
+pub(crate) fn fitted(system: &System, entity: &Entity, mut row: Row) -> Row {
+    if let Some(facts) = &entity.facts[row.state.0] {
+        fit_fields(system, &entity.fields, &facts.fields, &mut row.fields);
+    }
+    row
+}
+
+fn fit_fields(system: &System, fields: &[Field], facts: &[Fact], values: &mut [Option<Value>]) {
+    for ((field, fact), value) in fields.iter().zip(facts).zip(values) {
+        match fact.presence {
+            Presence::Absent => *value = None,
+            Presence::Present => _ = value.get_or_insert_with(|| nth(system, &field.ty, 0)),
+            Presence::Either => {}
+        }
+
+        match (&fact.value, value) {
+            (Known::Bool(known), Some(Value::Bool(value))) => *value = *known,
+            (Known::Int(set), Some(Value::Int(value))) => {
+                let nearest_of_each = set.ranges.iter().map(|(low, high)| (*value).clamp(*low, *high));
+                *value = nearest_of_each.min_by_key(|nearest| nearest.abs_diff(*value)).unwrap_or(*value);
+            }
+            (Known::Enum(set), Some(Value::Variant(index))) => {
+                *index = set.range(*index..).chain(set.last()).next().copied().unwrap_or(*index);
+            }
+            (Known::Record(facts), Some(Value::Record(values)))
+                if let Some(TypeKind::Record(fields)) = system.underlying_kind(&field.ty) =>
+            {
+                fit_fields(system, fields, facts, Arc::make_mut(values));
+            }
+            _ => {}
+        }
     }
 }
 

@@ -16,19 +16,18 @@
 //! | `shrinking` | makes a long run shorter by other numbers |
 //! | `alone` | the runs without other methods, for `selvedge mutants` and the test vectors |
 //! | `exchange` | the runs that `selvedge diff` and `selvedge migrate` take from one version to another |
-//! | `comparison`, `edges` | the runs as a test of generated code |
+//! | `probes` | single steps from made-up rows, as a test of generated code |
 
 mod acceleration;
 mod aimed;
 pub(crate) mod alone;
 mod boundaries;
-pub(crate) mod comparison;
-mod edges;
 pub(crate) mod exchange;
 mod guided;
 mod hangs;
 mod inputs;
 mod odds;
+mod probes;
 mod seeds;
 mod shrinking;
 mod stored;
@@ -85,6 +84,9 @@ const RUNS_FROM_WORLD: usize = 10;
 
 /// A run usually keeps one in this many of the steps that change nothing.
 const IDLE_SHARE: u8 = 32;
+
+/// Runs that test generated code keep more of them. Faulty code may act just where the declaration does not.
+const IDLE_SHARE_FOR_CODE: u8 = 3;
 
 /// The number of steps up to which a path is short. Of a longer path to a new outcome, only the last step is executed.
 /// The interpreter has taken all others.
@@ -169,6 +171,20 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Adds runs until there are `count`.
     pub(crate) fn run_up_to(&mut self, count: usize) {
         self.run_while(count, &mut self.random_inputs(), &|_| true);
+    }
+
+    /// Puts generated code to the test, until the evidence has a difference: in the paths of the proof file, in random
+    /// runs, in a run to each value of each part of a guard, and in [probes].
+    pub(crate) fn test_code(&mut self) {
+        self.corpus.idle_share = Some(IDLE_SHARE_FOR_CODE);
+        self.follow_kept_paths();
+        self.run_up_to(2 * RUNS);
+
+        let to_guards = self.runs_to_guards();
+        for run in &to_guards {
+            self.evidence.follow(run.clone(), FOUND_BY_RUN);
+        }
+        self.probe_commands(&to_guards);
     }
 
     /// Drops steps from a run as long as the step `next` still gets the same answer after it.

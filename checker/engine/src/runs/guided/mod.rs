@@ -47,7 +47,7 @@ mod work;
 
 use super::boundaries::numbers_in_guards;
 use super::inputs::RandomInputs;
-use super::{FOUND_BY_RUN, RandomRuns, SwarmEffort};
+use super::{RandomRuns, SwarmEffort};
 use crate::simulation::Run;
 use features::{FeatureKind, Sighting};
 use leaps::Leap;
@@ -117,14 +117,6 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         search.keep_shortest_paths();
         search.go_on_by_leaps();
         self.search_by_swarm(SwarmEffort::AfterSteps(max_work));
-    }
-
-    /// Seeks the missing outcomes with little work, and executes a path to each value of each part of a guard. Code with
-    /// another limit in `is_open && len(parts) < 3` differs only where that part is false.
-    pub(super) fn cover_guards(&mut self) {
-        for run in self.runs_to_guards() {
-            self.evidence.follow(run, FOUND_BY_RUN);
-        }
     }
 
     /// Returns a run to each value of each part of a guard that a brief search reaches.

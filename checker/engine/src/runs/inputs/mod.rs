@@ -173,6 +173,13 @@ impl<'a> RandomInputs<'a> {
         Some(RunStep::Command(id, Input(values)))
     }
 
+    /// Draws a value of any type, as for an input.
+    pub(super) fn value(&mut self, ty: &'a Type, world: &World, now: i64) -> Value {
+        let system = self.system;
+        let scale = self.one_of(&SCALES);
+        ValueDraw::new(self, now, scale).value(system, ty, world)
+    }
+
     /// Mostly lets a caller be someone whom the addressed row names. A stranger gets past few guards.
     fn address_as_owner(&mut self, command: &Command, row: &Row, values: &mut [Option<Value>]) {
         let system = self.system;

@@ -125,7 +125,8 @@ impl<'a> Demands<'a> {
     }
 
     /// Returns true unless an outcome is excused, or needs a row in a waived state.
-    fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
+    #[must_use]
+    pub fn is_wanted(&self, id: CommandId, outcome: OutcomeId) -> bool {
         let command = self.system.command(id);
         let required_states =
             self.system.entity(command.entity).state_ids().filter(|state| self.requires_state(command.entity, *state));
