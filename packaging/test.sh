@@ -23,8 +23,7 @@ try() {
     bare "$selvedge" check --quiet --bound s loom_agent >report || fail "$1: LoomAgent does not pass: $(<report)"
 
     bare "$selvedge" init --template service "$1/shop" >/dev/null
-    # Without `--unbounded`, a missing Z3 would not fail the check.
-    bare "$selvedge" check --quiet --unbounded "$1/shop/src/lifecycle.life" >report || fail "$1: the service is not proved: $(<report)"
+    bare "$selvedge" check --quiet "$1/shop/src/lifecycle.life" >report || fail "$1: the service is not proved: $(<report)"
     grep 'holds  *always .* for every value and any number of rows' report || fail "$1: the report has no proof: $(<report)"
 }
 

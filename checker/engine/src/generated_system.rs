@@ -140,11 +140,7 @@ impl GeneratedSystem {
 
         match compared.unwrap_or_else(|error| panic!("{}", error.message)) {
             Comparison::Matches { excused } => excused,
-            Comparison::Differs(difference) => panic!(
-                "`{}` does not do what `{}` declares, so no proof applies to it:\n{difference}\
-                 help: if the store is generated from this file, that is a fault of Selvedge; please report it",
-                self.store, self.path
-            ),
+            Comparison::Differs(difference) => self.fail_for(&difference),
             Comparison::Incomplete(outcomes) => panic!(
                 "no step has executed these outcomes of `{}`, so their code is untested:\n    {}\n\
                  help: if one cannot answer, mend its guard or delete it. To do without its test, write \
@@ -155,15 +151,32 @@ impl GeneratedSystem {
         }
     }
 
+    #[track_caller]
+    fn fail_for(&self, difference: &str) -> ! {
+        panic!(
+            "`{}` does not do what `{}` declares, so no proof applies to it:\n{difference}\
+             help: if the store is generated from this file, that is a fault of Selvedge; please report it",
+            self.store, self.path
+        )
+    }
+
     /// Asserts that the generated code passes every method of `selvedge check`: all bounds, random runs and proofs. A
     /// rule without `within` must be proved. If that takes Z3 and it is missing, the message says how to install it.
     ///
     /// # Panics
-    /// If the verdict is not *holds*, with the report as the message.
+    /// If the verdict is not *holds*, with the report as the message. Also if
+    /// [`assert_matches_declaration`](Self::assert_matches_declaration) would find a difference.
     #[track_caller]
     pub fn assert_all_hold(&self) {
-        let check = |declaration| self.check_with(&declaration, &Options::default(), CheckPlan::new());
-        assert_passed(self.declaration(false).and_then(check));
+        let declaration = self.declaration(false).unwrap_or_else(|error| panic!("{}", error.message));
+        let options = Options::default();
+        assert_passed(self.check_with(&declaration, &options, CheckPlan::new()));
+
+        // The proofs are about the declaration, and the check has executed the code only in the worlds that it has met.
+        let compared = compare(&declaration, &options, &self.make_subject);
+        if let Comparison::Differs(difference) = compared.unwrap_or_else(|error| panic!("{}", error.message)) {
+            self.fail_for(&difference);
+        }
     }
 
     /// Asserts that every rule holds for the generated code within the bound of this name. For tests of the crate that

@@ -24,7 +24,7 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
         (Verdict::Violated, _) if gaps.is_empty() => writeln!(out, "breaking ({breaking} of {all})"),
         (Verdict::Violated, _) => writeln!(out, "breaking ({breaking} of {all}), {gaps}"),
         (_, 0) => writeln!(out, "no change found, but not everything could be compared"),
-        (_, count) => writeln!(out, "undecided ({}), {gaps}", plural(count, "compatible change")),
+        (_, count) => writeln!(out, "incomplete ({})", plural(count, "compatible change")),
     };
     for change in changes {
         let kind = if change.breaking { "breaking" } else { "compatible" };

@@ -12,19 +12,11 @@ fn the_code_does_what_is_declared() {
     TICKETS.assert_matches_declaration();
 }
 
-/// The generated code is compared with the declaration within each bound and in random runs. If Z3 is installed, it tries to
-/// prove the safety rules for every value and any number of rows.
+/// Each rule is proved for every value and any number of rows, or holds in the bounds after its `within`. That needs Z3.
 #[test]
 #[ignore = "slow: run it with `cargo test --release -- --ignored`"]
 fn every_rule_holds() {
     TICKETS.assert_all_hold();
-}
-
-/// This one also fails if a proof is missing.
-#[test]
-#[ignore = "slow: needs Z3; run it with `cargo test --release -- --ignored`"]
-fn every_rule_is_proved() {
-    TICKETS.assert_holds("unbounded");
 }
 
 /// `SELVEDGE_BLESS=1 cargo test schemas` writes both anew.

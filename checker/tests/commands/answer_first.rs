@@ -86,7 +86,7 @@ fn explain_knows_the_words_of_a_report() {
     let words = figures.flat_map(|line| line.split([' ', ':'])).filter(|word| word.starts_with(char::is_alphabetic));
     let words: Vec<&str> = words.collect();
     assert!(words.len() >= 9, "{out}");
-    let others = ["violated", "Built-in rules", "lock-step", "not applicable", "left out", "identities", "Hazards"];
+    let others = ["violated", "Built-in rules", "lock-step", "nothing to check", "left out", "identities", "Hazards"];
     for word in words.into_iter().chain(others).chain(["reads", "outside", "from", "due"]) {
         let ran = run(&[&["explain"][..], &word.split(' ').collect::<Vec<_>>()].concat());
         assert!(ran.exit == 0 && ran.out.lines().count() >= 3, "{word}: {}", ran.err);

@@ -224,7 +224,7 @@ fn a_limit_leaves_proofs_and_searches_undecided_and_the_rest_decided() {
         let compared = compare_with(&old, &new, &options);
         assert_eq!(compared.exit(), Inconclusive);
         assert_eq!(compared.undecided, [format!("the behaviour of `Place`: {cause}")]);
-        assert!(text(&compared, "a", "b").starts_with("a -> b: undecided (1 compatible change)\n"));
+        assert!(text(&compared, "a", "b").starts_with("a -> b: incomplete (1 compatible change)\n"));
         let report: Json = serde_json::from_str(&json(&compared, "a", "b")).expect("JSON");
         assert_eq!((&report["verdict"], &report["breaking"]), (&"incomplete".into(), &false.into()));
     }

@@ -140,6 +140,7 @@ fn an_unknown_bound_is_refused() {
     let bounds = DOOR.find("bound two").expect("a bound")..DOOR.find("always open_doors").expect("a rule");
     let mut text = DOOR.to_owned();
     text.replace_range(bounds, "");
+    let text = text.replace(" within two, one", "");
     for (text, bound) in [(text.as_str(), Some("two")), (DOOR, Some("three")), (DOOR, Some(""))] {
         let options = CheckOptions { bound: bound.map(str::to_owned), ..CheckOptions::default() };
         let refused = check_interpreted(&declared(text), &options).expect_err("nothing to check");

@@ -7,15 +7,12 @@ use std::collections::BTreeSet;
 const VERDICTS: [&str; 4] = ["holds", "violated", "incomplete", "vacuous"];
 
 /// Terms that occur within sentences, where no position marks them.
-const IN_SENTENCES: [&str; 12] = [
+const IN_SENTENCES: [&str; 9] = [
     "derived bound",
     "fair run",
     "first rows",
     "headline",
     "machine",
-    "not decided",
-    "not evaluated",
-    "not finished",
     "plan",
     "random runs",
     "symmetry reduction",
@@ -33,7 +30,7 @@ fn every_term_of_a_report_is_defined() {
     }
 
     let terms: BTreeSet<_> = reports.lines().flat_map(terms_of).chain(IN_SENTENCES).collect();
-    for expected in ["not proved", "depth", "by example", "Built-in rules"] {
+    for expected in ["left out", "depth", "by example", "Built-in rules"] {
         assert!(terms.contains(expected), "the layout of reports has changed: {terms:?}");
     }
     let unknown: Vec<_> = terms.into_iter().filter(|term| run(&["explain", term]).exit != 0).collect();

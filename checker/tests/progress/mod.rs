@@ -12,6 +12,7 @@ use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::internal::without_methods;
 use selvedge_engine::report::Report;
 use selvedge_engine::rules::Kind;
+use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 
@@ -94,7 +95,8 @@ fn without_z3_hangs_are_found_and_nothing_counts_as_proved() {
         let report = planned(faulty, &without_solver());
         assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
 
-        crate::plan::assert_holds_only_within_bound(right, "ends");
+        let rule = report.rules.iter().find(|rule| rule.kind == Kind::Eventually).expect("it has one");
+        crate::plan::assert_holds_only_within_bound(right, &rule.name);
     }
 }
 

@@ -72,7 +72,7 @@ fn fischers_protocol_holds_exactly_if_the_wait_is_as_long_as_the_write() {
 /// The model checker `TChecker` stores as many zones. More would mean that widening or inclusion has become weaker.
 #[test]
 fn fischers_protocol_for_six_processes_has_few_zones() {
-    let text = edited(&example("fischer"), "Process: 8", "Process: 6");
+    let text = edited(&edited(&example("fischer"), "Process: 8", "Process: 6"), " within three", "");
     let report = checked(&parsed(&text), &Options { bound: Some("eight".to_owned()), ..Options::default() });
     assert!(report.verdict == Verdict::Holds && report.worlds <= 2_378, "{}", shown(&report));
 }

@@ -92,7 +92,10 @@ fn no_proof_assumes_a_delay_or_overlooks_a_skew() {
 #[test]
 fn zones_find_the_paths_that_need_a_skew() {
     need!(Z3);
-    let report = crate::plan::planned(&edited(&example("skew"), "LOCKED = 10s", "LOCKED = 2s"), &selvedge_engine::check::Options::default());
+    let report = crate::plan::planned(
+        &edited(&example("skew"), "LOCKED = 10s", "LOCKED = 2s"),
+        &selvedge_engine::check::Options::default(),
+    );
     assert!(report.verdict == Verdict::Violated && rule(&report, "twice").path.is_some(), "{}", shown(&report));
     let in_flight = edited(BADGES, "Badge: 1;", "Badge: 1; Badge.late: 1;");
     let in_flight = edited(&in_flight, "b in Void && now + 1s < b.issued + 8h", "b in Valid && now > b.ends + 2min");

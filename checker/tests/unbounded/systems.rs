@@ -46,7 +46,7 @@ fn every_safety_rule_of_the_independent_examples_is_proved() {
         let unmet = report.rules.iter().filter(|rule| rule.verdict != Verdict::Holds).map(|rule| rule.name.as_str());
         assert_eq!((unmet.collect::<Vec<_>>(), report.findings.len()), (open.to_vec(), hazards), "{text}");
         assert!(text.contains("Every safety rule holds for every value and any number of rows."), "{text}");
-        assert!(text.contains(&format!("[1] searched {arrangements} arrangements with up to 1 row")), "{text}");
+        assert!(text.contains(&format!("] searched {arrangements} arrangements with up to 1 row")), "{text}");
     }
 }
 

@@ -134,7 +134,7 @@ impl Of {
         match self {
             Door(rules) => with(DOOR, "// More rules come here.", rules),
             Tickets(rules) => with(TICKETS, "// Rules come here.", rules),
-            Other(from, to) => with(DOOR, from, to),
+            Other(from, to) => with(&DOOR.replace("within two, one", "within one"), from, to),
         }
     }
 

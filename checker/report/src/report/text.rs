@@ -223,7 +223,8 @@ impl Page {
             return;
         }
         self.title("Grounds");
-        for line in std::mem::take(&mut self.grounds).into_lines(report) {
+        let lines = std::mem::take(&mut self.grounds).into_lines(report);
+        for line in lines.into_iter().filter(|line| Some(line) != report.missing_solver()) {
             self.line(INDENT, &line);
         }
         if !report.invariants().is_empty() {
