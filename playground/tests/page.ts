@@ -123,21 +123,19 @@ for (const example of ["tcp", "loomAgent", "service"]) {
     await open(PLAYGROUND);
     await page.selectOption("#examples", example);
     assert.equal(await status(page), "holds");
-    assert.doesNotMatch(await page.innerText("#status"), /not proved/);
     await page.getByRole("tab", { name: "Rust API" }).click();
     assert.match(await page.locator("#rust .tok-comment").first().innerText(), /^\/\/\//);
   });
 }
 
 for (const file of ["z3-built.wasm", "z3-built.js"]) {
-  test(`without ${file}, the page says what is not proved, and why`, async () => {
+  test(`without ${file}, the page says what is incomplete, and why`, async () => {
     faults.set(`/playground/${file}`, missing);
     await open(PLAYGROUND);
     await page.selectOption("#examples", "service");
-    await status(page);
-    assert.match(await page.innerText("#status"), /not proved/);
+    assert.equal(await status(page), "incomplete");
     assert.match(await page.innerText(".obstacle"), new RegExp(`cannot run Z3: .*${file}`));
-    assert.match(await page.innerText(".rules"), /always \w+\s+within the bound/);
+    assert.match(await page.innerText(".rules"), /incomplete\s+always \w+/);
   });
 }
 

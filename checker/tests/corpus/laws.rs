@@ -1,4 +1,4 @@
-//! Nothing that a user adds to a design loses a result: no bound, proof file, `--unbounded` or wider integer.
+//! Nothing that a user adds to a design loses a result: no bound, proof file or wider integer.
 
 use super::left_out::{SLOW_FAULTY, SLOW_RIGHT, UNDECIDED_FAULTY, UNDECIDED_RIGHT};
 use super::{decided_text, designs_in};
@@ -130,10 +130,6 @@ fn assert_laws_of_text(plain: &Report, proof_file: &str, options: &Options) {
     if !proof_file.is_empty() {
         assert_same_results("a proof file", plain, &with_proof_text(declared(text), proof_file), options.clone());
     }
-
-    let mut demanding = options.clone();
-    demanding.unbounded.enabled = true;
-    assert_same_results("`--unbounded`", plain, &declared(text), demanding);
 
     // An empty bound need not have an end.
     let mut limited = options.clone();

@@ -4,13 +4,20 @@
 pub(super) const UNDECIDED_RIGHT: &[&str] = &[
     "boot_image_loader",
     "bresenham_plotter",
+    "capture",
+    "curling_match",
+    "filter",
     "gif_lzw_codes",
     "hls_playlist",
+    "iec104_link",
     "instalment_loan",
+    "llm_batch_scheduler",
     "pg_pipeline",
     "ring_election",
     "shareholder_meetings",
+    "telescope_time",
     "ts_packetizer",
+    "vm_quota",
     "warehouse",
 ];
 

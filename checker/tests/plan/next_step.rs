@@ -76,6 +76,15 @@ fn a_rule_without_a_proof_gets_a_bound() {
 }
 
 #[test]
+#[ignore = "slow: tries every method"]
+fn a_rule_that_holds_in_no_bound_can_be_left_out() {
+    need!(Z3);
+    let text = include_str!("../corpus/right/pg_pipeline.life");
+    let selection = proposed(text, &[]).pop().expect("some options");
+    assert_passes(text, &selection.split_whitespace().collect::<Vec<_>>());
+}
+
+#[test]
 fn commands_that_mix_tenants_are_refused() {
     need!(Z3);
     let base = "context board {

@@ -5,7 +5,8 @@ use super::{planned, without_solver};
 use crate::unbounded::support::{is_proved, shown};
 use selvedge_engine::check::Options;
 use selvedge_engine::checklist::Finding;
-use selvedge_engine::report::Report;
+use selvedge_engine::report::{Report, RuleReport};
+use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::generator::{Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};
@@ -187,13 +188,19 @@ fn each_entity_is_resettable_within_its_own_bounds() {
     }
 }
 
-/// Keeps the rules that a check has not failed, so that many declarations pass.
+/// Keeps the rules that hold or only lack a proof, so that many declarations pass or get an edit.
 fn with_passing_rules(drawn: &Drawn, report: &Report) -> Option<Drawn> {
     let is_unmet = |rule: &String| {
-        let mut unmet = report.rules.iter().filter(|it| it.verdict != Holds);
+        let mut unmet = report.rules.iter().filter(|it| it.verdict != Holds && !lacks_only_proof(report, it));
         unmet.any(|it| rule.contains(&format!(" {}:", it.name)) || rule.contains(&format!(" {} ", it.name)))
     };
     drawn.edited(|outline| outline.rules.retain(|rule| !is_unmet(rule)))
+}
+
+fn lacks_only_proof(report: &Report, rule: &RuleReport) -> bool {
+    let needs_proof =
+        matches!(rule.kind, Kind::Always | Kind::Never | Kind::Eventually) || rule.name == "rows_come_back";
+    needs_proof && rule.verdict == Incomplete && rule.detail.is_empty() && !report.is_proved(&rule.name)
 }
 
 /// Leaves one row of each entity in the bound, so that it hides more.
@@ -224,6 +231,7 @@ fn assert_headline_is_explained(report: &Report) {
 fn assert_laws_of_passing(count: usize, options: &Options) {
     let mut compared = 0;
     let mut passed = 0;
+    let mut edited = 0;
     for drawn in Generator::all().declarations().take(scaled(count)) {
         let Some(small) = drawn.edited(shrink) else { continue };
         let report = planned(&small.text, options);
@@ -244,9 +252,13 @@ fn assert_laws_of_passing(count: usize, options: &Options) {
         if report.verdict == Holds {
             assert_headline_is_explained(&report);
             passed += 1;
+        } else if report.rules.iter().all(|rule| rule.verdict == Holds || lacks_only_proof(&report, rule)) {
+            edited += usize::from(assert_passes_after_edits(&report, options));
         }
     }
-    println!("{compared} rules that hold were compared with a larger bound; {passed} checks passed");
+    println!(
+        "{compared} rules that hold were compared with a larger bound; {passed} checks passed, {edited} after an edit"
+    );
     assert!(compared > 0 && passed > 0);
 }
 

@@ -12,7 +12,6 @@ use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::internal::without_methods;
 use selvedge_engine::report::Report;
 use selvedge_engine::rules::Kind;
-use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 
@@ -90,13 +89,18 @@ fn a_hang_says_how_it_goes_on() {
 }
 
 #[test]
-fn without_z3_hangs_are_found_and_nothing_counts_as_proved() {
+fn without_z3_hangs_are_found_and_only_a_visit_of_every_world_is_a_proof() {
     for [right, faulty] in [COPY, DIAL, FLASH, REQUEST] {
         let report = planned(faulty, &without_solver());
         assert_eq!(report.verdict, Verdict::Violated, "{}", shown(&report));
 
-        let rule = report.rules.iter().find(|rule| rule.kind == Kind::Eventually).expect("it has one");
-        crate::plan::assert_holds_only_within_bound(right, &rule.name);
+        let report = planned(right, &without_solver());
+        if right == FLASH[0] {
+            assert!(is_proved(&report, "free_again"), "it has few worlds: {}", shown(&report));
+        } else {
+            let rule = report.rules.iter().find(|rule| rule.kind == Kind::Eventually).expect("it has one");
+            crate::plan::assert_holds_only_within_bound(right, &rule.name);
+        }
     }
 }
 

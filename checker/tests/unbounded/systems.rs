@@ -9,6 +9,7 @@ use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::Report;
+use selvedge_engine::rules::Kind;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
 
@@ -45,7 +46,8 @@ fn every_safety_rule_of_the_independent_examples_is_proved() {
         let text = shown(&report);
         let unmet = report.rules.iter().filter(|rule| rule.verdict != Verdict::Holds).map(|rule| rule.name.as_str());
         assert_eq!((unmet.collect::<Vec<_>>(), report.findings.len()), (open.to_vec(), hazards), "{text}");
-        assert!(text.contains("Every safety rule holds for every value and any number of rows."), "{text}");
+        let mut safety = report.rules.iter().filter(|rule| matches!(rule.kind, Kind::Always | Kind::Never));
+        assert!(safety.all(|rule| report.is_proved(&rule.name)) && report.is_proved("one_outcome"), "{text}");
         assert!(text.contains(&format!("] searched {arrangements} arrangements with up to 1 row")), "{text}");
     }
 }

@@ -39,6 +39,7 @@ impl PlanRun<'_> {
             .or_else(|| refuse_mixed_tenants(report));
         let otherwise = || {
             prove_by_lemma(report, &unproved)
+                .map(|lemma| or_check_what_holds(report, lemma))
                 .or_else(|| allow_outcome(report))
                 .or_else(|| decide_rule(report))
                 .unwrap_or_else(|| "check again with `--verbose`, which has the grounds of each verdict".to_owned())
@@ -201,10 +202,7 @@ fn allow_outcome(report: &Report) -> Option<String> {
 fn decide_rule(report: &Report) -> Option<String> {
     let rule = report.rules.iter().find(|rule| rule.kind != Kind::Builtin && rule.verdict != Verdict::Holds)?;
     if let Some(counters) = growing_counters(rule) {
-        return Some(format!(
-            "give {counters} fewer values; or check only your other rules and the outcomes, with `{}`",
-            selection_without_counters(report)
-        ));
+        return Some(or_check_what_holds(report, format!("give {counters} fewer values")));
     }
 
     let name = &rule.name;
@@ -224,11 +222,16 @@ fn decide_rule(report: &Report) -> Option<String> {
     })
 }
 
-/// Returns the options that select the declared rules which no counter keeps undecided, and the coverage.
-fn selection_without_counters(report: &Report) -> String {
-    let others = report.rules.iter().filter(|rule| rule.kind != Kind::Builtin && growing_counters(rule).is_none());
-    let options: String = others.map(|rule| format!("--rule {} ", rule.name)).collect();
-    format!("{options}--rule {}", Builtin::EveryOutcomeReached.name())
+/// Adds to some advice the options that select only the declared rules that hold, and the coverage if that does.
+fn or_check_what_holds(report: &Report, advice: String) -> String {
+    let is_listed = |rule: &&RuleReport| rule.kind != Kind::Builtin || rule.name == Builtin::EveryOutcomeReached.name();
+    let holding = report.rules.iter().filter(is_listed).filter(|rule| rule.verdict == Verdict::Holds);
+    let options: Vec<_> = holding.map(|rule| format!("--rule {}", rule.name)).collect();
+    if options.is_empty() {
+        advice
+    } else {
+        format!("{advice}. Or check only what was shown, with `{}`", options.join(" "))
+    }
 }
 
 // A report has the following causes only as text. These functions alone depend on its words.
