@@ -153,7 +153,7 @@ fn a_search_that_is_not_complete_accuses_no_line() {
         }
     }";
     let out = assert_exit(squares, &[r#"{"row":{"s":1,"area":15129,"state":"Cut"}}"#], &[], 4);
-    assert!(out.contains("line 1: not decided"), "{out}");
+    assert!(out.contains("line 1: incomplete"), "{out}");
 }
 
 #[test]

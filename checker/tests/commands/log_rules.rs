@@ -78,8 +78,8 @@ fn a_rule_that_reads_too_many_rows_is_named_and_evaluated_on_the_last_rows() {
     let declaration = hotel("always wanted: all a in Stay: some b in Stay: b.code < a.code || a.code == 1");
     let rows = (1..=500).map(|key| stay(key, 1, key)).collect::<Vec<_>>().join("\n");
     let out = assert_exit(&declaration, &[&rows], &[], 4);
-    assert!(out.contains(": undecided: every line is explained; of 2 checks, 1 not examined\n"), "{out}");
-    assert!(out.contains("not examined: rule `wanted`: line "), "{out}");
+    assert!(out.contains(": incomplete: every line is explained; of 2 checks, 1 incomplete\n"), "{out}");
+    assert!(out.contains("incomplete: rule `wanted`: line "), "{out}");
     assert_eq!(finding(&declaration, &[&rows, &stay(501, 1, 0)], &[], 1), "refuted");
 }
 

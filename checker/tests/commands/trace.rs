@@ -217,7 +217,7 @@ fn unreadable_lines_are_reported_and_skipped() {
     let places: Vec<_> = report["unreadable"].as_array().expect("a list").iter().map(|it| &it["line"]).collect();
     assert_eq!((report["lines"].as_u64(), places), (Some(4), vec![&1.into(), &2.into(), &3.into(), &4.into()]));
     let Ran { out, .. } = run_with(&["trace", "loom_agent", "-"], &with("{x"));
-    assert!(out.contains(": undecided: some lines could not be checked, and the others are explained\n"), "{out}");
+    assert!(out.contains(": incomplete: some lines could not be checked, and the others are explained\n"), "{out}");
     // A contradiction decides the exit code even if other lines are unreadable.
     assert_eq!(traced(&[], &format!("{{x\n{}", log("lost_update.bad"))).1["unexplained"]["line"], 5);
 }

@@ -280,7 +280,7 @@ fn a_rule_over_several_rows_does_not_see_the_rows_within_a_transaction() {
 
     assert_traced(&text, &[weigh, print, load], Holds, "");
     assert_traced(&text, &[weigh, print, other, load], Incomplete, "line 2 breaks it while only some commands");
-    assert_traced(&text, &[weigh, print], Incomplete, "not examined: rule `paired`");
+    assert_traced(&text, &[weigh, print], Incomplete, "incomplete: rule `paired`");
 
     let both = [weigh, print, load, other, (1, "Load 2 loaded"), (1, "Print 2 printed")];
     assert_traced(&text, &both, Violated, "line 6 breaks the rule `crowded`");

@@ -1,7 +1,7 @@
 //! Lists what the check of a log has to establish, and records a finding for each entry.
 //!
-//! An entry is *left out* if such a log cannot show it, and *not examined* if something kept the check from deciding it.
-//! For example, an `eventually` rule is left out. After an interruption, a rule that no line broke is not examined.
+//! An entry is *left out* if such a log cannot show it, and *incomplete* if something kept the check from deciding it.
+//! For example, an `eventually` rule is left out. After an interruption, a rule that no line broke is incomplete.
 //!
 //! The order of the cases matters. A refutation stands even if the log was not read to its end, so it
 //! comes first. An entry is established last, and only through [`WholeLog`].
@@ -22,7 +22,7 @@ use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
 /// `Ok` if the whole log was checked, so that an entry without a violation holds. Otherwise such an entry gets the
-/// finding in `Err`, such as *not examined* after an interruption.
+/// finding in `Err`, such as *incomplete* after an interruption.
 type WholeLogOrFinding = Result<WholeLog, Finding>;
 
 /// The checklist before the log is read. It has every rule already, so that a forgotten one cannot pass.

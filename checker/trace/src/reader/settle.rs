@@ -42,7 +42,7 @@ impl LogReader<'_> {
             if let LogFinding::Unexplained(line, deviation) = &finding
                 && let Some(doubt) = self.doubt_about(deviation)
             {
-                finding = LogFinding::unchecked(*line, format!("not decided: {doubt}"));
+                finding = LogFinding::unchecked(*line, format!("incomplete: {doubt}"));
             }
             notify(&finding);
             self.counter.add(&finding);

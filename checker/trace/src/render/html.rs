@@ -87,7 +87,7 @@ fn checks(out: &mut String, traced: &Traced) {
             Finding::Established { .. } => ("good", "established"),
             Finding::Refuted { .. } => ("bad", "refuted"),
             Finding::LeftOut { .. } => ("faint", "left out"),
-            Finding::NotExamined { .. } => ("warn", "not examined"),
+            Finding::NotExamined { .. } => ("warn", "incomplete"),
             Finding::Vacuous { .. } => ("warn", "vacuous"),
         };
         let [subject, detail] = [&entry.subject, entry.finding.detail()].map(prose);

@@ -36,9 +36,9 @@ fn headline(traced: &Traced) -> String {
         // Nothing is refuted.
         (Finding::Established { .. }, Verdict::Holds) => words.to_owned(),
         (Finding::Established { .. }, _) => {
-            format!("undecided: {words}; of {} checks, {open} not examined", list.entries().len())
+            format!("incomplete: {words}; of {} checks, {open} incomplete", list.entries().len())
         }
-        (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("undecided: {words}"),
+        (Finding::NotExamined { .. }, _) if !traced.is_of_another_system() => format!("incomplete: {words}"),
 
         // The words suffice, such as "line 7 is unexplained", "the log is empty", or the reason why no line is valid.
         _ => words.to_owned(),

@@ -174,7 +174,7 @@ fn last_states(out: &mut String, summary: &LogSummary) {
     }
 }
 
-/// Lists the entries that were not examined or were left out. Those with one cause share a line.
+/// Lists the entries that are incomplete or left out. Those with one cause share a line.
 fn open_entries(out: &mut String, list: &Checklist) {
     let mut groups: Vec<(&Finding, Vec<&str>)> = Vec::new();
     // The first entry of the checklist is the one about the lines. The others are about rules, delays and the like.
@@ -188,7 +188,7 @@ fn open_entries(out: &mut String, list: &Checklist) {
     sort_by_key(&mut groups, |(finding, _)| finding.verdict().is_none());
     for (finding, subjects) in groups {
         let label = match finding {
-            Finding::NotExamined { .. } => "not examined",
+            Finding::NotExamined { .. } => "incomplete",
             Finding::LeftOut { .. } => "left out",
             Finding::Established { .. } | Finding::Refuted { .. } | Finding::Vacuous { .. } => continue,
         };
@@ -207,7 +207,7 @@ pub(crate) fn finding(finding: &LogFinding) -> String {
         LogFinding::Unchecked(number, flaw) => format!("line {number}: {}\n", flaw.words),
         LogFinding::Broken(rule) => broken(rule) + "\n",
         LogFinding::Overdue(words) | LogFinding::Misdelivered(words) => format!("{words}\n"),
-        LogFinding::Doubted(rule, cause) => format!("not examined: rule `{rule}`: {cause}\n"),
+        LogFinding::Doubted(rule, cause) => format!("incomplete: rule `{rule}`: {cause}\n"),
         LogFinding::OffendingRows { .. } | LogFinding::Gap => String::new(),
     }
 }

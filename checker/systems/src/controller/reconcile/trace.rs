@@ -63,7 +63,7 @@ impl AgentTrace {
         if *undecided > 0 {
             let _ = writeln!(
                 text,
-                "  In {undecided} rounds the log does not say what was desired: rules about availability were not decided."
+                "  In {undecided} rounds the log does not say what was desired: rules about availability are incomplete."
             );
         }
         if self.is_interrupted {

@@ -6,7 +6,7 @@
 //!
 //! For example, one day has the lines of 500 parcels. Parcel 1 is `Shipped` and `Packed`, which fits the other way
 //! round. Parcel 2 is `Shipped` and never `Packed`, so it is refuted, and its line is unexplained. Parcel 3 fits alone,
-//! but its guard finds no free van. Another order of the rows may have left one, so its line is only "not decided".
+//! but its guard finds no free van. Another order of the rows may have left one, so its line is only *incomplete*.
 
 use super::Histories;
 use super::each_row::{OrderDependentRows, RowResult, RowSearch};

@@ -4,7 +4,7 @@
 //! leaves, and the lines that it has not explained yet.
 //!
 //! A line is unexplained, or a rule broken, only if that is so in every history. So a limit that drops or skips a
-//! history must note that in [`Losses`]. Both findings are then "not decided".
+//! history must note that in [`Losses`]. Both findings are then *incomplete*.
 //!
 //! For example, a command `Pay` of unknown effect gives two histories, in which the order is `Open` and `Paid`. If the
 //! next line ships the order, only the second explains it, and the first is dropped.

@@ -9,7 +9,7 @@
 //! third. Only that one has explained line 1, so the other two are dropped.
 //!
 //! Each limit in this file sets `losses.by_limit` when it loses a history. From then on, an unexplained line or a
-//! broken rule is reported as not decided.
+//! broken rule is reported as incomplete.
 
 use super::{Histories, History, MAX_HISTORIES};
 use crate::follow::LogFinding;
@@ -71,7 +71,7 @@ impl<'a> Histories<'a> {
     fn is_search_too_costly(&self) -> bool {
         let rows = self.first().knowledge.size();
         match self.setup.purpose {
-            // Once a history is lost, a broken rule is reported as not decided, which is not worth further orders.
+            // Once a history is lost, a broken rule is reported as incomplete, which is not worth further orders.
             SearchPurpose::ForRules => self.losses.by_limit || rows > MAX_ROWS_FOR_RULES,
             SearchPurpose::Everything | SearchPurpose::EachRow => rows > MAX_ROWS,
         }

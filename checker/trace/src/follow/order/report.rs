@@ -17,7 +17,7 @@ use selvedge_core::internal::sort_by_key;
 
 impl Histories<'_> {
     /// Reports a line that no history explains, and applies it all the same to the one that came closest. The other
-    /// histories are dropped. With a `doubt`, the line is reported as not decided instead of unexplained.
+    /// histories are dropped. With a `doubt`, the line is reported as incomplete instead of unexplained.
     pub(super) fn report_and_accept(&mut self, line: &LogLine, doubt: Option<Doubt>, findings: &mut Vec<LogFinding>) {
         // The closest history is in no unfinished step, and has the fewest lines that still wait for an explanation.
         sort_by_key(&mut self.all, |history| (history.tracker.is_within_step(), history.waiting.len()));
@@ -41,7 +41,7 @@ impl Histories<'_> {
         }
         findings.extend(match doubt {
             None => deviation.map(|deviation| LogFinding::Unexplained(line.number, Box::new(deviation))),
-            Some(doubt) => Some(LogFinding::unchecked(line.number, format!("not decided: {}", why_undecided(doubt)))),
+            Some(doubt) => Some(LogFinding::unchecked(line.number, format!("incomplete: {}", why_undecided(doubt)))),
         });
     }
 
@@ -59,7 +59,7 @@ impl Histories<'_> {
         }
         let Some(line) = lines.flatten().min() else { return };
 
-        let words = "not decided: no explanation was found, but there are too many inputs and steps to try all";
+        let words = "incomplete: no explanation was found, but there are too many inputs and steps to try all";
         findings.push(LogFinding::unchecked(line, words));
         self.all.iter_mut().for_each(|history| history.tracker.first_undecided_line = None);
     }

@@ -4,7 +4,7 @@
 //! log, whose `tracker` has the rows that it leaves. Otherwise `likely_order` follows one.
 //!
 //! A *loss* means that the histories may lack the true one. A line that fits none of them is then reported with a
-//! *doubt*: as not decided, instead of unexplained.
+//! *doubt*: as incomplete, instead of unexplained.
 //!
 //! For example, an export has only dates, and lists a parcel as `Shipped` and then as `Packed` on one day. The search
 //! finds that the reverse order fits, and notes the reordering. If no order fitted all lines, it would take the longest
