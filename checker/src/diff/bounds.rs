@@ -2,6 +2,7 @@
 
 use super::Versions;
 use super::first_worlds::{FirstWorlds, world_outside};
+use super::notes::Notes;
 use selvedge_spec::internal::is_actor_list;
 use selvedge_spec::interpret::{Value, wire};
 use selvedge_spec::ir::{Bound, Literal, System, Type};
@@ -16,8 +17,47 @@ pub(crate) fn covers_bound((old, before): (&System, &Bound), (new, after): (&Sys
     BoundExtent::new(versions, old, before).covers(&BoundExtent::new(versions, new, after))
 }
 
+/// A claim that both versions make, with the bounds after its `within`.
+pub(super) struct LimitedClaim<'a> {
+    pub(super) subject: String,
+    /// The indices of the old bounds, and of the new ones. An empty list stands for every bound.
+    pub(super) within: [&'a [usize]; 2],
+    /// True for a `reach` or a `hazard`. It loses nothing in a smaller bound, whose paths the system has too.
+    pub(super) asks_for_path: bool,
+}
+
+impl LimitedClaim<'_> {
+    pub(super) fn compare(&self, versions: Versions<'_>, notes: &mut Notes) {
+        let [before, after] = [(versions.old, self.within[0]), (versions.new, self.within[1])];
+        let [old, new] = [before, after].map(|(system, within)| {
+            within.iter().map(|index| BoundExtent::new(versions, system, &system.bounds[*index])).collect::<Vec<_>>()
+        });
+
+        let witness = Some(format!("{} -> {}", within_text(before), within_text(after)));
+        let subject = &self.subject;
+        if !covers(&new, &old) {
+            notes.add(!self.asks_for_path, format!("{subject} is checked within fewer or smaller bounds"), witness);
+        } else if !covers(&old, &new) {
+            notes.fits(format!("{subject} is checked within more or larger bounds"), witness);
+        }
+    }
+}
+
+/// Returns true if each narrow bound lies within a wide one. An empty list stands for every bound.
+fn covers(wide: &[BoundExtent], narrow: &[BoundExtent]) -> bool {
+    if wide.is_empty() {
+        return true;
+    }
+    !narrow.is_empty() && narrow.iter().all(|bound| wide.iter().any(|other| other.covers(bound)))
+}
+
+fn within_text((system, within): (&System, &[usize])) -> String {
+    let names: Vec<&str> = within.iter().map(|index| system.bounds[*index].name.as_str()).collect();
+    if names.is_empty() { "every bound".to_owned() } else { format!("within {}", names.join(", ")) }
+}
+
 /// The first rows, values and tolerances that a bound allows. Its room for messages is not compared.
-pub(super) struct BoundExtent {
+struct BoundExtent {
     starts: Vec<FirstWorlds>,
     /// The values of each dimension, under a name that is the same in both versions: `Order keys` for the keys of an
     /// entity, `Order late` for the number of commands in flight to one of its rows, or `Pay.amount` for an input.
@@ -29,7 +69,7 @@ pub(super) struct BoundExtent {
 }
 
 impl BoundExtent {
-    pub(super) fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
+    fn new(versions: Versions<'_>, system: &System, bound: &Bound) -> Self {
         let Bound { keys, inputs, late, start, delay, skew, messages: _, name: _, docs: _, derived: _ } = bound;
 
         let mut dimensions = BTreeMap::new();
@@ -65,7 +105,7 @@ impl BoundExtent {
     }
 
     /// Returns true if this bound allows all that another does, in the dimensions that both have.
-    pub(super) fn covers(&self, narrow: &Self) -> bool {
+    fn covers(&self, narrow: &Self) -> bool {
         let has_values = narrow
             .values
             .iter()

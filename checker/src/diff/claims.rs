@@ -178,7 +178,7 @@ impl<'a> DiffClaim<'a> {
             Self::Unasked(command) => timers::unasked(versions, command, &mut notes),
             Self::Skews => timers::skews(versions, &mut notes),
             Self::Lifecycle(old, new) => {
-                promises::lifecycle(old, new, &mut notes);
+                promises::lifecycle(versions, old, new, &mut notes);
                 facts::compare(versions, old, new, &mut notes);
                 bindings::owners(versions, old, new, &mut notes);
             }

@@ -3,6 +3,7 @@
 //! Each difference between the old and the new declaration goes into `notes`: `breaks` records a breaking change,
 //! `fits` a compatible one, and `add` a change that is breaking if its first argument is true.
 
+use super::bounds::LimitedClaim;
 use super::notes::Notes;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, covers_bound, paired};
@@ -105,7 +106,7 @@ fn sender(command: &Command) -> String {
     }
 }
 
-pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
+pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity, notes: &mut Notes) {
     // The module `wire` compares key and fields, and the module `facts` the facts. Groups are only names.
     // No client sees the table.
     let Entity {
@@ -113,7 +114,7 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         states,
         initial: _,
         more_initial: _,
-        resettable: _,
+        resettable,
         moves: _,
         key: _,
         fields: _,
@@ -127,10 +128,14 @@ pub(super) fn lifecycle(before: &Entity, after: &Entity, notes: &mut Notes) {
         let [old_names, new_names] = [before, after].map(initial_names);
         notes.breaks(format!("the initial state of `{name}` was {old_names} and is now {new_names}"), None);
     }
-    match (before.is_resettable(), after.is_resettable()) {
-        (true, false) => notes.breaks(format!("`{name}` is no longer resettable"), None),
-        (false, true) => notes.fits(format!("`{name}` is now resettable"), None),
-        _ => {}
+    match (resettable, &after.resettable) {
+        (Some(_), None) => notes.breaks(format!("`{name}` is no longer resettable"), None),
+        (None, Some(_)) => notes.fits(format!("`{name}` is now resettable"), None),
+        (Some(old), Some(new)) => {
+            let subject = format!("`resettable` of `{name}`");
+            LimitedClaim { subject, within: [&old.within, &new.within], asks_for_path: false }.compare(versions, notes);
+        }
+        (None, None) => {}
     }
     for (old, new) in paired(states, &after.states, |state| state.wire.as_str()).into_iter().filter_map(Paired::both) {
         let State { name: state, is_final, wire: _, docs: _ } = old;

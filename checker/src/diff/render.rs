@@ -23,7 +23,7 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
         (Verdict::Holds, _) => writeln!(out, "compatible ({all})"),
         (Verdict::Violated, _) if gaps.is_empty() => writeln!(out, "breaking ({breaking} of {all})"),
         (Verdict::Violated, _) => writeln!(out, "breaking ({breaking} of {all}), {gaps}"),
-        (_, 0) => writeln!(out, "no change found, but not everything could be compared"),
+        (_, 0) => writeln!(out, "incomplete (no change found)"),
         (_, count) => writeln!(out, "incomplete ({})", plural(count, "compatible change")),
     };
     for change in changes {
@@ -37,7 +37,7 @@ pub fn text(compared: &Compared, old: &str, new: &str) -> String {
     let entries = checklist.entries().iter().zip(concerns);
     let open = entries.filter(|(entry, _)| matches!(entry.finding, Finding::NotExamined { .. }));
     for ((_, concern), claim) in open.zip(undecided) {
-        let _ = writeln!(out, "  {:<10}  {:<9}  {claim}", "undecided", concern_name(*concern));
+        let _ = writeln!(out, "  {:<10}  {:<9}  {claim}", "incomplete", concern_name(*concern));
     }
     out
 }

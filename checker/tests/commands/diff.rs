@@ -171,9 +171,9 @@ fn undecided_differences_are_reported() {
     let run = |options: &[&str]| run_in(scratch.directory(), &[&["diff", "old.life", "new.life"], options].concat());
     let Ran { exit, out, .. } = run(&["--solver", "missing", "--max-worlds", "50"]);
     assert_eq!(exit, 4, "{out}");
-    assert!(out.contains("no change found, but not everything could be compared"), "{out}");
+    assert!(out.contains("incomplete (no change found)"), "{out}");
     let line =
-        "undecided   behaviour  the behaviour of `Switch`: no example was found in 50 worlds; cannot run `missing`";
+        "incomplete  behaviour  the behaviour of `Switch`: no example was found in 50 worlds; cannot run `missing`";
     assert!(out.contains(line), "{out}");
     let Ran { exit, out, .. } = run(&["--timeout", "0", "--format", "json"]);
     let report: Json = serde_json::from_str(&out).expect("one object");
@@ -301,4 +301,38 @@ fn the_transcript_is_this() {
             &["diff", "none.life", "engine/door.life"],
         ],
     );
+}
+
+#[test]
+fn a_within_of_resettable_or_impossible_is_a_promise() {
+    let lamps = "context lamps {
+        entity Lamp { key id: Int; states initial Off, On; move on: Off -> On; move off: On -> Off; resettable; }
+        command Push(id: Int) on Lamp[id] {
+            added when absent => create;
+            crowded when count(l in Lamp) > 9 => impossible;
+            lit when in Off => move on;
+            dark otherwise => move off;
+        }
+        bound one { Lamp: 1; }
+        bound two { Lamp: 2; }
+    }";
+    let scratch = Scratch::new("diff-within");
+    for (word, subject) in [("resettable", "`resettable` of `Lamp`"), ("impossible", "the rule `Push.crowded`")] {
+        let widest_first =
+            ["", " within two", " within one"].map(|within| lamps.replace(word, &format!("{word}{within}")));
+        for pair in widest_first.windows(2) {
+            scratch.file("wide.life", &pair[0]);
+            scratch.file("narrow.life", &pair[1]);
+            for (old, new, exit, words) in
+                [("wide.life", "narrow.life", 1, "fewer"), ("narrow.life", "wide.life", 0, "more")]
+            {
+                let ran = run_in(scratch.directory(), &["diff", old, new, "--solver", "absent"]);
+                assert!(
+                    ran.exit == exit && ran.out.contains(&format!("{subject} is checked within {words}")),
+                    "{}",
+                    ran.text()
+                );
+            }
+        }
+    }
 }

@@ -6,7 +6,7 @@
 mod fairness;
 mod normal;
 
-use super::bounds::BoundExtent;
+use super::bounds::LimitedClaim;
 use super::logic::differ;
 use super::notes::{Grounds, Notes};
 use super::proof::{ProofResult, ScopedCondition};
@@ -14,7 +14,7 @@ use super::{Paired, VersionComparison, Versions};
 use fairness::compare_fairness;
 use normal::NormalRule;
 use selvedge_spec::internal::RuleOrigin;
-use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind};
 use selvedge_spec::print::Printer;
 
 pub(super) fn compare<'a>(comparison: &mut VersionComparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
@@ -22,8 +22,15 @@ pub(super) fn compare<'a>(comparison: &mut VersionComparison<'a>, rule: &Paired<
     let Rule { name, kind, body, within: _, docs: _ } = rule.item();
     match RuleOrigin::of(rule.item()) {
         RuleOrigin::Declared => {}
-        // The end of a bound is no promise, and an impossible outcome is compared with its command.
-        RuleOrigin::Until(_) | RuleOrigin::Impossible => return,
+        // The end of a bound is no promise.
+        RuleOrigin::Until(_) => return,
+        // The outcome itself is compared with its command.
+        RuleOrigin::Impossible => {
+            if let Paired::Both(before, after) = *rule {
+                compare_bounds(versions, before, after, notes);
+            }
+            return;
+        }
     }
 
     let noun = if *kind == RuleKind::Hazard { "hazard" } else { "rule" };
@@ -111,33 +118,11 @@ fn equivalence(comparison: &mut VersionComparison<'_>, before: &Rule, after: &Ru
     RuleEquivalence::NotComparable
 }
 
-/// Compares the bounds to which a rule is restricted. A rule without `within` claims to hold in any.
 fn compare_bounds(versions: Versions<'_>, before: &Rule, after: &Rule, notes: &mut Notes) {
-    let old = extents(versions, versions.old, before);
-    let new = extents(versions, versions.new, after);
-    let witness = Some(format!("{} -> {}", within_text(versions.old, before), within_text(versions.new, after)));
-    if !covers(&new, &old) {
-        // A world that a small bound reaches is reached by the system, so `reach` and `hazard` lose nothing.
-        let is_weaker = !matches!(before.kind, RuleKind::Reach | RuleKind::Hazard);
-        notes.add(is_weaker, format!("the rule `{}` is checked within fewer or smaller bounds", before.name), witness);
-    } else if !covers(&old, &new) {
-        notes.fits(format!("the rule `{}` is checked within more or larger bounds", before.name), witness);
-    }
-}
-
-fn extents(versions: Versions<'_>, system: &System, rule: &Rule) -> Vec<BoundExtent> {
-    rule.within.iter().map(|index| BoundExtent::new(versions, system, &system.bounds[*index])).collect()
-}
-
-/// Returns true if each narrow bound lies within a wide one. An empty list stands for every bound.
-fn covers(wide: &[BoundExtent], narrow: &[BoundExtent]) -> bool {
-    if wide.is_empty() {
-        return true;
-    }
-    !narrow.is_empty() && narrow.iter().all(|bound| wide.iter().any(|other| other.covers(bound)))
-}
-
-fn within_text(system: &System, rule: &Rule) -> String {
-    let names: Vec<&str> = rule.within.iter().map(|index| system.bounds[*index].name.as_str()).collect();
-    if names.is_empty() { "every bound".to_owned() } else { format!("within {}", names.join(", ")) }
+    let claim = LimitedClaim {
+        subject: format!("the rule `{}`", before.name),
+        within: [&before.within, &after.within],
+        asks_for_path: matches!(before.kind, RuleKind::Reach | RuleKind::Hazard),
+    };
+    claim.compare(versions, notes);
 }
