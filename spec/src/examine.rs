@@ -23,8 +23,17 @@ pub struct Examined {
 /// Parses and checks a declaration. `is_expanded` tells that Rust is made of it, in which its names must not collide.
 #[must_use]
 pub fn examine(tokens: TokenStream, is_expanded: bool) -> Examined {
+    examine_into(Sink::default(), tokens, is_expanded)
+}
+
+/// Works like [`examine`], but reports only errors: no lint, and no unused `#[allow]`.
+#[must_use]
+pub fn examine_without_lints(tokens: TokenStream, is_expanded: bool) -> Examined {
+    examine_into(Sink::without_lints(), tokens, is_expanded)
+}
+
+fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined {
     let spans = Spans::default();
-    let sink = Sink::default();
     let parsed = parse::parse(tokens, &spans, &sink);
     let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
     let let_uses = parsed.as_ref().map(|(context, _)| context.let_uses.clone()).unwrap_or_default();

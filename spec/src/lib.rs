@@ -86,7 +86,7 @@ pub mod internal {
     pub use crate::diagnostics::problem::{Problem, ProblemCode};
     #[cfg(feature = "checks")]
     pub use crate::docgen::transitions::{transition_label, transition_name};
-    pub use crate::examine::{Examined, examine};
+    pub use crate::examine::{Examined, examine, examine_without_lints};
     pub use crate::extras::{Extras, Seal, ShortForm};
     #[cfg(feature = "checks")]
     pub use crate::search_condition::parse_lemma;

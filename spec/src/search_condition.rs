@@ -4,6 +4,7 @@
 use crate::ast::RuleBodyDecl;
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
+use crate::examine::examine_without_lints;
 use crate::ir::{Expr, RuleBody, SpanId, System};
 use crate::parse::with_self_as;
 use crate::source;
@@ -96,7 +97,7 @@ fn resolve(declaration: TokenStream, condition: TokenStream) -> Result<Expr, Vec
     if has_semicolon(&condition) {
         return Err(wrong("a search takes one condition, without a `;`"));
     }
-    let declared = crate::declare_model(with_rule(declaration, condition));
+    let declared = examine_without_lints(with_rule(declaration, condition), false).analysis;
     let (system, _) = declared.into_valid().map_err(|declared| declared.diagnostics)?;
     match system.rules.into_iter().next_back().map(|rule| rule.body) {
         Some(RuleBody::World(condition)) => Ok(condition),

@@ -1,6 +1,7 @@
 //! `selvedge diff`.
 
 use super::ProgressArgs;
+use super::old_version::text_despite_lints;
 use super::output::{self, OutputFormat};
 use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
@@ -34,7 +35,7 @@ pub(super) struct DiffArgs {
     /// Search this many worlds for an example of each suspected change [default: 100000]
     #[arg(long, value_name = "WORLDS")]
     max_worlds: Option<usize>,
-    /// End proofs and searches after this time, and report what is left as undecided
+    /// End proofs and searches after this time, and report what is left as incomplete
     #[arg(long, value_name = "SECONDS")]
     timeout: Option<u64>,
     #[command(flatten)]
@@ -43,7 +44,7 @@ pub(super) struct DiffArgs {
 
 /// Compares two declarations.
 pub(super) fn diff(args: &DiffArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let old = read_version(&args.old, targets)?;
+    let old = read_version(&args.old, targets.of_the_past())?;
     let new = read_version(&args.new, targets)?;
     let signals = CaughtSignals::new()?;
     let options = Options {
@@ -79,7 +80,10 @@ fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, Com
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
             let text = utf8_text(file_at_revision(revision, path)?)
                 .map_err(|problem| CommandError::usage(format!("`{name}` {problem}")))?;
-            let declaration = Declaration::parse(path, &text, targets.colour)?;
+            let declaration = match Declaration::parse(path, &text, targets.colour) {
+                Err(refusal) if targets.ignores_lints => text_despite_lints(path, &text).ok_or(refusal)?,
+                parsed => parsed?,
+            };
 
             let path = proof_path(&declaration).to_string_lossy().into_owned();
             // A declaration needs no proof file.

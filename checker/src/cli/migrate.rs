@@ -50,7 +50,7 @@ pub(super) struct MigrateArgs {
     /// Keep this new field equal to its default until the old code has stopped, instead of filling it once; repeatable
     #[arg(long, value_name = "ENTITY.FIELD", requires = "backfill")]
     recompute: Vec<String>,
-    /// Write the step although a rule is undecided or some old row could be illegal; it fails if such a row exists
+    /// Write the step although a rule is incomplete or some old row could be illegal; it fails if such a row exists
     #[arg(long, requires = "offline", conflicts_with_all = ["hold_back", "backfill"])]
     unproved: bool,
     /// Do not judge this rule; repeatable
@@ -95,7 +95,7 @@ impl From<DialectChoice> for Dialect {
 
 /// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
-    let old = read_version(&args.old, targets)?;
+    let old = read_version(&args.old, targets.of_the_past())?;
     let new = read_version(&args.new, targets)?;
 
     let signals = CaughtSignals::new()?;
@@ -145,7 +145,7 @@ pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, C
 fn give_up(system: &str, stop: Stop) -> ! {
     let reason = format!("{}, and a search did not end by itself, so there are no results", stop.reason());
     // The process ends anyway, and its exit code says the same.
-    let _ = output::print(&format!("{system}: undecided: {reason}\n"));
+    let _ = output::print(&format!("{system}: incomplete: {reason}\n"));
     std::process::exit(if stop == Stop::Interrupted { Exit::Interrupted } else { Exit::Inconclusive } as i32)
 }
 

@@ -17,6 +17,7 @@ mod method_trace;
 mod migrate;
 mod mutant_progress;
 mod mutants;
+mod old_version;
 mod output;
 mod progress;
 mod replay;
@@ -316,7 +317,7 @@ pub fn run(systems: &[NamedSystem], arguments: impl IntoIterator<Item = OsString
         }
     };
     let output = Output::new(cli.color);
-    let targets = Targets { systems, colour: output.stderr_colour };
+    let targets = Targets { systems, colour: output.stderr_colour, ignores_lints: false };
 
     // A panic that arrives here is a bug of the checker: panics of the code under check are caught at the call.
     catch_unwind(AssertUnwindSafe(|| dispatch(cli, targets, output))).unwrap_or(Exit::Internal).into()

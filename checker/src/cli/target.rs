@@ -1,5 +1,6 @@
 //! Targets of commands: compiled systems by name, and files.
 
+use super::old_version::file_despite_lints;
 use super::output;
 use crate::check::{CheckOptions, EngineChoice, check_interpreted};
 use crate::systems::{NamedSystem, start_interpreted_session};
@@ -19,15 +20,24 @@ pub(super) struct Targets<'s> {
     pub(super) systems: &'s [NamedSystem],
     /// True if diagnostics of declarations are coloured.
     pub(super) colour: bool,
+    /// True if only errors refuse a file.
+    pub(super) ignores_lints: bool,
 }
 
 /// A declaration, with the code generated from it if that is compiled in.
 pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
+    /// False if the declaration does not know the lines of its items.
+    pub(super) has_lines: bool,
     compiled: Option<NamedSystem>,
 }
 
 impl Targets<'_> {
+    /// The same targets as [old versions](super::old_version), which no lint refuses.
+    pub(super) fn of_the_past(self) -> Self {
+        Self { ignores_lints: true, ..self }
+    }
+
     /// Finds a target by the name of a compiled system or by the path of a file.
     pub(super) fn find(&self, name: &str) -> Result<CliTarget, CommandError> {
         Ok(self.examine(name)?)
@@ -39,7 +49,14 @@ impl Targets<'_> {
             return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
         }
         if is_file(name) {
-            return Ok(CliTarget { declaration: Declaration::examine(name, self.colour)?, compiled: None });
+            return match Declaration::examine(name, self.colour) {
+                Ok(declaration) => Ok(CliTarget { declaration, has_lines: true, compiled: None }),
+                Err(refused) if self.ignores_lints => {
+                    let declaration = file_despite_lints(&refused).ok_or(refused)?;
+                    Ok(CliTarget { declaration, has_lines: false, compiled: None })
+                }
+                Err(refused) => Err(refused),
+            };
         }
         Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
@@ -111,7 +128,7 @@ impl Targets<'_> {
     }
 
     fn target(&self, system: &NamedSystem) -> Result<CliTarget, CommandError> {
-        Ok(CliTarget { declaration: system.declaration(self.colour)?, compiled: Some(*system) })
+        Ok(CliTarget { declaration: system.declaration(self.colour)?, has_lines: true, compiled: Some(*system) })
     }
 
     fn near(&self, name: &str) -> Option<&'static str> {

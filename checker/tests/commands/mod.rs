@@ -28,6 +28,7 @@ mod machines;
 mod migrate;
 mod nested_records;
 mod no_target;
+mod old_versions;
 mod released;
 mod rust_values;
 mod shell;

@@ -137,7 +137,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         messages::check_cycles(context, &system, &scope);
         system.exemptions = exemptions::exemptions(context, &system);
     }
-    allows::check(context, &scope, clean);
+    allows::check(context, &scope, clean && !sink.ignores_lints());
     (system, scope.into_references())
 }
 

@@ -333,7 +333,7 @@ impl<'a> GlobalScope<'a> {
         }
         // An attribute with an unknown code was probably meant for this lint. It is reported itself.
         let is_lint = |allow: &Allow| ProblemCode::named(&allow.code.text).is_some_and(ProblemCode::is_allowable);
-        if !attributes.allows.iter().all(is_lint) {
+        if self.sink.ignores_lints() || !attributes.allows.iter().all(is_lint) {
             return;
         }
         let mend = problem.help.as_ref().map_or(String::new(), |help| format!("{help}, or "));

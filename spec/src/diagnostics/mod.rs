@@ -74,9 +74,19 @@ impl Diagnostic {
 pub struct Sink {
     problems: RefCell<Vec<Problem>>,
     looked: Cell<bool>,
+    ignores_lints: bool,
 }
 
 impl Sink {
+    /// Creates a sink for errors alone: it gets no lint, and no unused `#[allow]`.
+    pub(crate) fn without_lints() -> Self {
+        Self { problems: RefCell::default(), looked: Cell::default(), ignores_lints: true }
+    }
+
+    pub(crate) fn ignores_lints(&self) -> bool {
+        self.ignores_lints
+    }
+
     /// Adds a diagnostic.
     pub fn report(&self, diagnostic: Diagnostic) {
         self.add(Problem::of(diagnostic));
