@@ -5,19 +5,18 @@
 //! - The [phased system](super::phases) has old commands, the *step* that converts the rows, and new commands.
 //! - The [mixed system](super::mixed) has both versions at once, with their messages and outside systems.
 //!
-//! A search has a bound, which is either *declared* by the new version, or *small*, which means made up. A claim that
-//! the migration cannot affect is *inherited*: it is taken to hold if it did in the old version.
+//! A search has a bound, which is either *declared* by the new version, or *small*, which means made up. A claim is
+//! *limited* if `within` or `--bound` names its bounds. Any other needs a proof.
 
 use super::SETTLED;
-use super::bounds::BoundChoice;
-use super::evidence::{ClaimEvidence, Conclusion};
+use super::bound_results::BoundResults;
+use super::evidence::{Conclusion, Inheritance};
 use super::influence::Cone;
 use super::phases::{Phases, Purpose};
-use super::union::Union;
 use selvedge_engine::checklist::EntryId;
 use selvedge_engine::report::{Report, RuleReport};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleKind};
+use selvedge_spec::ir::{Rule, RuleKind, System};
 
 /// The built-in rule for entities that are `resettable`.
 pub(super) const RESETTABLE: &str = "rows_come_back";
@@ -35,6 +34,28 @@ pub(super) enum ClaimSubject<'a> {
     Settled,
 }
 
+impl ClaimSubject<'_> {
+    /// The indices of the bounds after `within`; none if some part of the claim has no `within`.
+    pub(super) fn within(self, new: &System) -> Vec<usize> {
+        match self {
+            Self::Rule(rule) => rule.within.clone(),
+            Self::Resettable if !new.is_resettable_without_bound() => {
+                (0..new.bounds.len()).filter(|bound| self.applies_within(*bound, new)).collect()
+            }
+            Self::Resettable | Self::LegalRows | Self::Settled => Vec::new(),
+        }
+    }
+
+    /// Returns true unless `within` excludes the bound at an index.
+    pub(super) fn applies_within(self, bound: usize, new: &System) -> bool {
+        match self {
+            Self::Rule(rule) => rule.is_decided_within(bound),
+            Self::Resettable => new.entities.iter().any(|entity| entity.is_resettable_within(bound)),
+            Self::LegalRows | Self::Settled => true,
+        }
+    }
+}
+
 /// The part of a claim that the phased system, which has no messages, cannot follow.
 #[derive(PartialEq, Eq)]
 pub(super) enum MessageNeed {
@@ -45,15 +66,19 @@ pub(super) enum MessageNeed {
     OutsideItems,
 }
 
-/// The reasons why the methods have left a claim open. They are only printed, and decide nothing.
+/// The reasons why the methods have left a claim open. They decide only what is printed.
 #[derive(Default)]
 pub(super) struct MethodFailures {
     /// The problems that the proofs about single rows have left open. Only [`ClaimSubject::LegalRows`] has them.
     pub(super) single_rows: Option<String>,
-    /// The reason why induction failed, or why an inherited verdict was withdrawn.
+    /// The reason why the rows that the old version leaves may break the claim.
+    pub(super) old_version: Option<String>,
+    /// The reason why induction failed.
     pub(super) proof: Option<String>,
-    /// The reason why the last search does not count.
-    pub(super) search: Option<String>,
+    /// True if that reason is that Z3 did not answer.
+    pub(super) lacks_solver: bool,
+    /// The reason why no system can have the rows of both versions.
+    pub(super) union: Option<String>,
     /// The reason why the mixed system does not establish the claim.
     pub(super) mixed: Option<String>,
 }
@@ -62,29 +87,51 @@ pub(super) struct MethodFailures {
 pub(super) struct RuleClaim<'a> {
     pub(super) entry: EntryId,
     pub(super) subject: ClaimSubject<'a>,
-    /// The index of the declared bound in which to search; `None` if the new version declares none.
-    pub(super) bound: Option<usize>,
+    /// The indices of the bounds to which the claim is limited; none if it needs a proof.
+    pub(super) limits: Vec<usize>,
+    /// True if the declaration limits the claim, and not only `--bound`.
+    pub(super) has_within: bool,
+    /// The declared bounds that are searched to their end: the `limits`, or else the first, if there is one.
+    pub(super) bounds: Vec<usize>,
     pub(super) message_need: MessageNeed,
 
     /// The result, once a method has one.
     pub(super) finding: Option<Conclusion>,
-    /// The widest search that was complete and found no violation. It counts only if the claim gets no finding.
-    passed_search: Option<ClaimEvidence>,
+    /// The results of the searches. They count only if the claim gets no finding.
+    pub(super) searches: BoundResults,
     /// True if an induction has proved the claim, even if only as a lemma.
     pub(super) is_inductive: bool,
+    /// True if the check of the old version establishes the claim; `None` before that check.
+    pub(super) is_kept_by_old_version: Option<bool>,
+    /// True if an offline migration would establish the claim, by a test of the stored rows.
+    pub(super) needs_offline: bool,
     pub(super) failures: MethodFailures,
 }
 
 impl<'a> RuleClaim<'a> {
-    /// An open claim that no method has tried.
-    pub(super) fn new(
-        entry: EntryId,
-        subject: ClaimSubject<'a>,
-        bound: Option<usize>,
-        message_need: MessageNeed,
-    ) -> Self {
-        let failures = MethodFailures::default();
-        Self { entry, subject, bound, message_need, finding: None, passed_search: None, is_inductive: false, failures }
+    /// An open claim that no method has tried. `chosen` is the index of the bound that `--bound` names.
+    pub(super) fn new(entry: EntryId, subject: ClaimSubject<'a>, new: &System, chosen: Option<usize>) -> Self {
+        let within = subject.within(new);
+        let has_within = !within.is_empty();
+        let limits = chosen.map_or(within, |bound| vec![bound]);
+        let bounds = if limits.is_empty() { (0..new.bounds.len()).take(1).collect() } else { limits.clone() };
+        let is_outside =
+            matches!(subject, ClaimSubject::Rule(rule) if new.outside_rules().any(|it| it.name.text == rule.name.text));
+
+        Self {
+            entry,
+            subject,
+            limits,
+            has_within,
+            bounds,
+            message_need: if is_outside { MessageNeed::OutsideItems } else { MessageNeed::None },
+            finding: None,
+            searches: BoundResults::default(),
+            is_inductive: false,
+            is_kept_by_old_version: None,
+            needs_offline: false,
+            failures: MethodFailures::default(),
+        }
     }
 
     pub(super) fn name(&self) -> &str {
@@ -101,10 +148,6 @@ impl<'a> RuleClaim<'a> {
         if let ClaimSubject::Rule(rule) = self.subject { Some(rule) } else { None }
     }
 
-    pub(super) fn has_declared_bound(&self) -> bool {
-        self.bound.is_some()
-    }
-
     pub(super) fn is_open(&self) -> bool {
         self.finding.is_none()
     }
@@ -119,50 +162,24 @@ impl<'a> RuleClaim<'a> {
         if self.is_liveness() { Purpose::Runs } else { Purpose::Safety }
     }
 
-    pub(super) fn passed_search(&self) -> Option<&ClaimEvidence> {
-        self.passed_search.as_ref()
-    }
-
-    /// Notes a complete search without a violation. A declared bound counts for more than any small one, and stays.
-    pub(super) fn add_passed_search(&mut self, evidence: ClaimEvidence) {
-        if !matches!(self.searched_bound(), Some(BoundChoice::Declared(_))) {
-            self.passed_search = Some(evidence);
-        }
-    }
-
-    /// The bound of the passed search.
-    pub(super) fn searched_bound(&self) -> Option<BoundChoice> {
-        self.passed_search.as_ref()?.bound()
-    }
-
     /// Returns true if the claim is established only within a bound.
     pub(super) fn has_bounded_finding(&self) -> bool {
-        matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.bound().is_some())
+        matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.is_bounded())
     }
 
-    /// Returns true if the claim is established only as in the old version.
-    pub(super) fn is_inherited(&self) -> bool {
-        matches!(&self.finding, Some(Conclusion::Established(evidence)) if evidence.is_inherited())
+    /// Returns true for a claim that the old version lacks, and that only the check of the new version has judged.
+    pub(super) fn is_new_and_inherited(&self) -> bool {
+        matches!(&self.finding, Some(Conclusion::Established(it)) if it.inheritance() == Some(Inheritance::NewAndUntouched))
     }
 
-    /// Returns true for a rule with `within`.
-    pub(super) fn has_within(&self) -> bool {
-        matches!(self.subject, ClaimSubject::Rule(rule) if !rule.within.is_empty())
+    /// The reason why the check of the new version decides the claim, if that check is still to come.
+    pub(super) fn awaited_inheritance(&self) -> Option<Inheritance> {
+        if let Some(Conclusion::AwaitsCheck(inheritance)) = self.finding { Some(inheritance) } else { None }
     }
 
     /// Returns true for a claim of safety that `within` does not restrict to some bounds.
     pub(super) fn is_unbounded_safety(&self) -> bool {
-        !self.is_liveness() && !self.has_within()
-    }
-
-    /// The reason why a complete search is not enough: its bound leaves out a command. That is accepted only if the
-    /// user has named the bound, by `within` or `--bound`.
-    pub(super) fn gap_in_bound(&self, union: &Union<'_>, bound: BoundChoice) -> Option<String> {
-        if self.has_within() || union.options.check.bound.is_some() {
-            return None;
-        }
-        let name = bound.left_out_command(union)?;
-        Some(format!("the bound leaves out `{name}`; choose a bound with `--bound`, or with `within` in the rule"))
+        !self.is_liveness() && !self.has_within
     }
 
     /// Returns true for an open claim that an induction over the phased system can prove.

@@ -11,16 +11,16 @@ use super::counterexample;
 use super::influence::Cone;
 use super::phases::Phases;
 use super::union::{CodeVersion, Union};
+use super::version_check::keep_resettable_within;
 use crate::diff::KnownPaths;
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress, check_interpreted};
+use selvedge_engine::check::{Options, check_interpreted};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::internal::{reset_progress, with_kept_paths_only};
+use selvedge_engine::internal::reset_progress;
 use selvedge_engine::limits::{Limits, Stop};
 use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::{proof_text, with_proof_text, with_rules, with_system};
+use selvedge_engine::report::internal::{proof_text, with_proof_text, with_system};
 use selvedge_engine::unbounded::internal::{ProofTask, Proofs, prove_with_invariants};
 use selvedge_spec::ir::{Rule, System};
-use std::cell::OnceCell;
 use std::time::Instant;
 
 /// A function that gets the name of each method that begins, and the rules for which it runs.
@@ -39,7 +39,7 @@ pub(super) struct MigrationEngine<'a> {
     /// The text of a proof file for the new version. Each induction takes its first guesses from it.
     proof_file: String,
     pub(super) options: &'a Options,
-    observer: MethodObserver<'a>,
+    pub(super) observer: MethodObserver<'a>,
     started: Instant,
 }
 
@@ -53,19 +53,8 @@ pub(super) struct SearchExtent<'a> {
     pub(super) numbers: &'a [i64],
 }
 
-/// The result of checking the new version alone.
-pub(super) struct NewVersionCheck {
-    pub(super) report: Result<Report, String>,
-    /// The proof file that the check would write, with the invariants that it has inferred.
-    pub(super) proof_file: Option<String>,
-}
-
-/// Returns true for the hidden rule that holds the `until` of a bound, without which its runs would not end there.
-fn stands_for_until(rule: &Rule) -> bool {
-    rule.end_of_runs().is_some()
-}
-
-fn reason(error: &CommandError) -> String {
+/// The message of an error as a part of a sentence.
+pub(super) fn reason(error: &CommandError) -> String {
     error.message.trim_start_matches("error: ").to_owned()
 }
 
@@ -149,6 +138,7 @@ impl<'a> MigrationEngine<'a> {
     ) -> Result<Declaration, String> {
         let mut system = phases.system(rules)?;
         let SearchExtent { bound: choice, numbers, .. } = extent;
+        keep_resettable_within(&mut system, choice.declared());
         let builder = BoundBuilder { union: self.union, choice, purpose: phases.purpose, cone, numbers };
         system.bounds = vec![builder.build(&system)];
         Ok(self.declaration(system))
@@ -179,57 +169,5 @@ impl<'a> MigrationEngine<'a> {
     pub(super) fn prove_with_messages(&self, system: System, task: ProofTask<'_>) -> Result<Proofs, String> {
         let both = [self.proof_file.as_str(), proof_text(self.old).unwrap_or_default()].join("\n");
         prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.remaining_options(None), task)
-    }
-
-    /// Checks some rules of the new version as `selvedge check` does, for a new database.
-    pub(super) fn check_new_version(&self, rules: &[String]) -> NewVersionCheck {
-        let proof_file = OnceCell::new();
-        let report = self.report_on_new_version(rules, &|text| _ = proof_file.set(text.to_owned()));
-        NewVersionCheck { report, proof_file: proof_file.into_inner() }
-    }
-
-    /// Runs that check. `keeper` gets the text of the proof file, if the check makes one.
-    fn report_on_new_version(&self, rules: &[String], keeper: &dyn Fn(&str)) -> Result<Report, String> {
-        if let Some(stop) = self.stop() {
-            return Err(stop.reason().to_owned());
-        }
-
-        let mut declaration = self.declaration(self.new_version_to_check()?.with_messages());
-        let observer = |state: &PlanProgress<'_>| {
-            (self.observer)(&format!("check of the new version: {}", state.method), &state.open_rules());
-        };
-        let mut plan = CheckPlan::new().only_rules(rules).observed_by(&observer);
-        if declaration.system.rules.iter().any(|rule| rules.contains(&rule.name.text)) {
-            plan = plan.keeping_proofs(keeper);
-        } else {
-            // Only built-in rules are asked for. The check would still prove the declared rules and their invariants,
-            // as lemmas. So the rules are removed, and the proof file keeps only its paths.
-            declaration = with_kept_paths_only(with_rules(&declaration, &stands_for_until));
-        }
-        plan.check_interpreted(&declaration, &self.remaining_options(None)).map_err(|error| reason(&error))
-    }
-
-    /// The new version as declared. With `--bound` it has only that bound and the rules that apply in it, because
-    /// passing the option on would switch the other methods of the check off.
-    fn new_version_to_check(&self) -> Result<System, String> {
-        let mut system = self.union.new.as_declared().clone();
-        let Some(name) = &self.options.bound else { return Ok(system) };
-
-        let (chosen, _) = self.new.bound(Some(name)).map_err(|error| reason(&error))?;
-        system.bounds = vec![system.bounds.swap_remove(chosen)];
-        system.rules.retain(|rule| rule.is_decided_within(chosen));
-        // `within` has indices of bounds, and the chosen one is now the first.
-        for rule in system.rules.iter_mut().filter(|rule| !rule.within.is_empty()) {
-            rule.within = vec![0];
-        }
-        for entity in &mut system.entities {
-            if !entity.is_resettable_within(chosen) {
-                entity.resettable = None;
-            }
-            if let Some(claim) = entity.resettable.as_mut().filter(|claim| !claim.within.is_empty()) {
-                claim.within = vec![0];
-            }
-        }
-        Ok(system)
     }
 }

@@ -1,31 +1,36 @@
 //! The grounds on which a claim about a migration is established.
 //!
-//! Each constructor of [`ClaimEvidence`] runs a method or takes its result, and returns `None` unless that has
-//! succeeded. So code that has run out of methods has nothing from which to make one.
+//! Each constructor of [`ClaimEvidence`] runs a method or takes its result, and fails unless that has succeeded. So
+//! code that has run out of methods has nothing from which to make one.
 
 use super::backfill;
+use super::bound_results::BoundResults;
 use super::bounds::BoundChoice;
 use super::union::Union;
-use super::untouched::{Tolerated, is_unaffected, keeps_resettable};
+use super::version_check::VersionCheck;
 use selvedge_engine::checklist::Finding;
-use selvedge_engine::report::Report;
 use selvedge_engine::unbounded::Induction;
-use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::{Rule, RuleKind, System};
+use selvedge_spec::ir::System;
 use selvedge_sql_schema::{Migration, ProblemKind};
 
 const PROVED: &str = "proved for every value and any number of rows";
+
+/// The cause for a claim on which no further work was spent.
+pub(super) const REFUSED_ALREADY: &str = "the migration is refused already";
 
 /// The result for a claim. Unlike a [`Finding`], it cannot be established by words alone.
 #[derive(Clone)]
 pub(super) enum Conclusion {
     Established(ClaimEvidence),
-    /// Undecided and excused, for example by `--skip-rule`. It does not change the exit code.
+    /// The claim holds across the migration if the check of the new version establishes it. That check is still to
+    /// come, unless the migration is refused.
+    AwaitsCheck(Inheritance),
+    /// Not shown, and excused by the user, for example with `--skip-rule`. It does not change the exit code.
     LeftOut {
         cause: String,
     },
-    /// Undecided without such an excuse. It changes the exit code.
-    NotExamined {
+    /// Not shown, without such an excuse.
+    Incomplete {
         cause: String,
     },
     Refuted {
@@ -42,12 +47,41 @@ pub(super) enum RefutingRun {
     NewVersionAlone,
 }
 
+/// The reason why a claim can take its verdict from the check of the new version.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Inheritance {
+    /// A `reach` or a `hazard` asks only that some run exists. A run of the new version in an empty database is still
+    /// possible with the migration, which then converts no row.
+    KeptRuns,
+    /// Both versions make the claim, and the migration changes nothing on which it depends.
+    Untouched,
+    /// The same for a claim of liveness that only the new version makes.
+    NewAndUntouched,
+    /// The same as `Untouched`, apart from the instants at which timers are due.
+    OtherDeadlines,
+    /// The old version has each run across the migration, and its check establishes the claim.
+    KeptByOldVersion,
+}
+
+impl Inheritance {
+    fn words(self) -> &'static str {
+        match self {
+            Self::KeptRuns => "as in a new database, because a migration takes no run away",
+            Self::Untouched => "as in the old version, because the migration changes nothing that it depends on",
+            Self::NewAndUntouched => "as in a new database, because the migration changes nothing that it depends on",
+            Self::OtherDeadlines => "as in the old version, because it does not depend on when timers fire",
+            Self::KeptByOldVersion => "as in the old version, which keeps it, because the new commands add no step",
+        }
+    }
+}
+
 impl From<Conclusion> for Finding {
     fn from(conclusion: Conclusion) -> Self {
         match conclusion {
             Conclusion::Established(ClaimEvidence { scope, .. }) => Self::Established { scope },
+            Conclusion::AwaitsCheck(_) => Self::NotExamined { cause: REFUSED_ALREADY.to_owned() },
             Conclusion::LeftOut { cause } => Self::LeftOut { cause },
-            Conclusion::NotExamined { cause } => Self::NotExamined { cause },
+            Conclusion::Incomplete { cause } => Self::NotExamined { cause },
             Conclusion::Refuted { example, .. } => Self::Refuted { example },
         }
     }
@@ -58,72 +92,65 @@ impl From<Conclusion> for Finding {
 pub(super) struct ClaimEvidence {
     /// The words for the report.
     scope: String,
-    reach: EvidenceReach,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum EvidenceReach {
-    Unbounded,
-    Within(BoundChoice),
-    /// It only says that the claim holds if it did in the old version.
-    Inherited,
+    /// True if it says nothing beyond some bounds.
+    is_bounded: bool,
+    /// Set if it is the verdict of the check of the new version.
+    inheritance: Option<Inheritance>,
 }
 
 impl ClaimEvidence {
-    fn unbounded_if(has_succeeded: bool, scope: &str) -> Option<Self> {
-        if has_succeeded { Some(Self { scope: scope.to_owned(), reach: EvidenceReach::Unbounded }) } else { None }
-    }
-
-    fn inherited_if(is_unaffected: bool, tolerated: Tolerated<'_>) -> Option<Self> {
-        if is_unaffected { Some(Self { scope: as_before(tolerated), reach: EvidenceReach::Inherited }) } else { None }
+    fn proof_if(has_succeeded: bool) -> Option<Self> {
+        if has_succeeded { Some(Self { scope: PROVED.to_owned(), is_bounded: false, inheritance: None }) } else { None }
     }
 
     /// The proofs about single rows and messages, which `selvedge-sql-schema` makes as it writes the steps, have left
     /// no problem of this kind.
     pub(super) fn of_steps(steps: &Migration, kind: ProblemKind) -> Option<Self> {
-        Self::unbounded_if(steps.problems.iter().all(|problem| problem.kind != kind), PROVED)
+        Self::proof_if(steps.problems.iter().all(|problem| problem.kind != kind))
     }
 
     /// Database triggers convert the rows that old code writes during a migration. This succeeds if they would change
     /// no legal row of the new version.
     pub(super) fn of_idle_triggers(union: &Union<'_>) -> Option<Self> {
         let condition_left_to_prove = backfill::settled(union);
-        Self::unbounded_if(condition_left_to_prove.is_none(), PROVED)
+        Self::proof_if(condition_left_to_prove.is_none())
     }
 
     pub(super) fn of_induction(result: &Induction) -> Option<Self> {
-        Self::unbounded_if(*result == Induction::Proved, PROVED)
+        Self::proof_if(*result == Induction::Proved)
     }
 
-    /// A search is complete, and the rule holds in it. The report may have the name several times: first for a rule
-    /// about the new `Pay`, and then for its copies about the old `Pay`. Each copy must hold too, or never apply.
-    pub(super) fn of_search(report: &Report, rule: &str, bound: BoundChoice, new: &System) -> Option<Self> {
-        let mut verdicts = report.rules.iter().filter(|it| it.name == rule).map(|it| it.verdict);
-        let holds = verdicts.next() == Some(Verdict::Holds)
-            && verdicts.all(|it| matches!(it, Verdict::Holds | Verdict::Vacuous));
-        if !holds || report.incomplete.is_some() {
-            return None;
+    /// The searches of all bounds to which the user has limited a claim are complete, and it holds in them.
+    pub(super) fn of_searches(results: &BoundResults, limits: &[usize], new: &System) -> Option<Self> {
+        if results.hold_within(limits) {
+            Some(Self {
+                scope: format!("holds within {}", describe_bounds(limits, new)),
+                is_bounded: true,
+                inheritance: None,
+            })
+        } else {
+            None
+        }
+    }
+
+    /// A check of the new version establishes a rule, within the bounds `limits` if there are any. Fails with the
+    /// reason otherwise.
+    pub(super) fn of_check(
+        check: &VersionCheck,
+        rule: &str,
+        inheritance: Inheritance,
+        limits: &[usize],
+        new: &System,
+    ) -> Result<Self, String> {
+        if let Some(gap) = check.gap(rule) {
+            return Err(gap);
         }
 
-        Some(Self { scope: format!("holds within {}", bound.describe(new)), reach: EvidenceReach::Within(bound) })
-    }
-
-    /// A `reach` or `hazard` rule asks only that some run exists. A run of the new version in an empty database is
-    /// still possible with the migration, which then converts no row.
-    pub(super) fn of_kept_runs(rule: &Rule) -> Option<Self> {
-        let scope = "as in a new database, because a migration takes no run away";
-        Self::unbounded_if(matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard), scope)
-    }
-
-    /// The old version has the rule too, and the migration changes nothing on which it depends, apart from the
-    /// differences that are `tolerated`.
-    pub(super) fn of_untouched_rule(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> Option<Self> {
-        Self::inherited_if(is_unaffected(union, rule, tolerated), tolerated)
-    }
-
-    /// The same for the claim that the rows of `resettable` entities can return to their initial state.
-    pub(super) fn of_untouched_resets(union: &Union<'_>) -> Option<Self> {
-        Self::inherited_if(keeps_resettable(union), Tolerated::Nothing)
+        // A path within a bound is a path of the system.
+        let is_bounded = !limits.is_empty() && inheritance != Inheritance::KeptRuns;
+        let within =
+            if is_bounded { format!("holds within {}, ", describe_bounds(limits, new)) } else { String::new() };
+        Ok(Self { scope: within + inheritance.words(), is_bounded, inheritance: Some(inheritance) })
     }
 
     /// Marks the success of a method in the *mixed system*, which has both versions at once with their messages.
@@ -131,28 +158,20 @@ impl ClaimEvidence {
         Self { scope: format!("{}, with the messages of both versions", self.scope), ..self }
     }
 
-    pub(super) fn scope(&self) -> &str {
-        &self.scope
+    /// Marks a proof that starts at the converted rows, and assumes nothing about the old commands.
+    pub(super) fn for_tested_rows(self) -> Self {
+        Self { scope: format!("{}, if the stored rows pass the tests of before.sql", self.scope), ..self }
     }
 
-    pub(super) fn is_inherited(&self) -> bool {
-        self.reach == EvidenceReach::Inherited
+    pub(super) fn is_bounded(&self) -> bool {
+        self.is_bounded
     }
 
-    /// The bound beyond which it says nothing.
-    pub(super) fn bound(&self) -> Option<BoundChoice> {
-        match self.reach {
-            EvidenceReach::Within(bound) => Some(bound),
-            EvidenceReach::Unbounded | EvidenceReach::Inherited => None,
-        }
+    pub(super) fn inheritance(&self) -> Option<Inheritance> {
+        self.inheritance
     }
 }
 
-fn as_before(tolerated: Tolerated<'_>) -> String {
-    let reason = match tolerated {
-        Tolerated::Nothing => "the migration changes nothing that it depends on",
-        Tolerated::Deadlines => "it does not depend on when timers fire",
-        Tolerated::LikeCommands(_) => "the changed commands add no step; they mend no row that broke it before",
-    };
-    format!("as in the old version, because {reason}")
+fn describe_bounds(bounds: &[usize], new: &System) -> String {
+    bounds.iter().map(|index| BoundChoice::Declared(*index).describe(new)).collect::<Vec<_>>().join(" and ")
 }

@@ -23,7 +23,7 @@ use super::union::CodeVersion;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
-use selvedge_spec::ir::{Expr, Rule, RuleKind};
+use selvedge_spec::ir::{Bound, Expr, Rule, RuleKind};
 use std::collections::BTreeSet;
 
 /// The number of extra lemmas up to which a first attempt without them is not worth its time.
@@ -181,6 +181,21 @@ fn prove_alone(engine: &MigrationEngine<'_>, version: CodeVersion, names: &BTree
         return VersionProofs::default();
     };
     VersionProofs { unproved: unproved(rules, &proofs), invariants: proofs.invariants }
+}
+
+/// Proves a rule of the new version alone, with as few invariants as possible and the greatest skews of all bounds. The
+/// rule then holds from any rows on that satisfy those. Fails with the reason if Z3 does not answer.
+pub(super) fn prove_from_any_rows(engine: &MigrationEngine<'_>, goal: &Rule) -> Result<(Induction, Proofs), String> {
+    let mut system = (*alone(engine, CodeVersion::New).system).clone();
+    let mut skew = engine.union.skews(BoundChoice::FOR_UNBOUNDED);
+    skew.truncate(system.actors.len());
+    system.bounds = vec![Bound { skew, ..empty_bound(&system) }];
+
+    let is_goal = |rule: &Rule| rule.name.text == goal.name.text;
+    let index = system.rules.iter().position(is_goal).expect("the goal is a rule of the service without `within`");
+    let task = ProofTask { is_goal: &is_goal, is_costly: &|_| true, ..ProofTask::new(Inference::Wide) };
+    let proofs = prove_with_invariants(&engine.declaration(system), &engine.remaining_options(None), task)?;
+    Ok((proofs.rules[index].clone(), proofs))
 }
 
 /// All wanted invariants of the old version that can be inferred, or the reason why Z3 did not answer.

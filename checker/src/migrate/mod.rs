@@ -23,16 +23,18 @@
 //! | `time`, `timer_changes` | the assumptions about timers, and the text on those that change |
 //! | `senders`, `by_hand` | commands with `from` or `reads`, and rows that no command creates |
 //! | `outside`, `events`, `mixed`, `with_messages` | both versions at once with their messages, for the rules that need these |
-//! | `samples`, `bounds` | the bound of a search |
+//! | `samples`, `bounds`, `bound_results` | the bound of a search, and its result |
 //! | `spliced` | runs across the migration, from the paths of both versions |
 //! | `influence`, `inputs`, `untouched` | rules that the migration cannot affect |
 //! | `engine`, `induction`, `lemmas`, `claim`, `rules` | the searches and the induction, and the finding for each rule |
+//! | `version_check` | the check of one version alone |
 //! | `evidence` | the only ways to establish a claim |
 //! | `premises`, `old_rows` | what the findings assume of the stored rows, which the first step tests |
 //! | `counterexample`, `render` | the text of a run, and that of the verdict |
 
 mod analysis;
 mod backfill;
+mod bound_results;
 mod bounds;
 mod by_hand;
 mod claim;
@@ -63,6 +65,7 @@ mod time;
 mod timer_changes;
 mod union;
 mod untouched;
+mod version_check;
 mod with_messages;
 
 use engine::MethodObserver;
@@ -129,6 +132,8 @@ pub struct JudgedMigration {
     without_inference: Option<String>,
     /// True if a rule breaks without any old row, so that no default or rename can help.
     is_new_version_faulty: bool,
+    /// The things to do about the rules that are not established.
+    advice: Vec<String>,
 }
 
 /// Writes the steps from one declaration to the next, and judges them.
@@ -160,6 +165,7 @@ pub(crate) fn judge_observed(
         recomputed: &options.recomputed,
         skipped_events: &options.skipped_events,
         premises: &[],
+        converted_premises: &[],
     };
     let mut steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
 
@@ -173,18 +179,18 @@ pub(crate) fn judge_observed(
 
     StepFindings::new([old, new], &steps, options).record(entries, &mut checklist, &mut claims);
     let are_steps_refuted = checklist.verdict() == Verdict::Violated;
-    let RuleFindings { is_bounded, is_new_version_faulty, premises } =
+    let RuleFindings { is_bounded, is_new_version_faulty, premises, advice } =
         if are_steps_refuted { RuleFindings::default() } else { claims.examine(old, &steps, &mut checklist, observer) };
 
-    let RowPremises { tested, assumed, row_limits, obstacles, without_inference } = premises;
+    let RowPremises { tested, tested_when_converted, assumed, row_limits, obstacles, without_inference } = premises;
     if !obstacles.is_empty() {
         let cause = obstacles.join("\n");
         let entry = checklist.add(PREMISES);
-        checklist.record(entry, undecided(options, cause));
+        checklist.record(entry, incomplete(options, cause));
     }
     // The premises of the proofs are known only now, so the steps are written again with their tests.
-    if !tested.is_empty() {
-        let request = MigrationRequest { premises: &tested, ..request };
+    if !tested.is_empty() || !tested_when_converted.is_empty() {
+        let request = MigrationRequest { premises: &tested, converted_premises: &tested_when_converted, ..request };
         steps = plan_migration(&old.system, &new.system, request, options.dialect)?;
     }
 
@@ -198,10 +204,11 @@ pub(crate) fn judge_observed(
         row_limits: Vec::from_iter(row_limits),
         without_inference,
         is_new_version_faulty,
+        advice,
     })
 }
 
 /// The finding for a claim that is neither established nor refuted, which only `--unproved` accepts.
-fn undecided(options: &MigrateOptions, cause: String) -> Finding {
+fn incomplete(options: &MigrateOptions, cause: String) -> Finding {
     if options.unproved { Finding::LeftOut { cause } } else { Finding::NotExamined { cause } }
 }

@@ -9,6 +9,9 @@
 //! - A search assumes all that is true of the reachable worlds. The step tests as much of that as can be named: the old
 //!   rules and the inferred invariants about the columns on which the rule depends.
 //!
+//! A proof that starts at the converted rows assumes nothing about the old commands. Only an offline step can test its
+//! invariants, which it does while no command runs.
+//!
 //! For example, if a proof relies on the old rule `balance >= 0`, the first step fails on a negative balance.
 //!
 //! A `union_invariant` has the ids of the *union*, the system with the items of both versions. An `old_condition` has
@@ -23,7 +26,7 @@ use super::old_rows::{OldRows, TRUE};
 use super::renumber::Renumber;
 use super::union::Union;
 use selvedge_engine::unbounded::internal::Proofs;
-use selvedge_spec::ir::{EntityId, Expr, Rule};
+use selvedge_spec::ir::{EntityId, Expr, Rule, System};
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::{Premise, is_constraint};
 use std::collections::BTreeSet;
@@ -32,6 +35,8 @@ use std::collections::BTreeSet;
 #[derive(Default)]
 pub(super) struct RowPremises {
     pub(super) tested: Vec<Premise>,
+    /// The conditions of the new version that an offline step tests after the conversion.
+    pub(super) tested_when_converted: Vec<Premise>,
     /// The premises about messages and outside rows, in words. The database has neither those rows nor the messages
     /// that can come again.
     pub(super) assumed: Vec<String>,
@@ -82,6 +87,16 @@ impl RowPremises {
         }
     }
 
+    /// Adds the assumptions of an induction that starts at the converted rows.
+    pub(super) fn add_converted(&mut self, tests: Vec<Premise>, row_limits: Option<String>) {
+        self.row_limits.extend(row_limits);
+        for test in tests {
+            if !self.tested_when_converted.contains(&test) {
+                self.tested_when_converted.push(test);
+            }
+        }
+    }
+
     /// Adds what is known of the reachable worlds of the old version. `cone` has the columns on which the searched
     /// rules depend.
     pub(super) fn add_search(&mut self, engine: &MigrationEngine<'_>, cone: &Cone<'_>) {
@@ -129,14 +144,26 @@ fn proved_conditions(engine: &MigrationEngine<'_>, is_wanted: &dyn Fn(&Expr) -> 
     Ok(proved)
 }
 
-/// Returns a condition with its words for the user, or the reason why no step can test it.
+/// Returns a condition on the old rows with its words for the user, or the reason why no step can test it.
 fn testable_premise(union: &Union<'_>, old_condition: Expr) -> Result<Premise, String> {
-    let words = match union.old.rules.iter().find(|rule| states_condition(union, rule, &old_condition)) {
+    let rule = union.old.rules.iter().find(|rule| states_condition(union, rule, &old_condition));
+    premise(union, union.old, rule, old_condition)
+}
+
+/// Does the same for a condition of the new version.
+pub(super) fn converted_premise(union: &Union<'_>, condition: Expr) -> Result<Premise, String> {
+    let rule = union.new.rules.iter().find(|rule| condition_of_rule(rule).as_ref() == Some(&condition));
+    premise(union, union.new, rule, condition)
+}
+
+/// `rule` is the rule of the `version` that states the condition, if there is one.
+fn premise(union: &Union<'_>, version: &System, rule: Option<&Rule>, condition: Expr) -> Result<Premise, String> {
+    let words = match rule {
         Some(rule) => format!("the rule `{}`", rule.name),
-        None => format!("the invariant `{}`", Printer::new(union.old).expr(&old_condition)),
+        None => format!("the invariant `{}`", Printer::new(version).expr(&condition)),
     };
-    let premise = Premise { words, condition: old_condition };
-    match premise.obstacle(&union.old.service(), union.options.dialect) {
+    let premise = Premise { words, condition };
+    match premise.obstacle(&version.service(), union.options.dialect) {
         Some(reason) => Err(format!("a proof needs {}, which no step can test, because {reason}", premise.words)),
         None => Ok(premise),
     }

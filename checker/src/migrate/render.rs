@@ -4,7 +4,8 @@
 //! such a claim, here "old rows are legal in the new version". The *steps* are SQL scripts: `before.sql`, the first,
 //! fails if the stored data breaks one of its *tests*, and `after.sql` completes the migration.
 
-use super::{DATA, JudgedMigration, MESSAGES, OVERLAP, PREMISES, ROWS, SETTLED, TENANTS, VALUES, WRITES, rules};
+use super::evidence::REFUSED_ALREADY;
+use super::{DATA, JudgedMigration, MESSAGES, OVERLAP, PREMISES, ROWS, SETTLED, TENANTS, VALUES, WRITES};
 use selvedge_engine::checklist::Finding;
 use selvedge_engine::verdict::Verdict;
 
@@ -53,36 +54,32 @@ impl JudgedMigration {
                 "refused: the new version breaks a rule by itself; mend it, or see `--skip-rule`"
             }
             Verdict::Violated => "refused: a rule can break; see `--default`, `--rename` and `--skip-rule`",
-            Verdict::Incomplete | Verdict::Vacuous => "undecided: see `--bound`, `--skip-rule` and `--unproved`",
+            Verdict::Incomplete | Verdict::Vacuous => "incomplete: not everything was shown",
             Verdict::Holds if may_refuse_stored_value => {
-                "not proved: a Rust type may refuse a stored value, and no step tests that"
+                "accepted by `--unproved`: a Rust type may refuse a stored value, and no step tests that"
             }
             Verdict::Holds if matches!(self.finding(ROWS), Some(Finding::LeftOut { .. })) => {
-                "not proved: the step fails if the database has an illegal row"
+                "accepted by `--unproved`: the step fails if the database has an illegal row"
             }
-            Verdict::Holds if gaps.is_some() => "not proved: every old row is legal, but rules were left out",
             Verdict::Holds if self.is_bounded => {
                 "holds within a bound: every old row is legal, and no rule breaks there"
             }
+            Verdict::Holds if gaps.is_some() => "holds: every old row is legal",
             Verdict::Holds if is_offline => "proved: every old row is legal in the new version",
             Verdict::Holds => "proved: every row is legal in both versions, and they can run at once",
         };
 
-        let mut headline = gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"));
-        if self.checklist.verdict() == Verdict::Holds && !self.assumed.is_empty() {
-            headline += "; with untested premises about messages or outside systems";
-        }
-        headline
+        gaps.map_or_else(|| words.to_owned(), |gaps| format!("{words} ({gaps})"))
     }
 
     /// Returns the problems of the rows, and the finding for each rule. Each line is indented.
     #[must_use]
     pub fn details(&self) -> String {
         let has_ended = PREREQUISITES.iter().any(|subject| self.is_refuted(subject));
-        // After a refusal, it goes without saying that the rest was not examined.
+        // After a refusal, it goes without saying that the rest is incomplete.
         let is_moot = |finding: &Finding| {
             let Finding::NotExamined { cause } = finding else { return false };
-            has_ended || cause == rules::REFUSED_ALREADY
+            has_ended || cause == REFUSED_ALREADY
         };
 
         let mut text = String::new();
@@ -102,8 +99,21 @@ impl JudgedMigration {
         } else {
             text.extend(self.timers.iter().map(|timer| format!("  {timer}\n")));
             text.extend(self.steps.held_back.iter().map(|rows| format!("  refused until after.sql: {rows}\n")));
+            text += &self.help();
         }
         text
+    }
+
+    /// Says what to do about the rules of a migration that does not pass.
+    fn help(&self) -> String {
+        let last_resort =
+            ["`--skip-rule NAME` leaves out a rule, and `--offline --unproved` all that is incomplete".to_owned()];
+        let advice = match self.checklist.verdict() {
+            Verdict::Holds => &[][..],
+            Verdict::Incomplete | Verdict::Vacuous if self.advice.is_empty() => &last_resort,
+            Verdict::Incomplete | Verdict::Vacuous | Verdict::Violated => &self.advice,
+        };
+        advice.iter().map(|advice| format!("  help: {}\n", advice.replace('\n', "\n  "))).collect()
     }
 
     /// Describes the tests of the first step, and the premises without one.
@@ -137,6 +147,6 @@ fn describe_entry(subject: &str, finding: &Finding) -> Option<String> {
     Some(match finding {
         Finding::Established { .. } | Finding::Refuted { .. } => format!("{subject}: {detail}"),
         Finding::LeftOut { .. } => format!("{subject}: left out: {detail}"),
-        Finding::NotExamined { .. } | Finding::Vacuous { .. } => format!("{subject}: undecided: {detail}"),
+        Finding::NotExamined { .. } | Finding::Vacuous { .. } => format!("{subject}: incomplete: {detail}"),
     })
 }

@@ -5,7 +5,7 @@
 
 use super::evidence::{ClaimEvidence, Conclusion};
 use super::rules::RuleClaims;
-use super::{DATA, MEANING, MESSAGES, MigrateOptions, OVERLAP, ROWS, TENANTS, VALUES, WRITES, undecided};
+use super::{DATA, MEANING, MESSAGES, MigrateOptions, OVERLAP, ROWS, TENANTS, VALUES, WRITES, incomplete};
 use crate::diff::{meaning_mismatch, owner_in};
 use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::Declaration;
@@ -84,7 +84,7 @@ impl<'a> StepFindings<'a> {
                 if self.options.unproved { Finding::LeftOut { cause: example } } else { Finding::Refuted { example } };
             checklist.record(rows, finding);
         } else if let Some(cause) = self.describe(ProblemKind::Overflow) {
-            checklist.record(rows, undecided(self.options, cause));
+            checklist.record(rows, incomplete(self.options, cause));
         } else if let Some(cause) = self.describe(ProblemKind::Undecided) {
             // The proof about single rows is not enough, so this becomes a claim for the induction, like a rule.
             claims.add_legal_rows(rows, cause);
@@ -94,14 +94,14 @@ impl<'a> StepFindings<'a> {
         }
     }
 
-    /// Adds an undecided entry if a Rust type may refuse a stored value, and one if a value changes its meaning.
+    /// Adds an incomplete entry if a Rust type may refuse a stored value, and one if a value changes its meaning.
     fn add_doubts_about_values(&self, checklist: &mut Checklist) {
         if !self.of_rust_types.is_empty() {
             let cause = self.of_rust_types.iter().map(Problem::to_string).collect::<Vec<_>>().join("\n");
-            add_entry(checklist, VALUES, undecided(self.options, cause));
+            add_entry(checklist, VALUES, incomplete(self.options, cause));
         }
         if let Some(cause) = self.first_changed_meaning() {
-            add_entry(checklist, MEANING, undecided(self.options, cause));
+            add_entry(checklist, MEANING, incomplete(self.options, cause));
         }
     }
 

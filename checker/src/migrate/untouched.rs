@@ -3,50 +3,67 @@
 //! The *cone* of a rule is the columns that it reads, with all that commands read to write them. For example, a new
 //! field `nickname` with a command that sets it cannot affect `balance >= 0`.
 //!
-//! Suppose that both versions have the rule, converting the stored rows changes no column of the cone, and the old and
-//! the new commands do the same to these columns. Then the runs across the migration show in the cone exactly what the
-//! old version's runs show. That is so from any stored rows, so it needs no test of them.
+//! Suppose that converting the stored rows changes no column of the cone, and that the old and the new commands do the
+//! same to these columns. Then the runs across the migration show in the cone exactly what the old version's runs show.
+//! If both versions also have the same first rows, those are the runs of the new version, which its check judges.
 //!
 //! Commands do the same if they have the same text within the cone, or if `diff` proves it. A client's command that
-//! only rejects more takes runs away, so it keeps each rule about worlds.
+//! only rejects more takes runs away, so the old version's runs still include all others.
 //!
 //! It is harmless to miss an unaffected rule: the other methods then judge it.
 
+use super::bounds::starts_like_new_version;
 use super::influence::{CommandInput, Cone, Leniency};
 use super::renumber::Renumber;
 use super::union::{CodeVersion, Union};
 use crate::diff::{CommandLikeness, covers_bound};
 use selvedge_spec::ir::{EntityId, Rule, RuleBody};
 use selvedge_spec::print::Printer;
-use selvedge_sql_schema::RowConversion;
 use std::collections::BTreeSet;
 
-/// The differences within a cone that do not count.
-#[derive(Clone, Copy)]
-pub(super) enum Tolerated<'l> {
-    Nothing,
-    /// The instants at which timers are due, if nothing else in the cone reads the clock or has a `delay`. The old
-    /// version can then take the same steps in the same order: it only waits before each timer until that is due.
-    Deadlines,
-    /// Changed commands that are proved to add no step to the old ones. There is an entry for each new command.
-    LikeCommands(&'l [CommandLikeness]),
+/// Finds the old rule that claims all that a new one does.
+pub(super) fn old_rule<'a>(union: &Union<'a>, rule: &Rule) -> Option<&'a Rule> {
+    union.old.rules.iter().find(|old| says_the_same(union, old, rule) && covers_bounds(union, old, rule))
 }
 
-/// Returns true if a migration changes nothing on which a rule of the new version depends.
-pub(super) fn is_unaffected(union: &Union<'_>, rule: &Rule, tolerated: Tolerated<'_>) -> bool {
-    let is_old_rule =
-        union.old.rules.iter().any(|old| says_the_same(union, old, rule) && covers_bounds(union, old, rule));
-    if !is_old_rule {
-        return false;
-    }
+/// Returns true if a migration changes nothing on which a rule of the new version depends. `limits` has the bounds to
+/// which the rule is limited, if it is.
+pub(super) fn is_untouched(union: &Union<'_>, rule: &Rule, limits: &[usize]) -> bool {
+    has_runs_of_new_version(union, &|| reads_in_both_versions(union, rule), &Leniency::None, limits)
+}
 
-    let leniency = match tolerated {
-        // Rules over steps and runs notice a timer that is not due.
-        Tolerated::Deadlines if matches!(rule.body, RuleBody::World(_)) => Leniency::Deadlines,
-        Tolerated::Nothing | Tolerated::Deadlines => Leniency::None,
-        Tolerated::LikeCommands(likenesses) => Leniency::StandIns(stand_ins(union, likenesses, rule)),
+/// The same, apart from the instants at which timers are due, if nothing else in the cone reads the clock or has a
+/// `delay`. Either version can then take the same steps in the same order: it only waits before each timer until that
+/// is due. Rules over steps and runs notice a timer that is not due.
+pub(super) fn is_touched_only_by_deadlines(union: &Union<'_>, rule: &Rule, limits: &[usize]) -> bool {
+    matches!(rule.body, RuleBody::World(_))
+        && has_runs_of_new_version(union, &|| reads_in_both_versions(union, rule), &Leniency::Deadlines, limits)
+}
+
+/// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
+pub(super) fn keeps_resettable(union: &Union<'_>, limits: &[usize]) -> bool {
+    let reads = || {
+        let mut cone = Cone::new(union);
+        let resettable = union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable());
+        resettable.for_each(|(index, _)| cone.add_states(EntityId(index)));
+        cone
     };
-    reads_in_both_versions(union, rule).survives_migration(&leniency)
+    has_runs_of_new_version(union, &reads, &Leniency::None, limits)
+}
+
+fn has_runs_of_new_version<'a>(
+    union: &Union<'_>,
+    reads: &dyn Fn() -> Cone<'a>,
+    leniency: &Leniency<'_>,
+    limits: &[usize],
+) -> bool {
+    reads().survives_migration(leniency) && starts_like_new_version(union, &reads().closed(), limits)
+}
+
+/// Returns true if the old version has each run across the migration, as far as a rule can tell. `likenesses` has what
+/// is proved about each new command.
+pub(super) fn has_runs_of_old_version(union: &Union<'_>, rule: &Rule, likenesses: &[CommandLikeness]) -> bool {
+    reads_in_both_versions(union, rule).survives_migration(&Leniency::StandIns(stand_ins(union, likenesses, rule)))
 }
 
 /// Returns true if an old and a new rule have the same kind, conditions and fairness, whatever their names are.
@@ -120,29 +137,4 @@ fn stand_ins<'a>(union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule)
         }
     }
     names
-}
-
-/// Returns true if a migration changes nothing that decides whether rows can return to their initial state.
-pub(super) fn keeps_resettable(union: &Union<'_>) -> bool {
-    let mut cone = Cone::new(union);
-    for (index, _) in union.new.entities.iter().enumerate().filter(|(_, entity)| entity.is_resettable()) {
-        cone.add_states(EntityId(index));
-        let mut conversions = union.conversions.iter().filter(|conversion| conversion.new.0 == index);
-        if !conversions.all(|conversion| resets_as_before(union, conversion)) {
-            return false;
-        }
-    }
-    cone.survives_migration(&Leniency::None)
-}
-
-/// Returns true if the old entity was resettable, and each of its states is initial or final exactly if its new one is.
-fn resets_as_before(union: &Union<'_>, conversion: &RowConversion) -> bool {
-    let old = union.old.entity(conversion.old);
-    let new = union.new.entity(conversion.new);
-    old.is_resettable()
-        && old.state_ids().zip(&conversion.states).all(|(before, after)| {
-            // `None` is a state that the new version lacks.
-            let Some(after) = *after else { return false };
-            old.state(before).is_final == new.state(after).is_final && old.is_initial(before) == new.is_initial(after)
-        })
 }

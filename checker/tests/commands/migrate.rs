@@ -64,7 +64,7 @@ fn a_signal_ends_in_a_partial_answer_without_steps() {
         let text = String::from_utf8_lossy(&output.stdout);
         assert_eq!(output.status.code(), Some(130), "{text}");
         assert!(
-            text.contains("rule `rows_come_back`: holds within the bound") && text.contains("rule `few`: undecided"),
+            text.contains("rule `few`: incomplete: it holds within the bound") && !text.contains("as in the old"),
             "{text}"
         );
         assert!(text.contains("interrupted") && !scratch.directory().join("steps").exists(), "{text}");

@@ -64,7 +64,7 @@ fn a_copied_default_is_proved_only_within_one_rust_type() {
 fn an_accepted_unknown_value_shows_in_the_headline() {
     let ran = migrate("", &format!("{POINT} at: T;"), &["--default", "Ticket.at=0", "--offline", "--unproved"]);
     assert_eq!(ran.exit, 0, "{}{}", ran.out, ran.err);
-    assert!(ran.out.contains("not proved: a Rust type may refuse a stored value"), "{}", ran.out);
+    assert!(ran.out.contains("accepted by `--unproved`: a Rust type may refuse a stored value"), "{}", ran.out);
 }
 
 #[test]

@@ -119,7 +119,7 @@ fn a_merged_state_is_judged_by_the_rules_that_read_it() {
     let new = without_asking();
     expect(LOCK, &new, &options(&merged("Holding")), Exit::Violated, &["rule `few`: violated", "(Asking -> Holding)"]);
     let skipped = [&merged("Holding")[..], &["skip few".to_owned()]].concat();
-    expect(LOCK, &new, &options(&skipped), Exit::Holds, &["not proved", "(1 left out)", "rule `few`: left out"]);
+    expect(LOCK, &new, &options(&skipped), Exit::Holds, &["holds: ", "(1 left out)", "rule `few`: left out"]);
 }
 
 #[test]
@@ -129,7 +129,8 @@ fn a_merge_that_keeps_a_rule_is_proved() {
 }
 
 #[test]
-fn renames_and_unrelated_changes_need_no_solver() {
+fn renames_and_unrelated_changes_touch_no_rule() {
+    need!(Z3);
     let new = next(
         ROOMS,
         &[
@@ -140,7 +141,7 @@ fn renames_and_unrelated_changes_need_no_solver() {
             ("set { room }", "set { label, room }"),
         ],
     );
-    let options = without_solver(&["offline", "rename Desk.Taken=Occupied", "rename Room.places=seats"]);
+    let options = options(&["offline", "rename Desk.Taken=Occupied", "rename Room.places=seats"]);
     expect(ROOMS, &new, &options, Exit::Holds, &["proved: ", "rule `fits`: as in the old version"]);
 }
 
@@ -154,7 +155,7 @@ fn a_violation_beyond_the_bound_does_not_pass() {
     let old = with_limit("9");
     let new = next(&with_limit("8"), &[]);
     expect(&old, &new, &without_solver(&[]), Exit::Violated, &["violated in this run"]);
-    let unproved = ["undecided: see", "holds within the bound `two`", "Install Z3"];
+    let unproved = ["incomplete: ", "holds within the bound `two`", "Install Z3"];
     expect(&with_limit("8"), &next(&old, &[]), &without_solver(&[]), Exit::Inconclusive, &unproved);
     expect(&old, &new, &without_solver(&["bound two"]), Exit::Holds, &["holds within a bound"]);
     expect(&old, &next(&with_limit("2"), &[]), &without_solver(&[]), Exit::Violated, &["3 rows of each entity"]);
@@ -220,13 +221,21 @@ fn old_rows_must_make_progress() {
         ["rule `freed`: violated within a small bound (2 rows", "old Step(id: 1): gets", "nothing has to happen"];
     expect(&old, &next(&old, &leases), &without_solver(&[]), Exit::Violated, &stuck);
     let released = without_solver(&["offline", "rename Client.Holding=Idle", "skip few"]);
-    expect(&old, &next(&old, &leases), &released, Exit::Holds, &["rule `freed`: holds within a small bound"]);
+    let bound = "bound small { Client: 2; Lease: 2; }";
+    let advice = ["`freed`: incomplete: it holds within a small bound", bound, "pass `--bound small`"];
+    expect(&old, &next(&old, &leases), &released, Exit::Inconclusive, &advice);
+
+    let bounded = next(&old, &leases).replace("always few", &format!("{bound} always few"));
+    let limited = without_solver(&["offline", "rename Client.Holding=Idle", "skip few", "bound small"]);
+    expect(&old, &bounded, &limited, Exit::Holds, &["rule `freed`: holds within the bound `small`"]);
 }
 
 #[test]
 fn old_rows_must_be_able_to_return() {
-    let new = next(ROOMS, &[("move take:", "resettable; move take:")]);
-    expect(ROOMS, &new, &without_solver(&[]), Exit::Holds, &["rule `rows_come_back`: holds within a small bound"]);
+    let bound = "bound two { Room: 1; Desk: 2; places: {0, 1}; } always in_a_room";
+    let new = next(ROOMS, &[("move take:", "resettable; move take:"), ("always in_a_room", bound)]);
+    let words = ["rule `rows_come_back`: holds within the bound `two`"];
+    expect(ROOMS, &new, &without_solver(&["bound two"]), Exit::Holds, &words);
     let lenient = ROOMS.replace(
         "unknown when absent || Room",
         "early when in Offered && Room[self.room] is none => move take; unknown when absent || Room",
@@ -297,16 +306,22 @@ fn a_held_back_state_is_judged_as_if_it_were_written() {
 }
 
 #[test]
-fn limits_leave_rules_undecided() {
+fn limits_leave_rules_incomplete() {
     need!(Z3);
     let new = next(LOCK, &[("<= 1", "<= 2")]);
     let mut late = options(&[""]);
     late.check.limits.time = Some(Duration::ZERO);
-    expect(LOCK, &new, &late, Exit::Inconclusive, &["undecided", "the time limit was reached"]);
+    expect(LOCK, &new, &late, Exit::Inconclusive, &["incomplete", "the time limit was reached"]);
     let interrupted = options(&[""]);
     interrupted.check.watch.interrupt();
-    expect(LOCK, &new, &interrupted, Exit::Inconclusive, &["undecided", "interrupted"]);
-    expect(LOCK, &new, &without_solver(&["offline", "unproved"]), Exit::Holds, &["not proved", "rule `few`: left out"]);
+    expect(LOCK, &new, &interrupted, Exit::Inconclusive, &["incomplete", "interrupted"]);
+    expect(
+        LOCK,
+        &new,
+        &without_solver(&["offline", "unproved"]),
+        Exit::Holds,
+        &["(1 left out)", "rule `few`: left out"],
+    );
 }
 
 const METERS: &str = r#"context test.meters @ "1" {

@@ -2,6 +2,10 @@
 
 mod brute_force;
 mod cases;
+mod guards;
+mod inherited;
+mod limited;
+mod mended;
 mod pairs;
 mod random;
 mod runs;
@@ -11,6 +15,7 @@ mod unproved;
 use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};
 use selvedge_engine::check::Options;
 use selvedge_engine::declaration::Declaration;
+use selvedge_engine::verdict::Exit;
 use selvedge_sql_schema::{Dialect, MigrationOptions};
 
 fn declare(text: &str) -> Declaration {
@@ -44,6 +49,21 @@ fn options(words: &[impl AsRef<str>]) -> MigrateOptions {
 
 fn judge(old: &str, new: &str, options: &MigrateOptions) -> JudgedMigration {
     judge_migration(&declare(old), &declare(new), options).unwrap_or_else(|error| panic!("{}", error.message))
+}
+
+/// The two versions of a context in which `‹old¬new›` marks their differences.
+fn versions(both: &str) -> [String; 2] {
+    [0, 1].map(|version| {
+        let body: String = both.split(['‹', '›']).map(|part| part.split('¬').nth(version).unwrap_or(part)).collect();
+        format!("context test.pair @ \"{}\" {{\n{body}}}", version + 1)
+    })
+}
+
+/// Judges two such versions, and tests the exit code and some words of the output.
+#[track_caller]
+fn expect_of(both: &str, options: &MigrateOptions, exit: Exit, words: &[&str]) {
+    let [old, new] = versions(both);
+    cases::expect(&old, &new, options, exit, words);
 }
 
 fn printed(judged: &JudgedMigration) -> String {

@@ -1,7 +1,7 @@
 //! The assumptions of `selvedge migrate`, as `docs/internals/soundness.md` lists them. `pairs.txt` describes its own format.
 
 use super::runs::with_short_runs;
-use super::{judge, options, printed};
+use super::{judge, options, printed, versions};
 use crate::unbounded::support::pairs;
 use selvedge_checker::migrate::MigrateOptions;
 use selvedge_engine::verdict::Exit;
@@ -14,10 +14,7 @@ fn migrate(text: &str) -> (Exit, String) {
 
 fn migrate_with(text: &str, adjust: fn(MigrateOptions) -> MigrateOptions) -> (Exit, String) {
     let [_, words, both] = text.splitn(3, '\n').collect::<Vec<_>>()[..] else { panic!("{text}") };
-    let [old, new] = [0, 1].map(|version| {
-        let body: String = both.split(['‹', '›']).map(|part| part.split('¬').nth(version).unwrap_or(part)).collect();
-        format!("context test.pair @ \"{}\" {{\n{body}}}", version + 1)
-    });
+    let [old, new] = versions(both);
     let judged = judge(&old, &new, &adjust(options(&words.split("; ").collect::<Vec<_>>())));
     (judged.checklist.exit(), printed(&judged))
 }
@@ -56,7 +53,7 @@ fn a_premise_that_no_step_can_test_is_printed() {
     for (title, premise) in expected {
         let (_, [_, kept]) = pairs(&text).find(|pair| pair.0 == title).expect("the pair exists");
         let (_, printed) = migrate(&kept);
-        assert!(printed.lines().next().is_some_and(|it| it.contains("with untested premises")), "{printed}");
+        assert!(printed.lines().next().is_some_and(|headline| !headline.contains(['(', ';'])), "{printed}");
         assert!(printed.contains(&format!("assumed, because no step can test it: {premise}")), "{printed}");
     }
 }

@@ -50,7 +50,7 @@ fn compare(old: &Drawn, new: &Drawn, options: &MigrateOptions, counts: &mut BTre
     let context = format!("{:?} {}\n{old}\n{new}\n{}", options.migration, options.backfill, printed(&judged));
     let (conversions, offline) = (&judged.steps.conversions, options.migration.offline);
     let explored = Migration { systems: [&old.system, &new.system], conversions, offline }.explore();
-    let [broken_before, broken] = &explored.broken;
+    let [_, broken] = &explored.broken;
 
     // The brute force has no late commands, and its clock soon stops.
     let reads_basis = |rule: &RuleBody| matches!(rule, RuleBody::Step(step) if step.reads_basis());
@@ -69,10 +69,13 @@ fn compare(old: &Drawn, new: &Drawn, options: &MigrateOptions, counts: &mut BTre
 
         let kind = match &entry.finding {
             Finding::Established { scope } if scope.starts_with("as in the old") => {
-                let is_explained =
-                    broken_before.contains(name) || old.system.rules.iter().all(|it| it.name.text != name);
-                assert!(!broken.contains(name) || is_explained, "{name} breaks only across the step; {context}");
+                assert!(!broken.contains(name), "{name} breaks; {context}");
                 "rules as in the old version"
+            }
+            // The brute force has no tests in its step. Those of `sql/testing` run them.
+            Finding::Established { scope } if scope.ends_with("the tests of before.sql") => {
+                assert!(offline, "old code runs after the test of {name}; {context}");
+                "proved for tested rows"
             }
             Finding::Established { scope } if scope.starts_with("proved") => {
                 assert!(!broken.contains(name), "{name} breaks; {context}");
@@ -83,7 +86,7 @@ fn compare(old: &Drawn, new: &Drawn, options: &MigrateOptions, counts: &mut BTre
                 "refuted in the same bound"
             }
             Finding::Refuted { .. } => "refuted otherwise",
-            _ => "undecided or enforced",
+            _ => "incomplete or bounded",
         };
         *counts.entry(kind).or_default() += 1;
     }

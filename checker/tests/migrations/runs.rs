@@ -54,7 +54,7 @@ fn a_rule_over_steps_is_proved_with_the_messages_of_both_versions() {
 
     let careless = old.replace("paid = input.amount", "paid = 1");
     expect(&careless, &new, &options(&[""]), Exit::Violated, &["rule `enough`: violated", "old Pay("]);
-    expect(&careless, &new, &with_short_runs(options(&[""])), Exit::Inconclusive, &["rule `enough`: undecided"]);
+    expect(&careless, &new, &with_short_runs(options(&[""])), Exit::Inconclusive, &["rule `enough`: incomplete"]);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_filled_field_costs_only_the_proofs_that_read_it() {
     expect(SHOP, &guarded, &filled, Exit::Holds, &["rule `enough`: proved", "rule `charged`: proved"]);
     let reduced = next(SHOP, &edits).replace("paid = input.amount", "paid = max(input.amount - self.tip, 0)");
     expect(SHOP, &reduced, &filled, Exit::Violated, &["rule `enough`: violated in this run", "(tip = 1)"]);
-    expect(SHOP, &reduced, &with_short_runs(filled), Exit::Inconclusive, &["rule `enough`: undecided"]);
+    expect(SHOP, &reduced, &with_short_runs(filled), Exit::Inconclusive, &["rule `enough`: incomplete"]);
 }
 
 /// The rule breaks if the first message is lost, or if both versions execute it.
@@ -85,7 +85,7 @@ fn one_version_takes_each_message_of_the_outbox_once() {
         always once: count(j in Job: j in Shut && j.runs != 1) == 0;
     }"#;
     let new = next(old, &[("< 8", "< 7")]);
-    expect(old, &new, &without_solver(&[]), Exit::Inconclusive, &["rule `once`: undecided"]);
+    expect(old, &new, &without_solver(&[]), Exit::Inconclusive, &["rule `once`: incomplete"]);
     expect(&old.replace("+ 1", "+ 2"), &new, &without_solver(&[]), Exit::Violated, &["violated in this run"]);
 }
 
@@ -141,8 +141,10 @@ fn a_timer_that_stays_due_only_for_old_rows_refuses_the_migration() {
     let (old, new) = bells();
     expect(old, &new, &without_solver(&["default Bell.days=0"]), Exit::Violated, &["`timers_advance`", "old Hang("]);
 
-    let doubt = ["not proved: ", "`timers_advance`: left out: no induction proves"];
-    expect(old, &new, &without_solver(&["default Bell.days=1"]), Exit::Holds, &doubt);
+    let doubt = ["`timers_advance`: incomplete: no induction proves", "Install Z3"];
+    expect(old, &new, &without_solver(&["default Bell.days=1"]), Exit::Inconclusive, &doubt);
+    let skipped = without_solver(&["default Bell.days=1", "skip timers_advance"]);
+    expect(old, &new, &skipped, Exit::Holds, &["(1 left out)", "`timers_advance`: left out"]);
 }
 
 #[test]
@@ -170,7 +172,7 @@ fn no_run_passes_the_step_with_a_message_that_makes_it_fail() {
     );
     let rule = "always billed: all o in Order: Invoice[o.id] is some;";
     let new = next(&old, &[(receiver, rule), ("emit Placed", "also Invoice[input.id] { create }")]);
-    expect(&old, &new, &without_solver(&["offline"]), Exit::Inconclusive, &["rule `billed`: undecided"]);
+    expect(&old, &new, &without_solver(&["offline"]), Exit::Inconclusive, &["rule `billed`: incomplete"]);
 }
 
 /// Each step of the counterexample counts all rows, and shortening it tries many parts.

@@ -18,8 +18,14 @@ const LOANS: &str = r#"context test.loans @ "1" {
 
 #[test]
 fn untouched_rules_with_time_are_as_in_the_old_version() {
-    let words = ["proved: ", "`early`: as in the old", "`late`: as in the old", "`ends`: as in the old"];
-    expect(LOANS, &next(LOANS, &[]), &without_solver(&[]), Exit::Holds, &words);
+    let words = ["early", "late", "ends"].map(|rule| format!("`{rule}`: holds within the bound `one`, as in the old"));
+    let words = words.each_ref().map(String::as_str);
+    expect(LOANS, &next(LOANS, &[]), &without_solver(&["bound one"]), Exit::Holds, &words);
+
+    let unproved =
+        ["early", "late", "ends", "timers_advance"].map(|it| format!("`{it}`: incomplete: the check of the new"));
+    let unproved = unproved.each_ref().map(String::as_str);
+    expect(LOANS, &next(LOANS, &[]), &without_solver(&[]), Exit::Inconclusive, &unproved);
 }
 
 #[test]
@@ -88,7 +94,7 @@ fn a_changed_rule_is_searched_with_any_delay() {
 fn a_changed_rule_is_proved_with_any_delay() {
     need!(Z3);
     let new = next(LOANS, &[("14d", "7d")]);
-    expect(LOANS, &new, &options(&["skip late"]), Exit::Holds, &["`early`: proved"]);
+    expect(LOANS, &new, &options(&["skip late", "skip ends"]), Exit::Holds, &["`early`: proved"]);
 }
 
 #[test]
@@ -116,9 +122,10 @@ const OFFERS: &str = r#"context test.offers @ "1" {
 
 #[test]
 fn a_deadline_touches_a_rule_only_through_a_delay_or_the_clock() {
+    need!(Z3);
     let migrate = |old: &str, exit, words| {
         let untouched = "`numbered`: as in the old version, because the migration changes nothing";
-        expect(old, &next(old, &[("+ 3d", "+ 1d")]), &without_solver(&[]), exit, &[untouched, words]);
+        expect(old, &next(old, &[("+ 3d", "+ 1d")]), &options(&[""]), exit, &[untouched, words]);
     };
     migrate(
         &OFFERS.replace("id > 0", "id == 1"),
@@ -148,6 +155,6 @@ fn an_unfinished_search_does_not_blame_a_late_timer() {
     let mut options = without_solver(&["bound one", "skip early", "skip ends"]);
     options.check.limits.worlds = Some(300);
 
-    let words = ["`late`: undecided", "the search without late timers is incomplete"];
+    let words = ["`late`: incomplete", "the search without late timers is incomplete"];
     expect(&old, &next(&old, &[("14d", "7d")]), &options, Exit::Inconclusive, &words);
 }

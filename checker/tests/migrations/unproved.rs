@@ -31,10 +31,10 @@ fn a_bound_that_nobody_asked_for_establishes_no_safety_rule() {
         .replace("id: Int", "id: Pass")
         .replace("entity", "record Pass { number: Int } entity")
         .replace("Rider: 2;", "Rider: {Pass { number = 1 }};");
-    let undecided = (Exit::Inconclusive, "undecided: it holds within the bound `two`");
+    let incomplete = (Exit::Inconclusive, "incomplete: it holds within the bound `two`");
     let cases = [
         (with_record_keys.replace('7', "40"), with_record_keys.replace('7', "30"), (Exit::Violated, "in this run")),
-        (BUS.replace('7', "900000"), BUS.replace("< 7", "< 900001").replace('7', "900000"), undecided),
+        (BUS.replace('7', "900000"), BUS.replace("< 7", "< 900001").replace('7', "900000"), incomplete),
     ];
     for (old, new, (exit, words)) in cases {
         let new = next(&new, &[]);
@@ -104,7 +104,13 @@ fn a_mended_guard_does_not_mend_the_stored_rows() {
         command Board(id: Int) on Rider[id] { full when present || count(r in Rider) > 8 => reject Full; boarded otherwise => create; }
         always seated: count(r in Rider) <= 8;
     }"#;
-    expect(old, &next(old, &[("> 8", ">= 8")]), &options(NO_OPTIONS), Exit::Violated, &["`seated`", "old Board("]);
+    expect(
+        old,
+        &next(old, &[("> 8", ">= 8")]),
+        &options(NO_OPTIONS),
+        Exit::Violated,
+        &["`seated`", "old Board(", "pass `--offline`"],
+    );
 }
 
 #[test]

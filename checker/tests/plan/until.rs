@@ -133,3 +133,23 @@ fn a_command_that_cannot_help_a_row_to_come_back_excuses_nothing() {
         assert_rule(&with_items(&stuck, &[other, "bound part { without Other; }"]), "rows_come_back", Violated);
     }
 }
+
+#[test]
+fn an_export_names_the_rules_that_hold_up_to_an_end_and_claims_none() {
+    let scratch = Scratch::new("until-export");
+    let items = [
+        "bound b { until some d in Dial: d.count == 2; }",
+        "always low within b: all d in Dial: d.count < 3;",
+        "eventually ends within b under fair Stop: all d in Dial: d in Busy leads to d in Idle;",
+    ];
+    scratch.file("counter.life", with_items(COUNTER, &items));
+
+    for format in ["tla", "promela", "murphi"] {
+        let ran = run_in(scratch.directory(), &["export", format, "counter.life"]);
+        for rule in ["low", "ends"] {
+            let is_mention = |line: &&str| line.split(|it: char| !it.is_alphanumeric()).any(|word| word == rule);
+            let lines: Vec<_> = ran.out.lines().filter(is_mention).collect();
+            assert!(matches!(lines[..], [only] if only.contains("holds up to `until`")), "{}", ran.text());
+        }
+    }
+}

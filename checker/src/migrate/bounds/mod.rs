@@ -23,7 +23,7 @@
 mod domains;
 mod start;
 
-pub(super) use start::first_worlds;
+pub(super) use start::{first_worlds, starts_like_new_version};
 
 use super::influence::Cone;
 use super::phases::{PHASE_KEY, Purpose};
@@ -40,7 +40,7 @@ const ROWS_WITHOUT_DECLARED_KEYS: usize = 2;
 const IN_FLIGHT_IN_SMALL_BOUND: usize = 1;
 
 /// The origin of a bound.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum BoundChoice {
     /// A bound of the new version. The old commands use the old bound of its name, or else the first, and the values of
     /// new inputs with their names.
@@ -53,6 +53,11 @@ impl BoundChoice {
     /// The choice for an induction or for runs. They are not limited to a bound, and take from it only the first worlds
     /// and the assumptions about time, which are the same in all small bounds.
     pub(super) const FOR_UNBOUNDED: Self = Self::Small(1);
+
+    /// The index of a declared bound.
+    pub(super) fn declared(self) -> Option<usize> {
+        if let Self::Declared(index) = self { Some(index) } else { None }
+    }
 
     pub(super) fn describe(self, new: &System) -> String {
         match self {
@@ -70,25 +75,13 @@ impl BoundChoice {
 
     /// The new bound that gives keys and values; `None` for a small bound.
     fn new_bound<'a>(self, union: &Union<'a>) -> Option<&'a Bound> {
-        if let Self::Declared(index) = self { Some(&union.new.bounds[index]) } else { None }
+        self.declared().map(|index| &union.new.bounds[index])
     }
 
     /// The old bound with the name of the new one, or else the first. For a small bound it is always the first,
     /// and gives only its first worlds.
     fn old_bound<'a>(self, union: &Union<'a>) -> Option<&'a Bound> {
         bound_or_first(union.old, self.new_bound(union).map(|bound| bound.name.as_str()))
-    }
-
-    /// Finds a command that the bound of its version leaves out: the declared bound for a new command, and its old
-    /// counterpart for an old one. A small bound has all commands.
-    pub(super) fn left_out_command<'u>(self, union: &'u Union<'_>) -> Option<&'u Name> {
-        let Self::Declared(_) = self else { return None };
-        let bounds = union.assuming_bounds(self);
-        let is_left_out = |command: &usize| {
-            let (version, id) = union.locate(*command);
-            bounds.of(version).is_some_and(|bound| bound.leaves_out(union.version(version), id))
-        };
-        (0..union.system.commands.len()).find(is_left_out).map(|command| &union.declared_command(command).name)
     }
 }
 

@@ -5,10 +5,12 @@
 //! from the start. All results have the ids of the [`Union`] of both versions.
 
 use super::BoundChoice;
+use crate::migrate::influence::Cone;
 use crate::migrate::phases::{OLD, PHASE_KEY, Purpose, phase_entity};
 use crate::migrate::renumber::Renumber;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{FieldId, FirstRow, Literal, SpanId, Start, System};
+use selvedge_spec::ir::{Bound, EntityId, FieldId, FirstRow, Literal, Slot, SpanId, Start, StateId, System};
+use std::collections::BTreeSet;
 
 /// The rows that the added tables have in one first world. It can be empty.
 type AddedRows = Vec<FirstRow>;
@@ -38,6 +40,54 @@ pub(in crate::migrate) fn first_worlds(
             let rows = old_rows.iter().chain(&added).chain([&phase]).cloned().collect();
             starts.push(Start { at: SpanId::default(), rows });
         }
+    }
+    starts
+}
+
+/// Returns true if the new version has each first world of the old one, as far as a cone shows it. A check of the new
+/// version then starts wherever an old database does.
+///
+/// `limits` has the new bounds to which a claim is limited. Without any, all bounds of both versions count.
+pub(in crate::migrate) fn starts_like_new_version(union: &Union<'_>, cone: &Cone<'_>, limits: &[usize]) -> bool {
+    let covers = |old: Vec<&Bound>, new: Vec<&Bound>| {
+        let old = visible_starts(&old, cone, &|row| renumbered_row(union, &union.system, row));
+        old.is_subset(&visible_starts(&new, cone, &FirstRow::clone))
+    };
+    if limits.is_empty() {
+        return covers(union.old.bounds.iter().collect(), union.new.bounds.iter().collect());
+    }
+
+    let mut choices = limits.iter().copied().map(BoundChoice::Declared);
+    choices.all(|choice| covers(Vec::from_iter(choice.old_bound(union)), Vec::from_iter(choice.new_bound(union))))
+}
+
+/// The columns of a first row that a cone has.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct VisibleRow {
+    entity: EntityId,
+    key: Literal,
+    states: Vec<StateId>,
+    fields: Vec<Vec<Option<Literal>>>,
+}
+
+/// The rows of each `start` of some bounds, as far as a cone shows them. Without a `start`, there is one without rows.
+fn visible_starts(
+    bounds: &[&Bound],
+    cone: &Cone<'_>,
+    in_union: &dyn Fn(&FirstRow) -> FirstRow,
+) -> BTreeSet<BTreeSet<VisibleRow>> {
+    let visible = |FirstRow { entity, key, states, fields }| {
+        let fields = fields.into_iter().enumerate().filter(|(index, _)| cone.has(entity, Slot::Field(FieldId(*index))));
+        let states = if cone.has(entity, Slot::State) { states } else { Vec::new() };
+        VisibleRow { entity, key, states, fields: fields.map(|(_, values)| values).collect() }
+    };
+
+    let mut starts = BTreeSet::new();
+    for start in bounds.iter().flat_map(|bound| &bound.start) {
+        starts.insert(start.rows.iter().map(in_union).filter(|row| cone.has_rows(row.entity)).map(visible).collect());
+    }
+    if bounds.is_empty() || bounds.iter().any(|bound| bound.start.is_empty()) {
+        starts.insert(BTreeSet::new());
     }
     starts
 }

@@ -45,7 +45,12 @@ impl Cone<'_> {
         let slices = self.close(leniency);
         let ignored_deadlines_matter = matches!(leniency, Leniency::Deadlines) && self.has_time;
 
-        slices.old == slices.new && self.columns.iter().all(|column| self.is_kept(*column)) && !ignored_deadlines_matter
+        slices.old == slices.new && self.survives_step() && !ignored_deadlines_matter
+    }
+
+    /// Returns true if the old version has all columns of this cone, and the step changes none.
+    pub(in crate::migrate) fn survives_step(&self) -> bool {
+        self.columns.iter().all(|column| self.is_kept(*column))
     }
 
     /// Closes the cone, and returns the slices of the last round.

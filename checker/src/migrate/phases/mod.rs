@@ -49,8 +49,8 @@ use super::union::{CodeVersion, Union, as_old};
 use advance::{BOTH, CONVERTED, NEW, WRITE_MOVE};
 use gates::{Executor, JudgedSteps};
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Outcome, RelatedChange, Resettable, Root, Rule,
-    SpanId, StateId, System, Target,
+    Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Outcome, RelatedChange, Root, Rule, SpanId, StateId,
+    System, Target,
 };
 
 /// The condition that never holds: a disjunction without alternatives.
@@ -217,12 +217,8 @@ impl<'a> Phases<'a> {
         system.clock_start = system.start_before_constants(None).min(start_of_versions);
         forget_analysis(system);
         // The engine checks `rows_come_back` for each resettable entity, and that is a rule about runs.
-        // The bounds that `within` names are replaced by that of the search.
-        for entity in &mut system.entities {
-            let claim = entity.resettable.take();
-            if self.purpose == Purpose::Runs {
-                entity.resettable = claim.map(|claim| Resettable { within: Vec::new(), ..claim });
-            }
+        if self.purpose != Purpose::Runs {
+            system.entities.iter_mut().for_each(|entity| entity.resettable = None);
         }
     }
 

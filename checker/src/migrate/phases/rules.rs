@@ -40,8 +40,8 @@ impl Phases<'_> {
             (RuleBody::World(condition), RuleKind::Never) => self.invariant(name, not(condition.clone())),
             (RuleBody::Step(step), kind) => restricted(RuleKind::Always, RuleBody::Step(self.step_rule(step, kind))),
             (RuleBody::Run(run), kind) => restricted(kind, RuleBody::Run(self.run_rule(run))),
-            // These rules ask only that some run exists. A migration takes no run away, so they are established
-            // without a phased system. If one gets here all the same, it fails, which is the safe answer.
+            // These rules ask only that some run exists. A migration takes no run away, so the check of the new
+            // version judges them. If one gets here all the same, it fails, which is the safe answer.
             (RuleBody::World(_), RuleKind::Reach | RuleKind::Hazard | RuleKind::Eventually)
             | (RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState, _) => self.invariant(name, FALSE),
         }
@@ -152,7 +152,7 @@ impl Phases<'_> {
     }
 
     /// The old steps that a rule judges too. A rule that cannot be evaluated on them never comes here, because
-    /// `RuleClaims::classify` has set it aside as not examined.
+    /// `RuleClaims::classify` has set it aside as incomplete.
     fn namesake(&self, rule: &Rule) -> Option<Namesake> {
         let declared = self.union.new.rules.iter().find(|declared| declared.name.text == rule.name.text)?;
         namesake(self.union, declared).ok().flatten()

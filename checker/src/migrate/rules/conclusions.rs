@@ -1,20 +1,20 @@
 //! Draws the conclusion for each claim from what the methods have found.
 //!
-//! A *claim* is mostly a rule of the new version. It is *open* until a method gives it a `finding`. A complete search
-//! without messages gives none: it is only noted as the claim's `passed_search`, and may count here if the claim is
-//! still open. Its bound is *declared* by the new version, or *small*, which means made up.
+//! A *claim* is mostly a rule of the new version. It is *open* until a method gives it a `finding`. A search without
+//! messages gives none: it only adds to the claim's `searches`, which may count here if the claim is still open.
 
-use super::{REFUSED_ALREADY, RuleClaims};
-use crate::migrate::bounds::BoundChoice;
+use super::RuleClaims;
 use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
-use crate::migrate::evidence::{ClaimEvidence, Conclusion, RefutingRun};
+use crate::migrate::evidence::{ClaimEvidence, Conclusion, REFUSED_ALREADY, RefutingRun};
 use selvedge_engine::checklist::Checklist;
+use selvedge_spec::ir::System;
 
 impl RuleClaims<'_> {
     /// Returns true if some claim is established only within a bound.
     pub(super) fn is_bounded(&self) -> bool {
         // A search with messages gives its claim a finding, but one without messages leaves it open.
-        self.all.iter().any(|claim| self.sufficient_search(claim).is_some() || claim.has_bounded_finding())
+        let is_bounded = |claim| self.sufficient_search(claim).is_some() || claim.has_bounded_finding();
+        self.has_bounded_timers || self.all.iter().any(is_bounded)
     }
 
     pub(super) fn record_findings(&self, checklist: &mut Checklist) {
@@ -29,7 +29,7 @@ impl RuleClaims<'_> {
 
     /// The conclusion for a claim after all methods have run.
     fn conclusion_of(&self, claim: &RuleClaim<'_>) -> Conclusion {
-        // An accepted refutation is reported as if the claim were undecided, which `--unproved` makes `LeftOut`.
+        // An accepted refutation is reported as if the claim were incomplete, which `--unproved` makes `LeftOut`.
         if self.accepts_refutation(claim) {
             return self.without_verdict(claim);
         }
@@ -37,7 +37,7 @@ impl RuleClaims<'_> {
             return finding.clone();
         }
         match self.sufficient_search(claim) {
-            Some(evidence) => Conclusion::Established(evidence.clone()),
+            Some(evidence) => Conclusion::Established(evidence),
             None => self.without_verdict(claim),
         }
     }
@@ -66,67 +66,51 @@ impl RuleClaims<'_> {
             .any(|finding| matches!(finding, Conclusion::Refuted { run: RefutingRun::NewVersionAlone, .. }))
     }
 
-    /// The complete search that establishes a claim that has no other finding.
-    ///
-    /// | claim | a small bound suffices | a declared bound suffices |
-    /// |---|---|---|
-    /// | the converted rows are legal | never | never |
-    /// | liveness | if no bound is declared | always |
-    /// | safety, with `within` | never | always |
-    /// | other safety, which `wants_proof` | never | with `--bound` |
-    pub(super) fn sufficient_search<'c>(&self, claim: &'c RuleClaim<'_>) -> Option<&'c ClaimEvidence> {
-        if !claim.is_open() {
+    /// The searches that establish a claim that has no other finding.
+    pub(super) fn sufficient_search(&self, claim: &RuleClaim<'_>) -> Option<ClaimEvidence> {
+        // The stored rows can have values that no bound has.
+        if !claim.is_open() || matches!(claim.subject, ClaimSubject::LegalRows) {
             return None;
         }
-
-        let suffices = match (claim.subject, claim.searched_bound()?) {
-            // The stored rows can have values that no bound has.
-            (ClaimSubject::LegalRows, _) => false,
-            // A small bound is made up. But induction proves no liveness, so without a declared bound there is no
-            // better evidence for that.
-            (_, BoundChoice::Small(_)) => !claim.has_declared_bound() && claim.is_liveness(),
-            // Where a proof is possible, only the user can settle for a bound.
-            (_, BoundChoice::Declared(_)) => !claim.wants_proof() || self.bound_of_user().is_some(),
-        };
-        if suffices { claim.passed_search() } else { None }
+        ClaimEvidence::of_searches(&claim.searches, &claim.limits, &self.new.system)
     }
 
     /// The conclusion for a claim that is open or whose refutation is accepted, with the reasons.
     fn without_verdict(&self, claim: &RuleClaim<'_>) -> Conclusion {
         if claim.needs_messages() && self.is_migration_refused() {
-            return Conclusion::NotExamined { cause: REFUSED_ALREADY.to_owned() };
+            return Conclusion::Incomplete { cause: REFUSED_ALREADY.to_owned() };
         }
 
         // Only the claim that the converted rows are legal has `single_rows`: the problems that the proofs about one
         // row have left open. They replace the reasons of all other methods.
         let cause = match &claim.failures.single_rows {
             Some(problems) => problems.clone(),
-            None => open_reasons(claim).join("; "),
+            None => open_reasons(claim, &self.new.system).join("; "),
         };
-        self.undecided(cause)
+        self.incomplete(cause)
     }
 
-    pub(super) fn undecided(&self, cause: String) -> Conclusion {
-        if self.options.unproved { Conclusion::LeftOut { cause } } else { Conclusion::NotExamined { cause } }
+    /// The conclusion for a claim that is neither established nor refuted, which only `--unproved` accepts.
+    pub(super) fn incomplete(&self, cause: String) -> Conclusion {
+        if self.options.unproved { Conclusion::LeftOut { cause } } else { Conclusion::Incomplete { cause } }
     }
 }
 
 /// Says how far each method got with an open claim.
-fn open_reasons(claim: &RuleClaim<'_>) -> Vec<String> {
-    let mut reasons = Vec::new();
-    reasons.extend(claim.passed_search().map(|evidence| format!("it {}", evidence.scope())));
-    reasons.extend(claim.failures.proof.clone());
-
-    // Small bounds grow until a search is incomplete. That failure is expected if a smaller search has passed.
-    let holds_in_small_bound = !claim.has_declared_bound() && claim.passed_search().is_some();
-    if let Some(failure) = &claim.failures.search
-        && !holds_in_small_bound
-        && !reasons.contains(failure)
-    {
-        reasons.push(failure.clone());
+fn open_reasons(claim: &RuleClaim<'_>, new: &System) -> Vec<String> {
+    let failures = &claim.failures;
+    // If the old version is to blame, the failures of the other methods only follow from that.
+    if let Some(reason) = &failures.old_version {
+        return vec![reason.clone()];
     }
 
-    reasons.extend(reason_about_messages(claim));
+    let mut reasons = claim.searches.describe(&claim.bounds, new);
+    if claim.is_liveness() && claim.limits.is_empty() {
+        reasons.push("nothing proves it across a migration that affects it".to_owned());
+    }
+    reasons
+        .extend([failures.proof.clone(), failures.union.clone(), reason_about_messages(claim)].into_iter().flatten());
+    reasons.dedup();
     reasons
 }
 
@@ -138,6 +122,8 @@ fn reason_about_messages(claim: &RuleClaim<'_>) -> Option<String> {
     }
     match &claim.message_need {
         MessageNeed::None => None,
+        // Only a search with messages has results for such a claim, and they speak for themselves.
+        _ if !claim.searches.is_empty() => None,
         MessageNeed::Sender(name) => {
             Some(format!("it depends on `{name}`, whose messages and reads were not followed for this rule"))
         }

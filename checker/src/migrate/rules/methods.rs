@@ -1,20 +1,21 @@
 //! Applies the methods to the claims, the cheapest first.
 //!
 //! A *claim* is mostly a rule of the new version. It is *open* while it has no `finding`, and a method works on open
-//! claims. A rule that the migration cannot affect *inherits* its verdict from the old version.
+//! claims. A rule that the migration cannot affect *inherits* its verdict from the check of the new version.
 //!
 //! The *phased system* executes old commands, converts the rows, and executes new commands. Its searches and proofs
 //! follow no messages. The *mixed system* has both versions at once, with their messages and outside systems.
 //!
 //! | method | claims | can |
 //! |---|---|---|
-//! | `keep_unaffected` | open | let it inherit its verdict |
-//! | the searches in bounds | open, mostly without messages | refute it, or note a passed search, which leaves it open |
-//! | `replay_known_paths`, `search_guided` | open or inherited, of safety | refute it |
+//! | `keep_unaffected` | open | leave it to the check of the new version |
+//! | the searches in bounds | open, mostly without messages | refute it, or note the result, which leaves it open |
+//! | `replay_known_paths`, `search_guided` | open, of safety | refute it |
 //! | `prove_in_phases` | open, of safety, not about outside items | establish it |
-//! | `check_new_version` | those that are not proved, refuted or left out | refute it, or reopen an inherited one |
+//! | `judge_mended` | open or refuted, of safety, in both versions | establish it, for rows that pass a test |
+//! | `check_new_version` | those that are not proved, refuted or left out | refute it, or decide an inherited one |
 //! | the mixed system | open, with messages | establish it |
-//! | `judge_timers` | the built-in rule `timers_advance` | refute it, or report that it is unproved |
+//! | `judge_timers` | the built-in rule `timers_advance` | refute it, or leave it incomplete |
 //!
 //! An induction over the mixed system can prove `timers_advance` along with its goals. A [`TimersProof`] says so, and
 //! spares the later methods that rule.
@@ -41,8 +42,7 @@ impl RuleClaims<'_> {
         self.refute_early_or_inherit(engine);
         self.decide_without_messages(engine);
 
-        // The check and the guided search must follow `keep_unaffected`: they test the inherited verdicts, and can take
-        // them back.
+        // The check must follow `keep_unaffected`, whose claims stay incomplete without it.
         let early_timers_proof = self.check_new_version_and_prove(engine);
         self.search_guided(engine);
 
@@ -51,17 +51,20 @@ impl RuleClaims<'_> {
         if early_timers_proof.or(late_timers_proof) == TimersProof::Missing {
             self.judge_timers(engine);
         }
+
+        // Online this only gives advice, which the claims that are established need not wait for.
+        if !engine.union.offline {
+            self.judge_mended(engine);
+        }
     }
 
     /// Applies the cheapest methods: a brief search, the comparison of the versions, and the known paths.
     fn refute_early_or_inherit(&mut self, engine: &MigrationEngine<'_>) {
-        // The search must precede `keep_unaffected`. A rule that the old version breaks on a short path would otherwise
-        // inherit a verdict that it never had.
         self.search_briefly(engine);
         // `with_outside` has both versions with their outside items. If those cannot be merged, they cannot be
         // compared, and no claim inherits.
         if let Some(with_outside) = engine.with_outside {
-            self.keep_unaffected(with_outside);
+            self.keep_unaffected(engine, with_outside);
         }
         self.replay_known_paths(engine);
     }
@@ -69,7 +72,10 @@ impl RuleClaims<'_> {
     /// Tries induction and the searches in bounds, all in the phased system.
     fn decide_without_messages(&mut self, engine: &MigrationEngine<'_>) {
         let hints = self.prove_in_phases(engine, |claim| !claim.needs_messages());
-        // The report gives the failure of the last search, so the declared bounds follow the small ones.
+        // This can take a refutation back, so it must precede all methods that a refusal skips for good.
+        if engine.union.offline {
+            self.judge_mended(engine);
+        }
         self.search_small_bounds(engine, &hints);
         self.search_declared_bounds(engine);
     }
@@ -91,7 +97,7 @@ impl RuleClaims<'_> {
             engine.set_proof_file(proof_file);
         }
 
-        // This is needed even without a new file: the check can reopen a claim, and the first attempt may not have run.
+        // This is needed even without a new file, because the first attempt may not have run.
         timers_proof.or(self.prove_in_mixed_system(engine, Inference::Kept))
     }
 
@@ -143,7 +149,7 @@ impl RuleClaims<'_> {
             }
             claim.finding = match claim.subject {
                 ClaimSubject::Rule(rule) => {
-                    obstacle_to_judging(union, rule).map(|cause| Conclusion::NotExamined { cause })
+                    obstacle_to_judging(union, rule).map(|cause| Conclusion::Incomplete { cause })
                 }
                 // This claim says that the triggers of a backfill leave the writes of new code as they are. It is
                 // established at once if they would change no legal row of the new version.

@@ -3,11 +3,11 @@
 //! A counterexample refutes a rule, also if the new version takes that path in a new database. Otherwise the first of
 //! these that applies establishes the rule:
 //!
-//! 1. The migration cannot affect it.
+//! 1. The migration cannot affect it, and the check of the new version establishes it.
 //! 2. Induction proves it.
-//! 3. A search within a bound is complete. For a safety rule this is enough only if the user asks for that bound,
-//!    by `--bound` or by `within`.
-//! 4. The same two methods succeed with messages and outside systems.
+//! 3. The old version may have broken it, but an offline step tests the stored rows, and the new version keeps it.
+//! 4. The user has limited it to some bounds, by `within` or `--bound`, and the search of each is complete.
+//! 5. Induction or those searches succeed with messages and outside systems.
 //!
 //! An SQL constraint establishes no rule. A command that would break the constraint fails, and a message that sends
 //! that command then blocks the later messages of its row.
@@ -19,13 +19,17 @@
 //! | `methods` | the order of the work, and the reasons for it |
 //! | `unaffected` | the comparison of the versions |
 //! | `phased_proofs` | the induction without messages |
+//! | `mended` | the rules that the old version may have broken |
 //! | `searches`, `search_reports`, `search_result` | the searches within bounds, and what one shows about a claim |
 //! | `runs` | the search for counterexamples without a bound |
 //! | `new_version` | the check of the new version alone |
 //! | `timers` | the built-in rule `timers_advance` |
 //! | `conclusions` | the verdict on each claim, once all methods have run |
+//! | `advice` | the options and edits with which an incomplete claim would pass |
 
+mod advice;
 mod conclusions;
+mod mended;
 mod methods;
 mod new_version;
 mod phased_proofs;
@@ -37,9 +41,9 @@ mod timers;
 mod unaffected;
 
 use super::MigrateOptions;
-use super::claim::{ClaimSubject, MessageNeed, RESETTABLE, RuleClaim};
+use super::claim::{ClaimSubject, RESETTABLE, RuleClaim};
 use super::engine::{MethodObserver, MigrationEngine};
-use super::evidence::{ClaimEvidence, Conclusion};
+use super::evidence::{Conclusion, Inheritance};
 use super::influence::Cone;
 use super::outside::outside_conversions;
 use super::premises::RowPremises;
@@ -47,25 +51,26 @@ use super::union::Union;
 use selvedge_engine::checklist::{Checklist, EntryId};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::rules::rules_of;
-use selvedge_spec::ir::Rule;
+use selvedge_spec::ir::{Entity, RuleKind};
 use selvedge_sql_schema::Migration;
 use timers::TimersProof;
-
-/// The cause for a claim on which no further work was spent.
-pub(super) const REFUSED_ALREADY: &str = "the migration is refused already";
 
 /// The entries of a checklist that need both versions as one system.
 pub(super) struct RuleClaims<'a> {
     /// The service of the new version.
     new: &'a Declaration,
     options: &'a MigrateOptions,
-    /// The index of the bound that `--bound` selects, or that applies without it; `None` if no bound is declared.
-    default_bound: Option<usize>,
+    /// The index of the bound that `--bound` names, if that option is given.
+    bound_of_user: Option<usize>,
     all: Vec<RuleClaim<'a>>,
     /// The findings about built-in rules, each with its subject. These have an entry only if they are not established.
     built_in_findings: Vec<(String, Conclusion)>,
     /// The assumptions of the findings about the stored rows.
     premises: RowPremises,
+    /// True if `timers_advance` is established only within the bound that `--bound` names.
+    has_bounded_timers: bool,
+    /// The advice of the check of the new version, if that has left a claim incomplete.
+    advice_of_check: Option<String>,
 }
 
 /// The results of examining the claims, apart from their entries in the checklist.
@@ -76,6 +81,8 @@ pub(super) struct RuleFindings {
     /// True if a rule breaks without any old row.
     pub(super) is_new_version_faulty: bool,
     pub(super) premises: RowPremises,
+    /// The things to do about the claims that are not established.
+    pub(super) advice: Vec<String>,
 }
 
 impl<'a> RuleClaims<'a> {
@@ -87,21 +94,23 @@ impl<'a> RuleClaims<'a> {
     ) -> Result<Self, CommandError> {
         let system = &new.system;
         let chosen = options.check.bound.as_deref();
-        let has_bound = chosen.is_some() || !system.bounds.is_empty();
-        let default_bound = if has_bound { Some(new.bound(chosen)?.0) } else { None };
+        let bound_of_user = if chosen.is_some() { Some(new.bound(chosen)?.0) } else { None };
         let mut claims = Self {
             new,
             options,
-            default_bound,
+            bound_of_user,
             all: Vec::new(),
             built_in_findings: Vec::new(),
             premises: RowPremises::default(),
+            has_bounded_timers: false,
+            advice_of_check: None,
         };
         for rule in &system.as_declared().rules {
             claims.add(checklist.add(format!("rule `{}`", rule.name)), ClaimSubject::Rule(rule));
         }
-        if system.entities.iter().any(|entity| entity.is_resettable()) {
+        if system.entities.iter().any(Entity::is_resettable) {
             claims.add(checklist.add(format!("rule `{RESETTABLE}`")), ClaimSubject::Resettable);
+            claims.leave_out_other_resettables();
         }
 
         // A skipped name that belongs to no claim must be that of a built-in rule.
@@ -130,45 +139,33 @@ impl<'a> RuleClaims<'a> {
         self.all.push(self.claim(entry, subject));
     }
 
+    /// Creates a claim. It has a finding from the start if no method across the migration needs to look at it.
     fn claim(&self, entry: EntryId, subject: ClaimSubject<'a>) -> RuleClaim<'a> {
-        let mut claim = match subject {
-            ClaimSubject::Rule(rule) => self.claim_of_rule(entry, rule),
-            ClaimSubject::Resettable | ClaimSubject::LegalRows | ClaimSubject::Settled => {
-                RuleClaim::new(entry, subject, self.default_bound, MessageNeed::None)
-            }
-        };
+        let mut claim = RuleClaim::new(entry, subject, &self.new.system, self.bound_of_user);
         if self.options.skipped_rules.iter().any(|name| name == claim.name()) {
             claim.finding = Some(skipped());
+        } else if self.bound_of_user.is_some_and(|bound| !subject.applies_within(bound, &self.new.system)) {
+            claim.finding = Some(in_other_bounds());
+        } else if claim.rule().is_some_and(|rule| matches!(rule.kind, RuleKind::Reach | RuleKind::Hazard)) {
+            claim.finding = Some(Conclusion::AwaitsCheck(Inheritance::KeptRuns));
         }
         claim
     }
 
-    /// The claim for a rule. It has a finding from the start if no method needs to look at the rule.
-    fn claim_of_rule(&self, entry: EntryId, rule: &'a Rule) -> RuleClaim<'a> {
-        let is_outside = self.new.system.outside_rules().any(|it| it.name.text == rule.name.text);
-        let message_need = if is_outside { MessageNeed::OutsideItems } else { MessageNeed::None };
-        let mut claim = RuleClaim::new(entry, ClaimSubject::Rule(rule), self.default_bound, message_need);
-
-        // A rule that asks only for some run is safe, because a migration keeps all runs of a new database.
-        if let Some(evidence) = ClaimEvidence::of_kept_runs(rule) {
-            claim.finding = Some(Conclusion::Established(evidence));
-            return claim;
+    /// Lists the `resettable` entities that `--bound` leaves out, unless it leaves out the claim about all of them.
+    fn leave_out_other_resettables(&mut self) {
+        let system = &self.new.system;
+        let Some(bound) = self.bound_of_user.filter(|it| ClaimSubject::Resettable.applies_within(*it, system)) else {
+            return;
+        };
+        for entity in system.entities.iter().filter(|it| it.is_resettable() && !it.is_resettable_within(bound)) {
+            self.built_in_findings.push((format!("rule `{RESETTABLE}` for `{}`", entity.name), in_other_bounds()));
         }
-
-        // A rule whose `within` excludes the default bound is searched in its own first bound, unless the user has
-        // chosen.
-        if self.default_bound.is_some_and(|bound| !rule.is_decided_within(bound)) {
-            claim.bound = rule.within.first().copied();
-            if self.bound_of_user().is_some() {
-                claim.finding = Some(Conclusion::LeftOut { cause: "it names other bounds than `--bound`".to_owned() });
-            }
-        }
-        claim
     }
 
-    /// The index of the bound that `--bound` names, if that option is given.
-    fn bound_of_user(&self) -> Option<usize> {
-        if self.options.check.bound.is_some() { self.default_bound } else { None }
+    /// The indices in `all` of the claims that are wanted.
+    fn select(&self, is_wanted: impl Fn(&RuleClaim<'a>) -> bool) -> Vec<usize> {
+        (0..self.all.len()).filter(|index| is_wanted(&self.all[*index])).collect()
     }
 
     /// Records a finding for each claim.
@@ -196,7 +193,7 @@ impl<'a> RuleClaims<'a> {
             Err(reason) => {
                 // No system can hold the rows of both versions, so the claims stay open unless the new version alone
                 // refutes them. The engine for that check gets a union without conversions, which keeps the rows apart.
-                self.all.iter_mut().for_each(|claim| claim.failures.search = Some(reason.clone()));
+                self.all.iter_mut().for_each(|claim| claim.failures.union = Some(reason.clone()));
                 let apart = Union::new(services, &[], self.options).expect("no rows are merged");
                 let engine = MigrationEngine::new([old, self.new], &apart, None, observer);
                 self.check_new_version(&engine, TimersProof::Missing);
@@ -205,15 +202,19 @@ impl<'a> RuleClaims<'a> {
 
         self.record_findings(checklist);
         RuleFindings {
+            advice: self.advice(),
             is_bounded: self.is_bounded(),
             is_new_version_faulty: self.is_new_version_faulty(),
             premises: self.premises,
         }
     }
 
-    /// Lets the migration test the stored rows for the assumptions of each search that establishes a claim.
+    /// Lets the migration test the stored rows for the assumptions of each search that establishes a claim. A new claim
+    /// that rests on the check alone assumes the same: that the old commands can produce these rows.
     fn add_premises_of_searches(&mut self, engine: &MigrationEngine<'_>) {
-        let searched: Vec<_> = self.all.iter().filter(|claim| self.sufficient_search(claim).is_some()).collect();
+        let assumes_reachable_rows =
+            |claim: &&RuleClaim<'_>| self.sufficient_search(claim).is_some() || claim.is_new_and_inherited();
+        let searched: Vec<_> = self.all.iter().filter(assumes_reachable_rows).collect();
         if !searched.is_empty() && !self.is_migration_refused() {
             let cone = cone_of(engine.union, &searched);
             self.premises.add_search(engine, &cone);
@@ -223,6 +224,10 @@ impl<'a> RuleClaims<'a> {
 
 fn skipped() -> Conclusion {
     Conclusion::LeftOut { cause: "`--skip-rule` names it".to_owned() }
+}
+
+fn in_other_bounds() -> Conclusion {
+    Conclusion::LeftOut { cause: "it names other bounds than `--bound`".to_owned() }
 }
 
 /// The columns and inputs on which some claims depend, with those on which the conversion of the rows depends.

@@ -56,6 +56,7 @@ impl<'a> RuleClaims<'a> {
             Err(reason) => {
                 for claim in claims {
                     claim.failures.proof = Some(reason.clone());
+                    claim.failures.lacks_solver = true;
                 }
                 Vec::new()
             }

@@ -11,15 +11,11 @@
 //! | `is_open` | has no finding yet, although a `sufficient_search` within a bound may establish it in the end |
 //! | `needs_messages` | depends on messages or outside systems, which the searches within bounds do not follow |
 //! | `is_unbounded_safety` | is one of safety, and no `within` restricts it to some bounds |
-//! | `is_inherited` | is taken to hold as in the old version |
-//! | `is_inductive` | is proved by induction |
 
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
-use crate::migrate::claim::{ClaimSubject, RuleClaim};
 use crate::migrate::counterexample::refuted;
 use crate::migrate::engine::MigrationEngine;
-use crate::migrate::influence::{Cone, Leniency};
 use crate::migrate::phases::Phases;
 use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
@@ -33,24 +29,15 @@ use std::collections::BTreeMap;
 impl RuleClaims<'_> {
     /// Replays the paths of both versions for the open claims that need messages, before any proof is tried.
     pub(super) fn replay_known_paths(&mut self, engine: &MigrationEngine<'_>) {
-        let selected = self.safety_claims(|claim| claim.is_open() && claim.needs_messages());
+        let selected = self.select(|claim| claim.is_unbounded_safety() && claim.is_open() && claim.needs_messages());
         self.refute_by_runs(engine, &selected, RunEffort::First);
     }
 
-    /// Lets the guided search vary those paths, for the claims that nothing establishes or refutes, and for those whose
-    /// inherited verdict is in doubt.
+    /// Lets the guided search vary those paths, for the claims that nothing establishes or refutes.
     pub(super) fn search_guided(&mut self, engine: &MigrationEngine<'_>) {
-        let selected = self.safety_claims(|claim| {
-            let is_undecided = claim.is_open() && self.sufficient_search(claim).is_none();
-            is_undecided || is_inherited_despite_changes(claim, engine)
-        });
+        let selected =
+            self.select(|it| it.is_unbounded_safety() && it.is_open() && self.sufficient_search(it).is_none());
         self.refute_by_runs(engine, &selected, RunEffort::Longest);
-    }
-
-    /// The indices in `all` of the claims of safety that are wanted.
-    fn safety_claims<'c>(&'c self, is_wanted: impl Fn(&RuleClaim<'c>) -> bool) -> Vec<usize> {
-        let wanted = self.all.iter().enumerate().filter(|(_, claim)| claim.is_unbounded_safety() && is_wanted(claim));
-        wanted.map(|(index, _)| index).collect()
     }
 
     /// Refutes those of the claims at the `selected` indices that some run breaks.
@@ -69,18 +56,6 @@ impl RuleClaims<'_> {
             }
         }
     }
-}
-
-/// Returns true for an unproved rule that takes its verdict from the old version although its commands have changed.
-/// The old commands may have broken the rule, and a check of the new version would not show that.
-fn is_inherited_despite_changes(claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
-    let (ClaimSubject::Rule(rule), Some(with_outside)) = (claim.subject, engine.with_outside) else { return false };
-    claim.is_inherited() && !claim.is_inductive && is_touched(with_outside, rule)
-}
-
-/// Returns true if the migration changes something on which a rule depends.
-pub(super) fn is_touched(union: &Union<'_>, rule: &Rule) -> bool {
-    !Cone::of_rule(union, rule).survives_migration(&Leniency::None)
 }
 
 /// Executes runs until one of the rules from `make_rules` breaks. Returns `None` if a limit is reached, if the runs

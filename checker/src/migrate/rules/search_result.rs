@@ -4,59 +4,42 @@
 //! commands, then the *step* that converts the stored rows, and then new commands. It delivers no message. The `Union`
 //! has both versions of the declaration.
 
+use crate::migrate::bound_results::BoundResult;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, RuleClaim};
 use crate::migrate::counterexample::refuted;
-use crate::migrate::evidence::{ClaimEvidence, Conclusion};
+use crate::migrate::evidence::Conclusion;
 use crate::migrate::phases::MIGRATION;
 use crate::migrate::union::Union;
 use selvedge_engine::report::{Report, RuleReport};
 
 pub(super) enum SearchResult {
     Refuted(Conclusion),
-    /// The search is complete, and the claim holds in it.
-    Passed(ClaimEvidence),
-    /// The claim depends on a command with `from` or `reads`, which the search never sends. So it means nothing that
-    /// the search has found no violation.
-    NoEvidence,
-    /// The search decides nothing, for this reason.
-    Undecided(String),
+    NotRefuted(BoundResult),
 }
 
 impl SearchResult {
     /// Reads the result for a claim from the report of a search.
     pub(super) fn of(claim: &RuleClaim<'_>, report: &Report, union: &Union<'_>, bound: BoundChoice) -> Self {
         let within = bound.describe(union.new);
-        if let Some(violation) = claim.violation(report) {
-            return match doubt_about_violation(claim, violation, union, bound) {
-                Some(reason) => Self::Undecided(reason),
-                None => {
-                    Self::Refuted(refuted(&format!("{} within {within}", claim.violation_words()), union, violation))
-                }
-            };
-        }
-
-        if claim.has_sender() {
-            return Self::NoEvidence;
-        }
-        if let Some(reason) = &report.incomplete {
-            return Self::Undecided(format!("the search within {within} is incomplete: {reason}"));
-        }
-        let Some(evidence) = ClaimEvidence::of_search(report, claim.name(), bound, union.new) else {
-            return Self::Undecided(format!("its premise never holds within {within}"));
+        let Some(violation) = claim.violation(report) else {
+            return Self::NotRefuted(BoundResult::of(report, claim.name(), &within));
         };
-        // A bound that leaves out a command counts only if the user has named it.
-        claim.gap_in_bound(union, bound).map_or(Self::Passed(evidence), Self::Undecided)
+
+        match doubt_about_violation(claim, violation, union, bound) {
+            Some(reason) => Self::NotRefuted(BoundResult::Incomplete(reason)),
+            None => Self::Refuted(refuted(&format!("{} within {within}", claim.violation_words()), union, violation)),
+        }
     }
 
-    /// Enters the result in its claim. It replaces the failure of an earlier search.
-    pub(super) fn record(self, claim: &mut RuleClaim<'_>) {
-        claim.failures.search = None;
+    /// Enters the result in its claim.
+    pub(super) fn record(self, claim: &mut RuleClaim<'_>, bound: BoundChoice) {
         match self {
             Self::Refuted(conclusion) => claim.finding = Some(conclusion),
-            Self::Passed(evidence) => claim.add_passed_search(evidence),
-            Self::NoEvidence => {}
-            Self::Undecided(reason) => claim.failures.search = Some(reason),
+            // The claim depends on a command with `from` or `reads`, which the search never sends. So it means nothing
+            // that the search has found no violation.
+            Self::NotRefuted(_) if claim.has_sender() => {}
+            Self::NotRefuted(result) => claim.searches.record(bound, result),
         }
     }
 }
@@ -76,8 +59,8 @@ fn doubt_about_violation(
     }
 
     // A rule with `within` speaks only of the runs of its bound, which `until` can end early. The phased system ignores
-    // `until`, so the violation may lie beyond that end.
-    if claim.has_within() && matches!(bound, BoundChoice::Declared(it) if union.new.end_of_runs(it).is_some()) {
+    // `until`, which only adds runs. So the violation may lie beyond that end.
+    if claim.has_within && matches!(bound, BoundChoice::Declared(it) if union.new.end_of_runs(it).is_some()) {
         let within = bound.describe(union.new);
         return Some(format!("it fails within {within}, but the runs of a migration go on beyond `until`"));
     }

@@ -3,22 +3,21 @@
 //! A *claim* is a statement to be decided, mostly a rule. A *declared* bound comes from the new version. A *small*
 //! bound is made up: a few rows of each entity, and sample values for the inputs.
 //!
-//! Each claim has one declared bound of its own, `claim.bound`, unless the new version declares none. That is the
-//! `default_bound`, which `--bound` can choose, unless the rule's `within` excludes it. The searches are, in order:
+//! A claim's own `bounds` are those that `within` or `--bound` names, or else the first. The searches are, in order:
 //!
 //! | search | bound | limit on worlds | claims |
 //! |---|---|---|---|
-//! | brief | the default one, or else 2 rows | `FIRST_WORLDS` | those whose own bound it is |
+//! | brief | that of `--bound`, or the first, or else 2 rows | `FIRST_WORLDS` | those whose own bound it is |
 //! | small | 2 rows, then more, or else 1 | `SMALL_WORLDS` | see `suits_small_bound` |
-//! | declared | the claim's own | only the user's | those that have not passed it yet |
-//! | further, without `--bound` | the other declared ones | `SMALL_WORLDS` | the rules that apply in them |
+//! | declared | each of the claim's own | only the user's | those that have not finished it yet |
+//! | further, without `--bound` | the other declared ones | `SMALL_WORLDS` | those that apply in them |
 //!
-//! A counterexample refutes a claim. A claim *passes* a complete search in which it holds. All but the further searches
-//! record that as its `passed_search`, whose bound is its `searched_bound`.
+//! A counterexample refutes a claim. Any other result is added to its `searches`.
 
 use super::RuleClaims;
 use super::search_reports::SearchReports;
 use super::search_result::SearchResult;
+use crate::migrate::bound_results::BoundResult;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::engine::{MigrationEngine, SearchExtent};
@@ -47,10 +46,11 @@ struct SearchedClaim {
 impl RuleClaims<'_> {
     /// Seeks short counterexamples, before any proof is tried.
     pub(super) fn search_briefly(&mut self, engine: &MigrationEngine<'_>) {
-        let default_bound = self.default_bound;
-        let bound = default_bound.map_or(BoundChoice::Small(2), BoundChoice::Declared);
+        let first = self.bound_of_user.unwrap_or(0);
+        let bound =
+            if self.new.system.bounds.is_empty() { BoundChoice::Small(2) } else { BoundChoice::Declared(first) };
         let extent = SearchExtent { bound, worlds: Some(FIRST_WORLDS), numbers: &[] };
-        self.search_and_record(engine, extent, &|claim| claim.bound == default_bound);
+        self.search_and_record(engine, extent, &|claim| claim.bounds.is_empty() || claim.bounds.contains(&first));
     }
 
     /// Searches bounds with a few rows, whose inputs include these numbers.
@@ -71,32 +71,31 @@ impl RuleClaims<'_> {
         // worlds. If no search of the claim was cut short, that limit is not the cause, and fewer rows cannot help.
         self.search_and_record(engine, small(1), &|claim| {
             let was_cut_short = !always_complete.contains(&claim.entry);
-            suits_small_bound(claim) && claim.passed_search().is_none() && was_cut_short
+            suits_small_bound(claim) && claim.searches.best().is_none() && was_cut_short
         });
     }
 
-    /// Searches the bound of each claim to its end, and then the further ones.
+    /// Searches the bounds of each claim to their ends, and then the further ones.
     pub(super) fn search_declared_bounds(&mut self, engine: &MigrationEngine<'_>) {
         for index in 0..self.new.system.bounds.len() {
             let bound = BoundChoice::Declared(index);
-            let is_selected = |it: &RuleClaim<'_>| it.bound == Some(index) && it.searched_bound() != Some(bound);
+            let is_selected = |it: &RuleClaim<'_>| it.bounds.contains(&index) && !it.searches.has_finished(index);
             self.search_and_record(engine, SearchExtent { bound, worlds: None, numbers: &[] }, &is_selected);
         }
-        if self.bound_of_user().is_none() {
+        if self.bound_of_user.is_none() {
             self.search_further_bounds(engine);
         }
     }
 
-    /// Seeks counterexamples in the other bounds that apply to a rule. As in a check, these need not be finished, so
-    /// nothing but a counterexample is recorded.
+    /// Seeks counterexamples in the other bounds that apply to a claim. As in a check, these need not be finished.
     fn search_further_bounds(&mut self, engine: &MigrationEngine<'_>) {
-        for index in 0..self.new.system.bounds.len() {
+        let new = &self.new.system;
+        for index in 0..new.bounds.len() {
             let extent = SearchExtent { bound: BoundChoice::Declared(index), worlds: Some(SMALL_WORLDS), numbers: &[] };
-            for searched in self.search(engine, extent, &|claim| is_further_bound(claim, index)) {
-                if let SearchResult::Refuted(conclusion) = searched.result {
-                    self.all[searched.claim].finding = Some(conclusion);
-                }
-            }
+            self.search_and_record(engine, extent, &|claim| {
+                let is_rule = matches!(claim.subject, ClaimSubject::Rule(_) | ClaimSubject::Resettable);
+                is_rule && !claim.bounds.contains(&index) && claim.subject.applies_within(index, new)
+            });
         }
     }
 
@@ -111,7 +110,7 @@ impl RuleClaims<'_> {
         let mut completed = Vec::new();
         for searched in self.search(engine, extent, is_selected) {
             let claim = &mut self.all[searched.claim];
-            searched.result.record(claim);
+            searched.result.record(claim, extent.bound);
             if searched.is_complete {
                 completed.push(claim.entry);
             }
@@ -140,7 +139,7 @@ impl RuleClaims<'_> {
             for (index, claim) in indices.into_iter().zip(claims) {
                 let result = match reports.deciding(claim) {
                     Ok(report) => SearchResult::of(claim, report, engine.union, extent.bound),
-                    Err(reason) => SearchResult::Undecided(reason),
+                    Err(reason) => SearchResult::NotRefuted(BoundResult::Incomplete(reason)),
                 };
                 searched.push(SearchedClaim { claim: index, result, is_complete: reports.is_complete() });
             }
@@ -162,7 +161,7 @@ fn suits_search(claim: &RuleClaim<'_>, union: &Union<'_>) -> bool {
         MessageNeed::Sender(_) if claim.is_liveness() || limits_delays(union) => false,
         // Another method, the guided search, delivers messages. It serves better, unless the rule names its bounds with
         // `within`, or reads the row on which a command in flight was based.
-        MessageNeed::Sender(_) => claim.has_within() || reads_basis(claim),
+        MessageNeed::Sender(_) => claim.has_within || reads_basis(claim),
     }
 }
 
@@ -173,10 +172,5 @@ fn reads_basis(claim: &RuleClaim<'_>) -> bool {
 /// Returns true if a claim may be judged with sample values. A run often makes progress only with the declared values.
 /// So if there is a declared bound, samples judge only the claims that want a proof: those of safety without `within`.
 fn suits_small_bound(claim: &RuleClaim<'_>) -> bool {
-    claim.wants_proof() || !claim.has_declared_bound()
-}
-
-/// Returns true if a declared bound applies to a claim, but is not the one that establishes it.
-fn is_further_bound(claim: &RuleClaim<'_>, index: usize) -> bool {
-    claim.bound != Some(index) && matches!(claim.subject, ClaimSubject::Rule(rule) if rule.is_decided_within(index))
+    claim.wants_proof() || claim.bounds.is_empty()
 }

@@ -6,7 +6,7 @@
 //! check of the new version passes. With `--default days=0`, the timer of each old row fires for ever.
 
 use super::RuleClaims;
-use super::runs::{is_touched, report_of_runs};
+use super::runs::report_of_runs;
 use crate::diff::{FALSE, in_state};
 use crate::migrate::counterexample::refuted;
 use crate::migrate::engine::MigrationEngine;
@@ -14,6 +14,7 @@ use crate::migrate::evidence::Conclusion;
 use crate::migrate::induction::PhasedInduction;
 use crate::migrate::phases::{Phases, Purpose};
 use crate::migrate::time::of_row;
+use crate::migrate::untouched::is_untouched;
 use selvedge_engine::rules::TimerRule;
 use selvedge_engine::unbounded::Induction;
 use selvedge_engine::unbounded::internal::RunEffort;
@@ -23,8 +24,7 @@ use selvedge_spec::ir::{
     CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, Sides, StepBody, System,
 };
 
-const UNPROVED: &str =
-    "no induction proves that the new timers advance for old rows, and no run found one that stays due";
+const UNPROVED: &str = "no induction proves that the new timers advance for old rows";
 
 /// Says whether an induction with messages has proved `timers_advance` along with its goals. The rule then needs no
 /// work of its own.
@@ -42,39 +42,51 @@ impl TimersProof {
 
 impl RuleClaims<'_> {
     /// Adds a finding unless the *touched* timers are proved to advance: those that depend on something that the
-    /// migration changes.
+    /// migration changes. The check of the new version speaks for the others.
     pub(super) fn judge_timers(&mut self, engine: &MigrationEngine<'_>) {
         let name = TimerRule::TimersAdvance.name();
         if self.is_migration_refused() || self.options.skipped_rules.iter().any(|it| it == name) {
             return;
         }
         let mut touched = advancing_timers(engine.union.new);
-        touched.retain(|rule| is_touched(engine.union, rule));
-        if touched.is_empty() || self.prove_timers(engine, &touched) {
+        touched.retain(|rule| !is_untouched(engine.union, rule, self.bound_of_user.as_slice()));
+        if touched.is_empty() {
             return;
         }
 
-        // Earlier releases accept a migration without this proof. `LeftOut` shows the doubt in the headline, and does
-        // not change the exit code.
-        let finding = stuck_timer(engine, &touched).unwrap_or(Conclusion::LeftOut { cause: UNPROVED.to_owned() });
-        self.built_in_findings.push((format!("rule `{name}`"), finding));
+        if let Err(reason) = self.prove_timers(engine, &touched) {
+            self.set_finding_on_timers(stuck_timer(engine, &touched).unwrap_or_else(|| self.incomplete(reason)));
+        }
     }
 
-    /// Returns true if induction proves all these rules. The migration then tests the stored rows for its invariants.
-    fn prove_timers(&mut self, engine: &MigrationEngine<'_>, rules: &[Rule]) -> bool {
+    pub(super) fn finding_on_timers(&self) -> Option<&Conclusion> {
+        self.built_in_findings.iter().find(|(subject, _)| *subject == timers_subject()).map(|(_, finding)| finding)
+    }
+
+    pub(super) fn set_finding_on_timers(&mut self, finding: Conclusion) {
+        self.built_in_findings.retain(|(subject, _)| *subject != timers_subject());
+        self.built_in_findings.push((timers_subject(), finding));
+    }
+
+    /// Proves all these rules by induction, or fails with the reason. The migration then tests the stored rows for the
+    /// invariants.
+    fn prove_timers(&mut self, engine: &MigrationEngine<'_>, rules: &[Rule]) -> Result<(), String> {
         engine.announce("induction", [TimerRule::TimersAdvance.name()].into_iter());
         let phases = Phases::new(engine.union, Purpose::Induction);
         let goals = phased(rules, &phases);
         let induction = PhasedInduction { engine, phases: &phases, goals: &goals, sources_of_goals: &[] };
-        // An error says why Z3 did not answer. The caller treats that like any other missing proof.
-        let Ok(proofs) = induction.prove() else { return false };
-
-        let is_proved = proofs.rules.iter().all(|result| *result == Induction::Proved);
-        if is_proved {
-            self.premises.add_proof(engine.union, &proofs);
+        let proofs = induction.prove().map_err(|reason| format!("{UNPROVED}: {reason}"))?;
+        if proofs.rules.iter().any(|result| *result != Induction::Proved) {
+            return Err(UNPROVED.to_owned());
         }
-        is_proved
+
+        self.premises.add_proof(engine.union, &proofs);
+        Ok(())
     }
+}
+
+fn timers_subject() -> String {
+    format!("rule `{}`", TimerRule::TimersAdvance.name())
 }
 
 /// States `timers_advance` as a rule over steps, for each outcome of a timer that may leave its condition true.

@@ -28,14 +28,14 @@ enum ProofRole {
 impl ProofRole {
     fn of(claim: &RuleClaim<'_>) -> Self {
         let is_safety_rule = claim.rule().is_some_and(|rule| matches!(rule.kind, RuleKind::Always | RuleKind::Never));
-        if !is_safety_rule || claim.has_within() {
+        if !is_safety_rule || claim.has_within {
             return Self::Unused;
         }
 
         match claim.finding {
             None if claim.needs_messages() => Self::Goal,
-            None | Some(Conclusion::Established(_)) => Self::Lemma,
-            Some(Conclusion::LeftOut { .. } | Conclusion::NotExamined { .. } | Conclusion::Refuted { .. }) => {
+            None | Some(Conclusion::Established(_) | Conclusion::AwaitsCheck(_)) => Self::Lemma,
+            Some(Conclusion::LeftOut { .. } | Conclusion::Incomplete { .. } | Conclusion::Refuted { .. }) => {
                 Self::Unused
             }
         }

@@ -9,6 +9,7 @@ mod option_values;
 mod premises;
 mod privileges;
 mod proof;
+mod row_steps;
 mod rows;
 mod rust_values;
 mod steps;
@@ -67,6 +68,9 @@ pub struct MigrationRequest<'a> {
     /// Conditions on the old rows that the first step tests. Old commands must keep them true.
     #[doc(hidden)]
     pub premises: &'a [Premise],
+    /// Conditions on the converted rows that an offline step tests while no command runs.
+    #[doc(hidden)]
+    pub converted_premises: &'a [Premise],
 }
 
 impl<'a> MigrationRequest<'a> {
@@ -81,6 +85,7 @@ impl<'a> MigrationRequest<'a> {
             recomputed: &[],
             skipped_events: &[],
             premises: &[],
+            converted_premises: &[],
         }
     }
 }
@@ -182,7 +187,7 @@ pub fn plan_migration(
     request: MigrationRequest<'_>,
     dialect: Dialect,
 ) -> Result<Migration, Unexportable> {
-    let MigrationRequest { options, old_text, hold_back, backfill, recomputed, skipped_events, premises } = request;
+    let MigrationRequest { options, old_text, hold_back, backfill, recomputed, skipped_events, premises, .. } = request;
     let refuse = |words| Err(Unexportable { place: format!("context {}", new.name), words });
     if old.name.text != new.name.text {
         return refuse(format!("the old context is `{}`: keep this name, which identifies the schema", old.name));
@@ -216,15 +221,16 @@ pub fn plan_migration(
     let messages = Messages { old, new, skipped: skipped_events };
     let isolation = Isolation::new(&mapping, options.offline, dialect);
     let undelivered = messages.must_be_delivered();
+    let converted_premises = [request.converted_premises, &isolation.premises].concat();
     let mut tests = DataTests {
         before_lock: queries(premises, old, &old_tables, dialect)?,
         under_lock: Vec::new(),
-        after_conversion: queries(&isolation.premises, new, &new_tables, dialect)?,
+        after_conversion: queries(&converted_premises, new, &new_tables, dialect)?,
     };
     // Offline, old code may emit such a message until the step has its lock.
     let of_messages = if options.offline { &mut tests.under_lock } else { &mut tests.before_lock };
     of_messages.extend(undelivered.iter().map(|event| messages.waiting(event)));
-    let mut tested: Vec<_> = premises.iter().chain(&isolation.premises).map(|it| it.words.clone()).collect();
+    let mut tested: Vec<_> = premises.iter().chain(&converted_premises).map(|it| it.words.clone()).collect();
     tested.extend(undelivered.iter().map(|event| format!("that no message `{event}` waits")));
 
     let steps::Scripts { before, backfill, indexes, after, undo } =

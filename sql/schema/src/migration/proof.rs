@@ -7,13 +7,14 @@
 use super::backfill;
 use super::converted::{has_64_bits, reads_other_rows};
 use super::mapping::{Mapping, TableMapping};
+use super::row_steps::{RowStep, before, row_steps};
 use super::values::{misfit, row, simple};
 use super::{MigrationOptions, Problem, ProblemKind};
-use crate::condition::{ColumnPath, Condition, Operand};
+use crate::condition::{Condition, Operand};
 use crate::dialect::Dialect;
 use crate::solver::{Answer, Model, solve};
 use crate::table::Table;
-use selvedge_spec::ir::{Arithmetic, Effect, EntityId, Field, Presence};
+use selvedge_spec::ir::{Arithmetic, EntityId, Field, Presence};
 use selvedge_spec::storage::{StoredType, column_name};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -124,7 +125,7 @@ fn violation(
 fn row_problem(subject: &str, requirement: &str, version: &str, row: Option<Value>) -> Problem {
     let (kind, verb) = match row {
         Some(_) => (ProblemKind::IllegalRow, "can violate"),
-        None => (ProblemKind::Undecided, "is not proved to satisfy"),
+        None => (ProblemKind::Undecided, "is not shown to satisfy"),
     };
     Problem { kind, message: format!("{subject} {verb} {requirement} of the {version} version"), row }
 }
@@ -188,30 +189,23 @@ fn illegal_steps(mapping: &TableMapping<'_>, [writer, reader]: [&str; 2]) -> Vec
     if mapping.added().next().is_none() {
         return Vec::new();
     }
+    let mut steps = row_steps(old);
     // A write to another row can make a trigger convert this one.
-    let unchanged = old.entity.state_ids().filter(|_| mapping.backfills).map(|state| ([state; 2], Vec::new()));
-    let mut steps: BTreeSet<_> = unchanged.collect();
-    for change in old.system.changes().filter(|change| change.entity == old.id) {
-        let fields = change.sets.iter().map(|set| &set.field).chain(change.clears);
-        let written: Vec<_> = fields.map(|id| column_name(old.entity.field(*id))).collect();
-        for from in old.entity.state_ids() {
-            let to = match *change.effect {
-                Effect::Move(id) if old.entity.move_(id).from.contains(&from) => old.entity.move_(id).to,
-                Effect::Update => from,
-                _ => continue,
-            };
-            steps.insert(([from, to], written.clone()));
-        }
+    for state in old.entity.state_ids().filter(|_| mapping.backfills) {
+        steps.insert(RowStep { from: state, to: state, written: Vec::new() }, Condition::TRUE);
     }
+
     let again = TableMapping { converts_again: true, ..mapping.clone() };
-    let each = steps.into_iter().filter_map(|(ids, written)| {
-        let [from, to] = ids.map(|state| old.entity.state(state).name.as_str());
-        let goal = |it: &Condition| if mapping.backfills { again.on_old_row(it, ids[1], to) } else { it.in_state(to) };
-        let before = Condition::all([old.legal(), new.legal()]).in_state(from).substitute(&|place| {
-            let mark = if written.contains(&place.column) { " before" } else { "" };
-            Some(Operand::ColumnPath(ColumnPath { column: format!("{}{mark}", place.column), ..place.clone() }))
-        });
-        let (words, model) = violation(new, Condition::all([before, old.legal().in_state(to)]), goal)?;
+    let each = steps.into_iter().filter_map(|(step, is_taken)| {
+        let [from, to] = [step.from, step.to].map(|state| old.entity.state(state).name.as_str());
+        let goal = |it: &Condition| if mapping.backfills { again.on_old_row(it, step.to, to) } else { it.in_state(to) };
+        let legal_for_both = Condition::all([old.legal(), new.legal()]).in_state(from);
+        let was_legal = legal_for_both.substitute(&|place| Some(before(&step.written, place)));
+        let any_step = Condition::all([was_legal, old.legal().in_state(to)]);
+
+        // Most steps are safe whatever their guards are, and the guards can exhaust the solver.
+        violation(new, any_step.clone(), goal)?;
+        let (words, model) = violation(new, Condition::all([is_taken, any_step]), goal)?;
         let subject = format!("{}, after {writer} code takes it from `{from}` to `{to}`,", old.entity.name);
         Some(row_problem(&subject, &words, reader, model.map(|model| row(new, to, &model))))
     });

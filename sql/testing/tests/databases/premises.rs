@@ -17,11 +17,14 @@ on_both!(new_isolation_needs_rows_of_one_tenant, a_changed_event_needs_its_messa
 
 mod with_z3 {
     use super::{
+        a_mended_guard_needs_rows_that_keep_its_rule, a_mended_guard_needs_the_invariants_of_its_rule,
         a_proof_needs_its_inferred_invariants, a_proof_needs_its_invariants_about_time,
         a_search_needs_rows_that_old_commands_can_leave, on_both,
     };
 
     on_both!(
+        a_mended_guard_needs_rows_that_keep_its_rule,
+        a_mended_guard_needs_the_invariants_of_its_rule,
         a_proof_needs_its_inferred_invariants,
         a_proof_needs_its_invariants_about_time,
         a_search_needs_rows_that_old_commands_can_leave;
@@ -91,6 +94,29 @@ async fn a_proof_needs_its_inferred_invariants<B: Backend>(pool: Pool<B>) {
         .await;
 }
 
+async fn a_mended_guard_needs_rows_that_keep_its_rule<B: Backend>(pool: Pool<B>) {
+    let hall = "
+        entity Guest { key id: Int; states initial final Inside; }
+        error Full {}
+        command Enter(id: Int) on Guest[id] {
+            entered when absent && count(guest in Guest) ‹<=¬<› 5000 => create;
+            refused when present => keep;
+            full otherwise => reject Full;
+        }
+        always fire_code: count(guest in Guest) <= 5000;";
+    let guests = "WITH RECURSIVE ids (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < 5001)
+        INSERT INTO guest SELECT id, 'Inside' FROM ids";
+    needs_repair(&pool, hall, true, [guests, "breaks the rule `fire_code`", "DELETE FROM guest WHERE id = 1"]).await;
+    holds(&pool, "(SELECT count(*) = 5000 FROM guest)").await;
+}
+
+/// The stored rows keep the rule, but the next `Apply` would break it.
+async fn a_mended_guard_needs_the_invariants_of_its_rule<B: Backend>(pool: Pool<B>) {
+    let mended = QUOTAS.replace("<= self.most", "<= self.most‹ + 1¬›").replace("‹¬always kept", "‹¬›always kept");
+    let both = mended.trim_end_matches('›');
+    needs_repair(&pool, both, true, [OVERSTAGED, "Quota 2 breaks the invariant", "UPDATE quota SET staged = 5"]).await;
+}
+
 async fn a_proof_needs_its_invariants_about_time<B: Backend>(pool: Pool<B>) {
     let loans = "
         entity Loan { key id: Int; lent: Timestamp; states initial Out, final Recalled; move recall: Out -> Recalled; }
@@ -114,7 +140,8 @@ async fn a_search_needs_rows_that_old_commands_can_leave<B: Backend>(pool: Pool<
             ‹forced when in Holding => move free;¬›
             waits otherwise => keep;
         }
-        eventually freed under fair Step: all c in Client: c in Holding leads to c in Idle;";
+        bound two { Client: 2; Lease: 2; }
+        eventually freed within two under fair Step: all c in Client: c in Holding leads to c in Idle;";
     let holder = "INSERT INTO client VALUES (4, 'Holding')";
     needs_repair(&pool, leases, false, [holder, "Client 4 breaks", "INSERT INTO lease VALUES (4, 'Running')"]).await;
 }

@@ -235,9 +235,11 @@ impl<B: Backend> Chain<'_, B> {
             return Ok(true);
         };
 
-        // The invariants of the old version are true of a database that only this version has written.
+        // The invariants of the old version are true of a database that only this version has written. The tests for
+        // new tenants and for mended guards are about the new version.
         let words = error.to_string();
-        if !words.contains("nothing was migrated") || is_new_database && !words.contains("isolation of tenants") {
+        let may_fail = words.contains("isolation of tenants") || judged.details().contains("the tests of before.sql");
+        if !words.contains("nothing was migrated") || is_new_database && !may_fail {
             return Err(error.into());
         }
         if self.open(old).await?.snapshot().await?.world != rows {
