@@ -12,7 +12,7 @@ pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
 use crate::verdict::Exit;
 use omissions::Omissions;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::internal::{Examined, Problem, Warning, examine, render_problems};
+use selvedge_spec::internal::{Examined, Problem, Warning, examine, examine_without_lints, render_problems};
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
 use selvedge_spec::{Analysis, Spans, source};
@@ -35,6 +35,15 @@ pub struct Declaration {
     pub(crate) omissions: Omissions,
     /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
     proof_text: Result<Arc<str>, String>,
+}
+
+/// The effect of lints on reading a declaration.
+#[derive(Clone, Copy, Debug)]
+pub enum Lints {
+    /// They refuse it, as errors do.
+    Refuse,
+    /// Only errors refuse it. This is for an old version, which nobody can edit for the lints of a later release.
+    Ignore,
 }
 
 /// The widest line in which a diagnostic shows source text.
@@ -69,7 +78,7 @@ impl Declaration {
     /// # Errors
     /// If the file cannot be read, contains no declaration, or contains an invalid one.
     pub fn read(path: &str, colour: bool) -> Result<Self, CommandError> {
-        Ok(Self::examine(path, colour)?)
+        Ok(Self::examine(path, colour, Lints::Refuse)?)
     }
 
     /// Like [`Declaration::read`], with the errors as data too. A Rust file whose only declaration is
@@ -77,11 +86,11 @@ impl Declaration {
     ///
     /// # Errors
     /// As [`Declaration::read`].
-    pub fn examine(path: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+    pub fn examine(path: &str, colour: bool, lints: Lints) -> Result<Self, RefusedDeclaration> {
         let text = read_text(path)?;
         let declaration = match included_file(path, &text) {
-            Some(included) => Self::analyse(&included, &read_text(&included)?, colour)?,
-            None => Self::analyse(path, &text, colour)?,
+            Some(included) => Self::analyse(&included, &read_text(&included)?, colour, lints)?,
+            None => Self::analyse(path, &text, colour, lints)?,
         };
 
         let path = declaration.path.clone();
@@ -94,17 +103,24 @@ impl Declaration {
     /// # Errors
     /// As [`Declaration::read`].
     pub fn parse(path: &str, text: &str, colour: bool) -> Result<Self, CommandError> {
-        Ok(Self::analyse(path, text, colour)?)
+        Ok(Self::analyse(path, text, colour, Lints::Refuse)?)
     }
 
-    fn analyse(path: &str, text: &str, colour: bool) -> Result<Self, RefusedDeclaration> {
+    /// Like [`Declaration::parse`], with the errors as data too.
+    ///
+    /// # Errors
+    /// As [`Declaration::read`].
+    pub fn analyse(path: &str, text: &str, colour: bool, lints: Lints) -> Result<Self, RefusedDeclaration> {
         let is_rust = is_rust(path);
         let found = source::declarations(text, is_rust);
         let found = found.map_err(|error| RefusedDeclaration::of_tokens(path, text, &error, colour))?;
         let [tokens] = <[_; 1]>::try_from(found).map_err(|all| not_one_declaration(path, text, all.len()))?;
 
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
-        let Examined { analysis, problems, warnings, .. } = examine(tokens, is_rust);
+        let Examined { analysis, problems, warnings, .. } = match lints {
+            Lints::Refuse => examine(tokens, is_rust),
+            Lints::Ignore => examine_without_lints(tokens, is_rust),
+        };
         match analysis.into_valid() {
             Ok((system, spans)) => Ok(Self {
                 system: Arc::new(system.with_messages()),

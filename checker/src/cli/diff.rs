@@ -1,7 +1,6 @@
 //! `selvedge diff`.
 
 use super::ProgressArgs;
-use super::old_version::text_despite_lints;
 use super::output::{self, OutputFormat};
 use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
@@ -80,10 +79,7 @@ fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, Com
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
             let text = utf8_text(file_at_revision(revision, path)?)
                 .map_err(|problem| CommandError::usage(format!("`{name}` {problem}")))?;
-            let declaration = match Declaration::parse(path, &text, targets.colour) {
-                Err(refusal) if targets.ignores_lints => text_despite_lints(path, &text).ok_or(refusal)?,
-                parsed => parsed?,
-            };
+            let declaration = Declaration::analyse(path, &text, targets.colour, targets.lints)?;
 
             let path = proof_path(&declaration).to_string_lossy().into_owned();
             // A declaration needs no proof file.

@@ -17,7 +17,6 @@ mod method_trace;
 mod migrate;
 mod mutant_progress;
 mod mutants;
-mod old_version;
 mod output;
 mod progress;
 mod replay;
@@ -34,7 +33,7 @@ use crate::controller::reconcile::Policy;
 use crate::systems::NamedSystem;
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use output::Output;
-use selvedge_engine::declaration::CommandError;
+use selvedge_engine::declaration::{CommandError, Lints};
 use selvedge_engine::report::Format;
 use selvedge_engine::verdict::Exit;
 use std::ffi::OsString;
@@ -317,7 +316,7 @@ pub fn run(systems: &[NamedSystem], arguments: impl IntoIterator<Item = OsString
         }
     };
     let output = Output::new(cli.color);
-    let targets = Targets { systems, colour: output.stderr_colour, ignores_lints: false };
+    let targets = Targets { systems, colour: output.stderr_colour, lints: Lints::Refuse };
 
     // A panic that arrives here is a bug of the checker: panics of the code under check are caught at the call.
     catch_unwind(AssertUnwindSafe(|| dispatch(cli, targets, output))).unwrap_or(Exit::Internal).into()

@@ -23,16 +23,13 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         None => targets.declared_at(&saved.declaration)?,
     };
 
-    let mut replayed = match &saved.in_loop {
+    let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
         Some((policy, bound)) => {
             reject_options_for_loop(args)?;
             controller::reconcile::replay(&target.declaration, *policy, bound, &saved)?
         }
     };
-    if !target.has_lines {
-        replayed.steps.iter_mut().for_each(|step| step.told.line.clear());
-    }
     output::print(&render(&target.declaration, &saved, &replayed))?;
 
     if replayed.departs() {

@@ -1,11 +1,10 @@
 //! Targets of commands: compiled systems by name, and files.
 
-use super::old_version::file_despite_lints;
 use super::output;
 use crate::check::{CheckOptions, EngineChoice, check_interpreted};
 use crate::systems::{NamedSystem, start_interpreted_session};
 use selvedge_engine::check::CheckPlan;
-use selvedge_engine::declaration::{CommandError, Declaration, RefusedDeclaration};
+use selvedge_engine::declaration::{CommandError, Declaration, Lints, RefusedDeclaration};
 use selvedge_engine::interactive::{DynSession, SessionInput};
 use selvedge_engine::internal::with_derived_bound;
 use selvedge_engine::report::Report;
@@ -20,22 +19,19 @@ pub(super) struct Targets<'s> {
     pub(super) systems: &'s [NamedSystem],
     /// True if diagnostics of declarations are coloured.
     pub(super) colour: bool,
-    /// True if only errors refuse a file.
-    pub(super) ignores_lints: bool,
+    pub(super) lints: Lints,
 }
 
 /// A declaration, with the code generated from it if that is compiled in.
 pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
-    /// False if the declaration does not know the lines of its items.
-    pub(super) has_lines: bool,
     compiled: Option<NamedSystem>,
 }
 
 impl Targets<'_> {
-    /// The same targets as [old versions](super::old_version), which no lint refuses.
+    /// The same targets as old versions, which no lint refuses.
     pub(super) fn of_the_past(self) -> Self {
-        Self { ignores_lints: true, ..self }
+        Self { lints: Lints::Ignore, ..self }
     }
 
     /// Finds a target by the name of a compiled system or by the path of a file.
@@ -49,14 +45,7 @@ impl Targets<'_> {
             return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
         }
         if is_file(name) {
-            return match Declaration::examine(name, self.colour) {
-                Ok(declaration) => Ok(CliTarget { declaration, has_lines: true, compiled: None }),
-                Err(refused) if self.ignores_lints => {
-                    let declaration = file_despite_lints(&refused).ok_or(refused)?;
-                    Ok(CliTarget { declaration, has_lines: false, compiled: None })
-                }
-                Err(refused) => Err(refused),
-            };
+            return Ok(CliTarget { declaration: Declaration::examine(name, self.colour, self.lints)?, compiled: None });
         }
         Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
@@ -128,7 +117,7 @@ impl Targets<'_> {
     }
 
     fn target(&self, system: &NamedSystem) -> Result<CliTarget, CommandError> {
-        Ok(CliTarget { declaration: system.declaration(self.colour)?, has_lines: true, compiled: Some(*system) })
+        Ok(CliTarget { declaration: system.declaration(self.colour)?, compiled: Some(*system) })
     }
 
     fn near(&self, name: &str) -> Option<&'static str> {

@@ -3,7 +3,7 @@
 use super::output::{self, Output};
 use super::target::Targets;
 use super::{CheckArgs, check};
-use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::declaration::{CommandError, Declaration, Lints};
 use selvedge_engine::report::internal::proof_path;
 use selvedge_engine::verdict::Exit;
 use std::path::PathBuf;
@@ -40,7 +40,7 @@ pub(super) fn watch(args: &CheckArgs, targets: Targets<'_>, output: &Output) -> 
 /// the target itself if that is a Rust file with `lifecycle!(file = "...")`.
 fn sources_of(target: &str) -> Vec<PathBuf> {
     let colour = false;
-    match Declaration::examine(target, colour) {
+    match Declaration::examine(target, colour, Lints::Refuse) {
         Ok(declaration) => vec![PathBuf::from(&declaration.path), proof_path(&declaration)],
         // The first error names the file.
         Err(refused) => refused.errors.into_iter().take(1).map(|error| error.path.into()).collect(),

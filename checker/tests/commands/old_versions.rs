@@ -66,7 +66,7 @@ fn a_saved_path_is_replayed_despite_lints() {
     assert_eq!(exit(&scratch, "lint shop.life"), 3);
     for arguments in [&["replay", "report.json"][..], &["replay", "report.json", "--against", "shop.life"]] {
         let ran = run_in(scratch.directory(), arguments);
-        assert!(ran.exit == 0 && ran.out.contains("violates") && !ran.out.contains("shop.life:1 "), "{}", ran.text());
+        assert!(ran.exit == 0 && ran.out.contains("violates") && ran.out.contains("shop.life:"), "{}", ran.text());
     }
 }
 

@@ -156,5 +156,6 @@ fn a_broken_rule_over_steps_is_found() {
     broken(&COUNTER.replace("RULE", "always grows: step of Counter: before.value <= after.value;"), "grows");
     let by = "never to_two: step of Counter by Count.counted: input.value == 2 && basis.value == 3;";
     broken(&COUNTER.replace("RULE", by), "to_two");
-    agree(&COUNTER.replace("RULE", "always begun: step of Counter by Count.begun: input.value == 9;"), 16);
+    broken(&COUNTER.replace("RULE", "always begun: step of Counter by Count.begun: input.value == 9;"), "begun");
+    agree(&COUNTER.replace("RULE", "always begun: step of Counter by Count.begun: before.value == 9;"), 16);
 }

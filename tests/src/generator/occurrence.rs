@@ -4,8 +4,8 @@ use super::Construct;
 use selvedge_spec::internal::StepOrigin;
 use selvedge_spec::internal::{RustType, forbids_outcome};
 use selvedge_spec::ir::{
-    Arithmetic, Command, Comparison, Effect, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange, Root,
-    RuleBody, RunBody, Slot, Step, System, Target, Time, Type, TypeKind, ValueExpr,
+    Arithmetic, Command, Comparison, Effect, Entity, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange,
+    Root, RuleBody, RunBody, Slot, Step, System, Target, Time, Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -66,7 +66,7 @@ impl<'a> Survey<'a> {
 
         match construct {
             Construct::Deletion => system.changes().any(|change| matches!(change.effect, Effect::Delete)),
-            Construct::Resettable => entities.any(|entity| entity.is_resettable()),
+            Construct::Resettable => entities.any(Entity::is_resettable),
             Construct::StateGroups => entities.any(|entity| !entity.groups.is_empty()),
             Construct::Optionals => self.fields.iter().any(|field| field.optional),
             Construct::Scalars => self.stores(|ty| {

@@ -109,7 +109,9 @@ pub(super) fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScop
 
     report.findings.retain(|hazard| hazard.name != rule.name);
     if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
-        report.findings.push(FoundHazard::of(&rule));
+        let earlier = report.declaration.system.rules.iter().take_while(|other| other.name.text != rule.name);
+        let position = earlier.filter(|other| report.findings.iter().any(|it| it.name == other.name.text)).count();
+        report.findings.insert(position, FoundHazard::of(&rule));
     }
 
     if let Some(known) = report.rules.iter_mut().find(|known| known.name == rule.name) {

@@ -44,7 +44,7 @@ pub(super) fn check(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
-    let mut bounds = Vec::from_iter(0..declaration.system.bounds.len());
+    let mut bounds: Vec<usize> = (0..declaration.system.bounds.len()).collect();
     if !bounds.is_empty() && (plan.is_restricted || options.bound.is_some()) {
         bounds = vec![declaration.bound(options.bound.as_deref())?.0];
     }

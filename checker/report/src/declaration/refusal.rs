@@ -105,7 +105,7 @@ impl From<RefusedDeclaration> for CommandError {
 /// # Errors
 /// If the text contains no declaration, or an invalid one.
 pub fn examine_text(path: &str, text: &str) -> Result<Declaration, RefusedDeclaration> {
-    Declaration::analyse(path, text, true)
+    Declaration::analyse(path, text, true, super::Lints::Refuse)
 }
 
 /// Decodes the content of a file.
