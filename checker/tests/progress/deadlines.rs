@@ -108,3 +108,17 @@ fn within_a_bound_a_deadline_beyond_the_clock_does_not_pass() {
         assert!(!verdicts(&text, until).contains(&Verdict::Holds), "{until}: {text}");
     }
 }
+
+#[test]
+fn an_instant_that_is_only_stored_costs_no_proof() {
+    need!(Z3);
+    for (field, guard) in [("", ""), ("until: Timestamp = now + 1h;", "when now >= self.until")] {
+        let text = format!(
+            "machine Lease {{ {field} tries: Int = 0; noted: Option<Timestamp>; states initial Held, final Done;
+                note(noted, tries): Held; end: Held -> Done {guard};
+                eventually ends under fair End: self in Held leads to self in Done; }}"
+        );
+        let report = planned(&text, &options());
+        assert!(is_proved(&report, "ends"), "{}", shown(&report));
+    }
+}

@@ -30,13 +30,18 @@ pub(super) fn early_rows<'a>(
     reachable: &str,
     flags: Vec<Expr>,
 ) -> Result<String, Abort> {
-    let are_early = instants_until(rule.system, rule.entity, EARLY);
+    // An instant with which nothing computes is no number for the solver.
+    let [are_early, are_near] = [EARLY, CLOCK_END].map(|latest| {
+        let mut limits = instants_until(rule.system, rule.entity, latest);
+        limits.retain(|limit| questions.formulas.can_state(limit));
+        limits
+    });
     if are_early.is_empty() {
         return Ok(and(&[]));
     }
 
     questions.start_budget(QuestionBudget::FOR_PROOF);
-    let mut near = Regions::new(rule, flags, instants_until(rule.system, rule.entity, CLOCK_END));
+    let mut near = Regions::new(rule, flags, are_near);
     rule.first_rows().iter().for_each(|row| near.add_row(row));
     let clock_is_early = questions.formulas.step.reads_clock_within(rule.system.clock_start, EARLY);
 

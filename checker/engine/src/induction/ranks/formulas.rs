@@ -64,6 +64,12 @@ impl<'a> RowFormulas<'a> {
         self.script.unsupported.is_some()
     }
 
+    /// Returns true if a condition on the row has an encoding.
+    pub(super) fn can_state(&mut self, condition: &Expr) -> bool {
+        let scope = self.step.scope(Moment::Before);
+        self.script.attempt(|script| script.condition(condition, true, &scope)).is_some()
+    }
+
     /// Returns the text that was written since the last call.
     pub(super) fn take_definitions(&mut self) -> String {
         std::mem::take(&mut self.script.text)
