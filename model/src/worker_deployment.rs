@@ -647,3 +647,6 @@ selvedge::lifecycle! {
 
 /// The text of this file, for checks of the generated code.
 pub const SOURCE: &str = include_str!("worker_deployment.rs");
+
+/// The text of this file's proof file.
+pub const PROOFS: &str = include_str!("worker_deployment.proof");

@@ -5,7 +5,7 @@ use crate::comparison::{Comparison, compare};
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::proof_file_problems;
 use crate::interactive::{DynSession, Session, SessionInput};
-use crate::report::internal::with_proof_file;
+use crate::report::internal::{with_proof_file, with_proof_text};
 use crate::report::{Report, Style, text};
 use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
@@ -27,6 +27,8 @@ pub struct GeneratedSystem {
     path: &'static str,
     /// The text of that file.
     pub text: &'static str,
+    /// The proofs that count if no proof file lies beside the declaring file.
+    proofs: &'static str,
     /// The path of the generated store, as a crate that uses it writes it, such as `orders::Orders`.
     pub store: &'static str,
     make_subject: MakeGenerated,
@@ -68,7 +70,22 @@ impl GeneratedSystem {
         text: &'static str,
         store: &'static str,
     ) -> Self {
-        Self { name, root: "", path, text, store, make_subject: make_subject::<S>, start_session: start_session::<S> }
+        Self {
+            name,
+            root: "",
+            path,
+            text,
+            proofs: "",
+            store,
+            make_subject: make_subject::<S>,
+            start_session: start_session::<S>,
+        }
+    }
+
+    /// The same system with the text of its proof file, for a program that runs away from its sources.
+    #[must_use]
+    pub const fn with_proofs(self, proofs: &'static str) -> Self {
+        Self { proofs, ..self }
     }
 
     /// The same system, with its path relative to this directory.
@@ -92,7 +109,7 @@ impl GeneratedSystem {
     /// If the text is no valid declaration. The compiler has accepted it, so this does not happen to a system made by
     /// [`system!`](crate::system).
     pub fn declaration(&self, colour: bool) -> Result<Declaration, CommandError> {
-        let declaration = Declaration::parse(&self.path(), self.text, colour)?;
+        let declaration = with_proof_text(Declaration::parse(&self.path(), self.text, colour)?, self.proofs);
         Ok(with_proof_file(declaration, &Path::new(self.root).join(self.path)))
     }
 

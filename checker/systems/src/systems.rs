@@ -56,6 +56,7 @@ static EXAMPLES: [NamedSystem; 4] = [
             worker_deployment::SOURCE,
             "selvedge_model::worker_deployment::WorkerDeploymentStore",
         )
+        .with_proofs(worker_deployment::PROOFS)
     },
 ];
 
@@ -96,6 +97,10 @@ impl NamedSystem {
     #[must_use]
     pub const fn within(self, root: &'static str) -> Self {
         Self { system: self.system.within(root), ..self }
+    }
+
+    const fn with_proofs(self, proofs: &'static str) -> Self {
+        Self { system: self.system.with_proofs(proofs), ..self }
     }
 
     /// The example system of this name.

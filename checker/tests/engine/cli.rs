@@ -61,8 +61,18 @@ fn without_arguments_every_system_is_checked() {
 }
 
 #[test]
+#[ignore = "slow: proves the rules of each example"]
+fn each_example_passes_with_a_plain_headline() {
+    need!(Z3);
+    for name in ["loom_agent", "container", "reconcile", "worker_deployment"] {
+        let Ran { exit, out, .. } = run(&["check", name, "--quiet"]);
+        assert!(exit == 0 && out.lines().next().is_some_and(|line| line.ends_with(": holds")), "{out}");
+    }
+}
+
+#[test]
 fn nothing_is_said_to_hold_of_a_system_unless_all_its_bounds_are_complete() {
-    let Ran { exit, out, .. } = run(&["--quiet", "--max-worlds=300"]);
+    let Ran { exit, out, .. } = run(&["--quiet", "--solver=absent", "--max-worlds=300"]);
     assert!(exit == 4 && out.starts_with("== LoomAgent ==\nloom.resource, bound s: holds"), "{out}");
     assert!(out.contains("    incomplete loom.resource, bound late"), "{out}");
     assert!(WHOLE_CHECK.0.out.contains("the view is current") && !out.contains("the view is current"), "{out}");
@@ -95,7 +105,7 @@ fn a_hazard_is_replayed_however_many_bounds_show_it() {
 #[test]
 fn options_choose_the_engine_also_without_a_target() {
     for (option, engine) in [("--engine=exact", "exact"), ("--engine=walk", "walk"), ("--no-symmetry", "exact")] {
-        let ran = run(&[option, "--max-depth=1", "--format=json"]);
+        let ran = run(&[option, "--solver=absent", "--max-depth=1", "--format=json"]);
         let report: Value = serde_json::from_str(&ran.out).expect("one object");
         assert_eq!(report["systems"][0]["engine"], engine, "{option}");
     }
