@@ -2,8 +2,10 @@
 
 use super::{assert_holds_only_within_bound, assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::{rule, shown};
+use selvedge_engine::check::Options;
 use selvedge_engine::report::internal::Omissions;
-use selvedge_engine::verdict::Verdict::{Holds, Violated};
+use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_tests::need;
 
 /// Clients can raise `polls` for ever, so no bound with all their commands has an end.
 const REQUEST: &str = "machine Request {
@@ -67,5 +69,62 @@ fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
         );
         let report = planned(&text, &without_solver());
         assert!(report.verdict != Holds && Omissions::of(&report).derived_bounds.is_empty(), "{}", shown(&report));
+    }
+}
+
+/// Only one amount ends the wait.
+const BILL: &str = "machine Bill {
+    owed: u16 = 0;
+    states initial Idle, Open;
+    charge(owed): Idle -> Open;
+    pay(amount: u32): Open -> Idle when input.amount == self.owed as u32 * 2 + 7;
+    ITEMS
+}";
+
+const PAID: &str = "eventually paid under fair pay: self in Open leads to self in Idle;";
+
+#[test]
+fn a_row_that_only_a_declared_bound_keeps_stuck_refutes_no_claim_about_all_worlds() {
+    let without_amount = "bound small { owed: {1}; amount: {1}; }";
+    let with_amount = "bound first { owed: {1}; amount: {9}; }";
+    for (claim, name) in [(PAID, "paid"), ("resettable;", "rows_come_back")] {
+        for bounds in [&[without_amount][..], &[with_amount, without_amount]] {
+            assert_rule(&with_items(BILL, &[&[claim], bounds].concat()), name, Incomplete);
+        }
+
+        let text = with_items(BILL, &[claim, without_amount]);
+        let report = planned(&text, &Options { bound: Some("small".into()), ..without_solver() });
+        assert_eq!(rule(&report, name).verdict, Violated, "{}", shown(&report));
+    }
+
+    let quorum = "context vote {
+        entity Voter { key id: Int; states initial final Here; }
+        command Join(id: Int) on Voter[id] { joined when absent => create; again otherwise => keep; }
+        eventually quorum under fair Join: count(v in Voter) >= 3;
+        bound small { Voter: 2; }
+    }";
+    assert_rule(quorum, "quorum", Incomplete);
+}
+
+#[test]
+fn a_proof_counts_although_a_declared_bound_lacks_the_way_out() {
+    need!(Z3);
+    let report = planned(&with_items(BILL, &[PAID, "bound small { owed: {1}; amount: {1}; }"]), &Options::default());
+    assert_eq!(report.verdict, Holds, "{}", shown(&report));
+}
+
+#[test]
+fn a_row_that_no_input_can_free_is_not_resettable() {
+    let text = "machine Valve {
+        is_jammed: bool = false;
+        level: u16 = 0;
+        states initial Shut, Open;
+        open(level, is_jammed): Shut -> Open;
+        shut: Open -> Shut when !self.is_jammed;
+        resettable;
+        ITEMS
+    }";
+    for bound in ["", "bound small { level: {1}; }"] {
+        assert_rule(&with_items(text, &[bound]), "rows_come_back", Violated);
     }
 }

@@ -73,13 +73,13 @@ fn is_blind_to_key(rule: &Rule, key_input: Option<usize>) -> bool {
 /// Returns true if a bound has some key for a command, and every value of each other input.
 fn has_all_inputs(system: &System, command: &Command, domains: &[Vec<Option<Literal>>]) -> bool {
     command.inputs.iter().zip(domains).enumerate().all(|(index, (input, domain))| {
-        let values: BTreeSet<_> = domain.iter().map(|value| value.as_ref().map(Value::from)).collect();
-        if index == command.key_input {
-            !values.is_empty()
-        } else {
-            number_of_values(system, input) == Some(values.len())
-        }
+        if index == command.key_input { !domain.is_empty() } else { has_every_value(system, input, domain) }
     })
+}
+
+pub(super) fn has_every_value(system: &System, input: &Field, domain: &[Option<Literal>]) -> bool {
+    let values: BTreeSet<_> = domain.iter().map(|value| value.as_ref().map(Value::from)).collect();
+    number_of_values(system, input) == Some(values.len())
 }
 
 fn number_of_values(system: &System, input: &Field) -> Option<usize> {

@@ -6,7 +6,7 @@
 //! | module | job |
 //! |---|---|
 //! | `of_runs`, `example_runs`, `domains`, `value_text`, `counters` | bounds for liveness rules, with the values of random runs |
-//! | `fairness` | tells whether a counterexample to liveness is only due to the bound |
+//! | `stuck_runs` | tells whether a row that makes no progress may do so only because of a bound, also a declared one |
 //! | `exhaustive` | tells whether a bound has every run of a row |
 //! | `results` | takes the paths and the proofs from a search within a bound |
 //! | `default` | the bound for tools that need one |
@@ -16,15 +16,16 @@ mod default;
 mod domains;
 mod example_runs;
 mod exhaustive;
-mod fairness;
 mod of_runs;
 mod results;
+mod stuck_runs;
 mod value_text;
 
 pub(crate) use counters::endless_counters;
 pub use default::with_derived_bound;
 pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
 pub(crate) use results::{take_paths, take_proofs};
+pub(crate) use stuck_runs::may_be_due_to_bound;
 
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;

@@ -1,10 +1,10 @@
 //! Adds to the evidence what a search within a derived bound shows about the system without that bound.
 
-use super::DerivedBound;
 use super::exhaustive::is_about_any_row;
+use super::{DerivedBound, may_be_due_to_bound};
 use crate::evidence::{DerivedResult, Evidence, RuleEvidence};
 use crate::report::Report;
-use crate::rules::{Builtin, RuleId, TimerRule, rules_of};
+use crate::rules::{RuleId, TimerRule, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
 
@@ -30,8 +30,9 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
         let id = RuleId(index);
         let Some(rule) = report.rules.iter().find(|rule| rule.name == info.name) else { continue };
 
-        // The path of these two ends where something is impossible, which may be due to the bound.
-        if id == Builtin::RowsComeBack.into() || TimerRule::of(system, id) == Some(TimerRule::TimePasses) {
+        // Such a path ends where something is impossible, which may be due to the bound.
+        let is_about_passing_time = TimerRule::of(system, id) == Some(TimerRule::TimePasses);
+        if is_about_passing_time || may_be_due_to_bound(&derived.declaration.system, derived.bound(), rule) {
             continue;
         }
         if rule.path.is_some() && evidence.accepts_path(id) {

@@ -5,16 +5,17 @@
 //! bound with `within` cannot pass without its search, which therefore goes on beyond the budget.
 
 use super::budget::{FOR_COVERAGE, FOR_VIOLATIONS, SHORT};
-use super::claims::bounds_named_by;
+use super::claims::{bounds_named_by, needs_proof};
 use super::coverage::lacks_coverage;
 use super::mode::Mode;
 use super::run::PlanRun;
 use super::sources::find;
 use crate::declaration::CommandError;
+use crate::derived_bounds::may_be_due_to_bound;
 use crate::limits::Stop;
-use crate::options::EngineChoice;
-use crate::report::Report;
-use crate::report::internal::has_final_violation;
+use crate::options::{EngineChoice, Options};
+use crate::report::internal::{has_final_violation, judged};
+use crate::report::{Report, RuleReport};
 use crate::rules::{Kind, RuleInfo, rules_of};
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::ir::{CommandId, EntityId, Inbox};
@@ -35,7 +36,7 @@ impl PlanRun<'_> {
         let (_, bound) = self.declaration.bound(self.options.bound.as_deref())?;
         self.announce(&format!("bound {}", bound.name));
 
-        let report = self.search(self.declaration, self.options)?;
+        let report = self.search_declared(self.options)?;
         self.reports.overflowing_command = self.overflowing_command(&report);
         self.reports.chosen = Some(report);
         Ok(())
@@ -63,13 +64,37 @@ impl PlanRun<'_> {
                 Effort::Long => options.limits.worlds = Some(long_limit),
                 Effort::Unlimited => {}
             }
-            let report = match self.search(self.declaration, &options) {
+            let report = match self.search_declared(&options) {
                 Err(error) if error.exit == Exit::Internal => return Err(error),
                 searched => searched.map_err(|error| error.message.trim_start_matches("error: ").to_owned()),
             };
             self.reports.set_other(name, report);
         }
         Ok(())
+    }
+
+    /// Searches the bound of the options. A row that is stuck there refutes a claim about all worlds only if nothing
+    /// outside the bound can free it.
+    fn search_declared(&self, options: &Options) -> Result<Report, CommandError> {
+        let mut report = self.search(self.declaration, options)?;
+        if self.mode == Mode::OneBound {
+            return Ok(report);
+        }
+
+        let system = &self.declaration.system;
+        let (_, bound) = self.declaration.bound(options.bound.as_deref())?;
+        let claims: Vec<_> = rules_of(system).into_iter().filter(|info| needs_proof(system, info)).collect();
+        for rule in &mut report.rules {
+            if claims.iter().any(|claim| claim.name == rule.name) && may_be_due_to_bound(system, bound, rule) {
+                let detail = format!(
+                    "it fails in the bound `{0}`, which may lack an input or a key: `--bound {0}` shows the path",
+                    bound.name
+                );
+                *rule =
+                    RuleReport { verdict: Verdict::Incomplete, detail, path: None, loop_from: None, ..rule.clone() };
+            }
+        }
+        Ok(judged(report))
     }
 
     /// Returns true if the bound with this index gets a search with some effort.

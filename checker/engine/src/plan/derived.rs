@@ -7,7 +7,7 @@
 use super::budget::{BoundBudget, FOR_PATHS, SHORT, caches_steps};
 use super::methods::Methods;
 use super::run::PlanRun;
-use crate::derived_bounds::{DerivedBound, MAX_SMALL_ROWS, small_bound, take_paths, take_proofs};
+use crate::derived_bounds::{DerivedBound, MAX_SMALL_ROWS, may_be_due_to_bound, small_bound, take_paths, take_proofs};
 use crate::evidence::Evidence;
 use crate::options::{EngineChoice, Options};
 use crate::report::{Report, RuleReport};
@@ -95,7 +95,9 @@ impl PlanRun<'_> {
         for rule in report.rules.iter_mut().filter(|rule| rule.kind == Kind::Eventually) {
             let detail = match rule.verdict {
                 // The endless run counts only if it stays fair with the inputs that the bound lacks.
-                Verdict::Violated if !derived.is_fair_beyond(rule) => MAY_LACK_INPUT.to_owned(),
+                Verdict::Violated if may_be_due_to_bound(&derived.declaration.system, derived.bound(), rule) => {
+                    MAY_LACK_INPUT.to_owned()
+                }
                 Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),
                 Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
                 Verdict::Holds | Verdict::Violated | Verdict::Incomplete => continue,
