@@ -133,3 +133,44 @@ fn the_headline_of_a_log_that_passes_has_no_remark() {
         assert!(out.contains(remark), "{out}");
     }
 }
+
+#[test]
+fn a_skipped_line_with_a_key_and_a_declared_name_is_not_taken_for_other_output() {
+    let first = r#"{"id":"a","state":"Placed"}"#;
+    for line in [r#"{"id":"a","phase":"Shipped"}"#, r#"{"id":"a","action":"Step"}"#, "id=a phase=shipped by=ann"] {
+        assert!(assert_exit(ORDERS, &[first, line], &[], 4).contains("line 2: it has a key and"), "{line}");
+        assert_exit(ORDERS, &[first, line], &["--skip-keyless"], 0);
+    }
+    assert_exit(ORDERS, &[first, r#"{"id":"a","msg":"Paid nothing yet"}"#], &[], 0);
+}
+
+#[test]
+fn a_key_is_doubted_however_late_it_appears() {
+    let mut log: Vec<_> = (0..1_200).map(|id| json!({ "id": format!("o{id}"), "state": "Placed" })).collect();
+    log.push(json!({ "id": "o1", "state": "Placed", "to": "Shipped" }));
+    let log: Vec<_> = log.iter().map(ToString::to_string).collect();
+    assert!(assert_exit(ORDERS, &[&log.join("\n")], &[], 4).contains("`to`"));
+}
+
+#[test]
+fn a_column_that_may_tell_of_a_refusal_is_doubted() {
+    let door = "machine Door { key id: Int; states initial Shut, final Open; swing: Shut -> Open; }";
+    for (name, value) in [
+        ("error_message", "not allowed"),
+        ("failure_reason", "locked"),
+        ("err", "EPERM"),
+        ("exception", "Denied()"),
+        ("code", "409"),
+        ("exit_code", "1"),
+        ("rc", "1"),
+        ("status", "declined"),
+    ] {
+        let log = format!("id,command,{name}\n1,swing,{value}");
+        assert!(assert_exit(door, &[&log], &[], 4).contains(&format!("--column reply={name}")), "{log}");
+        assert_exit(door, &[&log], &["--column", "reply="], 0);
+    }
+
+    let mixed = [r#"{"id":1,"command":"swing","result":"ok"}"#, r#"{"id":2,"command":"swing","error":"forbidden"}"#];
+    assert!(assert_exit(door, &mixed, &[], 4).contains("if `error` has their results"));
+    assert_exit(door, &mixed, &["--column", "reply=result"], 0);
+}

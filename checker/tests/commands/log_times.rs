@@ -196,3 +196,35 @@ fn the_end_of_time_is_named() {
     }
     assert_exit(LEASE, &["id,state,until\n1,Open,9999-12-30T22:00:00Z"], &[], 0);
 }
+
+#[test]
+fn times_that_go_back_are_doubted_also_if_no_pattern_reads_them() {
+    for (name, values) in [
+        ("Datum", ["05.01.26", "07.01.26", "06.01.26"]),
+        ("event_time", ["46027.41", "46029.5", "46028.25"]),
+        ("TimeCreated", ["639032040000000000", "639032042000000000", "639032041000000000"]),
+        ("changed_time", ["946684800", "946685000", "946684900"]),
+        ("stamp", ["/Date(1767607200000)/", "/Date(1767607400000)/", "/Date(1767607300000)/"]),
+        ("fecha", ["5 de enero de 2026", "7 de enero de 2026", "6 de enero de 2026"]),
+        ("period", ["2026-01", "2026-03", "2026-02"]),
+    ] {
+        let [placed, paid, shipped] = values;
+        let log = format!("id,state,{name}\na,Placed,{placed}\na,Paid,{paid}\na,Shipped,{shipped}");
+        assert!(assert_exit(ORDERS, &[&log], &[], 4).contains(&format!("--column at={name}")), "{log}");
+    }
+}
+
+#[test]
+fn a_time_before_the_records_of_a_row_must_not_go_back() {
+    for form in
+        [r#"2026-01-05THOUR:00:00Z {"id":"a","state":"STATE"}"#, "2026-01-05 HOUR:00:00,123 INFO id=a state=STATE"]
+    {
+        let log = |hours: [&str; 3]| {
+            let lines = ["Placed", "Paid", "Shipped"].into_iter().zip(hours);
+            lines.map(|(state, hour)| form.replace("HOUR", hour).replace("STATE", state)).collect::<Vec<_>>().join("\n")
+        };
+        assert_exit(ORDERS, &[&log(["10", "11", "12"])], &[], 0);
+        assert!(assert_exit(ORDERS, &[&log(["10", "12", "11"])], &[], 4).contains("goes back at line 3"));
+        assert_exit(ORDERS, &[&log(["10", "12", "11"])], &["--column", "at="], 0);
+    }
+}

@@ -14,6 +14,9 @@ use crate::read::spelling::words;
 /// The names of columns with any result of a command.
 const RESULTS: [&str; 7] = ["result", "outcome", "status", "response", "reply", "verdict", "http"];
 
+/// Further words in the names of columns that tell of a failure.
+const FAILURES: [&str; 6] = ["err", "errno", "errors", "exception", "code", "rc"];
+
 /// The usual spellings of Booleans in exports. A column such as `error` is empty after a success.
 const YES: [&str; 5] = ["true", "t", "yes", "y", "1"];
 const NO: [&str; 6] = ["false", "f", "no", "n", "0", ""];
@@ -24,9 +27,15 @@ pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hint
     let mapping = log.reading.mapping;
     let has_replies = coverage.without_reply < coverage.commands;
     let is_read = |column: &LogColumn| column.is_called("reply") || is_result_key(log.reading, &column.name);
-    let is_settled = has_replies || mapping.column("reply").is_some() || log.columns.iter().any(is_read);
-    if !is_settled && propose_column(log, unassigned, hints) {
-        return;
+    if mapping.column("reply").is_none() {
+        let ignored: Vec<_> =
+            unassigned.iter().filter(|it| is_ignored(log.reading, &it.name) && !is_read(it)).collect();
+        let read = log.columns.iter().find(|column| is_read(column));
+        if has_replies || read.is_some() {
+            doubt_second_column(&ignored, read.map_or("reply", |column| &column.name), hints);
+        } else if propose_column(log, &ignored, hints) {
+            return;
+        }
     }
 
     let assumed = coverage.assumptions;
@@ -41,9 +50,18 @@ pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hint
     }
 }
 
+/// Points out a column that may have the results of the commands for which the column `read` has none.
+fn doubt_second_column(ignored: &[&LogColumn], read: &str, hints: &mut Hints) {
+    if let Some(column) = ignored.iter().find(|column| may_have_results(column)) {
+        let (name, option) = (column.name.escape_debug(), column_option("reply", read));
+        hints.doubt(format!(
+            "some commands have no reply: if `{name}` has their results, log all results under one key; if not, add {option}"
+        ));
+    }
+}
+
 /// Proposes or points out a column with results, and returns true if there is one.
-fn propose_column(log: &Log, unassigned: &Unassigned, hints: &mut Hints) -> bool {
-    let columns: Vec<_> = unassigned.iter().filter(|column| is_ignored(log.reading, &column.name)).collect();
+fn propose_column(log: &Log, columns: &[&LogColumn], hints: &mut Hints) -> bool {
     let is_result = |text: &str| log.reading.system.commands.iter().any(|it| result(log.reading, it, text).is_ok());
     // Under any other name, a number is no HTTP status.
     let is_usual_word = |text: &str| text.starts_with(char::is_alphabetic) && usual_result(text).is_some();
@@ -67,7 +85,7 @@ fn propose_column(log: &Log, unassigned: &Unassigned, hints: &mut Hints) -> bool
                 hints.propose("--value", &format!("{}={value}", if YES.contains(&word.as_str()) { yes } else { no }));
             }
         }
-    } else if let Some(column) = columns.iter().find(|column| ends_with(column, &RESULTS) && column.counts.len() > 1) {
+    } else if let Some(column) = columns.iter().find(|column| may_have_results(column)) {
         let name = column.name.escape_debug();
         let option = column_option("reply", &column.name);
         hints.doubt(format!("if `{name}` has the result of each command, add {option}; if not, `--column reply=`"));
@@ -75,6 +93,12 @@ fn propose_column(log: &Log, unassigned: &Unassigned, hints: &mut Hints) -> bool
         return false;
     }
     true
+}
+
+/// Returns true if a column has values, and any word of its name suggests a result, as in `error_message` or `exit_code`.
+fn may_have_results(column: &LogColumn) -> bool {
+    let has_word = [&RESULTS[..], &SUCCESSES, &REFUSALS, &FAILURES].into_iter().any(|words| column.has_word(words));
+    has_word && !column.has_word(&["count"]) && column.values().any(|value| !value.is_empty())
 }
 
 /// The meanings of yes and no in a column such as `is_accepted` or `error`.

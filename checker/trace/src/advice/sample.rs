@@ -1,4 +1,4 @@
-//! The first lines of a log, as columns.
+//! The first lines of a log, and each later one that brings a new key, as columns.
 //!
 //! A log of any format has columns. For example, the line `{"id": 1, "row": {"state": "Paid"}}` has a cell in each of
 //! the columns `id` and `row.state`.
@@ -31,11 +31,19 @@ pub(crate) struct Sample {
 }
 
 impl Sample {
-    pub(crate) fn add(&mut self, line: &[u8]) {
-        if self.lines.len() < MAX_LINES && self.bytes + line.len() <= MAX_BYTES {
-            self.bytes += line.len();
-            self.lines.push(without_colours(&String::from_utf8_lossy(line)).into_owned());
+    /// Keeps a line if there is room, and returns true then.
+    pub(crate) fn add(&mut self, line: &[u8]) -> bool {
+        let has_room = self.lines.len() < MAX_LINES && self.bytes + line.len() <= MAX_BYTES;
+        if has_room {
+            self.add_with_new_key(line);
         }
+        has_room
+    }
+
+    /// Keeps a line with a key that no earlier line has. The reader notes only so many of these.
+    pub(crate) fn add_with_new_key(&mut self, line: &[u8]) {
+        self.bytes += line.len();
+        self.lines.push(without_colours(&String::from_utf8_lossy(line)).into_owned());
     }
 
     /// Recognises the format of the lines, and splits them into columns. `has_records` is true if some line is valid.

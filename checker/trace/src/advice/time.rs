@@ -97,6 +97,11 @@ fn likely_times<'a>(log: &Log, with_instants: &[&'a LogColumn], pairs: &[LinePai
 /// Doubts the order of the lines if a column that the check has ignored speaks against it, or may do so.
 pub(super) fn doubt_ignored_times(log: &Log, hints: &mut Hints) {
     let coverage = log.coverage;
+    if let Some(line) = coverage.prefix_goes_back {
+        hints.doubt(format!(
+            "the time before the record goes back at line {line}: sort the lines by it, or add `--column at=` if their order is right"
+        ));
+    }
     for column in &coverage.ignored_times {
         // Another column, such as `created_at`, need not advance from row to row.
         let needs_one_order = coverage.are_rows_related && coverage.has_exported_lines && column.varies;

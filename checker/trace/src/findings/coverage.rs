@@ -27,6 +27,8 @@ pub(crate) struct LogCoverage {
     /// The rows that are unexplained or break a rule.
     pub(crate) deviating_rows: Vec<RowId>,
     pub(crate) ignored_times: Vec<IgnoredTimes>,
+    /// The first line that begins with an earlier time than the previous line of its row.
+    pub(crate) prefix_goes_back: Option<u64>,
     /// A sign that an export has damaged a key, in words.
     pub(crate) damaged_key: Option<String>,
     /// True if sorting the lines may change some finding.

@@ -20,8 +20,26 @@ const FIRST_LINES: u64 = 1_000;
 const MAX_COLUMNS: usize = 16;
 
 /// The words with which the name of a column of times ends.
-const LAST_WORDS: [&str; 12] =
-    ["at", "on", "date", "day", "datetime", "timestamp", "ts", "utc", "when", "changed", "updated", "modified"];
+const LAST_WORDS: [&str; 14] = [
+    "at",
+    "on",
+    "date",
+    "day",
+    "datetime",
+    "timestamp",
+    "stamp",
+    "ts",
+    "utc",
+    "when",
+    "changed",
+    "updated",
+    "modified",
+    "created",
+];
+
+/// The words before `time` in such a name. `response_time` is more often a duration.
+const EVENT_WORDS: [&str; 10] =
+    ["event", "change", "changed", "update", "updated", "modified", "create", "created", "log", "date"];
 
 /// The first letters of the English months and weekdays.
 const NAMES: &str = "jan feb mar apr may jun jul aug sep oct nov dec mon tue wed thu fri sat sun";
@@ -101,18 +119,29 @@ pub(crate) struct TimeWatch<'a> {
     reading: Reading<'a>,
     lines: u64,
     columns: Vec<IgnoredTimes>,
+    /// The times that a logger has written before the records.
+    prefix: IgnoredTimes,
 }
 
 impl<'a> TimeWatch<'a> {
     pub(crate) fn new(reading: Reading<'a>) -> Self {
-        Self { reading, lines: 0, columns: Vec::new() }
+        Self { reading, lines: 0, columns: Vec::new(), prefix: IgnoredTimes::default() }
     }
 
     /// Takes a valid line, with its text and the header of its CSV file.
     pub(crate) fn add(&mut self, line: &LogLine, text: &str, header: Option<&Header>) {
         let Reading { system, mapping, .. } = self.reading;
         let is_ordered = line.at.is_some() && (line.span == 0 || mapping.ties.is_some());
-        if is_ordered || (self.lines >= FIRST_LINES && self.columns.is_empty()) || mapping.denies_column("at") {
+        if is_ordered || mapping.denies_column("at") {
+            return;
+        }
+        if header.is_none()
+            && let Some(time) = leading_time(self.reading, text)
+            && let Some(row) = line.row_id(system)
+        {
+            self.prefix.add(line, row, Cell::Read(time));
+        }
+        if self.lines >= FIRST_LINES && self.columns.is_empty() {
             return;
         }
         self.lines += 1;
@@ -145,7 +174,12 @@ impl<'a> TimeWatch<'a> {
 
     /// Forgets a row that no longer exists.
     pub(crate) fn forget(&mut self, row: &RowId) {
-        self.columns.iter_mut().for_each(|column| _ = column.rows.remove(row));
+        self.columns.iter_mut().chain([&mut self.prefix]).for_each(|column| _ = column.rows.remove(row));
+    }
+
+    /// The first line whose leading time is earlier than that of the previous line of its row.
+    pub(crate) fn prefix_goes_back(&self) -> Option<u64> {
+        self.prefix.goes_back
     }
 
     /// The columns in which at least half of the values seem to be times.
@@ -162,22 +196,33 @@ fn cell(reading: Reading, name: &str, text: &str) -> Option<Cell> {
 
     // Any number of ten digits can be read as an instant, such as a key.
     let is_key = || words(name).last().is_some_and(|word| ["id", "no", "number", "key"].contains(&word.as_str()));
+    let is_other_number = || (!text.starts_with(['1', '2']) || is_key()) && !is_named_like_time(name);
     match reading.time(text).ok().and_then(WrittenTime::position) {
-        Some(_) if text.bytes().all(|byte| byte.is_ascii_digit()) && (!text.starts_with(['1', '2']) || is_key()) => {
-            None
-        }
+        Some(_) if text.bytes().all(|byte| byte.is_ascii_digit()) && is_other_number() => None,
         Some(position) => Some(Cell::Read(position)),
         None if looks_like_time(text) || is_named_like_time(name) => Some(Cell::Unread(text.into())),
         None => None,
     }
 }
 
-/// Returns true for `changed_at` and `time`. A name such as `response_time` is more often that of a duration.
+/// Returns true for `changed_at`, `time` and `event_time`.
 fn is_named_like_time(name: &str) -> bool {
-    match &words(name.rsplit('.').next().unwrap_or(name))[..] {
-        [only] if only == "time" => true,
-        words => words.last().is_some_and(|last| LAST_WORDS.contains(&last.as_str())),
+    let words = words(name.rsplit('.').next().unwrap_or(name));
+    words.split_last().is_some_and(|(last, others)| {
+        LAST_WORDS.contains(&last.as_str())
+            || (last == "time" && others.iter().all(|it| EVENT_WORDS.contains(&it.as_str())))
+    })
+}
+
+/// Reads the time with which a logger has begun a line, as one word or as a date and a time of day.
+fn leading_time(reading: Reading, text: &str) -> Option<Timestamp> {
+    let text = text.trim_start_matches('[');
+    if !text.get(..10).is_some_and(looks_like_time) {
+        return None;
     }
+    let mut ends = text.match_indices([' ', '\t', ',', ']']).map(|(end, _)| end);
+    let (first, second) = (ends.next(), ends.next());
+    second.into_iter().chain(first).find_map(|end| reading.time(&text[..end]).ok()?.position())
 }
 
 /// Returns true for a text that has a date or a time of day, in any spelling, and is no sentence.
@@ -195,13 +240,17 @@ fn looks_like_time(text: &str) -> bool {
         [year, month, day, ..] | [day, month, year, ..] if is_year(year) => is_short(month) && is_short(day),
         [day, year, ..] if is_short(day) && is_year(year) => text.starts_with(day) || words.iter().any(is_name),
         [day, month, year] if text.contains(['/', '-']) => [day, month, year].into_iter().all(is_short),
+        [day, month, year] if text.len() == "31.12.99".len() => [day, month, year].iter().all(|part| part.len() == 2),
+        [year, month] if is_year(year) => month.len() == 2 && text.len() == "1999-12".len(),
         [day, year] => is_short(day) && is_short(year) && words.iter().any(is_name),
         _ => false,
     };
     let has_time_of_day = numbers.windows(2).any(|pair| {
         is_short(&pair[0]) && pair[1].len() == 2 && text.contains(&pair.join(":")) && text.matches(':').count() <= 4
     });
-    // The abbreviation of a zone is in capitals. Two further words allow for another language.
-    let other_words = words.iter().filter(|word| !is_name(word) && word.contains(char::is_lowercase)).count();
+    // The abbreviation of a zone is in capitals. Two further words allow for another language, and short ones
+    // are such as `de`, `at` and `am`.
+    let is_other = |word: &&&str| word.len() > 2 && !is_name(word) && word.contains(char::is_lowercase);
+    let other_words = words.iter().filter(is_other).count();
     (has_date || has_time_of_day) && other_words <= 2
 }

@@ -46,7 +46,7 @@ pub struct Mapping {
     /// Read lines with this text in a column as deletions; repeatable
     #[arg(long = "deletion", value_name = "COLUMN=TEXT", value_parser = Pair::parse)]
     pub(crate) deletions: Vec<Pair>,
-    /// Skip lines that have a declared state but no key, as other output of the program
+    /// Skip lines that name a declared state or command but are no record, as other output of the program
     #[arg(long)]
     pub(crate) skip_keyless: bool,
     /// Take keys as they are, even if they differ only by blanks or look rounded

@@ -23,6 +23,15 @@ pub(crate) fn stated_state<'a>(reading: Reading<'a>, text: &str) -> Option<&'a S
     WordPair::all_in(text).find_map(|pair| reading.system.entities.iter().find_map(|it| pair.state(reading, it)))
 }
 
+/// The name of a declared state or command that a text gives under any key, next to the key of a row. An example is
+/// `{"id": 1, "phase": "Closed"}`.
+pub(crate) fn stated_step<'t>(reading: Reading, text: &'t str) -> Option<&'t str> {
+    let mut entities = reading.system.entities.iter();
+    let entity = entities.find(|entity| WordPair::all_in(text).any(|pair| pair.gives_key(reading.mapping, entity)))?;
+    let mut values = WordPair::all_in(text).filter_map(|pair| pair.whole_value());
+    values.find(|value| reading.state(entity, value).is_some() || reading.command(value).is_some())
+}
+
 /// The word before a `:` or `=`, and the text after it, without their opening quotes.
 struct WordPair<'t> {
     name: &'t str,
@@ -51,6 +60,14 @@ impl<'t> WordPair<'t> {
         let word = self.rest.split(|character| !is_letter(character) && character != '-').next();
         let mut values = word.into_iter().chain(self.rest.split(is_quote).next());
         Some(&entity.states[values.find_map(|value| reading.state(entity, value))?])
+    }
+
+    /// Its value, if that is one word. The first word of a message is none.
+    fn whole_value(&self) -> Option<&'t str> {
+        let (word, rest) = self.rest.split_at(self.rest.find(|it| !is_letter(it)).unwrap_or(self.rest.len()));
+        let goes_on =
+            rest.split_whitespace().next().is_some_and(|next| next.starts_with(is_letter) && !next.contains('='));
+        if goes_on { None } else { Some(word) }
     }
 
     fn gives_key(&self, mapping: &Mapping, entity: &Entity) -> bool {

@@ -85,6 +85,7 @@ impl LogReader<'_> {
         coverage.is_keyless = self.lines.style.is_keyless();
         coverage.has_exported_lines = self.lines.is_export();
         coverage.deviating_rows = self.counter.deviating_rows().cloned().collect();
+        coverage.prefix_goes_back = self.ignored_times.prefix_goes_back();
         coverage.ignored_times = self.ignored_times.take_columns();
         coverage.damaged_key = self.keys.damage.take();
 

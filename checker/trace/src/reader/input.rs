@@ -103,12 +103,16 @@ impl<'a> LogReader<'a> {
             return;
         }
 
-        self.sample.add(bytes);
+        let is_sampled = self.sample.add(bytes);
+        let known_keys = self.lines.passed_over.keys.len();
         let number = intake.last_number;
         if self.mapping.is_newest_first {
             intake.kept.push(KeptRecord { number, bytes: Box::from(bytes), end });
         } else {
             self.take_record(number, bytes, end);
+        }
+        if !is_sampled && self.lines.passed_over.keys.len() > known_keys {
+            self.sample.add_with_new_key(bytes);
         }
     }
 

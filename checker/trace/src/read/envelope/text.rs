@@ -20,7 +20,7 @@ use crate::read::plain;
 use crate::read::reading::Reading;
 use crate::read::shape::has_key_and_field;
 use crate::read::spelling::is_same_name;
-use crate::read::suspect::{has_remains, shows_row, stated_state};
+use crate::read::suspect::{has_remains, shows_row, stated_state, stated_step};
 
 /// The greatest number of wrappers around a record.
 const MAX_WRAPPERS: usize = 4;
@@ -143,11 +143,15 @@ fn check_ordinary_text(reading: Reading, text: &str) -> Result<(), String> {
         return Err(format!("it seems to have a record in another form: {EXPECTED}"));
     }
 
-    match state {
-        Some(state) if !reading.mapping.skip_keyless => Err(format!(
-            "it has the state `{}`, but no key of a row: if it is other output of the program, add `--skip-keyless`",
+    match (state, stated_step(reading, text)) {
+        _ if reading.mapping.skip_keyless => Ok(()),
+        (Some(state), _) => Err(format!(
+            "it has the state `{}`, but no key of a row: if it is a record, name its key as the others do; if it is other output of the program, add `--skip-keyless`",
             state.name
         )),
-        _ => Ok(()),
+        (None, Some(step)) => Err(format!(
+            "it has a key and `{step}`, but no `state` or `command`: if it is a record, name that as the others do; if it is other output of the program, add `--skip-keyless`"
+        )),
+        (None, None) => Ok(()),
     }
 }
