@@ -131,6 +131,8 @@ codes! {
         "An outcome adds months to a field and stores the result there. The 31st then becomes the 28th in February, and stays so. Keep the first instant and a count, and compute `months(self.anchor, self.count)`.";
     SkippedDeletion = "skipped_deletion", true,
         "A rule with `step of` reads `after`, so it skips a step that deletes its row. The row can then be created anew, with any values. Write `every step of` if the rule should judge deletions. Allow the lint if it speaks only of rows that remain.";
+    SkippedCreation = "skipped_creation", true,
+        "A rule with `step of` reads `before`, so it skips a step that creates its row. Here such a step breaks the condition, or has an input that the rule reads. Write `every step of` if the rule should judge creations. Allow the lint if it speaks only of rows that exist already.";
 }
 
 impl Code {

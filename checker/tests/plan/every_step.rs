@@ -131,3 +131,23 @@ fn a_rule_that_a_deletion_can_escape_must_say_what_it_means() {
         }
     }
 }
+
+#[test]
+fn a_rule_that_a_creation_can_escape_must_say_what_it_means() {
+    for (rule, is_refused) in [
+        ("always r: step of Crate: after in Open implies before in Open;", true),
+        ("never r: step of Crate: after in Open && !(before in {Open, Shut});", true),
+        ("always r: step of Crate by Fill: after.size > before.size implies input.size > 1;", true),
+        ("always r: step of Crate by Fill.refilled: after.size > before.size implies input.size > 1;", false),
+        ("always r: step of Crate: after in Shut implies before in Open;", false),
+        ("always r: step of Crate: after.size <= before.size;", false),
+        ("always r: step of Crate by Fill: after.size <= 8;", false),
+    ] {
+        let has_lint = |rule: &str| {
+            let problem = Declaration::parse("a.life", &with_items(YARD, &[rule]), false).err();
+            problem.is_some_and(|error| error.message.contains("error[skipped_creation]"))
+        };
+        assert_eq!(has_lint(rule), is_refused, "{rule}");
+        assert!(!has_lint(&format!("#[allow(skipped_creation, reason = \"meant\")] {rule}")), "{rule}");
+    }
+}

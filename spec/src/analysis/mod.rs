@@ -30,7 +30,7 @@ mod ranges;
 mod rules;
 mod rust_types;
 mod scope;
-mod skipped_deletions;
+mod skipped_steps;
 mod state_names;
 mod supplied;
 mod tables;
@@ -133,7 +133,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     let clean = sink.count() == 0;
     if clean {
         lints::check(context, &system, &by_entity, &scope);
-        skipped_deletions::check(context, &system, &scope);
+        skipped_steps::check(context, &system, &scope);
         messages::check_cycles(context, &system, &scope);
         system.exemptions = exemptions::exemptions(context, &system);
     }

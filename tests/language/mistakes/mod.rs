@@ -75,6 +75,12 @@ const ELSEWHERE: &[(Code, &str)] = &[
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",
     ),
     (
+        Code::SkippedCreation,
+        "context a { entity Door { key plate: Int; states initial final Hung; }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; }
+         always was_hung: step of Door: after in Hung implies before in Hung; }",
+    ),
+    (
         Code::SkippedDeletion,
         "context a { entity Door { key plate: Int; states initial final Hung; }
          command Hang(plate: Int) on Door[plate] { hung when absent => create; gone otherwise => delete; }

@@ -187,15 +187,19 @@ fn analyse(text: &str) -> Analysis {
     selvedge_spec::declare(selvedge_spec::source::tokens(text).unwrap_or_else(|_| panic!("no tokens:\n{text}")))
 }
 
-/// Allows the lint `skipped_deletion` at each rule that has it; `None` if there is none. A rule begins its line.
-fn allowing_skipped_deletions(text: &str, analysis: &Analysis) -> Option<String> {
+/// Allows the lints about skipped steps at each rule that has them; `None` if there is none. A rule begins its line.
+fn allowing_skipped_steps(text: &str, analysis: &Analysis) -> Option<String> {
     let positions = analysis.spans.positions();
-    let lints = analysis.diagnostics.iter().filter(|it| it.code == Code::SkippedDeletion);
-    let numbers: BTreeSet<usize> = lints.map(|it| positions[it.at.0 as usize].0).collect();
+    let lints =
+        analysis.diagnostics.iter().filter(|it| matches!(it.code, Code::SkippedDeletion | Code::SkippedCreation));
+    let lints: Vec<_> = lints.map(|it| (positions[it.at.0 as usize].0, it.code)).collect();
 
-    let allow = |number| if numbers.contains(&number) { "#[allow(skipped_deletion, reason = \"drawn\")]" } else { "" };
-    let lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| [allow(number), line].concat());
-    if numbers.is_empty() { None } else { Some(lines.collect()) }
+    let allows = |number| {
+        let codes = lints.iter().filter(|(line, _)| *line == number);
+        codes.map(|(_, code)| format!("#[allow({code}, reason = \"drawn\")]")).collect::<Vec<_>>().concat()
+    };
+    let lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| allows(number) + line);
+    if lints.is_empty() { None } else { Some(lines.collect()) }
 }
 
 /// A valid declaration. It is displayed as its seed and its text, for the message of a failing test.
@@ -224,7 +228,7 @@ impl Drawn {
     pub fn of(seed: u64, outline: Outline) -> Result<Self, Vec<Diagnostic>> {
         let mut text = outline.to_string();
         let mut analysis = analyse(&text);
-        if let Some(allowing) = allowing_skipped_deletions(&text, &analysis) {
+        if let Some(allowing) = allowing_skipped_steps(&text, &analysis) {
             text = allowing;
             analysis = analyse(&text);
         }
