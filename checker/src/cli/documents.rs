@@ -1,6 +1,6 @@
 //! `selvedge doc` and `selvedge graph`.
 
-use super::output;
+use super::destination::ResultDestination;
 use super::target::Targets;
 use super::{DocArgs, GraphArgs, GraphFormat};
 use selvedge_engine::declaration::CommandError;
@@ -10,13 +10,15 @@ use selvedge_spec::docgen::{self, AnyState, Diagram};
 /// Prints a system's reference page.
 pub(super) fn doc(args: &DocArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
-    output::print_or_write(args.output.as_deref(), &docgen::markdown(&target.declaration.system))?;
+    let destination = ResultDestination::of_result(args.output.as_deref(), target.files())?;
+    destination.write(&docgen::markdown(&target.declaration.system))?;
     Ok(Exit::Holds)
 }
 
 /// Prints a lifecycle diagram.
 pub(super) fn graph(args: &GraphArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
+    let destination = ResultDestination::of_result(args.output.as_deref(), target.files())?;
     let system = target.declaration.system.as_declared();
     let entity = target.entity(args.entity.as_deref())?;
     let any = if args.each { AnyState::Each } else { AnyState::Once };
@@ -26,6 +28,6 @@ pub(super) fn graph(args: &GraphArgs, targets: Targets<'_>) -> Result<Exit, Comm
         GraphFormat::Dot => diagram.dot(),
         GraphFormat::Svg => diagram.svg(),
     };
-    output::print_or_write(args.output.as_deref(), &text)?;
+    destination.write(&text)?;
     Ok(Exit::Holds)
 }

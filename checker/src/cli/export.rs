@@ -1,5 +1,6 @@
 //! `selvedge export`.
 
+use super::destination::ResultDestination;
 use super::migrate::DialectChoice;
 use super::output;
 use super::target::{CliTarget, Targets};
@@ -100,6 +101,8 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         let message = format!("`{}` is a controller's loop, which cannot be exported", args.target);
         return Err(CommandError::usage(format!("{message}: export its declaration `{}`", target.declaration.path)));
     }
+    let inputs = target.files().into_iter().chain(args.spec_rules.clone()).collect();
+    let destination = ResultDestination::of_result(args.output.as_deref(), inputs)?;
     if args.format.is_bounded() {
         target.derive_missing_bound(args.bound.as_deref());
     }
@@ -109,16 +112,16 @@ pub(super) fn export(args: &ExportArgs, targets: Targets<'_>) -> Result<Exit, Co
         ExportFormat::Promela => bounded(args, &target, export::promela)?,
         ExportFormat::Murphi => bounded(args, &target, export::murphi)?,
         ExportFormat::Tla => bounded(args, &target, export::tla)?,
-        ExportFormat::Vectors => return vectors(args, system),
+        ExportFormat::Vectors => return vectors(&destination, system),
         ExportFormat::Json => document(&export::declaration(system)),
         ExportFormat::Schema => document(&export::schema(system)),
         ExportFormat::Sql => sql(args, system)?,
-        ExportFormat::Adoption => return script(args, &adoption(system, &args.create, dialect(args)?)?),
-        ExportFormat::Audit => return script(args, &audit(system, dialect(args)?)?),
+        ExportFormat::Adoption => return script(&destination, &adoption(system, &args.create, dialect(args)?)?),
+        ExportFormat::Audit => return script(&destination, &audit(system, dialect(args)?)?),
         ExportFormat::Openapi => openapi(args, system)?,
         ExportFormat::Crd => document(&crd(args, &target)?),
     };
-    output::print_or_write(args.output.as_deref(), &text)?;
+    destination.write(&text)?;
     Ok(Exit::Holds)
 }
 
@@ -181,8 +184,8 @@ fn dialect(args: &ExportArgs) -> Result<Dialect, CommandError> {
 }
 
 /// Writes a script about stored rows, and names what it cannot check.
-fn script(args: &ExportArgs, script: &Script) -> Result<Exit, CommandError> {
-    output::print_or_write(args.output.as_deref(), &script.sql)?;
+fn script(destination: &ResultDestination, script: &Script) -> Result<Exit, CommandError> {
+    destination.write(&script.sql)?;
     for unchecked in &script.unchecked {
         output::complain(&format!("not checked: {unchecked}"));
     }
@@ -191,9 +194,9 @@ fn script(args: &ExportArgs, script: &Script) -> Result<Exit, CommandError> {
 
 /// Writes test vectors. They need no bound: the guards determine the inputs, and where rows are related, all bounds are
 /// used.
-fn vectors(args: &ExportArgs, system: &System) -> Result<Exit, CommandError> {
+fn vectors(destination: &ResultDestination, system: &System) -> Result<Exit, CommandError> {
     let vectors = conform::vectors(system);
-    output::print_or_write(args.output.as_deref(), &conform::lines(system, &vectors))?;
+    destination.write(&conform::lines(system, &vectors))?;
     for missing in &vectors.missing {
         output::complain(&format!("no vector for {missing}"));
     }

@@ -1,5 +1,6 @@
 //! `selvedge init`.
 
+use super::destination::require_unused_directory;
 use super::output;
 use crate::init::{Source, TEMPLATES, Template, crate_name};
 use clap::Args;
@@ -28,7 +29,7 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
         Template::named(args.template.as_deref().unwrap_or(default_template)).map_err(CommandError::usage)?;
     let directory = &args.directory;
     let shown = directory.display();
-    ensure_unused(directory)?;
+    require_unused_directory("init", directory)?;
 
     let absolute = resolved(directory);
     let name = crate_name(&absolute).map_err(CommandError::usage)?;
@@ -56,27 +57,6 @@ pub(super) fn init(args: &InitArgs) -> Result<Exit, CommandError> {
 /// exist yet, whose path is only made absolute, if possible.
 fn resolved(directory: &Path) -> PathBuf {
     fs::canonicalize(directory).or_else(|_| std::path::absolute(directory)).unwrap_or_else(|_| directory.to_owned())
-}
-
-/// Refuses a path at which anything but an empty directory is, or would be once its parents are created.
-fn ensure_unused(directory: &Path) -> Result<(), CommandError> {
-    let shown = directory.display();
-    // `missing/../shop` names nothing until `missing` is created, and then it names `shop`, which may be in use.
-    if directory.ancestors().any(|above| above.ends_with("..") && !above.exists()) {
-        let message = format!("`{shown}` leads through a directory that does not exist: write it without `..`");
-        return Err(CommandError::usage(message));
-    }
-
-    let is_taken = match fs::read_dir(directory) {
-        Ok(mut entries) => entries.next().is_some(),
-        // Collecting the components drops a final `/`, with which a link would be followed.
-        Err(_) => directory.components().collect::<PathBuf>().symlink_metadata().is_ok(),
-    };
-    if is_taken {
-        let message = format!("`{shown}` already exists and is not empty: choose another directory");
-        return Err(CommandError::usage(message));
-    }
-    Ok(())
 }
 
 /// Returns true if a directory above has a workspace, to which cargo would count the new crate.

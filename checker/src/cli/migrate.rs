@@ -1,6 +1,7 @@
 //! `selvedge migrate`.
 
 use super::ProgressArgs;
+use super::destination::require_unused_directory;
 use super::diff::read_version;
 use super::output;
 use super::progress::ProgressReporter;
@@ -95,6 +96,9 @@ impl From<DialectChoice> for Dialect {
 
 /// Judges a migration and writes its steps.
 pub(super) fn migrate(args: MigrateArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
+    if let Some(folder) = &args.output {
+        require_unused_directory("--output", folder)?;
+    }
     let old = read_version(&args.old, targets.of_the_past())?;
     let new = read_version(&args.new, targets)?;
 
@@ -151,11 +155,10 @@ fn give_up(system: &str, stop: Stop) -> ! {
 
 /// Writes a file for each step, and returns the instructions to run them.
 fn write_steps(planned: &Migration, folder: &Path) -> Result<String, CommandError> {
-    let refuse = |reason: &str| CommandError::usage(format!("cannot write to `{}`: {reason}", folder.display()));
-    let entries = std::fs::create_dir_all(folder).and_then(|()| folder.read_dir());
-    if entries.map_err(|error| refuse(&error.to_string()))?.next().is_some() {
-        return Err(refuse("it is not empty; give each migration a folder of its own"));
-    }
+    // The proofs can take minutes, in which the folder may have been filled.
+    require_unused_directory("--output", folder)?;
+    std::fs::create_dir_all(folder)
+        .map_err(|error| CommandError::usage(format!("cannot create `{}`: {error}", folder.display())))?;
 
     let steps = [
         ("before.sql", Some(&planned.before), "before the new code starts"),

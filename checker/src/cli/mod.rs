@@ -2,6 +2,7 @@
 
 mod check;
 mod conform;
+mod destination;
 mod diff;
 mod documents;
 mod explain;

@@ -78,7 +78,7 @@ pub(super) fn complain(text: &str) {
 }
 
 /// Writes a result to a file atomically. A pipe or a device is written to and not replaced; a symbolic link is
-/// followed. A file that exists keeps its mode and its owner.
+/// followed. A file that exists keeps its mode and its owner. [`super::destination`] decides which files may be written.
 pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
     let refuse = |error: io::Error| CommandError::usage(format!("cannot write `{}`: {error}", path.display()));
     // This follows symbolic links. It fails if the file, or the target of a link, does not exist yet.
@@ -123,12 +123,4 @@ fn copy_mode_and_owner(new: &File, old: &Metadata) -> io::Result<()> {
         fchown(new, Some(old.uid()), Some(old.gid()))?;
     }
     Ok(())
-}
-
-/// Prints a result, or writes it to the given file.
-pub(super) fn print_or_write(path: Option<&Path>, text: &str) -> Result<(), CommandError> {
-    match path {
-        None => print(text),
-        Some(path) => write(path, text),
-    }
 }

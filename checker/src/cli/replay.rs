@@ -1,6 +1,7 @@
 //! `selvedge replay`.
 
 use super::ReplayArgs;
+use super::destination::require_new_file;
 use super::output;
 use super::target::Targets;
 use crate::controller;
@@ -11,6 +12,9 @@ use std::path::Path;
 
 /// Replays a path; with `--promote`, also writes a test.
 pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
+    if let Some(test_file) = &args.promote {
+        require_new_file("--promote", test_file)?;
+    }
     let file = args.file.display().to_string();
     let bytes =
         std::fs::read(&args.file).map_err(|error| CommandError::usage(format!("cannot read `{file}`: {error}")))?;
@@ -66,12 +70,8 @@ fn reject_options_for_loop(args: &ReplayArgs) -> Result<(), CommandError> {
     Ok(())
 }
 
-/// The name of the test, which is that of its file. Fails if the file exists, or its name is not in snake case.
+/// The name of the test, which is that of its file. Fails if that is not in snake case.
 fn test_name(path: &Path) -> Result<String, CommandError> {
-    if path.exists() {
-        let message = format!("`{}` already exists", path.display());
-        return Err(CommandError::usage(format!("{message}: remove it or choose another name")));
-    }
     let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     let is_name = stem.starts_with(|c: char| c.is_ascii_lowercase())
         && stem.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_');

@@ -1,11 +1,13 @@
 //! `selvedge completions` and `selvedge man`.
 
+use super::destination::{UsedFiles, is_standard_stream};
 use super::{Cli, output};
 use clap::{Args, CommandFactory};
 use clap_complete::Shell;
+use clap_mangen::Man;
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Exit;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]
 pub(super) struct CompletionsArgs {
@@ -31,17 +33,30 @@ pub(super) fn completions(args: &CompletionsArgs) -> Result<Exit, CommandError> 
 /// Prints the main manual page, or writes a page for every command.
 pub(super) fn man(args: &ManArgs) -> Result<Exit, CommandError> {
     match &args.output {
-        None => {
-            let mut page = Vec::new();
-            let rendered = clap_mangen::Man::new(Cli::command()).render(&mut page);
-            rendered.map_err(|error| CommandError::usage(format!("cannot render the page: {error}")))?;
-            output::print(&String::from_utf8_lossy(&page))?;
-        }
-        Some(directory) => {
-            let made = std::fs::create_dir_all(directory);
-            made.and_then(|()| clap_mangen::generate_to(Cli::command(), directory))
-                .map_err(|error| CommandError::usage(format!("cannot write to `{}`: {error}", directory.display())))?;
-        }
+        Some(directory) if !is_standard_stream(directory) => write_pages(directory)?,
+        _ => output::print(&rendered(&Man::new(Cli::command()))?)?,
     }
     Ok(Exit::Holds)
+}
+
+fn write_pages(directory: &Path) -> Result<(), CommandError> {
+    std::fs::create_dir_all(directory).map_err(|error| {
+        let help = "name a directory for the pages";
+        CommandError::usage(format!("`--output` cannot create `{}`: {error}\n  help: {help}", directory.display()))
+    })?;
+
+    let mut program = Cli::command().disable_help_subcommand(true);
+    program.build();
+    let mut used = UsedFiles::new(Vec::new());
+    let mut pages = Vec::new();
+    for page in program.get_subcommands().chain([&program]).cloned().map(Man::new) {
+        pages.push((used.claim("--output", &directory.join(page.get_filename()))?, rendered(&page)?));
+    }
+    pages.iter().try_for_each(|(path, text)| output::write(path, text))
+}
+
+fn rendered(page: &Man) -> Result<String, CommandError> {
+    let mut roff = Vec::new();
+    page.render(&mut roff).map_err(|error| CommandError::usage(format!("cannot render the page: {error}")))?;
+    Ok(String::from_utf8_lossy(&roff).into_owned())
 }

@@ -8,10 +8,12 @@ use selvedge_engine::declaration::{CommandError, Declaration, Lints, RefusedDecl
 use selvedge_engine::interactive::{DynSession, SessionInput};
 use selvedge_engine::internal::with_derived_bound;
 use selvedge_engine::report::Report;
+use selvedge_engine::report::internal::proof_path;
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::spelling::nearest;
 use selvedge_systems::internal::{is_default, main_bounds, main_engine};
 use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
 
 /// Finds targets among the compiled systems and the files.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +28,8 @@ pub(super) struct Targets<'s> {
 pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
     compiled: Option<NamedSystem>,
+    /// The file that was named. It has the declaration, or includes it with `lifecycle!(file = "...")`.
+    file: PathBuf,
 }
 
 impl Targets<'_> {
@@ -45,7 +49,8 @@ impl Targets<'_> {
             return self.target(system).map_err(|error| RefusedDeclaration::unreadable(&system.path(), error));
         }
         if is_file(name) {
-            return Ok(CliTarget { declaration: Declaration::examine(name, self.colour, self.lints)?, compiled: None });
+            let declaration = Declaration::examine(name, self.colour, self.lints)?;
+            return Ok(CliTarget { declaration, compiled: None, file: name.into() });
         }
         Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
@@ -117,7 +122,11 @@ impl Targets<'_> {
     }
 
     fn target(&self, system: &NamedSystem) -> Result<CliTarget, CommandError> {
-        Ok(CliTarget { declaration: system.declaration(self.colour)?, compiled: Some(*system) })
+        Ok(CliTarget {
+            declaration: system.declaration(self.colour)?,
+            compiled: Some(*system),
+            file: system.path().into(),
+        })
     }
 
     fn near(&self, name: &str) -> Option<&'static str> {
@@ -134,6 +143,11 @@ impl Targets<'_> {
 }
 
 impl CliTarget {
+    /// The files from which the target is read. Its proof file is among them even if there is none yet.
+    pub(super) fn files(&self) -> Vec<PathBuf> {
+        vec![self.file.clone(), PathBuf::from(&self.declaration.path), proof_path(&self.declaration)]
+    }
+
     /// Gives the declaration a bound if it has none, and says so. `chosen` is the bound that the user has asked for.
     pub(super) fn derive_missing_bound(&mut self, chosen: Option<&str>) {
         let Some((bounded, text)) = with_derived_bound(&self.declaration) else { return };
@@ -225,5 +239,5 @@ fn declaring_file() -> Option<String> {
 }
 
 fn is_file(name: &str) -> bool {
-    name.contains(['.', '/', '\\']) || std::path::Path::new(name).exists()
+    name.contains(['.', '/', '\\']) || Path::new(name).exists()
 }

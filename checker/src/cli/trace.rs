@@ -1,9 +1,9 @@
 //! `selvedge trace`.
 
-use super::check::report_file;
+use super::destination::UsedFiles;
 use super::interruptible::{Interruptible, WholeLines};
 use super::output::{self, Output};
-use super::target::Targets;
+use super::target::{CliTarget, Targets};
 use crate::controller::reconcile;
 use crate::logs::{self, TraceOptions};
 use clap::{Args, ValueEnum};
@@ -15,7 +15,7 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
-use std::path::Path;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 #[derive(Debug, Args)]
@@ -84,11 +84,7 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
 
     let declaration = target.declaration.service();
     let system = &declaration.system;
-    let files = args.report.iter().map(|report| report_file(report, TraceFormat::named));
-    let files = files.collect::<Result<Vec<_>, _>>()?;
-    if let Some((_, path)) = files.iter().find(|(_, path)| is_same_file(path, &args.log)) {
-        return Err(CommandError::usage(format!("`{}` is the log: write the report to another file", path.display())));
-    }
+    let files = report_files(args, &target)?;
 
     let mut mapping = args.mapping.clone().resolved(system).map_err(CommandError::usage)?;
     if args.follow {
@@ -149,8 +145,11 @@ fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {
     CommandError::usage(format!("cannot read `{}`: {error}", args.log))
 }
 
-fn is_same_file(report: &Path, log: &str) -> bool {
-    fs::canonicalize(report).is_ok_and(|report| fs::canonicalize(log).is_ok_and(|log| log == report))
+/// Claims the files of `--report`.
+fn report_files(args: &TraceArgs, target: &CliTarget) -> Result<Vec<(TraceFormat, PathBuf)>, CommandError> {
+    let inputs = target.files().into_iter().chain([PathBuf::from(&args.log)]).collect();
+    let mut used = UsedFiles::new(inputs).with_stdout();
+    args.report.iter().map(|report| used.claim_report(report, TraceFormat::named)).collect()
 }
 
 fn open(log: &str) -> io::Result<Box<dyn Read + Send>> {

@@ -29,6 +29,7 @@ mod migrate;
 mod nested_records;
 mod no_target;
 mod old_versions;
+mod outputs;
 mod released;
 mod rust_values;
 mod shell;

@@ -3,11 +3,12 @@
 //! A target is a file or a compiled system. A *loop* (`is_loop`) is a compiled system together with a controller, which
 //! is code that reads rows and sends commands. It has a search and rules of its own, and no proofs.
 
+mod files;
 mod overrun;
 mod planning;
 mod publish;
 
-pub(super) use publish::{job_summary, report_file};
+pub(super) use publish::job_summary;
 
 use super::CheckArgs;
 use super::output::{self, Output};
@@ -17,6 +18,7 @@ use super::target::{CliTarget, Targets};
 use super::watchdog::guarded;
 use crate::check::EngineChoice;
 use crate::sync::Mutex;
+use files::claim_files;
 use overrun::publish_and_exit;
 use planning::{PlannedCheck, check_options, checks_of, is_main_job, uses_default_targets};
 use publish::{ReportDestination, publish_errors};
@@ -32,7 +34,6 @@ use std::sync::PoisonError;
 
 /// Checks every target and reports on all of them.
 pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
-    let files = args.report.iter().map(|report| report_file(report, Format::named)).collect::<Result<Vec<_>, _>>()?;
     if args.engine.unwrap_or_default() != EngineChoice::Exact && args.exact.symmetry {
         return Err(CommandError::usage("`--symmetry` needs the exact engine: omit it, or omit `--engine`"));
     }
@@ -40,7 +41,9 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
     let signals = CaughtSignals::new()?;
     let options = check_options(args, signals.watch());
 
-    let mut targets = match load_targets(known, &args.targets) {
+    let found = known.all(&args.targets);
+    let files = claim_files(args, &found)?;
+    let mut targets = match all_valid(found) {
         Ok(targets) => targets,
         Err(refused) => return publish_errors(args.format, &files, refused),
     };
@@ -78,12 +81,12 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
     published
 }
 
-/// Returns the targets with these names, or else all that are refused.
-fn load_targets(known: Targets<'_>, names: &[String]) -> Result<Vec<CliTarget>, Vec<RefusedDeclaration>> {
+/// Returns the targets, or else all that are refused.
+fn all_valid(found: Vec<Result<CliTarget, RefusedDeclaration>>) -> Result<Vec<CliTarget>, Vec<RefusedDeclaration>> {
     let mut targets = Vec::new();
     let mut refused = Vec::new();
-    for found in known.all(names) {
-        match found {
+    for target in found {
+        match target {
             Ok(target) => targets.push(target),
             Err(refusal) => refused.push(refusal),
         }

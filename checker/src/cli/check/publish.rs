@@ -133,29 +133,3 @@ pub(in crate::cli) fn job_summary(text: &str) -> Result<(), CommandError> {
         ))
     })
 }
-
-/// Parses `json=report.json`.
-pub(in crate::cli) fn report_file<F>(
-    argument: &str,
-    named: fn(&str) -> Result<F, String>,
-) -> Result<(F, PathBuf), CommandError> {
-    let help = "\n  help: write FORMAT=PATH, such as `json=report.json`";
-    let Some((format, path)) = argument.split_once('=') else {
-        return Err(CommandError::usage(format!("`{argument}` does not name a file{help}")));
-    };
-    let format = named(format).map_err(CommandError::usage)?;
-    if path.is_empty() || Path::new(path).is_dir() {
-        return Err(CommandError::usage(format!("`{path}` is not a file{help}")));
-    }
-    let path = PathBuf::from(path);
-
-    // This fails before the check and not after it.
-    if let Some(directory) = path.parent()
-        && !directory.as_os_str().is_empty()
-        && !directory.is_dir()
-    {
-        let message = format!("cannot write `{}`: there is no directory `{}`", path.display(), directory.display());
-        return Err(CommandError::usage(message));
-    }
-    Ok((format, path))
-}
