@@ -25,6 +25,8 @@ const examples = byId<HTMLSelectElement>("examples");
 let work = new AbortController();
 /** True if that text is valid, and its API is not asked for yet. */
 let isApiDue = false;
+/** The text of the current entry of the history, while it is unpacked. The editor then still has that of another. */
+let opening: Promise<string> | null = null;
 
 function restart(): void {
   work.abort();
@@ -80,7 +82,7 @@ async function keepInAddress(text: string, signal: AbortSignal): Promise<boolean
     return false;
   }
   const address = text === order ? location.pathname : await fragmentOf(text);
-  if (!signal.aborted) history.replaceState(null, "", address);
+  if (!signal.aborted && !opening) history.replaceState(null, "", address);
   return true;
 }
 
@@ -88,14 +90,36 @@ function notify(message: string): void {
   byId("notice").textContent = message;
 }
 
+/** The state of an entry has its text if the entry was left before its address did. */
+async function textOfEntry(): Promise<string> {
+  return history.state ?? ((location.hash && (await textOf(location.hash))) || order);
+}
+
 async function openAddress(): Promise<void> {
-  try {
-    editor.text = (location.hash && (await textOf(location.hash))) || order;
-  } catch (error) {
+  // The earlier work would write its text into this entry.
+  work.abort();
+  const unpacked = textOfEntry();
+  opening = unpacked;
+  const [result] = await Promise.allSettled([unpacked]);
+  // Another entry has become the current one.
+  if (opening !== unpacked) return;
+  opening = null;
+
+  if (result.status === "fulfilled") {
+    editor.text = result.value;
+  } else {
     editor.text ||= order;
-    keepInAddress(editor.text, work.signal);
-    notify(messageOf(error));
+    restart();
+    notify(messageOf(result.reason));
   }
+}
+
+/** Opens the example in a new entry of the history, so that going back restores the text. */
+function openExample(): void {
+  if (!opening) history.replaceState(editor.text, "");
+  opening = null;
+  history.pushState(null, "");
+  editor.text = EXAMPLES[examples.value] ?? editor.text;
 }
 
 async function copyLink(): Promise<void> {
@@ -109,11 +133,8 @@ async function copyLink(): Promise<void> {
 }
 
 connectTabs(showApiIfVisible);
-examples.onchange = () => {
-  // Going back then restores the text.
-  history.pushState(null, "");
-  editor.text = EXAMPLES[examples.value] ?? editor.text;
-};
+examples.onchange = openExample;
 byId("share").onclick = copyLink;
-addEventListener("hashchange", openAddress);
+// `hashchange` comes later than the change of the entry, and not at all between two entries with one address.
+addEventListener("popstate", openAddress);
 openAddress();

@@ -203,6 +203,55 @@ test("the address carries the text, and choosing an example can be undone", asyn
   assert.equal(await editorText(page), text);
 });
 
+test("going back twice keeps each text, although the first is unpacked last", async () => {
+  const gate = DOOR.replace("Door", "Gate");
+  await open(linkTo(DOOR));
+  for (const text of [gate, DOOR.replace("Door", "Hatch")]) {
+    await page.goto(linkTo(text));
+    await page.locator("#editor", { hasText: text }).waitFor();
+  }
+
+  const finishUnpacking = await page.evaluateHandle(async () => {
+    const { text } = Response.prototype;
+    const held = new Promise<() => void>((hold) => {
+      Response.prototype.text = async function (this: Response) {
+        Response.prototype.text = text;
+        const unpacked = await this.text();
+        return new Promise((resolve) => hold(() => resolve(unpacked)));
+      };
+    });
+    history.back();
+    const finish = await held;
+    history.back();
+    return finish;
+  });
+  await page.locator("#editor", { hasText: DOOR }).waitFor();
+  await finishUnpacking.evaluate((finish) => finish());
+  assert.equal(await status(page), "holds");
+  assert.equal(await editorText(page), DOOR);
+
+  await page.reload();
+  await status(page);
+  assert.equal(await editorText(page), DOOR);
+  await page.goForward();
+  await page.locator("#editor", { hasText: gate }).waitFor();
+});
+
+test("a text stays in the history if an example is chosen before the address has it", async () => {
+  await open(PLAYGROUND);
+  await page.evaluate(() => {
+    const examples = document.querySelector("select") as HTMLSelectElement;
+    addEventListener("paste", () => {
+      examples.value = "tcp";
+      examples.dispatchEvent(new Event("change"));
+    });
+  });
+  await replaceText(page, DOOR);
+  await page.waitForURL(/#text=/);
+  await page.goBack();
+  await page.locator("#editor", { hasText: DOOR }).waitFor();
+});
+
 test("a link that is cut off anywhere, or too large, gives a message and leaves the text", async () => {
   const link = linkTo(DOOR.replace("Door", "Gate"));
   const cases = new Map([
