@@ -10,6 +10,7 @@ pub(in crate::induction) enum SolverError {
     /// The program is missing, or is not Z3. The text names it, with the cause and a remedy.
     CannotRun(String),
     /// The program has ended before its answer.
+    #[cfg(not(target_family = "wasm"))]
     Ended,
     /// It has printed an error, or anything else that does not answer the commands.
     Unexpected(String),
@@ -23,6 +24,7 @@ impl fmt::Display for SolverError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::CannotRun(text) => write!(formatter, "cannot run {text}"),
+            #[cfg(not(target_family = "wasm"))]
             Self::Ended => formatter.write_str("the solver ended without an answer"),
             Self::Unexpected(answer) => write!(formatter, "the solver answered `{answer}`"),
             Self::QuestionTimedOut => {
