@@ -166,6 +166,7 @@ fn write_steps(planned: &Migration, folder: &Path) -> Result<String, CommandErro
         ("indexes.sql", planned.indexes.as_ref(), "next, outside a transaction"),
         ("after.sql", planned.after.as_ref(), "after the old code has stopped"),
         ("undo.sql", planned.undo.as_ref(), "instead, to withdraw the new code"),
+        ("undo_and_discard.sql", planned.undo_and_discard.as_ref(), "only to withdraw it and delete its data"),
     ];
     let mut instructions = String::new();
     for (file, sql, when) in steps {

@@ -81,6 +81,11 @@ impl Dialect {
         }
     }
 
+    /// The condition that two values differ, where `NULL` is a value like any other.
+    pub(crate) fn differs(self, a: &str, b: &str) -> String {
+        format!("{a} {} {b}", self.choose("IS DISTINCT FROM", "IS NOT"))
+    }
+
     /// The number of characters in a text. `length` of `SQLite` stops at U+0000, so there this finds a byte that no
     /// text has after its end.
     pub(crate) fn length(self, text: &str) -> String {

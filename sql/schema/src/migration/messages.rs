@@ -43,10 +43,19 @@ impl<'a> Messages<'a> {
         refused.map(|event| event.name.to_string()).collect()
     }
 
-    /// The query for the waiting messages of an event.
-    pub(super) fn waiting(&self, event: &str) -> String {
+    /// The queries for the waiting messages that new code emits and old code cannot take. An online migration has such
+    /// events only if the user has left them out.
+    pub(super) fn waiting_for_new_code(&self) -> Vec<String> {
+        let needs_new_code = |event: &&Payload| {
+            emitted_fields(self.new, event).is_some_and(|it| obstacle([self.new, self.old], event, &it).is_some())
+        };
+        self.new.events.iter().filter(needs_new_code).map(|event| self.waiting(event.name.as_str(), "old")).collect()
+    }
+
+    /// The query for the waiting messages of an event, which the `reader`, old or new code, cannot take.
+    pub(super) fn waiting(&self, event: &str, reader: &str) -> String {
         let start = format!("{{\"{event}\":");
-        let problem = text(&format!("is a `{event}`, which new code cannot take: deliver or discard it first"));
+        let problem = text(&format!("is a `{event}`, which {reader} code cannot take: deliver or discard it first"));
         format!(
             "{}\n    FROM selvedge_outbox WHERE system = {} AND substr(event, 1, {}) = {}",
             select("'the message'", "seq", &problem),

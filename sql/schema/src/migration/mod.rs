@@ -5,6 +5,7 @@ mod converted;
 mod data;
 mod mapping;
 mod messages;
+mod new_data;
 mod option_values;
 mod premises;
 mod privileges;
@@ -101,8 +102,12 @@ pub struct Migration {
     pub indexes: Option<String>,
     /// The script to run after the old code has stopped. An offline migration has none.
     pub after: Option<String>,
-    /// The script that takes `before` back, as long as `after` has not run. An offline migration has none.
+    /// The script that takes `before` back, as long as `after` has not run. It fails while a new table or column holds
+    /// data, or a message waits that old code cannot take. An offline migration has none.
     pub undo: Option<String>,
+    /// The script that does the same as `undo` without that test, and so deletes the data. It exists only if `undo` has
+    /// something to test.
+    pub undo_and_discard: Option<String>,
     /// The rows that new code cannot write until `after` has run, if the request holds them back.
     pub held_back: Vec<Problem>,
     /// The conversion of the rows of each entity that both declarations have.
@@ -226,14 +231,15 @@ pub fn plan_migration(
         before_lock: queries(premises, old, &old_tables, dialect)?,
         under_lock: Vec::new(),
         after_conversion: queries(&converted_premises, new, &new_tables, dialect)?,
+        new_messages: messages.waiting_for_new_code(),
     };
     // Offline, old code may emit such a message until the step has its lock.
     let of_messages = if options.offline { &mut tests.under_lock } else { &mut tests.before_lock };
-    of_messages.extend(undelivered.iter().map(|event| messages.waiting(event)));
+    of_messages.extend(undelivered.iter().map(|event| messages.waiting(event, "new")));
     let mut tested: Vec<_> = premises.iter().chain(&converted_premises).map(|it| it.words.clone()).collect();
     tested.extend(undelivered.iter().map(|event| format!("that no message `{event}` waits")));
 
-    let steps::Scripts { before, backfill, indexes, after, undo } =
+    let steps::Scripts { before, backfill, indexes, after, undo, undo_and_discard } =
         steps::scripts([old, new], &mapping, &tests, options.offline, dialect)?;
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
@@ -259,6 +265,7 @@ pub fn plan_migration(
         indexes,
         after,
         undo,
+        undo_and_discard,
         held_back,
         conversions,
         problems,

@@ -36,7 +36,7 @@ impl Premise {
     }
 }
 
-/// The queries of the first step, each for the data that makes it fail.
+/// The queries of the steps, each for the data that makes one fail. All but the last belong to the first step.
 pub(super) struct DataTests {
     /// These run while old commands go on. That is sound because old commands keep the premises true, and emit no such
     /// message.
@@ -45,10 +45,17 @@ pub(super) struct DataTests {
     pub(super) under_lock: Vec<String>,
     /// These run on the converted rows of an offline step.
     pub(super) after_conversion: Vec<String>,
+    /// These find the messages that make `undo.sql` fail.
+    pub(super) new_messages: Vec<String>,
 }
 
-/// The statements that fail if a query finds a row. All queries read the rows of one instant.
+/// The statements that make the first step fail if a query finds a row.
 pub(super) fn test(queries: &[String], dialect: Dialect) -> String {
+    fail_if_any(queries, "nothing was migrated, because the stored data is not as the verdict assumes", dialect)
+}
+
+/// The statements that fail with a headline if a query finds a row. All queries read the rows of one instant.
+pub(super) fn fail_if_any(queries: &[String], headline: &str, dialect: Dialect) -> String {
     if queries.is_empty() {
         return String::new();
     }
@@ -68,6 +75,6 @@ SELECT coalesce(entity || ' ' || key, entity, 'the database') || ' ' || problem 
 ",
         dialect.choose("SET LOCAL jit = off;\n", ""),
         union(queries),
-        refusal("nothing was migrated, because the stored data is not as the verdict assumes", dialect),
+        refusal(headline, dialect),
     )
 }

@@ -6,6 +6,7 @@
 use super::backfill::{self, Trigger};
 use super::data::{convert_rows, save_results};
 use super::mapping::{Mapping, TableMapping};
+use super::new_data::refuse_loss;
 use super::premises::{DataTests, test};
 use super::privileges;
 use crate::ddl::{self, version};
@@ -21,12 +22,15 @@ use std::collections::BTreeSet;
 /// only after a second.
 pub(super) const LOCK_TIMEOUT: &str = "1200ms";
 
+const DISCARD_WARNING: &str = "-- Unlike undo.sql, this deletes the data in the new tables and columns.\n";
+
 pub(super) struct Scripts {
     pub(super) before: String,
     pub(super) backfill: Option<String>,
     pub(super) indexes: Option<String>,
     pub(super) after: Option<String>,
     pub(super) undo: Option<String>,
+    pub(super) undo_and_discard: Option<String>,
 }
 
 pub(super) fn scripts(
@@ -87,6 +91,7 @@ pub(super) fn scripts(
             indexes: None,
             after: None,
             undo: None,
+            undo_and_discard: None,
         });
     }
     let views = new_views.create_online(&old_views, &mapping.added, dialect);
@@ -98,16 +103,21 @@ pub(super) fn scripts(
     after.extend([lock.as_str(), &drop_triggers, &contraction, end]);
     // A backfill can be taken back before it has accepted the new version.
     let needed = [from, marker.as_deref().unwrap_or(to)];
-    let mut undo = header(old, &needed, marker.as_ref().map(|_| to), "after the new code has stopped", dialect);
-    undo.extend([lock, drop_triggers, new_views.drop(&old_views)]);
-    undo.extend(changed.iter().map(|table| restore(table, dialect)));
-    undo += &(drop_tables(&mapping.added, dialect) + &refuse_version(new) + end);
+    let undo = |test: &str| {
+        let mut sql = header(old, &needed, marker.as_ref().map(|_| to), "after the new code has stopped", dialect);
+        // The test locks tables. Like a reader of a view, the step takes the lock of the view first.
+        sql.extend([lock.as_str(), &drop_triggers, &new_views.drop(&old_views), test]);
+        sql.extend(changed.iter().map(|table| restore(table, dialect)));
+        sql + &drop_tables(&mapping.added, dialect) + &refuse_version(new) + end
+    };
+    let test_of_loss = refuse_loss(mapping, &tests.new_messages, dialect).map_err(in_options)?;
     Ok(Scripts {
         before: before + end,
         backfill: batches,
         indexes: views.indexes,
         after: Some(after),
-        undo: Some(undo),
+        undo: Some(undo(test_of_loss.as_deref().unwrap_or_default())),
+        undo_and_discard: test_of_loss.map(|_| DISCARD_WARNING.to_owned() + &undo("")),
     })
 }
 

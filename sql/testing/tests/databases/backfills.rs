@@ -9,7 +9,8 @@ use sqlx::{PgPool, Pool};
 on_both!(
     defaults_are_those_of_an_offline_step,
     rows_stay_converted_under_random_writes,
-    a_split_follows_the_rows_it_reads
+    a_split_follows_the_rows_it_reads,
+    undo_keeps_a_value_that_is_not_the_computed_one
 );
 
 const TOTAL: &str = "Reader.added=sum(l.days for l in Loan: l.reader == self.id && !(l in Back))";
@@ -51,9 +52,27 @@ async fn defaults_are_those_of_an_offline_step<B: Backend>(pool: Pool<B>) {
             sql(&pool, &format!("DELETE FROM loan; {loans}")).await;
             has_values(&pool, &table, "added", values).await;
         }
+        // These values are no data, because the same steps bring them back.
+        sql(&pool, planned.undo.as_ref().unwrap()).await;
+        sql(&pool, &planned.before).await;
+        fill(&pool, &planned).await;
+        has_values(&pool, &table, "added", values).await;
         sql(&pool, &planned.after.unwrap()).await;
         assert!(migrate(&pool, &format!("UPDATE {table} SET added = NULL")).await.is_err(), "{defaults:?}");
     }
+}
+
+async fn undo_keeps_a_value_that_is_not_the_computed_one<B: Backend>(pool: Pool<B>) {
+    let planned = plan::<B>(&with_field("Reader", "String"), [&[], &["Reader.added=self.mail"], &[]]);
+    reset(&pool).await;
+    sql(&pool, &planned.before).await;
+    fill(&pool, &planned).await;
+    sql(&pool, "UPDATE reader SET added = 'a@x'").await;
+
+    fails(migrate(&pool, &planned.undo.unwrap()).await, "the column `reader.added`");
+    has_values(&pool, "reader", "added", &["'a@x'", "'a@x'"]).await;
+    sql(&pool, &planned.undo_and_discard.unwrap()).await;
+    holds(&pool, "(SELECT count(*) = 1 FROM selvedge_schema)").await;
 }
 
 async fn rows_stay_converted_under_random_writes<B: Backend>(pool: Pool<B>) {

@@ -26,5 +26,6 @@ mod tenant_keys;
 mod texts;
 mod timers;
 mod totals;
+mod undo;
 mod upgrades;
 mod values;

@@ -47,7 +47,7 @@ pub(crate) fn options(migration: MigrationOptions, dialect: Dialect) -> MigrateO
 }
 
 /// The two versions of a text in which `‹old¬new›` marks their differences.
-fn versions(both: &str) -> [String; 2] {
+pub(crate) fn versions(both: &str) -> [String; 2] {
     [0, 1].map(|version| {
         let body: String = both.split(['‹', '›']).map(|part| part.split('¬').nth(version).unwrap_or(part)).collect();
         format!("context test.premises @ \"{}\" {{\n{body}}}", version + 1)

@@ -102,7 +102,8 @@ async fn undo_restores_the_old_schema<B: Backend>(pool: Pool<B>) {
     sql(&pool, &planned.before).await;
     let new = Database::<new::BillStore, B>::open(pool.clone()).await.unwrap();
     let _ = new.run(advance::<new::Command>(4)).await.unwrap();
-    sql(&pool, &planned.undo.unwrap()).await;
+    fails(migrate(&pool, &planned.undo.unwrap()).await, "the column `bill.currency`");
+    sql(&pool, &planned.undo_and_discard.unwrap()).await;
     fails(new.run(advance::<new::Command>(4)).await, "the schema has version \"1\"");
     let old = Database::<old::BillStore, B>::open(pool.clone()).await.unwrap();
     assert_eq!(old.snapshot().await.unwrap().rows().len(), 4);

@@ -13,7 +13,7 @@ mod statements;
 
 pub(super) use dependencies::Dependencies;
 pub(super) use lost_writes::lost_writes;
-pub(super) use statements::{Trigger, batches, convert_all, triggers};
+pub(super) use statements::{Trigger, batches, convert_all, filled_value, triggers};
 
 use super::mapping::{Mapping, TableMapping};
 use crate::ddl::version;

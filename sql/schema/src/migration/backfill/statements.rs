@@ -67,6 +67,23 @@ pub(crate) fn convert_all(mapping: &Mapping<'_>, dialect: Dialect) -> Translated
     writers(mapping, dialect).map(|writer| Ok(writer.update("1 = 1")? + "\n")).collect()
 }
 
+/// The value that the conversion gives an empty field, in a row that has the name of its table. Returns `None` for a
+/// field without a default.
+pub(crate) fn filled_value(
+    mapping: &Mapping<'_>,
+    table: &TableMapping<'_>,
+    field: FieldId,
+    dialect: Dialect,
+) -> Translated<Option<String>> {
+    let writer = TableWriter::new(mapping, table, dialect);
+    let defaults = writer.defaults(&writer.name, field)?;
+    if defaults.is_empty() {
+        return Ok(None);
+    }
+    let stored = format!("{}.{}", writer.name, name(&column_name(table.new.entity.field(field))));
+    Ok(Some(first_default(&defaults, &stored, "0 = 1")))
+}
+
 /// The script for `PostgreSQL` that converts all rows in short transactions, and then accepts the new version.
 pub(crate) fn batches(new: &System, mapping: &Mapping<'_>) -> Translated {
     let marker = marker(new, mapping);
@@ -99,10 +116,14 @@ pub(crate) fn batches(new: &System, mapping: &Mapping<'_>) -> Translated {
 }
 
 fn writers<'a>(mapping: &'a Mapping<'a>, dialect: Dialect) -> impl Iterator<Item = TableWriter<'a>> {
-    mapping.kept.iter().filter(|table| table.backfills).map(move |table| {
-        let translator = Translator::new(table.old.system, mapping.old_tables, dialect);
-        TableWriter { table, translator, dialect, name: name(&table.new.name) }
-    })
+    mapping.kept.iter().filter(|table| table.backfills).map(move |table| TableWriter::new(mapping, table, dialect))
+}
+
+/// The value of the first default that applies, else `NULL`, unless the `stored` value is kept. That case also gives
+/// the constants the type of the column.
+fn first_default(defaults: &[(String, String)], stored: &str, is_kept: &str) -> String {
+    let cases: String = defaults.iter().map(|(applies, value)| format!(" WHEN {applies} THEN {value}")).collect();
+    format!("CASE WHEN {is_kept} THEN {stored}{cases} END")
 }
 
 fn trigger(suffix: &str, when: &str, body: &str, dialect: Dialect) -> Trigger {
@@ -120,9 +141,10 @@ fn trigger(suffix: &str, when: &str, body: &str, dialect: Dialect) -> Trigger {
     Trigger { create, drop: format!("DROP FUNCTION {own} CASCADE;\n") }
 }
 
-impl TableWriter<'_> {
-    fn differs(&self, a: &str, b: &str) -> String {
-        format!("{a} {} {b}", self.dialect.choose("IS DISTINCT FROM", "IS NOT"))
+impl<'a> TableWriter<'a> {
+    fn new(mapping: &'a Mapping<'a>, table: &'a TableMapping<'a>, dialect: Dialect) -> Self {
+        let translator = Translator::new(table.old.system, mapping.old_tables, dialect);
+        Self { table, translator, dialect, name: name(&table.new.name) }
     }
 
     fn scope(&self, row: &str) -> Scope<'_> {
@@ -193,10 +215,7 @@ impl TableWriter<'_> {
             }
             let column = name(&column_name(new.entity.field(id)));
             let stored = format!("{row}.{column}");
-            let cases: String =
-                defaults.iter().map(|(applies, value)| format!(" WHEN {applies} THEN {value}")).collect();
-            // The first case also gives the constants the type of the column.
-            let value = |is_kept: &str| format!("CASE WHEN {is_kept} THEN {stored}{cases} END");
+            let value = |is_kept: &str| first_default(&defaults, &stored, is_kept);
             let is_present = format!("{stored} IS NOT NULL");
             if !self.table.recomputed.contains(&id) {
                 let applies: Vec<_> = defaults.iter().map(|(applies, _)| applies.as_str()).collect();
@@ -205,8 +224,8 @@ impl TableWriter<'_> {
                 continue;
             }
             // New code writes the value that is right after its last write, which a trigger may not see yet.
-            let is_written = format!("{is_present} AND {}", self.differs(&stored, &format!("OLD.{column}")));
-            due.push(self.differs(&stored, &value("0 = 1")));
+            let is_written = format!("{is_present} AND {}", self.dialect.differs(&stored, &format!("OLD.{column}")));
+            due.push(self.dialect.differs(&stored, &value("0 = 1")));
             values.push((column, value(if row == "NEW" { &is_written } else { "0 = 1" })));
         }
         Ok(RowUpdate { values, is_due: due.join("\n        OR ") })
@@ -247,7 +266,8 @@ impl TableWriter<'_> {
 
             let fields = read.slots().filter(|(slot, _)| dependency.slots.contains(slot));
             let columns = fields.flat_map(|(_, field)| read.column_names(&column_name(field)));
-            let changes = columns.map(|column| self.differs(&format!("OLD.{column}"), &format!("NEW.{column}")));
+            let changes =
+                columns.map(|column| self.dialect.differs(&format!("OLD.{column}"), &format!("NEW.{column}")));
             let changes = changes.chain(dependency.state_tests.iter().map(|states| {
                 let names: Vec<_> = states.iter().map(|state| read.entity.state(*state).name.as_str()).collect();
                 let state = &read.columns[1];
