@@ -67,9 +67,9 @@ impl Checks {
                 continue;
             };
             let problem = text(&format!("breaks the rule `{}`", rule.name));
-            match Translator::new(system, tables, dialect).witnesses(condition, rule.kind == RuleKind::Never, &problem)
-            {
-                Ok(queries) => checks.queries.extend(queries),
+            let translator = Translator::new(system, tables, dialect);
+            match translator.witnesses(condition, rule.kind == RuleKind::Never, &problem) {
+                Ok(queries) => checks.queries.extend(translator.complete(queries)),
                 Err(reason) => checks.unchecked.push(format!("the rule `{}`, because {reason}", rule.name)),
             }
         }

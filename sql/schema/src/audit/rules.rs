@@ -1,6 +1,6 @@
 //! The queries that list the rows which break a rule.
 
-use super::select;
+use super::{select, union};
 use crate::dialect::text;
 use crate::query::{Scope, Translated, Translator};
 use selvedge_spec::ir::Expr;
@@ -16,8 +16,9 @@ impl Translator<'_> {
                 return Ok(each.collect::<Translated<Vec<_>>>()?.concat());
             }
             (Expr::Quantified { all, entity, body }, _) if *all != truth => {
-                let (inner, row) = scope.bind(*entity);
-                format!("{}\n    WHERE {}", super::select_rows(&row, problem), inner.is(body, truth)?)
+                let (inner, row, source) = scope.scan(*entity, &[body])?;
+                let listed = select(&text(row.table.entity.name.as_str()), &row.key(), problem);
+                format!("{listed}\n    FROM {source}\n    WHERE {}", inner.is(body, truth)?)
             }
             (Expr::Unique(path, rows), false) => {
                 let entity = text(self.system.entity(rows.entity).name.as_str());
@@ -25,5 +26,13 @@ impl Translator<'_> {
             }
             _ => format!("{}\n    WHERE {}", select("NULL", "NULL", problem), scope.is(condition, truth)?),
         }])
+    }
+
+    /// Completes the queries of [`Self::witnesses`]. If they need a `WITH` clause, they become one that has it.
+    pub(crate) fn complete(&self, queries: Vec<String>) -> Vec<String> {
+        match self.with_clause() {
+            Some(with) => vec![format!("SELECT * FROM ({with}{}\n) AS witnesses", union(&queries))],
+            None => queries,
+        }
     }
 }

@@ -19,7 +19,15 @@ pub(super) fn save_results(all: &Mapping<'_>, mapping: &TableMapping<'_>, dialec
     }
     let old = mapping.old;
     let translator = Translator::new(old.system, all.old_tables, dialect);
-    let (scope, row) = Scope::new(&translator).bind(old.id);
+    let mut expressions: Vec<_> = mapping.splits.iter().map(|split| &split.condition).collect();
+    for default in &mapping.defaults {
+        expressions.extend(&default.condition);
+        if let DefaultValue::Computed(value, _) = &default.value {
+            expressions.push(value);
+        }
+    }
+    let (scope, row, source) = Scope::new(&translator).scan(old.id, &expressions)?;
+
     let key = key_columns(old).into_iter().enumerate();
     let mut columns: Vec<_> = key.map(|(index, part)| format!("{}.{part} AS key_{index}", row.alias)).collect();
     let mut cases = String::new();
@@ -36,7 +44,8 @@ pub(super) fn save_results(all: &Mapping<'_>, mapping: &TableMapping<'_>, dialec
         }
     }
     let (results, columns) = (results_table(old), columns.join(",\n    "));
-    Ok(format!("CREATE TEMPORARY TABLE {results} AS SELECT\n    {columns}\n    FROM {};\n", row.source()))
+    let with = translator.with_clause().unwrap_or_default();
+    Ok(format!("CREATE TEMPORARY TABLE {results} AS {with}SELECT\n    {columns}\n    FROM {source};\n"))
 }
 
 /// The quoted columns of the key, in an order that does not depend on that of a record's fields.

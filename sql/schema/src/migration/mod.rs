@@ -24,10 +24,10 @@ pub use rust_values::unknown_values;
 
 use crate::ddl::version;
 use crate::dialect::Dialect;
-use crate::table::{Table, tables, unenforced};
+use crate::table::{tables, unenforced};
 use mapping::Mapping;
 use messages::Messages;
-use premises::DataTests;
+use premises::{DataTests, queries};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Rule, System};
 use selvedge_spec::print::Printer;
@@ -273,21 +273,4 @@ pub fn plan_migration(
         advice,
         uncovered_rules,
     })
-}
-
-/// The queries for the rows that break some premises.
-fn queries(
-    premises: &[Premise],
-    system: &System,
-    tables: &[Table<'_>],
-    dialect: Dialect,
-) -> Result<Vec<String>, Unexportable> {
-    let mut all = Vec::new();
-    for premise in premises {
-        all.extend(premise.queries(system, tables, dialect).map_err(|reason| Unexportable {
-            place: premise.words.clone(),
-            words: format!("a step cannot test it, because {reason}"),
-        })?);
-    }
-    Ok(all)
 }

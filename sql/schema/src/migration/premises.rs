@@ -4,6 +4,7 @@ use crate::audit::{refusal, union};
 use crate::dialect::{Dialect, text};
 use crate::query::{CLOCK, Translated, Translator};
 use crate::table::{Table, tables};
+use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{Expr, System};
 
 /// The number of rows that a failing test shows.
@@ -24,16 +25,33 @@ impl Premise {
     #[must_use]
     pub fn obstacle(&self, system: &System, dialect: Dialect) -> Option<&'static str> {
         match tables(system) {
-            Ok(tables) => self.queries(system, &tables, dialect).err(),
+            Ok(tables) => self.witnesses(&Translator::new(system, &tables, dialect).with_clock()).err(),
             Err(_) => Some("the declaration has no schema"),
         }
     }
 
     /// The queries for the rows that break the condition.
-    pub(super) fn queries(&self, system: &System, tables: &[Table<'_>], dialect: Dialect) -> Translated<Vec<String>> {
-        let problem = text(&format!("breaks {}", self.words));
-        Translator::new(system, tables, dialect).with_clock().witnesses(&self.condition, false, &problem)
+    fn witnesses(&self, translator: &Translator<'_>) -> Translated<Vec<String>> {
+        translator.witnesses(&self.condition, false, &text(&format!("breaks {}", self.words)))
     }
+}
+
+/// The queries for the rows that break some premises. A count or a sum that several of them have is computed once.
+pub(super) fn queries(
+    premises: &[Premise],
+    system: &System,
+    tables: &[Table<'_>],
+    dialect: Dialect,
+) -> Result<Vec<String>, Unexportable> {
+    let translator = Translator::new(system, tables, dialect).with_clock();
+    let mut all = Vec::new();
+    for premise in premises {
+        all.extend(premise.witnesses(&translator).map_err(|reason| Unexportable {
+            place: premise.words.clone(),
+            words: format!("a step cannot test it, because {reason}"),
+        })?);
+    }
+    Ok(translator.complete(all))
 }
 
 /// The queries of the steps, each for the data that makes one fail. All but the last belong to the first step.

@@ -4,6 +4,7 @@
 //! join on. That is sound although SQL has a third truth value: without a negation above it, `NULL` acts as false, and
 //! in legal rows only a part whose value does not matter reads an absent value.
 
+mod grouped;
 mod joins;
 mod sorted;
 mod stored;
@@ -30,11 +31,13 @@ pub(crate) struct Scope<'a> {
     elements: Vec<(Stored<'a>, &'a Type)>,
     /// The rows that an outer join has looked up. All columns of a missing one are `NULL`.
     joined: Vec<(Lookup, Row<'a>)>,
+    /// The counts and sums that a join with their groups provides, each with its SQL.
+    totals: Vec<(Expr, String)>,
 }
 
 impl<'a> Scope<'a> {
     pub(crate) fn new(translator: &'a Translator<'a>) -> Self {
-        Self { translator, rows: Vec::new(), elements: Vec::new(), joined: Vec::new() }
+        Self { translator, rows: Vec::new(), elements: Vec::new(), joined: Vec::new(), totals: Vec::new() }
     }
 
     /// The scope in which one more row is bound, and that row.
@@ -82,8 +85,8 @@ impl<'a> Scope<'a> {
             }
             Expr::Exists(root, exists) => self.row_is(root, |_| "1 = 1".to_owned(), *exists == truth)?,
             Expr::Quantified { all, entity, body } => {
-                let (inner, row) = self.bind(*entity);
-                exists(&format!("{} WHERE {}", row.source(), inner.is(body, !all)?), *all != truth)
+                let (inner, _, source) = self.scan(*entity, &[body])?;
+                exists(&format!("{source} WHERE {}", inner.is(body, !all)?), *all != truth)
             }
             Expr::Unique(path, rows) => exists(&self.duplicates(path, rows)?, !truth),
             Expr::Elements(elements) => {
@@ -139,8 +142,9 @@ impl<'a> Scope<'a> {
         Ok(leaves)
     }
 
-    /// The condition that two present values are equal.
-    fn equal(&self, a: &Stored<'a>, b: &Stored<'a>, ty: &Type) -> Translated {
+    /// The operands of the `=` that compares two present values. Returns `None` for records that SQL has to compare
+    /// field by field.
+    fn compared_whole(&self, a: &Stored<'a>, b: &Stored<'a>, ty: &Type) -> Translated<Option<[String; 2]>> {
         let Translator { system, dialect, .. } = *self.translator;
         // Columns as they are stored can be looked up in an index. Equal records are equal as `jsonb`, but not as text.
         if let (Stored::Column(left, a), Stored::Column(right, b)) = (a, b)
@@ -152,13 +156,21 @@ impl<'a> Scope<'a> {
                 other => other != StoredType::Timestamp,
             }
         {
+            return Ok(Some([a.clone(), b.clone()]));
+        }
+        if record_fields(system, ty).is_empty() {
+            return Ok(Some([self.translator.exact(a, ty)?, self.translator.exact(b, ty)?]));
+        }
+        Ok(None)
+    }
+
+    /// The condition that two present values are equal.
+    fn equal(&self, a: &Stored<'a>, b: &Stored<'a>, ty: &Type) -> Translated {
+        if let Some([a, b]) = self.compared_whole(a, b, ty)? {
             return Ok(format!("{a} = {b}"));
         }
-        let fields = record_fields(system, ty);
-        if fields.is_empty() {
-            return Ok(format!("{} = {}", self.translator.exact(a, ty)?, self.translator.exact(b, ty)?));
-        }
-        let parts = fields.iter().enumerate().map(|(index, field)| {
+        let Translator { system, dialect, .. } = *self.translator;
+        let parts = record_fields(system, ty).iter().enumerate().map(|(index, field)| {
             let (a, b) = (a.field(dialect, index, field), b.field(dialect, index, field));
             let equal = self.equal(&a, &b, &field.ty)?;
             let are_absent = format!("{} IS NULL AND {} IS NULL", a.presence(), b.presence());
@@ -197,9 +209,7 @@ impl<'a> Scope<'a> {
         if self.translator.dialect == Dialect::Postgres || !is_computed(operand) || self.is_index() {
             return Ok(sql);
         }
-        // `abs` of the least integer fails with "integer overflow", as `sum` does.
-        let failure = format!("abs({} - (n IS NOT NULL))", -i64::MAX);
-        Ok(format!("(SELECT CASE WHEN typeof(n) = 'real' THEN {failure} ELSE n END FROM (SELECT {sql} AS n))"))
+        Ok(integer_or_failure(&sql))
     }
 
     fn operand(&self, operand: &Expr) -> Translated {
@@ -222,10 +232,11 @@ impl<'a> Scope<'a> {
                     |it: &Expr| if can_hide_overflow && is_computed(it) { self.checked(it) } else { self.term(it) };
                 dialect.computed(*operation, &term(a)?, &term(b)?)
             }
+            _ if let Some(total) = self.joined_total(operand) => total,
             Expr::Count(rows) | Expr::Sum(_, rows) => {
-                let (inner, row) = self.bind(rows.entity);
+                let (inner, _, source) = self.scan(rows.entity, &[&rows.condition])?;
                 let summand = if let Expr::Sum(path, _) = operand { Some(path) } else { None };
-                inner.total(summand, &format!("{} WHERE {}", row.source(), inner.is(&rows.condition, true)?))?
+                inner.total(summand, &format!("{source} WHERE {}", inner.is(&rows.condition, true)?))?
             }
             Expr::Elements(elements) if elements.is_number() => {
                 let (list, ty) = self.path(&elements.list)?;
@@ -251,8 +262,7 @@ impl<'a> Scope<'a> {
     fn total(&self, summand: Option<&Path>, source: &str) -> Translated {
         let Some(path) = summand else { return Ok(format!("(SELECT count(*) FROM {source})")) };
         let sum = format!("coalesce(sum({}), 0)", self.term(&Expr::Path(path.clone()))?);
-        let nearest = format!("least(greatest({sum}, {}), {})", i64::MIN, i64::MAX);
-        Ok(format!("(SELECT {} FROM {source})", self.translator.dialect.choose(nearest, sum)))
+        Ok(format!("(SELECT {} FROM {source})", self.translator.dialect.choose(nearest_integer(&sum), sum)))
     }
 
     /// The scope of the elements, and the text after `FROM` for those whose condition has the value `truth`.
@@ -329,6 +339,18 @@ impl<'a> Scope<'a> {
         }
         Ok((value, ty))
     }
+}
+
+/// The 64-bit integer that is nearest to a number of `PostgreSQL`.
+fn nearest_integer(number: &str) -> String {
+    format!("least(greatest({number}, {}), {})", i64::MIN, i64::MAX)
+}
+
+/// A number of `SQLite` that makes the query fail if it has overflowed into floating point.
+fn integer_or_failure(number: &str) -> String {
+    // `abs` of the least integer fails with "integer overflow", as `sum` does.
+    let failure = format!("abs({} - (n IS NOT NULL))", -i64::MAX);
+    format!("(SELECT CASE WHEN typeof(n) = 'real' THEN {failure} ELSE n END FROM (SELECT {number} AS n))")
 }
 
 fn is_computed(operand: &Expr) -> bool {

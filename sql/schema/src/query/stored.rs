@@ -1,11 +1,12 @@
 //! Stored rows and values as SQL expressions that cannot fail, whatever the tables contain.
 
+use super::grouped::GroupedQuery;
 use crate::constraint::any_of;
 use crate::dialect::{Dialect, name, sqlite_path, text, texts};
 use crate::table::Table;
 use selvedge_spec::ir::{Field, Slot, System, Type};
 use selvedge_spec::storage::{StoredColumn, StoredType, stored_type};
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 
 /// SQL, or the reason why there is none.
 pub(crate) type Translated<T = String> = Result<T, &'static str>;
@@ -17,19 +18,20 @@ pub(crate) struct Translator<'a> {
     pub(crate) dialect: Dialect,
     /// True if conditions may compute with time, and read `now` from [`CLOCK`](super::CLOCK).
     pub(super) has_clock: bool,
+    pub(super) grouped_queries: RefCell<Vec<GroupedQuery>>,
     aliases: Cell<usize>,
 }
 
 impl<'a> Translator<'a> {
     pub(crate) fn new(system: &'a System, tables: &'a [Table<'a>], dialect: Dialect) -> Self {
-        Self { system, tables, dialect, has_clock: false, aliases: Cell::new(0) }
+        Self { system, tables, dialect, has_clock: false, grouped_queries: RefCell::default(), aliases: Cell::new(0) }
     }
 
     pub(crate) fn with_clock(self) -> Self {
         Self { has_clock: true, ..self }
     }
 
-    fn alias(&self, letter: char) -> String {
+    pub(super) fn alias(&self, letter: char) -> String {
         self.aliases.set(self.aliases.get() + 1);
         let alias = format!("{letter}{}", self.aliases.get());
         // A trigger refers to its row by the name of the table, which no alias may hide.

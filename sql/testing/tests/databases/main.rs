@@ -14,6 +14,7 @@ mod existing;
 mod explored;
 mod failures;
 mod footprints;
+mod grouped_totals;
 mod oracle;
 mod outbox;
 mod premises;

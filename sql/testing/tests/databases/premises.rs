@@ -54,7 +54,7 @@ pub(crate) fn versions(both: &str) -> [String; 2] {
     })
 }
 
-fn proved_steps(both: &str, offline: bool, dialect: Dialect) -> Migration {
+pub(crate) fn proved_steps(both: &str, offline: bool, dialect: Dialect) -> Migration {
     let [old, new] = versions(both).map(|text| declare(&text));
     let options = options(MigrationOptions { offline, ..MigrationOptions::default() }, dialect);
     let judged = judge_migration(&old, &new, &options).unwrap();

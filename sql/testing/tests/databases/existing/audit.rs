@@ -24,14 +24,29 @@ const MAPPING: &str = r#"
     }
     table Loan { wish: columns; kind: integer { Novel = 2, Atlas = 1, Comic = 0 }; due: timestamptz; fee as "key"; }"#;
 
-on_both!(plain_tables, mapped_tables, what_sql_cannot_check_is_listed, an_overflow_never_passes);
+/// Counts and sums in the forms that are grouped, and in those that are not.
+const TOTALS: &str = "
+    always unwished: all b in Book: count(l in Loan: l.wish == b.id && b.rare) == count(l in Loan: b.kind == l.kind && l.due == b.since);
+    always few_of_a_kind: all a in Loan: count(l in Loan: Book[l.book] is some && Book[l.book].kind == a.kind) < 1;
+    always one_reader: all a in Loan: count(l in Loan: l.reader == a.reader) < 2;
+    always cheap: all b in Book: sum(l.fee for l in Loan: l.book == b.id && l.fee < b.price) >= 0;
+    always even: count(b in Book: sum(l.fee for l in Loan: l.kind == b.kind && l.fee + 1 != 0) != 0) == 0;
+    always nested: all a in Book: count(l in Loan: l.book == a.id) > 0 || (some b in Book: count(l in Loan: l.book == b.id) > 0);";
+
+on_both!(
+    plain_tables,
+    mapped_tables,
+    what_sql_cannot_check_is_listed,
+    an_overflow_never_passes,
+    a_grouped_sum_is_exact
+);
 
 async fn plain_tables<B: Readable>(pool: Pool<B>) {
-    agrees(&pool, LIBRARY).await;
+    agrees(&pool, &LIBRARY.replace("// MAPPING", TOTALS)).await;
 }
 
 async fn mapped_tables<B: Readable>(pool: Pool<B>) {
-    agrees(&pool, &LIBRARY.replace("// MAPPING", MAPPING)).await;
+    agrees(&pool, &LIBRARY.replace("// MAPPING", &[MAPPING, TOTALS].concat())).await;
 }
 
 /// Creates the tables of a declaration without any constraint.
@@ -290,5 +305,49 @@ async fn an_overflow_never_passes<B: Readable>(pool: Pool<B>) {
                 assert!(dialect::<B>() == Dialect::Sqlite && error.to_string().ends_with(") integer overflow"));
             }
         }
+    }
+}
+
+async fn a_grouped_sum_is_exact<B: Readable>(pool: Pool<B>) {
+    let text = "context c {
+        entity Team { key id: Int; spent: Int; states initial final S; }
+        entity Claim { key id: Int; team: Int?; amount: Int; states initial final S; }
+        command Found(id: Int, spent: Int) on Team[id] { put when absent => create, set { spent }; kept otherwise => keep; }
+        command Pay(id: Int, team: Int?, amount: Int) on Claim[id] { put when absent => create, set { team, amount }; kept otherwise => keep; }
+        always exact: all t in Team: sum(c.amount for c in Claim: c.team == t.id) == t.spent;
+    }";
+    let query = audit(&declare(text).system, dialect::<B>()).unwrap().sql;
+    assert!(query.contains("GROUP BY"), "{query}");
+    create_bare(&pool, text).await;
+
+    // The teams 1 and 2 have no claims. The sums of the claims without a team, and of the missing team 9, overflow.
+    let min = i64::MIN;
+    let max = i64::MAX;
+    let teams = [(1, 0), (2, 1), (3, max), (4, min), (5, max), (6, -1)];
+    let claims: [(&str, &[i64]); 6] = [
+        ("3", &[max - 1, 1]),
+        ("4", &[min + 1, -1]),
+        ("5", &[max - 2, 1]),
+        ("6", &[max, min]),
+        ("9", &[max, max]),
+        ("NULL", &[min, min]),
+    ];
+    for (id, spent) in teams {
+        sql(&pool, &format!("INSERT INTO team VALUES ({id}, 'S', {spent})")).await;
+    }
+    let claims = claims.iter().flat_map(|(team, amounts)| amounts.iter().map(move |amount| (team, amount)));
+    for (id, (team, amount)) in claims.enumerate() {
+        sql(&pool, &format!("INSERT INTO claim VALUES ({id}, 'S', {team}, {amount})")).await;
+    }
+    let broken = |found: Vec<Vec<String>>| found.into_iter().map(|cells| cells[1].clone()).collect::<BTreeSet<_>>();
+    let expected = BTreeSet::from(["2", "5"].map(String::from));
+    assert_eq!(broken(rows(&pool, &query).await), expected);
+
+    // A sum beyond 64 bits is the nearest integer, which `SQLite` does not compute.
+    sql(&pool, &format!("INSERT INTO team VALUES (9, 'S', {max})")).await;
+    let found = B::query(&pool, &query).await;
+    match dialect::<B>() {
+        Dialect::Postgres => assert_eq!(broken(found.unwrap()), expected),
+        Dialect::Sqlite => assert!(found.unwrap_err().to_string().ends_with(") integer overflow")),
     }
 }
