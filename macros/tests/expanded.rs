@@ -72,14 +72,6 @@ fn the_documentation_has_the_effect_of_each_outcome_and_errors_only_for_rejectio
     assert!(has_errors("Force") && !has_errors("Close"));
 }
 
-/// A message is sent only after its event, so no check has taken its move at any other time.
-#[test]
-fn a_bare_move_is_deprecated_unless_a_client_can_always_take_it() {
-    let text = expanded_locks();
-    let is_deprecated = |command: &str| text.contains(&format!("without its command: use `{command}`"));
-    assert_eq!(["Try", "Force", "Close"].map(is_deprecated), [true, true, false]);
-}
-
 #[test]
 fn a_command_that_counts_in_a_value_is_said_to_read_those_rows() {
     assert!(expanded_locks().contains("`Survey` reads rows of `Key`"));

@@ -3,7 +3,7 @@
 use crate::PATH;
 use crate::api::macro_errors;
 use selvedge_engine::declaration::{Declaration, DeclarationError};
-use selvedge_engine::report::internal::{examine_text, located_warnings};
+use selvedge_engine::report::internal::examine_text;
 use selvedge_spec::docgen;
 use selvedge_spec::ir::EntityId;
 use serde::Serialize;
@@ -24,10 +24,7 @@ pub(crate) struct EntityDiagram {
 impl Description {
     pub(crate) fn of(text: &str) -> Self {
         match examine_text(PATH, text) {
-            Ok(valid) => Self::Valid {
-                warnings: located_warnings(&valid).chain(macro_errors(text)).collect(),
-                diagrams: diagrams(&valid),
-            },
+            Ok(valid) => Self::Valid { warnings: macro_errors(text), diagrams: diagrams(&valid) },
             Err(refused) => Self::Invalid { errors: refused.errors, text: refused.error.message },
         }
     }

@@ -80,9 +80,8 @@ test("an error is marked at its place, also after letters of two UTF-16 units", 
   assert.match(await page.innerText("#verdicts"), /did you mean `Open`/);
 });
 
-test("the verdicts have the warnings of the checker, the errors of the macro, and the next step", async () => {
+test("the verdicts have the errors of the macro, and the next step", async () => {
   const cases = new Map([
-    [DOOR.replace("}", "shut: Open -> Shut; }"), /with warnings.*Line 1: .*leaves the final state/s],
     [DOOR.replaceAll("Open", "AnyDoor"), /with warnings.*the macro refuses this/s],
     [DOOR.replace("{", "{ n: u8 = 0;").replace("-> Open", "-> Open when self.n > 0"), /vacuous.*Next:/s],
   ]);

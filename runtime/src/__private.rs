@@ -14,12 +14,11 @@ pub mod typed;
 pub use crate::hold::KeyChecked;
 pub use crate::{
     __selvedge_any_state as any_state, __selvedge_carrier as carrier, __selvedge_illegal as illegal,
-    __selvedge_limited_text as limited_text, __selvedge_moves as moves, __selvedge_newtype as newtype,
-    __selvedge_outcomes as outcomes, __selvedge_ranged_duration as ranged_duration,
-    __selvedge_ranged_int as ranged_int, __selvedge_record as record, __selvedge_reply as reply,
-    __selvedge_reply_from as reply_from, __selvedge_row_key as row_key, __selvedge_rust_type as rust_type,
-    __selvedge_store_only as store_only, __selvedge_tagged_enum as tagged_enum, __selvedge_typed_row as typed_row,
-    __selvedge_unit_enum as unit_enum,
+    __selvedge_limited_text as limited_text, __selvedge_newtype as newtype, __selvedge_outcomes as outcomes,
+    __selvedge_ranged_duration as ranged_duration, __selvedge_ranged_int as ranged_int, __selvedge_record as record,
+    __selvedge_reply as reply, __selvedge_reply_from as reply_from, __selvedge_row_key as row_key,
+    __selvedge_rust_type as rust_type, __selvedge_store_only as store_only, __selvedge_tagged_enum as tagged_enum,
+    __selvedge_typed_row as typed_row, __selvedge_unit_enum as unit_enum,
 };
 #[cfg(not(selvedge_no_alloc))]
 pub use allocating::{

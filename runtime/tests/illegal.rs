@@ -1,11 +1,11 @@
 //! Illegal calls do not compile, and the compile error uses the names of the declaration.
 //!
-//! For each illegal pair of state and command, of state and move, and of two states there is one line in
+//! For each illegal pair of state and command, and of two states there is one line in
 //! `illegal/*.rs` that must be refused, and the same line with another state in `legal/*.rs` that must compile:
 //! so that a line is refused for its states and for nothing else. The files are made from the declaration;
 //! `TRYBUILD=overwrite` renews them and the compile errors. The module `legal` compiles the twins.
 
-use selvedge_spec::ir::{CommandId, Entity, EntityId, MoveId, StateId, System};
+use selvedge_spec::ir::{CommandId, Entity, EntityId, StateId, System};
 use selvedge_spec::spelling::snake;
 use selvedge_spec::{declare, source};
 use std::path::{Path, PathBuf};
@@ -21,15 +21,14 @@ struct Pair {
 }
 
 /// The cases of each file.
-fn cases() -> [(&'static str, Vec<Pair>); 4] {
+fn cases() -> [(&'static str, Vec<Pair>); 3] {
     let system = system();
     let commands = commands(&system);
-    let moves = moves(system.entity(ENTITY));
     let states = states(system.entity(ENTITY));
     let generic = generic(&system);
-    // Known numbers: 17 of 36 and 40 of 54; 19 of 30 pairs of different states, and 3 of 6 with themselves.
-    assert_eq!((commands.len(), generic.len(), moves.len(), states.len()), (17, 17, 40, 22));
-    [("commands", commands), ("generic", generic), ("moves", moves), ("states", states)]
+    // Known numbers: 17 of 36; 19 of 30 pairs of different states, and 3 of 6 with themselves.
+    assert_eq!((commands.len(), generic.len(), states.len()), (17, 17, 22));
+    [("commands", commands), ("generic", generic), ("states", states)]
 }
 
 /// Compares the files of the cases with the declaration.
@@ -58,7 +57,7 @@ fn twins_differ_in_states_only() {
         let is_state = |word: &str| entity.states.iter().any(|state| word.starts_with(state.name.as_str()));
         words.map(|word| if is_state(word) { "S" } else { word.trim_end_matches(['<', '>', ',']) }).collect::<String>()
     };
-    let all = [commands(&system), generic(&system), moves(entity), states(entity)];
+    let all = [commands(&system), generic(&system), states(entity)];
     for pair in all.iter().flatten() {
         let (refused, twin) = (blank(body(&pair.refused)), blank(body(&pair.twin)));
         assert_eq!(refused, twin, "\n{}\n{}", pair.refused, pair.twin);
@@ -130,32 +129,6 @@ fn generic(system: &System) -> Vec<Pair> {
 
 fn legal_commands(system: &System) -> usize {
     (0..system.commands.len()).map(|index| system.legal_states(CommandId(index)).len()).sum()
-}
-
-fn moves(entity: &Entity) -> Vec<Pair> {
-    let name = |state: StateId| entity.state(state).name.as_str();
-    let mut pairs = Vec::new();
-    for (state, mv) in entity.state_ids().flat_map(|state| (0..entity.moves.len()).map(move |mv| (state, MoveId(mv)))) {
-        let mv = entity.move_(mv);
-        if mv.from.contains(&state) {
-            continue;
-        }
-        let line = |state: StateId| {
-            let function = format!("{}_from_{}", mv.name, snake(name(state)));
-            format!("fn {function}(agent: LoomAgent<{}>) {{ let _ = agent.take_{}(); }}", name(state), mv.name)
-        };
-        let legal = entity.moves.iter().filter(|mv| mv.from.contains(&state)).map(|mv| mv.name.as_str());
-        pairs.push(Pair {
-            refused: line(state),
-            twin: line(*mv.from.first().expect("a move starts somewhere")),
-            expected: vec![
-                format!("`{}` is not a legal move from `{}`", mv.name, name(state)),
-                format!("`{}` leads from {}", mv.name, prose(mv.from.iter().map(|state| name(*state)))),
-                format!("legal moves from `{}`: {}", name(state), prose(legal)),
-            ],
-        });
-    }
-    pairs
 }
 
 fn states(entity: &Entity) -> Vec<Pair> {

@@ -8,7 +8,4 @@ mod commands;
 #[rustfmt::skip]
 mod generic;
 #[rustfmt::skip]
-#[expect(deprecated, reason = "the commands do more than these moves")]
-mod moves;
-#[rustfmt::skip]
 mod states;

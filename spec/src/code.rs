@@ -65,6 +65,8 @@ codes! {
         "A guard reads `self` although the row may not exist. Add an outcome `when absent` before it, or put `present &&` before the condition.";
     AmbiguousPayload = "ambiguous_payload", false,
         "A field of an event or error could take its value from two sources of different types. Write the source: `emit Event { field = input.field }`.";
+    TwoReadings = "two_readings", false,
+        "A reader could take the text for two things, or it would mean something else in Rust. The help spells out both. Write the one that you mean.";
     MissingPayload = "missing_payload", false,
         "A field of an event or error has the name of no input, key or stored field. Write its value: `emit Event { field = ... }`.";
     FieldUnset = "field_unset", false,

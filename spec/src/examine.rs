@@ -1,6 +1,5 @@
 //! Reads a declaration: the parser, and then the analysis.
 
-use crate::analysis::warnings::{Warning, warnings};
 use crate::diagnostics::{Problem, Sink, Spans};
 use crate::extras::Extras;
 use crate::{Analysis, analysis, ast, parse};
@@ -16,8 +15,6 @@ pub struct Examined {
     pub extras: Extras,
     /// The problems from which the diagnostics of the analysis are derived.
     pub problems: Vec<Problem>,
-    /// Empty if there are problems.
-    pub warnings: Vec<Warning>,
 }
 
 /// Parses and checks a declaration. `is_expanded` tells that Rust is made of it, in which its names must not collide.
@@ -26,7 +23,7 @@ pub fn examine(tokens: TokenStream, is_expanded: bool) -> Examined {
     examine_into(Sink::default(), tokens, is_expanded)
 }
 
-/// Works like [`examine`], but reports only errors: no lint, and no unused `#[allow]`.
+/// Works like [`examine`], but reports only errors: no lint, no unused `#[allow]`, and no `two_readings`.
 #[must_use]
 pub fn examine_without_lints(tokens: TokenStream, is_expanded: bool) -> Examined {
     examine_into(Sink::without_lints(), tokens, is_expanded)
@@ -37,10 +34,9 @@ fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined 
     let parsed = parse::parse(tokens, &spans, &sink);
     let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
     let let_uses = parsed.as_ref().map(|(context, _)| context.let_uses.clone()).unwrap_or_default();
-    let (system, uses, warnings) = parsed.map_or_else(Default::default, |(context, skipped_words)| {
+    let (system, uses) = parsed.map_or_else(Default::default, |(context, skipped_words)| {
         let (system, uses) = analysis::check(&context, skipped_words, &sink, is_expanded);
-        let warnings = if sink.count() == 0 { warnings(&context, &system) } else { Vec::new() };
-        (Some(system), uses, warnings)
+        (Some(system), uses)
     });
 
     let mut problems = sink.into_problems();
@@ -56,5 +52,5 @@ fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined 
     }
 
     let diagnostics = problems.iter().map(Problem::released).collect();
-    Examined { analysis: Analysis { system, spans, uses, diagnostics }, extras, problems, warnings }
+    Examined { analysis: Analysis { system, spans, uses, diagnostics }, extras, problems }
 }

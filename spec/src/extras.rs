@@ -9,8 +9,6 @@ use crate::spelling::pascal;
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Extras {
-    /// True after `#[no_bare_moves]`, and for a machine.
-    pub no_bare_moves: bool,
     /// Present if the declaration has the short form.
     pub machine: Option<ShortForm>,
     /// Each path in a `#[derive(...)]`, after the name of the generated type that gets it, or after `event Name`,

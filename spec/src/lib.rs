@@ -79,7 +79,6 @@ pub use selvedge_core::ir;
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::analysis::warnings::Warning;
     #[cfg(feature = "render")]
     pub use crate::diagnostics::annotated::render_problems;
     pub use crate::diagnostics::plain::render_plain_problem;

@@ -51,7 +51,8 @@ pub fn parse_lemma(declaration: TokenStream, system: &System, text: &str) -> Res
     }
 
     let name = unused_name(&declaration);
-    let sink = Sink::default();
+    // In a stored lemma, `/` and `%` round down. It is proved before it counts.
+    let sink = Sink::without_lints();
     let parsed = crate::parse::parse(with_rule(declaration, condition), &Spans::default(), &sink);
     let resolved = parsed.and_then(|(context, _)| {
         let RuleBodyDecl::World(condition) = &context.rules.iter().find(|rule| rule.name.text == name)?.body else {

@@ -143,15 +143,6 @@ fn slots() {
 }
 
 #[test]
-#[expect(deprecated, reason = "the commands do more than these moves")]
-fn bare_moves() {
-    let rejected = packed_parcel().take_ship().unwrap_err();
-    assert_eq!(rejected.to_string(), "`courier` must be present in state `Shipped`");
-    let delivered: Parcel<Delivered> = shipped_parcel().take_deliver().expect("a delivered parcel needs nothing more");
-    assert_eq!(delivered.courier(), "Ann");
-}
-
-#[test]
 fn views() {
     let parcels = store_with_shipped_parcel();
     let underway: Vec<UnderwayRow> = parcels.underway().collect();

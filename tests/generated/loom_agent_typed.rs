@@ -1,5 +1,4 @@
-//! The typed calls of `LoomAgent`: the methods of each state, the returned row of a rejection, and the conditions of a
-//! bare move.
+//! The typed calls of `LoomAgent`: the methods of each state, and the returned row of a rejection.
 
 use selvedge_model::loom_agent::*;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -64,25 +63,6 @@ fn a_refused_check_returns_another_type() {
     assert_eq!((loom_agent.check().exit_code, event.exit_code), (-1, -1));
     assert_eq!((reply.outcome, reply.error), (Outcome::RecordCheckRefused, None));
     assert_eq!(reply.event, Some(Event::from(event)));
-}
-
-#[test]
-#[expect(deprecated, reason = "the commands do more than these moves")]
-fn a_bare_move_checks_the_facts_of_its_target() {
-    let agent = running().take_observe_running().expect("a running agent has what a running agent has");
-    let rejected = agent.take_complete().unwrap_err();
-    assert_eq!(rejected.error.to_string(), "`run` must be present in state `Completed`");
-    let rejected = rejected.subject.take_respecify().unwrap_err();
-    assert_eq!(rejected.error.path, "check");
-    assert_eq!(rejected.subject, running());
-
-    let unavailable = ObserveDeployment { name: name(), availability: DeploymentAvailability::Unavailable };
-    let running::ObserveDeploymentOutcome::Degraded { loom_agent, .. } = running().observe_deployment(unavailable)
-    else {
-        panic!("not degraded");
-    };
-    let rejected = loom_agent.take_recover().unwrap_err();
-    assert_eq!(rejected.error.to_string(), "`deployment.availability` must be `Available` in state `Running`");
 }
 
 #[test]

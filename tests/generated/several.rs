@@ -5,7 +5,8 @@ use selvedge_tests::systems::{fleet, shop, subscription};
 use serde_json::json;
 
 use shop::{
-    AnyOrder, Ask, Buy, Command, Order, OrderId, Pay, Payment, PaymentId, Reply, Send, ShopStore, order, payment,
+    AnyOrder, Ask, Buy, Cancel, Command, Order, OrderId, Pay, Payment, PaymentId, Reply, Send, ShopStore, order,
+    payment,
 };
 
 fn bought() -> Order<order::Open> {
@@ -36,7 +37,6 @@ fn states_of_one_name_are_types_of_their_entities() {
 }
 
 #[test]
-#[expect(deprecated, reason = "the command does more than its move")]
 fn one_store_holds_the_rows_of_all() {
     let mut store = ShopStore::new();
     assert!(store.is_empty());
@@ -48,7 +48,7 @@ fn one_store_holds_the_rows_of_all() {
     assert_eq!(rows(&store), ["Order", "Order", "Payment"]);
 
     let Some(AnyOrder::Open(order)) = store.get_order_mut(&OrderId::new("a")) else { panic!("not open") };
-    let _ = order.take_fail().expect("a failed order has the fields of an open one");
+    let _ = order.cancel(Cancel { id: OrderId::new("a") });
     assert_eq!(store.settled().count(), 0);
     assert_eq!(store.orders().map(|row| row.state.name()).collect::<Vec<_>>(), ["Failed", "Open"]);
     assert_eq!(store.payments().count(), 1);

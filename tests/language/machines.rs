@@ -50,7 +50,7 @@ const SPELLINGS: &[(&str, &str)] = &[
     ("const T = Duration::from_secs(2) + 5ms; go(d: Duration): A when d < T;", "go(d: Duration): A when d < 2005ms;"),
     ("go: A when self.list.len().saturating_sub(1) > 1;", "go: A when max(len(self.list) - 1, 0) > 1;"),
     ("const K = 4; go(x: i8): A when -K < -x.min(1);", "go(x: i8): A when -4 < 0 - min(x, 1);"),
-    ("go(x: i8): A => set { n = -x as u8 };", "go(x: i8): A => set { n = u8(0 - x) % 256 };"),
+    ("go(x: i8): A => set { n = -x as u8 };", "go(x: i8): A => set { n = u8(0 - x).rem_euclid(256) };"),
     ("go: A => set { n = (self.n * 2).clamp(1, 9) };", "go: A => set { n = min(max(self.n * 2, 1), 9) };"),
     ("go(x: i8): A when x.abs() > 1;", "go(x: i8): A when max(max(x, 0 - x), 0) > 1;"),
     ("go(x: u8): A => set { n = x.abs_diff(self.n) };", "go(x: u8): A => set { n = (x - self.n).abs() };"),

@@ -98,7 +98,7 @@ fn nested_limits_are_analysed_once_each() {
 fn a_field_at_an_end_of_all_integers_has_a_case() {
     for (end, guard) in [(i64::MIN, "< -4"), (i64::MIN + 1, "< -4"), (i64::MAX - 1, "> 4"), (i64::MAX, "> 4")] {
         let text = format!(
-            "machine Dial {{ x: Int = {end}; states initial final On; halve: On when self.x {guard} => set {{ x = self.x / 2 }}; }}"
+            "machine Dial {{ x: Int = {end}; states initial final On; halve: On when self.x {guard} => set {{ x = self.x.div_euclid(2) }}; }}"
         );
         assert_eq!(declare(source::tokens(&text).expect("tokens")).diagnostics, [], "{end}");
     }

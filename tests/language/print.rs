@@ -39,8 +39,8 @@ const COMMANDS: &str = r#"
         late when self.hung_at is some && self.hung_at > input.at => reject Refused;
         narrow when !(self.width < input.wide || input.hard) => reject Refused;
         odd when (in Shut || input.wide == -7) && (self.paint is none || self.paint.colour != Green) && !input.hard => keep;
-        opened when in Shut => move open, set { paint = { colour = Red, by }, hung_at = "2026-01-31T12:00:00Z" }, emit Moved { width = input.wide, note = "say \"|\"" };
-        shut otherwise => move shut, clear { paint, hung_at }, emit Moved { note = "" };
+        opened when in Shut => move open, set { paint = { colour = Red, by }, hung_at = "2026-01-31T12:00:00Z" }, emit Moved { paint = self.paint, width = input.wide, note = "say \"|\"" };
+        shut otherwise => move shut, clear { paint, hung_at }, emit Moved { paint = self.paint, note = "" };
     }
     command Take(plate: Plate) on Door[plate] {
         unknown when absent => reject Unknown;

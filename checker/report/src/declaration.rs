@@ -5,14 +5,13 @@ pub(crate) mod omissions;
 pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
-pub(crate) mod warnings;
 
 pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
 
 use crate::verdict::Exit;
 use omissions::Omissions;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::internal::{Examined, Problem, Warning, examine, examine_without_lints, render_problems};
+use selvedge_spec::internal::{Examined, Problem, examine, examine_without_lints, render_problems};
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
 use selvedge_spec::{Analysis, Spans, source};
@@ -30,7 +29,6 @@ pub struct Declaration {
     pub text: Arc<str>,
     /// The line and column of each source position to which the system refers. A [`SpanId`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
-    warnings: Arc<[Warning]>,
     /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
     pub(crate) omissions: Omissions,
     /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
@@ -117,7 +115,7 @@ impl Declaration {
         let [tokens] = <[_; 1]>::try_from(found).map_err(|all| not_one_declaration(path, text, all.len()))?;
 
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
-        let Examined { analysis, problems, warnings, .. } = match lints {
+        let Examined { analysis, problems, .. } = match lints {
             Lints::Refuse => examine(tokens, is_rust),
             Lints::Ignore => examine_without_lints(tokens, is_rust),
         };
@@ -127,7 +125,6 @@ impl Declaration {
                 path: path.to_owned(),
                 text: text.into(),
                 positions: spans.positions().into(),
-                warnings: warnings.into(),
                 omissions: Omissions::default(),
                 proof_text: Ok("".into()),
             }),

@@ -48,7 +48,7 @@ impl UsedFiles {
     /// The files of a command that reads these inputs, of which `-` is stdin.
     pub(super) fn new(inputs: Vec<PathBuf>) -> Self {
         let reads_stdin = inputs.iter().any(|input| is_standard_stream(input));
-        let stdin = Handle::stdin().ok().filter(|_| reads_stdin);
+        let stdin = if reads_stdin { Handle::stdin().ok() } else { None };
         Self { inputs, outputs: Vec::new(), streams: stdin.map(|stdin| ("stdin", stdin)).into_iter().collect() }
     }
 
@@ -127,7 +127,7 @@ impl UsedFiles {
         if let Some((option, output)) = self.outputs.iter().find(|(_, output)| is_one_file(output, path)) {
             return Some(format!("`{option}` already writes `{}`", output.display()));
         }
-        let file = path.is_file().then(|| Handle::from_path(path).ok()).flatten()?;
+        let file = if path.is_file() { Handle::from_path(path).ok()? } else { return None };
         let (stream, _) = self.streams.iter().find(|(_, stream)| *stream == file)?;
         Some(format!("it is also {stream}"))
     }

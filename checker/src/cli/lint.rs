@@ -6,7 +6,6 @@ use super::target::Targets;
 use clap::Args;
 use selvedge_engine::declaration::{CommandError, Declaration, DeclarationError};
 use selvedge_engine::report::Format;
-use selvedge_engine::report::internal::warning_lines;
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::internal::{Examined, examine, is_machine};
@@ -30,7 +29,6 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
     for target in targets.all(&args.targets) {
         match target {
             Ok(target) => {
-                warn(&target.declaration);
                 warn_of_macro_errors(&target.declaration);
                 summary.push_str(&contents(&target.declaration));
             }
@@ -51,11 +49,6 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
     }
     output::print(&if args.format == Format::Text { summary } else { args.format.render_errors(&errors, was_check) })?;
     Ok(exit)
-}
-
-/// Prints the warnings, which change no exit code.
-pub(super) fn warn(declaration: &Declaration) {
-    warning_lines(declaration).iter().for_each(|line| output::complain(line));
 }
 
 /// Names what the macro would refuse in a `.life` file. That is no error, because the file need not become Rust.

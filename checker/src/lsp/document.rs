@@ -4,10 +4,10 @@
 //! `SpanId` has a meaning only together with its `Analysis`. The `Range` that is made of both holds for the document.
 
 use super::definitions::{Definition, definitions};
-use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation, WARNING};
+use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation};
 use super::text::IndexedText;
 use selvedge_spec::Analysis;
-use selvedge_spec::internal::{Examined, Problem, Warning, examine};
+use selvedge_spec::internal::{Examined, Problem, examine};
 use selvedge_spec::ir::{Outcome, SpanId, ValueExpr};
 use selvedge_spec::source::{self, LexError};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,17 +25,16 @@ pub(super) struct Document {
 struct AnalysedDeclaration {
     analysis: Analysis,
     problems: Vec<Problem>,
-    warnings: Vec<Warning>,
     definitions: BTreeMap<SpanId, Definition>,
 }
 
 impl AnalysedDeclaration {
-    fn new(Examined { analysis, problems, warnings, .. }: Examined) -> Self {
+    fn new(Examined { analysis, problems, .. }: Examined) -> Self {
         let definitions = match &analysis.system {
             Some(system) => definitions(system, &analysis.uses),
             None => BTreeMap::new(),
         };
-        Self { analysis, problems, warnings, definitions }
+        Self { analysis, problems, definitions }
     }
 }
 
@@ -106,11 +105,6 @@ impl Document {
         }
 
         all.extend(self.problems().map(|(analysis, problem)| self.published(analysis, problem, uri)));
-        for AnalysedDeclaration { analysis, warnings, .. } in &self.declarations {
-            for Warning { at, message, help, .. } in warnings {
-                all.push(diagnostic(WARNING, self.range(analysis, *at), format!("{message}\nhelp: {help}")));
-            }
-        }
         all
     }
 

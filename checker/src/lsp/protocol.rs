@@ -33,8 +33,6 @@ pub(super) struct TextEdit {
 
 /// The severity of a diagnostic that is an error.
 pub(super) const ERROR: u8 = 1;
-/// The severity of a warning.
-pub(super) const WARNING: u8 = 2;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -91,7 +91,7 @@ fn a_report_names_the_transitions_as_they_are_written() {
 }
 
 #[test]
-fn leaving_a_final_state_gets_a_warning_and_breaks_clients() {
+fn leaving_a_final_state_breaks_clients() {
     let order = |sources: &str| {
         format!(
             "machine Order {{ states initial Open, final Sent, final Gone; send: Open -> Sent; cancel: {sources} -> Gone; }}"
@@ -99,12 +99,8 @@ fn leaving_a_final_state_gets_a_warning_and_breaks_clients() {
     };
     let scratch = Scratch::new("final");
     scratch.file("old.life", order("Open"));
-    scratch.file("new.life", order("any"));
+    scratch.file("new.life", order("{Open, Sent}"));
 
-    for arguments in [&["lint", "new.life"][..], &["check", "new.life", "--solver", "./no-solver"]] {
-        let ran = run_in(scratch.directory(), arguments);
-        assert!(ran.exit == 0 && ran.err.contains("new.life:1: `cancel` leaves the final state `Sent`"), "{}", ran.err);
-    }
     let ran = run_in(scratch.directory(), &["diff", "old.life", "new.life", "--solver", "./no-solver"]);
     assert!(ran.exit == 1 && ran.out.contains("can now leave the final state `Sent`"), "{}", ran.out);
 }

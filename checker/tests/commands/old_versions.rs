@@ -80,7 +80,9 @@ fn each_lint_is_ignored_and_no_error() {
         let Ok(tokens) = source::tokens(text) else { continue };
         let problem = examine(tokens.clone(), true).problems.remove(0);
 
-        let is_lint = problem.code.is_allowable() || problem.message.ends_with("does not occur here");
+        let is_lint = problem.code.is_allowable()
+            || problem.code.name() == "two_readings"
+            || problem.message.ends_with("does not occur here");
         assert_eq!(examine_without_lints(tokens, true).problems.is_empty(), is_lint, "{text}");
         ignored.push(problem.code);
     }

@@ -224,7 +224,7 @@ fn nonlinear_invariants_are_valid_rules_for_durations_and_for_wide_numbers() {
         add(frames: u8): On when self.clips.len() < 100 => set { clips = append(self.clips, Length(frames * 4ms)) };
         play(clip: Length): On when self.played < 1000000 && self.clips.contains(clip)
             => set { clips = remove(self.clips, clip), played += Int(clip) };
-        always whole_frames: self.played % 4 == 0; }";
+        always whole_frames: self.played.rem_euclid(4) == 0; }";
     let product = "machine Pump { dose: Int; total: Int = 0; count: Int = 0; states initial final On;
         let is_sane = self.dose > 0 && self.dose < 1000 && self.total > -1000000 && self.total < 100000000;
         give: On when self.count < 1000 && is_sane => set { total += self.dose * 3, count += 1 };

@@ -363,12 +363,12 @@ fn a_rule_about_one_command_judges_its_old_version_too() {
 fn old_rows_have_the_values_of_the_new_bound_too() {
     let rule = "eventually ends under fair Close: all m in Meter: m in Open leads to m in Closed; bound two";
     let edits = [
-        ("closed when in Open", "closed when in Open && self.value % 7 != 0"),
+        ("closed when in Open", "closed when in Open && self.value.rem_euclid(7) != 0"),
         (
             "added when absent => create, set",
-            "big when absent && input.value % 7 == 0 => keep; added when absent => create, set",
+            "big when absent && input.value.rem_euclid(7) == 0 => keep; added when absent => create, set",
         ),
-        ("read when in Open", "read when in Open && input.value % 7 != 0"),
+        ("read when in Open", "read when in Open && input.value.rem_euclid(7) != 0"),
         ("bound two", rule),
         ("{1, 2}", "{1, 7}"),
     ];

@@ -52,7 +52,7 @@ fn a_missing_example_is_a_violation_only_if_a_proof_excludes_it() {
     let upstairs = HOTEL.replace("came when absent", "came when absent && input.room > 0");
     let text = with_items(&upstairs, &["reach cellar: some g in Guest: g.room < 0;", ONE]);
     assert_rule(&text, "cellar", Violated);
-    assert_rule(&text.replace("set { room }", "set { room = input.room / 2 }"), "cellar", Incomplete);
+    assert_rule(&text.replace("set { room }", "set { room = input.room.div_euclid(2) }"), "cellar", Incomplete);
 }
 
 #[test]

@@ -31,7 +31,8 @@ fn only_the_named_rules_are_checked() {
 
 #[test]
 fn samples_are_not_called_complete() {
-    let computed = with_items(HOTEL, &[]).replace("came when absent", "came when absent && input.room % 2 == 0");
+    let computed =
+        with_items(HOTEL, &[]).replace("came when absent", "came when absent && input.room.rem_euclid(2) == 0");
     let out = run_on(&computed, "check", &["-v", "--solver", "absent"]).out;
     assert!(out.contains("for the rows and values tried") && !out.contains(" · complete"), "{out}");
 }

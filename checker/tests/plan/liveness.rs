@@ -51,8 +51,7 @@ fn the_inputs_of_a_fair_command_matter_only_in_the_states_of_the_cycle() {
     assert_rule(&with_items(text, &[]), "ends", Violated);
 
     // Now some input would help, and the bound may only lack it.
-    let again =
-        "compare(shown: Int, typed: Int): Compared -> Paired when input.shown % 1000003 * 7919 % 1000003 == 1234;";
+    let again = "compare(shown: Int, typed: Int): Compared -> Paired when (input.shown.rem_euclid(1000003) * 7919).rem_euclid(1000003) == 1234;";
     let report = planned(&with_items(text, &[again]), &without_solver());
     assert_ne!(rule(&report, "ends").verdict, Violated, "{}", shown(&report));
 }

@@ -12,7 +12,7 @@ const UPSTAIRS: &str = "always upstairs: all g in Guest: g.room > 0;";
 
 fn computed_hotel(items: &[&str]) -> String {
     let guarded = HOTEL.replace("came when absent", "came when absent && input.room > 0");
-    with_items(&guarded.replace("set { room }", "set { room = input.room / 2 + 1 }"), items)
+    with_items(&guarded.replace("set { room }", "set { room = input.room.div_euclid(2) + 1 }"), items)
 }
 
 fn check(text: &str, options: &[&str]) -> Ran {
@@ -64,7 +64,7 @@ fn a_rule_without_a_proof_gets_a_bound() {
         newtype Socks(Int in 0..=1000);
         entity Drawer { key id: Int; socks: Socks; spare: Socks; states initial final Open; }
         command Refill(id: Int, pairs: Socks, other: ref Drawer) on Drawer[id] {
-            built when absent => create, set { socks = 0, spare = min(input.pairs % 50 * 2, 91) };
+            built when absent => create, set { socks = 0, spare = min(input.pairs.rem_euclid(50) * 2, 91) };
             refilled when Drawer[input.other] is some => set { socks = min(Drawer[input.other].spare, input.pairs * 2) };
             lost otherwise => keep;
         }

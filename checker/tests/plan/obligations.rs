@@ -31,8 +31,8 @@ fn a_visit_proves_nothing_about_keys_numbers_or_rows_that_it_lacks() {
     let overfill = "=> set { bits = [true, true, true] };";
     for (name, items) in [
         ("short", format!("force(code: u32): Ready when input.code % 10007 * 3 == 30012 {overfill}")),
-        ("short", format!("key id: Int; force(): Ready when self.id % 10007 * 3 == 30012 {overfill}")),
-        ("rare", "key id: Int; never rare: len(self.bits) == 2 && self.id % 10007 * 3 == 30012;".to_owned()),
+        ("short", format!("key id: Int; force(): Ready when self.id.rem_euclid(10007) * 3 == 30012 {overfill}")),
+        ("rare", "key id: Int; never rare: len(self.bits) == 2 && self.id.rem_euclid(10007) * 3 == 30012;".to_owned()),
         ("few", "always few: count(s in Stack: len(s.bits) == 2) * 3 < 3000;".to_owned()),
     ] {
         let report = planned(&with_items(STACK, &[&items]), &without_solver());
@@ -196,7 +196,7 @@ fn a_proof_file_in_another_encoding_is_named() {
 fn a_bound_that_a_rule_names_adds_its_coverage_to_the_proofs() {
     let rare = HOTEL.replace(
         "came when",
-        "rare when absent && input.room % 1000000007 * 123456791 % 1000000007 == 948118255 => keep; came when",
+        "rare when absent && (input.room.rem_euclid(1000000007) * 123456791).rem_euclid(1000000007) == 948118255 => keep; came when",
     );
     let mut options = without_solver();
     options.unbounded.enabled = true;

@@ -153,7 +153,7 @@ fn a_visit_of_one_row_proves_progress_only_if_it_has_every_run() {
     for (input, guard, fair, has_proofs) in [
         ("is_forced: bool", "when is_forced", "", [true, true]),
         ("code: u32", "when code % 10007 * 3 != 30012", "", [false, false]),
-        ("", "when self.instance % 10007 * 3 != 30012", "", [false, false]),
+        ("", "when self.instance.rem_euclid(10007) * 3 != 30012", "", [false, false]),
         ("is_forced: bool", "when is_forced", "on any row", [true, false]),
     ] {
         let text = lamp.replace("INPUT", input).replace("GUARD", guard).replace("FAIR", fair);

@@ -42,7 +42,7 @@ machine Lease { states initial Held, final Done;
 # an input is the time to wait
 machine Lease { since: Timestamp = now; wait: «u32¦Int» = 0; states initial Idle, Held, final Done;
     take(wait): Idle -> Held => set { since = now };
-    expire: Held -> Done when now >= self.since + self.wait * 1s / 10;
+    expire: Held -> Done when now >= self.since + (self.wait * 1s).div_euclid(10);
     eventually ends under fair Expire: self in Held leads to self in Done; }
 # the deadline comes through another field
 machine Lease { planned: Timestamp; until: Timestamp = now; states initial Idle, Planned, Held, final Done;

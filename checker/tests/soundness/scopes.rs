@@ -128,7 +128,7 @@ fn a_narrower_type_proves_as_much_as_a_wide_one() {
     for high in [20, 127, 5000] {
         let short = format!(
             "newtype N(Int in 0..={high});\nfields a: N;
-            make(p: N, q: N, s: N, t: N) => set {{ a = (input.p + input.q + input.s + input.t) % 7 }}
+            make(p: N, q: N, s: N, t: N) => set {{ a = (input.p + input.q + input.s + input.t).rem_euclid(7) }}
             always r: all x in E: x.a < 7;"
         );
         let report = report(&short, &unbounded());

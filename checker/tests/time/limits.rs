@@ -67,10 +67,10 @@ fn liveness_counts_only_runs_in_which_time_passes() {
 
 #[test]
 fn what_zones_cannot_decide_is_incomplete_and_named() {
-    let odd = "never r: some a in Alarm: Int(now - a.at) % 2 == 1 && now - a.at == 2h;";
+    let odd = "never r: some a in Alarm: Int(now - a.at).rem_euclid(2) == 1 && now - a.at == 2h;";
     let stale = "always r: step of Alarm: basis.at <= after.at + 2h;";
     let cases = [
-        (alarm("now + 1s", "", odd), "% 2"),
+        (alarm("now + 1s", "", odd), "rem_euclid(2)"),
         (alarm("now + 1s", "Alarm.late: 1;", stale), "`basis`"),
         // True, because no two months in a row have 28 days. Zones allow that.
         (
@@ -87,7 +87,7 @@ fn what_zones_cannot_decide_is_incomplete_and_named() {
 
 #[test]
 fn a_quotient_leaves_open_only_the_rules_that_depend_on_it() {
-    let halved = |rule| alarm("now + (now - self.at) / 2", "", rule);
+    let halved = |rule| alarm("now + (now - self.at).div_euclid(2)", "", rule);
     assert_verdict(&halved("never r: some a in Alarm: a in Off && now < a.at;"), "r", Verdict::Holds);
     assert_verdict(&halved("never r: some a in Alarm: a.at > now + 29min;"), "r", Verdict::Violated);
     assert_verdict(&halved("always r: step of Alarm by Rearm.armed: after.at >= now;"), "r", Verdict::Incomplete);
@@ -127,7 +127,7 @@ fn a_cycle_of_calendar_months_violates_liveness_unless_it_ends() {
         )
     };
     assert_verdict(&plan("now >= self.since"), "r", Verdict::Violated);
-    assert_verdict(&plan("Int(now - self.since) / 86400000 < 400"), "r", Verdict::Incomplete);
+    assert_verdict(&plan("Int(now - self.since).div_euclid(86400000) < 400"), "r", Verdict::Incomplete);
 }
 
 #[test]

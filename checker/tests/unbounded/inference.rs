@@ -173,7 +173,7 @@ fn outcomes_that_need_many_rows_steps_or_odd_values_are_reached() {
     need!(Z3);
     for short in [
         "make() when count(y in E) < 7",
-        "fields a: Int;\nmake(a: Int) => set { a }\nstep(p: Int) when self.a % 1000 == 617 && input.p * 3 == self.a + 70000 => delete",
+        "fields a: Int;\nmake(a: Int) => set { a }\nstep(p: Int) when self.a.rem_euclid(1000) == 617 && input.p * 3 == self.a + 70000 => delete",
         "newtype N(Int in 0..=2000);\nfields a: N; b: Int;\nmake(b: Int) when input.b + 1 > 0 => set { a = 0, b }
             step(p: N) when self.a + input.p > self.a && self.a < 2000 => set { a = self.a + 1 }
             step() when self.a == 2000 => delete",
@@ -218,7 +218,7 @@ fn too_many_fields_end_with_the_budget_and_do_not_pass() {
     need!(Z3);
     let each = |form: &dyn Fn(usize) -> String| (0..50).map(form).collect::<Vec<_>>();
     let fields = each(&|index| format!("f{index}: N;")).concat();
-    let sets = each(&|index| format!("f{index} = min((input.p * {}) % 1000, 901)", 2 * index + 2)).join(", ");
+    let sets = each(&|index| format!("f{index} = min((input.p * {}).rem_euclid(1000), 901)", 2 * index + 2)).join(", ");
     let short = format!(
         "newtype N(Int in 0..=1000);\nfields {fields}\nmake(p: N) => set {{ {sets} }}
         step(other: ref E, p: N) when E[input.other] is some => set {{ f0 = min(E[input.other].f1, input.p * 2) }}
@@ -235,7 +235,7 @@ fn an_invariant_that_no_row_exists_is_a_valid_rule() {
     let text = expanded(
         "fields a: N;
         newtype N(Int in -2..=9);
-        make(p: N) when input.p + 1 >= 0 && (some y in E: y.a >= 0) => set { a = (input.p + 1) % 4 }
+        make(p: N) when input.p + 1 >= 0 && (some y in E: y.a >= 0) => set { a = (input.p + 1).rem_euclid(4) }
         step(p: N) when input.p * 2 == 0 && (all y in E: y.a * 2 == 0) => set { a = max(self.a, 0) }
         never jumps: step of E: before.a + 1 > 0 implies after.a * 2 >= before.a;
         always even: step of E: before.a == after.a || after.a * 2 == 0;",

@@ -22,7 +22,7 @@ const POST: &str = "context post {
     newtype N(Int in 0..=1000);
     entity Order { key id: Int; states initial final Sent; }
     event Packed internal { id: Int, socks: N }
-    command Send(id: Int, pairs: N) on Order[id] { sent when absent => create, emit Packed { socks = input.pairs % 50 * 2 }; again otherwise => keep; }
+    command Send(id: Int, pairs: N) on Order[id] { sent when absent => create, emit Packed { socks = input.pairs.rem_euclid(50) * 2 }; again otherwise => keep; }
     outside carrier {
         entity Parcel { key id: Int; socks: N; states initial final Here; }
         command Take(id: Int, socks: N) on Parcel[id] from Packed { taken when absent => create, set { socks = min(input.socks + 4, 1000) }; again otherwise => keep; }

@@ -234,7 +234,8 @@ fn a_derived_bound_violates_no_rule_for_lack_of_an_input() {
     let unfair = run(&edited(INVOICES, &[(" under fair Pay", "")]));
     assert_eq!(rule(&unfair, "paid").verdict, Verdict::Violated, "{}", shown(&unfair));
 
-    let rare = run(&edited(INVOICES, &[("input.amount == self.total", "input.amount / 7919 == self.total + 13")]));
+    let rare =
+        run(&edited(INVOICES, &[("input.amount == self.total", "input.amount.div_euclid(7919) == self.total + 13")]));
     assert_eq!(rule(&rare, "paid").verdict, Verdict::Incomplete, "{}", shown(&rare));
 }
 

@@ -148,13 +148,13 @@ fn too_many_arrangements_are_incomplete_and_name_their_fields() {
 #[test]
 fn a_failed_induction_shows_the_smallest_world_before_the_step() {
     need!(Z3);
-    let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = min(input.a % 50 * 2, 91) }
-        step(other: ref E, pairs: Int) when E[input.other] is some => set { a = min(E[input.other].b, input.pairs % 50 * 2) }\nalways r: all x in E: x.a != 77;";
+    let short = "fields a: Int; b: Int;\nmake(a: Int) => set { a = 0, b = min(input.a.rem_euclid(50) * 2, 91) }
+        step(other: ref E, pairs: Int) when E[input.other] is some => set { a = min(E[input.other].b, input.pairs.rem_euclid(50) * 2) }\nalways r: all x in E: x.a != 77;";
     let report = checked(&declared(&expanded(short)), &unbounded());
     let reason = &report.scope("r").expect("a scope").reason;
     assert!(reason.starts_with("induction fails"), "{reason}");
     assert!(reason.matches("E(").count() == 1 && reason.contains("b: 77") && reason.contains("C2("), "{reason}");
-    let helped = format!("{short}\nalways even: all x in E: x.b % 2 == 0 || x.b == 91;");
+    let helped = format!("{short}\nalways even: all x in E: x.b.rem_euclid(2) == 0 || x.b == 91;");
     assert!(is_proved(&checked(&declared(&expanded(&helped)), &unbounded()), "r"));
 }
 

@@ -17,21 +17,21 @@ const CELLS: &str = r"context small.cells {
     }
     command Change(cell: Int, by: Int) on Cell[cell] {
         missing when absent => reject Missing;
-        kept    when Cell[input.cell % 2 + 1] is none || Cell[1] is none => keep;
+        kept    when Cell[input.cell.rem_euclid(2) + 1] is none || Cell[1] is none => keep;
         changed otherwise => move fill, set { level = VALUE };
     }
     bound few { Cell: 2; level: {-4, 1}; by: {-3, 0, 2}; }
-    always low: sum(c.level for c in Cell) + 8 >= min(count(c in Cell), 0) - 1 && (all c in Cell: c.level / 3 * 3 + c.level % 3 == c.level);
+    always low: sum(c.level for c in Cell) + 8 >= min(count(c in Cell), 0) - 1 && (all c in Cell: c.level.div_euclid(3) * 3 + c.level.rem_euclid(3) == c.level);
 }";
 
 #[test]
 #[ignore = "slow: needs SPIN and rumur"]
 fn numbers_are_computed_alike() {
     for value in [
-        "Level((Int(self.level) + input.by) % 14 - 4)",
-        "Level((Int(self.level) * 3 - input.by) / 2 % 7 - 3)",
+        "Level((Int(self.level) + input.by).rem_euclid(14) - 4)",
+        "Level((Int(self.level) * 3 - input.by).div_euclid(2).rem_euclid(7) - 3)",
         "Level(max(min(Int(self.level) - input.by * 2, 9), -4))",
-        "Level((1 - Int(Cell[1].level)) / 2 + min(count(c in Cell: c.level < 0), 3))",
+        "Level((1 - Int(Cell[1].level)).div_euclid(2) + min(count(c in Cell: c.level < 0), 3))",
     ] {
         let text = CELLS.replace("VALUE", value);
         let report = checked(&declared(&text), "few");
@@ -59,13 +59,13 @@ fn a_fault_of_each_kind_is_found() {
         CELLS.replace("always low:", &format!("{rule};\n    always low:")).replace("VALUE", computed)
     };
     for (right, wrong) in [
-        ("(Int(LEVEL) + input.by) % 5", "(Int(LEVEL) - input.by) % 5"),
-        ("(Int(LEVEL) - input.by) % 5", "(input.by - Int(LEVEL)) % 5"),
+        ("(Int(LEVEL) + input.by).rem_euclid(5)", "(Int(LEVEL) - input.by).rem_euclid(5)"),
+        ("(Int(LEVEL) - input.by).rem_euclid(5)", "(input.by - Int(LEVEL)).rem_euclid(5)"),
         ("Int(LEVEL) * 3 % 7", "Int(LEVEL) * 4 % 7"),
         ("Int(LEVEL) / 2", "Int(LEVEL) % 2"),
         ("Int(LEVEL) % 3", "Int(LEVEL) % 4"),
         ("min(Int(LEVEL), 0)", "max(Int(LEVEL), 0)"),
-        ("max(Int(LEVEL), input.by % 4)", "max(Int(LEVEL), input.by % 3)"),
+        ("max(Int(LEVEL), input.by.rem_euclid(4))", "max(Int(LEVEL), input.by.rem_euclid(3))"),
     ] {
         let value = |formula: &str| format!("Level({})", formula.replace("LEVEL", "self.level"));
         let rule = |formula: &str| format!("Level({})", formula.replace("LEVEL", "before.level"));

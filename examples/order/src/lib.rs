@@ -13,7 +13,6 @@ pub mod warehouse;
 
 selvedge::lifecycle! {
     /// Orders: placed, paid, sent and delivered, or called off as long as they are not sent.
-    #[no_bare_moves]
     context example.orders @ "1" {
         wire { outcomes: "kebab-case"; moves: "kebab-case" }
 

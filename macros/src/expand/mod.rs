@@ -6,7 +6,7 @@
 //! | module | emits |
 //! |---|---|
 //! | `store` | the store: dispatcher, access to rows, views, `impl Store` |
-//! | `commands` | typed methods, their outcomes and errors, `Outcome`, bare moves, and the compile errors for illegal calls |
+//! | `commands` | typed methods, their outcomes and errors, `Outcome`, and the compile errors for illegal calls |
 //! | `states` | rows, a type for each state, typed rows, getters, carried values |
 //! | `types` | declared types, inputs, events and errors, with their wire forms |
 //! | `expressions` | guards, paths and constants inside function bodies |
@@ -32,7 +32,7 @@ pub(crate) use skeleton::expand_skeleton;
 use commands::illegal_calls::{IllegalCalls, expand_accepts_traits, expand_calls_in_any_state};
 use commands::state_modules::StateModules;
 use commands::touched_rows::is_multi_row;
-use commands::{bare_moves, describe, effects, machine, replies, typed_methods};
+use commands::{describe, effects, machine, replies, typed_methods};
 use proc_macro2::TokenStream;
 use quote::quote;
 use scope::Scope;
@@ -127,7 +127,6 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
 
     let state_methods = typed_methods::expand_typed_methods(id, scope);
     let reply_conversions = if scope.has_allocator { modules.expand_reply_conversions(scope) } else { quote!() };
-    let moves = bare_moves::expand_bare_moves(id, scope);
     let illegal_methods = illegal.expand_methods(scope);
     let methods_in_any_state = store::any_row::expand_methods(id, scope);
     let calls_in_any_state = expand_calls_in_any_state(id, scope);
@@ -140,7 +139,6 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
         #state_methods
         #carrying_methods
         #reply_conversions
-        #moves
         #illegal_methods
         #methods_in_any_state
         #calls_in_any_state

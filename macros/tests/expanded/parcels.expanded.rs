@@ -763,13 +763,6 @@ mod __lifecycle {
         )]
         pub trait DeliverInPacked {}
         #[diagnostic::on_unimplemented(
-            message = "`deliver` is not a legal move from `Packed`",
-            label = "`deliver` does not start in `Packed`",
-            note = "`deliver` leads from `Shipped` to `Delivered`",
-            note = "legal moves from `Packed`: `ship`"
-        )]
-        pub trait DeliverFromPacked {}
-        #[diagnostic::on_unimplemented(
             message = "`Ship` is not a legal command in state `Shipped`",
             label = "in state `Shipped`, `Ship` can only be rejected",
             note = "`Ship` is legal in `Packed`",
@@ -784,13 +777,6 @@ mod __lifecycle {
         )]
         pub trait DiscardInShipped {}
         #[diagnostic::on_unimplemented(
-            message = "`ship` is not a legal move from `Shipped`",
-            label = "`ship` does not start in `Shipped`",
-            note = "`ship` leads from `Packed` to `Shipped`",
-            note = "legal moves from `Shipped`: `deliver`"
-        )]
-        pub trait ShipFromShipped {}
-        #[diagnostic::on_unimplemented(
             message = "`Ship` is not a legal command in state `Delivered`",
             label = "in state `Delivered`, `Ship` can only be rejected",
             note = "`Ship` is legal in `Packed`",
@@ -804,20 +790,6 @@ mod __lifecycle {
             note = "legal commands in `Delivered`: `Pack` and `Discard`"
         )]
         pub trait DeliverInDelivered {}
-        #[diagnostic::on_unimplemented(
-            message = "`ship` is not a legal move from `Delivered`",
-            label = "`ship` does not start in `Delivered`",
-            note = "`ship` leads from `Packed` to `Shipped`",
-            note = "legal moves from `Delivered`: none"
-        )]
-        pub trait ShipFromDelivered {}
-        #[diagnostic::on_unimplemented(
-            message = "`deliver` is not a legal move from `Delivered`",
-            label = "`deliver` does not start in `Delivered`",
-            note = "`deliver` leads from `Shipped` to `Delivered`",
-            note = "legal moves from `Delivered`: none"
-        )]
-        pub trait DeliverFromDelivered {}
     }
     impl<S: AcceptsPack, R: ::selvedge::Hold<ParcelRow>> Parcel<S, R> {
         /// Executes `Pack` in `Packed`, `Shipped` and `Delivered`. The first outcome whose guard holds gives the result:
@@ -1003,45 +975,23 @@ mod __lifecycle {
         Reply < Outcome, Event > absent::PackOutcome { Packed event ParcelPacked =>
         PackPacked, }
     }
-    ::selvedge::__private::moves! {
-        Parcel < Packed, ParcelRow, ParcelState > { #[doc =
-        " Moves to `Shipped` (`ship`) without a command: writes no field and emits no event."]
-        #[doc = ""] #[doc = " # Errors"] #[doc =
-        " If the row lacks what every row in `Shipped` has. The error returns the unchanged row."]
-        #[deprecated = "no check covers this move without its command: use `Ship`"]
-        take_ship Shipped Shipped; }
-    }
-    ::selvedge::__private::moves! {
-        Parcel < Shipped, ParcelRow, ParcelState > { #[doc =
-        " Moves to `Delivered` (`deliver`) without a command: writes no field and emits no event."]
-        #[doc = ""] #[doc = " # Errors"] #[doc =
-        " If the row lacks what every row in `Delivered` has. The error returns the unchanged row."]
-        #[deprecated = "no check covers this move without its command: use `Deliver`"]
-        take_deliver Delivered Delivered; }
-    }
-    ::selvedge::__private::moves! {
-        Parcel < Delivered, ParcelRow, ParcelState > {}
-    }
     ::selvedge::__private::illegal! {
         Parcel < Packed > { deliver(Deliver) [Packed : __illegal::DeliverInPacked];
         do_deliver(::selvedge::__private::String) [Packed : __illegal::DeliverInPacked];
-        take_deliver() [Packed : __illegal::DeliverFromPacked]; }
+        }
     }
     ::selvedge::__private::illegal! {
         Parcel < Shipped > { ship(Ship) [Shipped : __illegal::ShipInShipped];
         do_ship(::selvedge::__private::String) [Shipped : __illegal::ShipInShipped];
         discard(Discard) [Shipped : __illegal::DiscardInShipped]; do_discard() [Shipped :
-        __illegal::DiscardInShipped]; take_ship() [Shipped : __illegal::ShipFromShipped];
-        }
+        __illegal::DiscardInShipped]; }
     }
     ::selvedge::__private::illegal! {
         Parcel < Delivered > { ship(Ship) [Delivered : __illegal::ShipInDelivered];
         do_ship(::selvedge::__private::String) [Delivered : __illegal::ShipInDelivered];
         deliver(Deliver) [Delivered : __illegal::DeliverInDelivered];
         do_deliver(::selvedge::__private::String) [Delivered :
-        __illegal::DeliverInDelivered]; take_ship() [Delivered :
-        __illegal::ShipFromDelivered]; take_deliver() [Delivered :
-        __illegal::DeliverFromDelivered]; }
+        __illegal::DeliverInDelivered]; }
     }
     impl<R: ::selvedge::Hold<ParcelRow>> AnyParcel<R> {
         /// Executes a command in place.

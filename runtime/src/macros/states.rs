@@ -1,4 +1,4 @@
-//! Rows in any state, carried values, and the methods for illegal calls and bare moves.
+//! Rows in any state, carried values, and the methods for illegal calls.
 
 /// Implements the enum over an entity's typed rows: methods for all states, `From` for each typed row, and `Eq`.
 ///
@@ -113,7 +113,7 @@ macro_rules! __selvedge_carrier {
     };
 }
 
-/// Defines the hidden methods for the illegal commands and moves of a state. Calling one is a compile error.
+/// Defines the hidden methods for the illegal commands of a state. Calling one is a compile error.
 ///
 /// Each method has a bound that no type satisfies. `for<'illegal>` defers the check to the caller, so that the method
 /// itself compiles. The bound is a list of tokens, and not a type or a path, so that the compiler reports it at the
@@ -155,38 +155,6 @@ macro_rules! __selvedge_store_only {
                     for<'illegal> $input: $crate::__private::NeedsNoStore,
                 {
                     $crate::__private::illegal()
-                }
-            )*
-        }
-    };
-}
-
-/// Defines the bare moves from a state. A move fails if the row lacks something that the declaration proves for the
-/// target state.
-///
-/// Each method is given with its target state, as a variant and as a type.
-#[doc(hidden)]
-#[macro_export]
-macro_rules! __selvedge_moves {
-    ($typed_row:ident<$from:ty, $row:ident, $states:ident> {
-        $($(#[$docs:meta])* $method:ident $state:ident $to:ty;)*
-    }) => {
-        impl<R: $crate::Hold<$row>> $typed_row<$from, R> {
-            $(
-                $(#[$docs])*
-                #[allow(clippy::result_large_err)]
-                pub fn $method(
-                    mut self,
-                ) -> ::core::result::Result<$typed_row<$to, R>, $crate::Rejected<Self, $crate::Unmet>> {
-                    match self.row.satisfies($states::$state) {
-                        ::core::result::Result::Ok(()) => {
-                            self.row.state = $states::$state;
-                            ::core::result::Result::Ok($typed_row::of(self.row))
-                        }
-                        ::core::result::Result::Err(error) => {
-                            ::core::result::Result::Err($crate::Rejected { subject: self, error })
-                        }
-                    }
                 }
             )*
         }

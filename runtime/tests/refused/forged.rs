@@ -1,7 +1,6 @@
 //! Code next to the macro call cannot forge a state or a value.
 
 selvedge::lifecycle! {
-    #[no_bare_moves]
     context doors {
         newtype Floor(Int in 0..=9);
         entity Door { key id: Floor; states initial Shut, final Open; move open: Shut -> Open; }

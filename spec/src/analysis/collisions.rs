@@ -210,16 +210,13 @@ fn state_items(system: &System, entity: &Entity, commands: &[CommandId], space: 
     }
 }
 
-/// Methods of a typed row: getters, commands and moves.
+/// Methods of a typed row: getters and commands.
 fn row_methods<'n>(entity: &Entity, commands: impl Iterator<Item = &'n Name>, scope: &GlobalScope<'_>) {
     let mut rows = Namespace::new(scope, &ROW_METHODS, "the expansion's own method");
     // A field with the name `state` has been reported already.
     let fields = std::iter::once(&entity.key).chain(&entity.fields).filter(|field| field.name.text != "state");
     for field in fields {
         rows.add(field.name.text.clone(), "field", &field.name);
-    }
-    for mv in &entity.moves {
-        rows.add(format!("take_{}", snake(&mv.name.text)), "move", &mv.name);
     }
     for command in commands {
         rows.add(snake(&command.text), "command", command);

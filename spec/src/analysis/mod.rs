@@ -35,10 +35,10 @@ mod state_names;
 mod supplied;
 mod tables;
 mod traits;
+mod two_readings;
 mod types;
 mod value_exprs;
 mod views;
-pub(crate) mod warnings;
 mod wire_names;
 
 #[cfg(feature = "tools")]
@@ -47,7 +47,6 @@ pub use exhaustiveness::guard_may_hold;
 pub(crate) use lemma::resolve_lemma;
 #[cfg(feature = "tools")]
 pub(crate) use overflow::{longest_list, stored_numbers};
-#[cfg(feature = "tools")]
 pub(crate) use ranges::Range;
 
 use crate::ast::{ActorDecl, Context};
@@ -132,6 +131,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     // Unused declarations can only be determined if there are no errors.
     let clean = sink.count() == 0;
     if clean {
+        two_readings::check(context, &system, &scope);
         lints::check(context, &system, &by_entity, &scope);
         skipped_steps::check(context, &system, &scope);
         messages::check_cycles(context, &system, &scope);

@@ -57,7 +57,7 @@ fn sorted_column(decl: &SortDecl, local: &LocalScope<'_>) -> Option<Path> {
         return Some(column(Slot::State));
     }
     let names = [Name { text: "self".to_owned(), at: first.at }].into_iter().chain(decl.names.iter().cloned());
-    let written = PathDecl { key: None, names: names.collect() };
+    let written = PathDecl::of(names.collect());
     let (path, _, is_optional) = local.source_path(&written)?;
     if is_optional && !local.known.is_some(&path) {
         let problem = Problem::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));

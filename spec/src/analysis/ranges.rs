@@ -13,10 +13,10 @@ pub(crate) struct Range {
 
 impl Range {
     /// Every `Int`.
-    pub(super) const INT: Self = Self { low: i64::MIN as i128, high: i64::MAX as i128 };
+    pub(crate) const INT: Self = Self { low: i64::MIN as i128, high: i64::MAX as i128 };
 
     /// Every instant, in milliseconds.
-    pub(super) const INSTANT: Self = Self { low: millis::FIRST as i128, high: millis::LAST as i128 };
+    pub(crate) const INSTANT: Self = Self { low: millis::FIRST as i128, high: millis::LAST as i128 };
 
     /// One integer.
     pub(crate) fn only(value: i64) -> Self {
@@ -24,7 +24,7 @@ impl Range {
     }
 
     /// The values of a numeric type.
-    pub(super) fn of_type(system: &System, ty: &Type) -> Self {
+    pub(crate) fn of_type(system: &System, ty: &Type) -> Self {
         let declared = range(system, ty);
         Self { low: declared.low.into(), high: declared.high.into() }
     }

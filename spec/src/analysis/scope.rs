@@ -324,6 +324,14 @@ impl<'a> GlobalScope<'a> {
         self.report(Problem::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
     }
 
+    /// Reports a text that has two readings. The analysis goes on with the one that earlier releases gave it, so that
+    /// `diff` and `migrate` can read an old version.
+    pub(super) fn report_two_readings(&self, at: SpanId, message: String, help: String) {
+        if !self.sink.ignores_lints() {
+            self.report(Problem::new(Code::TwoReadings, at, message).help(help));
+        }
+    }
+
     /// Reports a lint unless an attribute of the item allows it.
     pub(super) fn lint(&self, attributes: &Attributes, problem: Problem) {
         let code = problem.code;

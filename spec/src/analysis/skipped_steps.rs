@@ -91,7 +91,8 @@ fn escaping_creation(system: &System, body: &StepBody, harmless: bool) -> Option
 
     selected_outcomes(system, body).find_map(|(command, id)| {
         let outcome = command.outcome(id);
-        let related = outcome.also.iter().filter(|_| covers_other_rows(body)).map(|also| (also.entity(), &also.effect));
+        let related = if covers_other_rows(body) { &outcome.also[..] } else { &[] };
+        let related = related.iter().map(|also| (also.entity(), &also.effect));
         let changes = related.chain([(command.entity, &outcome.effect)]);
         let creations = changes.filter(|(entity, effect)| *entity == body.entity && effect.creates());
         let escapes = |&state: &StateId| {

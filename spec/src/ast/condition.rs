@@ -70,6 +70,8 @@ pub(crate) struct ArithmeticDecl {
     pub(crate) at: SpanId,
     pub(crate) left: Operand,
     pub(crate) right: Operand,
+    /// True for `div_euclid` and `rem_euclid`, which say how they round.
+    pub(crate) is_euclidean: bool,
 }
 
 /// An operation or a conversion whose result is brought into the range of its type.
@@ -106,12 +108,19 @@ pub(crate) struct PathDecl {
     pub(crate) key: Option<Box<Operand>>,
     /// The names between the dots. Never empty.
     pub(crate) names: Vec<Name>,
+    /// The type in `Mode::Fast`.
+    pub(crate) qualifier: Option<Box<Name>>,
 }
 
 impl PathDecl {
+    /// Creates `a.b.c`.
+    pub(crate) fn of(names: Vec<Name>) -> Self {
+        Self { key: None, names, qualifier: None }
+    }
+
     /// Creates `self`.
     pub(crate) fn own_row(at: SpanId) -> Self {
-        Self { key: None, names: vec![Name { text: "self".to_owned(), at }] }
+        Self::of(vec![Name { text: "self".to_owned(), at }])
     }
 
     /// Appends `.name`.
@@ -162,13 +171,25 @@ impl fmt::Display for Operand {
     }
 }
 
+impl ArithmeticDecl {
+    /// Writes a division or a remainder as a call of one of two methods.
+    pub(crate) fn as_method(&self, quotient: &str, remainder: &str) -> String {
+        let method = if self.operator == Arithmetic::Div { quotient } else { remainder };
+        let receiver = self.left.in_parentheses(&Arithmetic::ALL);
+        let receiver = if receiver.starts_with('-') { format!("({receiver})") } else { receiver };
+        format!("{receiver}.{method}({})", self.right)
+    }
+}
+
 impl fmt::Display for ArithmeticDecl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { operator, left, right, .. } = self;
         let sums = [Arithmetic::Add, Arithmetic::Sub];
         let products = [Arithmetic::Mul, Arithmetic::Div, Arithmetic::Rem];
         let symbol = operator.symbol();
-        if sums.contains(operator) {
+        if self.is_euclidean {
+            write!(f, "{}", self.as_method("div_euclid", "rem_euclid"))
+        } else if sums.contains(operator) {
             write!(f, "{left} {symbol} {}", right.in_parentheses(&sums))
         } else if products.contains(operator) {
             let right = right.in_parentheses(&[sums.as_slice(), &products].concat());
@@ -288,6 +309,8 @@ pub(crate) enum ConditionDecl {
     Gone(SpanId),
     Elsewhere(SpanId),
     Not(Box<ConditionDecl>),
+    /// `!a == b`, with the location of the `!`
+    NotBeforeComparison(SpanId, Box<ConditionDecl>),
     All(Vec<ConditionDecl>),
     Any(Vec<ConditionDecl>),
     Implies(Box<ConditionDecl>, Box<ConditionDecl>),

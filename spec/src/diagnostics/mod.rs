@@ -78,7 +78,7 @@ pub struct Sink {
 }
 
 impl Sink {
-    /// Creates a sink for errors alone: it gets no lint, and no unused `#[allow]`.
+    /// Creates a sink for errors alone: it gets no lint, no unused `#[allow]`, and no `two_readings`.
     pub(crate) fn without_lints() -> Self {
         Self { problems: RefCell::default(), looked: Cell::default(), ignores_lints: true }
     }

@@ -14,7 +14,6 @@ use std::cell::Cell;
 /// The attributes that only change the generated Rust. Whoever can use one takes it out.
 #[derive(Default)]
 pub(super) struct RustAttributes {
-    pub(super) no_bare_moves: Option<SpanId>,
     pub(super) sealed: Option<(SpanId, Seal)>,
     pub(super) derives: Vec<Name>,
 }
@@ -31,10 +30,6 @@ impl RustAttributes {
 
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
-        if let Some(at) = self.no_bare_moves {
-            let problem = Problem::new(Code::Syntax, at, "`no_bare_moves` applies to a whole declaration");
-            cursor.parser().sink.add(problem.help("put it before `context`"));
-        }
         if let Some((at, _)) = self.sealed {
             let problem = Problem::new(Code::Syntax, at, "only a machine can be sealed");
             cursor.parser().sink.add(problem.help("put the attribute before `machine`, or remove it"));
@@ -55,7 +50,7 @@ pub(super) fn attributes(cursor: &mut Cursor<'_>) -> Parsed<Attributes> {
     Ok(attributes)
 }
 
-/// The same, `#[no_bare_moves]`, `#[sealed]` and `#[derive(Trait, ...)]`.
+/// The same, `#[sealed]` and `#[derive(Trait, ...)]`.
 pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttributes)> {
     let mut attributes = Attributes::default();
     let mut rust = RustAttributes::default();
@@ -74,7 +69,11 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
             let list = inside.group(Delimiter::Parenthesis, "`(code, reason = \"...\")`")?;
             attributes.allows.push(allow(&mut Cursor::inside(cursor.parser(), &list))?);
         } else if let Some(at) = inside.take_word("no_bare_moves") {
-            rust.no_bare_moves = Some(at);
+            // The old version of a migration may have it.
+            if !cursor.parser().sink.ignores_lints() {
+                let problem = Problem::new(Code::Syntax, at, "there are no bare moves any more");
+                cursor.parser().sink.add(problem.help("remove the attribute"));
+            }
         } else if let Some(at) = inside.take_word("sealed") {
             rust.sealed = Some((at, seal(&mut inside)?));
         } else if inside.take_word("derive").is_some() {
@@ -84,7 +83,7 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
                 piece.finish()?;
             }
         } else {
-            return Err(inside.expected("`allow`, `derive`, `no_bare_moves`, `sealed` or documentation").into());
+            return Err(inside.expected("`allow`, `derive`, `sealed` or documentation").into());
         }
         inside.end("`]`")?;
     }

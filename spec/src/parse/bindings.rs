@@ -251,7 +251,7 @@ pub(super) fn take_path(cursor: &mut Cursor<'_>) -> Parsed<Option<PathDecl>> {
 pub(super) fn take_row(cursor: &mut Cursor<'_>) -> Parsed<Option<(Name, Operand)>> {
     let Some(binding) = peek(cursor) else { return Ok(None) };
     let at = cursor.location();
-    if let Some(Operand::Path(PathDecl { key: Some(key), names })) = take_operand(cursor)?
+    if let Some(Operand::Path(PathDecl { key: Some(key), names, .. })) = take_operand(cursor)?
         && let [entity] = &names[..]
     {
         return Ok(Some((entity.clone(), *key)));

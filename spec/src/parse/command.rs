@@ -221,9 +221,9 @@ fn other_row(cursor: &mut Cursor<'_>) -> Parsed<(Name, Operand)> {
 fn changed_row(entity: &Name, target: &TargetDecl) -> PathDecl {
     match target {
         TargetDecl::One(key) | TargetDecl::OneIf(key, _) => {
-            PathDecl { key: Some(Box::new(key.clone())), names: vec![entity.clone()] }
+            PathDecl { key: Some(Box::new(key.clone())), ..PathDecl::of(vec![entity.clone()]) }
         }
-        TargetDecl::Each(row, _) => PathDecl { key: None, names: vec![row.clone()] },
+        TargetDecl::Each(row, _) => PathDecl::of(vec![row.clone()]),
     }
 }
 

@@ -4,6 +4,7 @@ mod foreign;
 pub(super) mod patterns;
 
 use super::cursor::Cursor;
+use super::recovery::is_punct;
 use super::{Parsed, bindings, command, entity, methods, operand};
 use crate::ast::{ConditionDecl, FromStates, Operand, PathDecl, Quantifier};
 use crate::code::Code;
@@ -63,9 +64,17 @@ fn chain(
 
 /// `!a`
 fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
-    if cursor.take_punct("!").or_else(|| foreign::not(cursor)).is_some() {
-        let inner = cursor.parser().nested(cursor, negation)?;
-        return Ok(ConditionDecl::Not(Box::new(inner)));
+    if let Some(at) = cursor.take_punct("!").or_else(|| foreign::not(cursor)) {
+        let operator = cursor.rest().iter().position(|token| "=<>".chars().any(|symbol| is_punct(token, symbol)));
+        let after_operator = operator.map(|position| cursor.rest().len() - position);
+        let inner = Box::new(cursor.parser().nested(cursor, negation)?);
+        let has_operator = after_operator.is_some_and(|length| cursor.rest().len() < length);
+        let is_before_comparison = has_operator && matches!(*inner, ConditionDecl::Compare(..));
+        return Ok(if is_before_comparison {
+            ConditionDecl::NotBeforeComparison(at, inner)
+        } else {
+            ConditionDecl::Not(inner)
+        });
     }
     let test = foreign::exists(cursor)?.map_or_else(|| atom(cursor), Ok)?;
     match cursor.take_punct("==").or_else(|| cursor.take_punct("!=")) {

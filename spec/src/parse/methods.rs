@@ -6,7 +6,7 @@ use super::operand::{
     MAX_OPERATORS, arithmetic, in_parentheses, negative, operand, second_argument, too_many_operators,
 };
 use super::{Parsed, unknown_word};
-use crate::ast::{LimitedDecl, LiteralDecl, Operand, Overflow};
+use crate::ast::{ArithmeticDecl, LimitedDecl, LiteralDecl, Operand, Overflow};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::internal::is_narrowed_integer;
@@ -24,8 +24,9 @@ const METHODS: [(&str, Arithmetic, Option<Overflow>); 8] = [
     ("max", Arithmetic::Max, None),
 ];
 
-/// The methods that stand for several operations.
-const COMPOUND_METHODS: [&str; 3] = ["clamp", "abs", "abs_diff"];
+/// The other methods, most of which stand for several operations.
+const COMPOUND_METHODS: [&str; 7] =
+    ["clamp", "abs", "abs_diff", "div_euclid", "rem_euclid", "wrapping_div", "wrapping_rem"];
 
 /// Returns true for a method that makes a condition of a path.
 pub(super) fn is_test(method: &Ident) -> bool {
@@ -91,19 +92,45 @@ fn compound(method: &str, at: SpanId, receiver: Operand, arguments: &mut Cursor<
             Ok(arithmetic(Arithmetic::Min, at, raised, second_argument(arguments)?))
         }
         "abs_diff" => absolute(at, arithmetic(Arithmetic::Sub, at, receiver, operand(arguments)?)),
+        "div_euclid" => Ok(euclidean(Arithmetic::Div, at, receiver, operand(arguments)?)),
+        "rem_euclid" => Ok(euclidean(Arithmetic::Rem, at, receiver, operand(arguments)?)),
+        "wrapping_div" => toward_zero(Arithmetic::Div, at, receiver, operand(arguments)?),
+        "wrapping_rem" => toward_zero(Arithmetic::Rem, at, receiver, operand(arguments)?),
         _ => absolute(at, receiver),
     }
 }
 
-/// Creates `max(max(a, -a), 0)`; the zero tells the range analysis the sign. Nested calls double in size, so that is limited.
+fn euclidean(operator: Arithmetic, at: SpanId, left: Operand, right: Operand) -> Operand {
+    Operand::Arithmetic(Box::new(ArithmeticDecl { operator, at, left, right, is_euclidean: true }))
+}
+
+/// Creates `max(a, 0) / b - max(-a, 0) / b`, or the same with `%`. A divisor is positive, so nothing wraps around.
+fn toward_zero(operator: Arithmetic, at: SpanId, dividend: Operand, divisor: Operand) -> Parsed<Operand> {
+    check_repeatable(at, &dividend)?;
+    check_repeatable(at, &divisor)?;
+    let above = euclidean(operator, at, at_least_zero(at, dividend.clone()), divisor.clone());
+    let below = euclidean(operator, at, at_least_zero(at, negative(at, dividend)), divisor);
+    Ok(arithmetic(Arithmetic::Sub, at, above, below))
+}
+
+fn at_least_zero(at: SpanId, value: Operand) -> Operand {
+    arithmetic(Arithmetic::Max, at, value, Operand::Literal(at, LiteralDecl::Int(0)))
+}
+
+/// Creates `max(max(a, -a), 0)`; the zero tells the range analysis the sign.
 fn absolute(at: SpanId, value: Operand) -> Parsed<Operand> {
+    check_repeatable(at, &value)?;
+    Ok(at_least_zero(at, arithmetic(Arithmetic::Max, at, value.clone(), negative(at, value))))
+}
+
+/// Limits a value that is written twice, because nested calls double in size.
+fn check_repeatable(at: SpanId, value: &Operand) -> Parsed<()> {
     if value.has_aggregate() || 2 * value.operators() > MAX_OPERATORS {
         let problem =
             Problem::new(Code::NestingTooDeep, at, "this method takes no count, no sum and no value this long");
         return Err(problem.help("write two cases, one for each sign").into());
     }
-    let larger = arithmetic(Arithmetic::Max, at, value.clone(), negative(at, value));
-    Ok(arithmetic(Arithmetic::Max, at, larger, Operand::Literal(at, LiteralDecl::Int(0))))
+    Ok(())
 }
 
 /// Returns what stands for a well-known method of Rust.

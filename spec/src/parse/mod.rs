@@ -233,7 +233,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         bounds: Vec::new(),
         rules: Vec::new(),
         outside: None,
-        extras: Extras { no_bare_moves: rust.no_bare_moves.take().is_some() || is_machine, ..Extras::default() },
+        extras: Extras::default(),
     };
 
     let parser = cursor.parser();

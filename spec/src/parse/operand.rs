@@ -47,7 +47,7 @@ fn product(cursor: &mut Cursor<'_>, first: Operand, operators: &mut usize) -> Pa
 }
 
 pub(super) fn arithmetic(operator: Arithmetic, at: SpanId, left: Operand, right: Operand) -> Operand {
-    Operand::Arithmetic(Box::new(ArithmeticDecl { operator, at, left, right }))
+    Operand::Arithmetic(Box::new(ArithmeticDecl { operator, at, left, right, is_euclidean: false }))
 }
 
 /// Creates `0 - value`.
@@ -176,10 +176,7 @@ fn foreign_call(cursor: &mut Cursor<'_>, name: &Name, group: &Group) -> Parsed<O
             "now",
             vec![Edit::replace(name.at, cursor.last_location(), "now")],
         );
-        return Ok(Some(Operand::Path(PathDecl {
-            key: None,
-            names: vec![Name { text: "now".to_owned(), at: name.at }],
-        })));
+        return Ok(Some(Operand::Path(PathDecl::of(vec![Name { text: "now".to_owned(), at: name.at }]))));
     }
     if name.text != "Some" || parser.has_newtype("Some") {
         return Ok(None);
@@ -220,7 +217,7 @@ fn field_value(cursor: &mut Cursor<'_>) -> Parsed<(Name, Option<Operand>)> {
             return Ok((field, Some(named)));
         }
         let names = vec![Name { text: "input".to_owned(), at: field.at }, field.clone()];
-        return Ok((field, Some(Operand::Path(PathDecl { key: None, names }))));
+        return Ok((field, Some(Operand::Path(PathDecl::of(names)))));
     }
     if cursor.take_word("none").is_some() {
         return Ok((field, None));
@@ -334,11 +331,14 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
     let is_input = cursor.peek_bare_input();
     let mut names = vec![cursor.any_name("a value")?];
     let start = names[0].at;
+    let mut qualifier = None;
     if is_input {
         names.insert(0, Name { text: "input".to_owned(), at: start });
     } else if let Some(colons) = cursor.take_punct("::") {
         let ty = std::mem::replace(&mut names[0], cursor.name("a variant")?);
-        if !cursor.parser().vocabulary.borrow().variants.contains(&format!("{ty}::{}", names[0])) {
+        if cursor.parser().vocabulary.borrow().variants.contains(&format!("{ty}::{}", names[0])) {
+            qualifier = Some(Box::new(ty));
+        } else {
             let message = "a variant or a state is named without its type";
             cursor.parser().correct(start, message, names[0].as_str(), vec![Edit::replace(start, colons, "")]);
         }
@@ -354,7 +354,7 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
     if cursor.parser().is_machine.get() && cursor.peek_group(Delimiter::Bracket) {
         return Err(no_index(cursor.location()).into());
     }
-    Ok(PathDecl { key, names })
+    Ok(PathDecl { key, names, qualifier })
 }
 
 fn no_index(at: SpanId) -> Problem {

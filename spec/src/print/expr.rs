@@ -96,7 +96,18 @@ impl Printer<'_> {
             }
             _ => right,
         };
+        if self.names_rounding(operator, left) {
+            let method = if operator == Arithmetic::Div { "div_euclid" } else { "rem_euclid" };
+            let receiver = self.inside(left, Tightness::Atom);
+            let receiver = if receiver.starts_with('-') { format!("({receiver})") } else { receiver };
+            return format!("{receiver}.{method}({})", self.expr(right));
+        }
         format!("{} {} {}", self.inside(left, own), operator.symbol(), self.inside(right, next))
+    }
+
+    fn names_rounding(&self, operator: Arithmetic, left: &Expr) -> bool {
+        let divides = matches!(operator, Arithmetic::Div | Arithmetic::Rem);
+        divides && !self.omits_rounding && self.may_be_negative(left, &|_, low| low)
     }
 
     /// Formats a guard. An outcome without one has `otherwise`.
@@ -260,6 +271,7 @@ impl Printer<'_> {
             Expr::All(_) => Tightness::All,
             Expr::Compare(..) | Expr::Is(..) | Expr::In(..) => Tightness::Test,
             Expr::Exists(root, _) if *root != Root::Row => Tightness::Test,
+            Expr::Arithmetic(operator, left, _) if self.names_rounding(*operator, left) => Tightness::Atom,
             Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..) => Tightness::Sum,
             Expr::Arithmetic(Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem, ..) => Tightness::Product,
             Expr::Not(_) => Tightness::Not,

@@ -5,10 +5,9 @@ use crate::ir::{Comparison, Elements, Expr, ListEdit, ListQuery, Path, Root, Ste
 
 impl Printer<'_> {
     pub(super) fn elements(&self, elements: &Elements) -> String {
-        let (list, ty) = self.follow(&elements.list);
+        let list = self.follow(&elements.list).0;
         let name = self.root(&Root::Element(self.elements.len()));
-        let mut inner = self.clone();
-        inner.elements.push(if let Some(Type::List(ty) | Type::Set(ty)) = ty { Some(ty) } else { None });
+        let inner = self.inside_list(&elements.list);
         if let Some(value) = self.sought_value(elements) {
             return format!("{} in {list}", inner.expr(&value));
         }
@@ -23,6 +22,12 @@ impl Printer<'_> {
             ListQuery::Count => format!("count({each})"),
             ListQuery::Sum(summand) => format!("sum({} for {each})", inner.path(summand)),
         }
+    }
+
+    /// Binds an element of a list.
+    pub(super) fn inside_list(&self, list: &Path) -> Self {
+        let ty = if let Some(Type::List(ty) | Type::Set(ty)) = self.follow(list).1 { Some(&**ty) } else { None };
+        self.clone().bind_element(ty)
     }
 
     /// The value in `value in list`, if the condition has this form.

@@ -8,9 +8,11 @@ mod expr;
 mod fact;
 mod list;
 mod outcome;
+mod sign;
 mod view;
 
 pub use fact::{int_set, presence};
+pub(crate) use outcome::stored_value;
 
 use crate::internal::is_actor_list;
 use crate::ir::{
@@ -33,13 +35,34 @@ pub struct Printer<'a> {
     bound: Vec<EntityId>,
     /// The types of the bound elements, outermost first.
     elements: Vec<Option<&'a Type>>,
+    /// True if `div_euclid` and `rem_euclid` are written as `/` and `%`.
+    omits_rounding: bool,
 }
 
 impl<'a> Printer<'a> {
     /// A printer for text outside entities and commands, such as rules over worlds.
     #[must_use]
     pub fn new(system: &'a System) -> Self {
-        Self { system, entity: None, command: None, inputs: &[], bound: Vec::new(), elements: Vec::new() }
+        Self {
+            system,
+            entity: None,
+            command: None,
+            inputs: &[],
+            bound: Vec::new(),
+            elements: Vec::new(),
+            omits_rounding: false,
+        }
+    }
+
+    /// Writes every division with `/` or `%`, for a text whose hash is stored.
+    pub(crate) fn without_rounding(self) -> Self {
+        Self { omits_rounding: true, ..self }
+    }
+
+    /// Binds an element of a list, whose type may be unknown.
+    pub(crate) fn bind_element(mut self, ty: Option<&'a Type>) -> Self {
+        self.elements.push(ty);
+        self
     }
 
     /// Sets the entity of `self`, `before` and `after`.

@@ -2,7 +2,8 @@
 
 use super::Printer;
 use crate::ir::{
-    Change, Effect, Field, Outcome, Path, Payload, RelatedChange, Root, Slot, Step, Target, TypeKind, ValueExpr,
+    Change, Effect, Field, Name, Outcome, Path, Payload, RelatedChange, Root, Slot, Step, System, Target, TypeKind,
+    ValueExpr,
 };
 
 impl Printer<'_> {
@@ -21,11 +22,11 @@ impl Printer<'_> {
     fn phrases(&self, outcome: &Outcome, full: bool) -> Vec<String> {
         let mut phrases = self.row_effects(outcome, full);
         if let Effect::Reject { error, payload } = &outcome.effect {
-            phrases.push(format!("reject {}", self.filled(&self.system.errors[error.0], payload, full)));
+            phrases.push(format!("reject {}", self.filled(&self.system.errors[error.0], payload, outcome, full)));
         }
         for emission in outcome.own_emissions() {
             let event = &self.system.events[emission.event.0];
-            phrases.push(format!("emit {}", self.filled(event, &emission.payload, full)));
+            phrases.push(format!("emit {}", self.filled(event, &emission.payload, outcome, full)));
         }
         phrases
     }
@@ -87,10 +88,14 @@ impl Printer<'_> {
     }
 
     /// Formats an event or error. If `full` is set, the result includes the fields that do not take their value by
-    /// name.
-    fn filled(&self, what: &Payload, payload: &[ValueExpr], full: bool) -> String {
-        let written = what.fields.iter().zip(payload);
-        let explicit = written.filter(|(field, source)| full && !self.fills_by_name(field, source));
+    /// name, and those in which the outcome stores another value.
+    fn filled(&self, what: &Payload, payload: &[ValueExpr], outcome: &Outcome, full: bool) -> String {
+        let own: Vec<_> = self.entity.into_iter().flat_map(|entity| outcome.changes(entity).take(1)).collect();
+        let is_implied = |field: &Field, source: &ValueExpr| {
+            self.fills_by_name(field, source)
+                && stored_value(self.system, &own, &field.name).is_none_or(|it| it == *source)
+        };
+        let explicit = what.fields.iter().zip(payload).filter(|(field, source)| full && !is_implied(field, source));
         let written: Vec<_> =
             explicit.map(|(field, source)| format!("{} = {}", field.name, self.source(source))).collect();
         if written.is_empty() { what.name.text.clone() } else { format!("{} {{ {} }}", what.name, written.join(", ")) }
@@ -151,6 +156,19 @@ impl Printer<'_> {
             _ => false,
         }
     }
+}
+
+/// Returns the value that a field gets in the first of some changed rows that has a field of this name.
+pub(crate) fn stored_value(system: &System, changes: &[Change<'_>], name: &Name) -> Option<ValueExpr> {
+    let has_name = |change: &Change<'_>, id| system.entity(change.entity).field(id).name.text == name.text;
+    let change = changes.iter().find(|change| {
+        let entity = system.entity(change.entity);
+        entity.fields.iter().chain([&entity.key]).any(|field| field.name.text == name.text)
+    })?;
+    if change.clears.iter().any(|id| has_name(change, *id)) {
+        return Some(ValueExpr::Absent);
+    }
+    change.sets.iter().find(|set| has_name(change, set.field)).map(|set| set.value.clone())
 }
 
 /// `set check, variant`, or `set { check, variant }` as declared.

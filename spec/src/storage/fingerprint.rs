@@ -46,7 +46,7 @@ pub fn hash<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
 /// never waits for the instants of another declaration.
 #[must_use]
 pub fn timer_view(system: &System, command: &crate::ir::Command) -> Option<String> {
-    let timer = crate::print::Printer::new(system).in_command(command).due(command.due.as_ref()?);
+    let timer = crate::print::Printer::new(system).without_rounding().in_command(command).due(command.due.as_ref()?);
     let version = system.version.as_deref().unwrap_or_default();
     let hash = hash([system.name.as_str(), version, command.name.as_str(), &timer]);
     let name = crate::spelling::snake(command.name.as_str());

@@ -75,6 +75,10 @@ const ELSEWHERE: &[(Code, &str)] = &[
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",
     ),
     (
+        Code::TwoReadings,
+        "machine Door { tilt: i8 = 0; states initial final Shut; lean(by: i8): Shut => set { tilt = by / 2 }; }",
+    ),
+    (
         Code::SkippedCreation,
         "context a { entity Door { key plate: Int; states initial final Hung; }
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; }

@@ -1,16 +1,15 @@
-//! The text that a help proposes repairs its error or warning. `proposals.txt` has the cases and their notation.
+//! The text that a help proposes repairs its error. `proposals.txt` has the cases and their notation.
 
 use selvedge_spec::internal::examine;
 use selvedge_spec::source;
 
-/// The message and the help of the first error or warning.
+/// The message and the help of the first error.
 fn first_complaint(text: &str) -> Option<(String, String)> {
     let Ok(tokens) = source::tokens(text) else {
         return Some(("the text is not made of tokens".to_owned(), String::new()));
     };
     let examined = examine(tokens, true);
-    let errors = examined.analysis.diagnostics.into_iter().map(|it| (it.message, it.help.unwrap_or_default()));
-    errors.chain(examined.warnings.into_iter().map(|it| (it.message, it.help))).next()
+    examined.analysis.diagnostics.into_iter().map(|it| (it.message, it.help.unwrap_or_default())).next()
 }
 
 /// The text with one choice of each mark. Choice 0 is the mistake.

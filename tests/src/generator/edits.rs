@@ -205,7 +205,7 @@ fn build_addresses(outline: &mut Outline, random: &mut Rng) {
 /// Gives each `also` of an existing row a condition. Where it can, that takes the test for the row out of the guard.
 fn add_conditions_to_also(outline: &mut Outline, random: &mut Rng) {
     for command in &mut outline.commands {
-        let own_test = if command.entity == "Loan" { "$ is some && in Held" } else { "$ is some && in S0" };
+        let own_test = if command.entity == "Loan" { "$ is some && self in Held" } else { "$ is some && self in S0" };
         add_conditions(&mut command.outcomes, own_test, random);
     }
 }

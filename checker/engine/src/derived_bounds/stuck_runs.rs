@@ -21,6 +21,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) fn may_be_due_to_bound(system: &System, bound: &Bound, rule: &RuleReport) -> bool {
     let (Verdict::Violated, Some(path)) = (rule.verdict, &rule.path) else { return false };
     let system = system.as_declared();
+    // The given bound may also have the hidden rows of messages.
+    let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);
     let run = StuckRun { system, bound, path };
     if rule.kind == Kind::Builtin {
         return rule.name == Builtin::RowsComeBack.name() && !run.has_no_way_back();

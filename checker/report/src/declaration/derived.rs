@@ -1,8 +1,8 @@
 //! Declarations that the checker derives from that of the user.
 
-use super::Declaration;
 use super::omissions::Omissions;
 use super::statement::token_length;
+use super::{Declaration, Lints};
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 
@@ -14,7 +14,6 @@ pub fn without_text(system: System) -> Declaration {
         path: String::new(),
         text: "".into(),
         positions: [].into(),
-        warnings: [].into(),
         omissions: Omissions::default(),
         proof_text: Ok("".into()),
     }
@@ -48,7 +47,7 @@ pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>
     }
     let inside = declaration.text.len() - rest.len() + 1;
     let text = format!("{} {bound} {}", &declaration.text[..inside], &declaration.text[inside..]);
-    let extended = Declaration::parse(&declaration.path, &text, false).ok()?;
+    let extended = Declaration::analyse(&declaration.path, &text, false, Lints::Ignore).ok()?;
 
     // Reports quote the text that the user has. So the extended text supplies only the bound, and the start of the
     // clock, which the instants in a bound can move.

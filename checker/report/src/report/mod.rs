@@ -75,7 +75,6 @@ pub mod internal {
         lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text,
     };
     pub use crate::declaration::refusal::examine_text;
-    pub use crate::declaration::warnings::{located_warnings, warning_lines};
 }
 
 use crate::EngineChoice;

@@ -47,7 +47,6 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
         Ok(targets) => targets,
         Err(refused) => return publish_errors(args.format, &files, refused),
     };
-    targets.iter().for_each(|target| super::lint::warn(&target.declaration));
     // A loop has no proofs, so a check without a bound skips it unless the user names it.
     if options.unbounded.enabled && uses_default_targets(args) {
         targets.retain(|target| !target.is_loop());

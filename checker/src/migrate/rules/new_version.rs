@@ -58,6 +58,9 @@ impl RuleClaims<'_> {
         // With `--bound`, the search of that bound is enough for the rules without a proof.
         let is_limited = self.bound_of_user.is_some() && !missing.is_empty();
         let in_bound = if is_limited { Some(VersionCheck::of_new_within_bound(engine, &missing)) } else { None };
+        if let Some(VersionCheck { report: Ok(report), .. }) = &in_bound {
+            self.refute_claims(&awaiting, report, engine.union);
+        }
         let last = in_bound.as_ref().unwrap_or(check);
 
         for index in awaiting {

@@ -53,7 +53,8 @@ pub(super) fn guess_results(log: &Log, unassigned: &Unassigned, hints: &mut Hint
 /// Points out a column that may have the results of the commands for which the column `read` has none.
 fn doubt_second_column(ignored: &[&LogColumn], read: &str, hints: &mut Hints) {
     if let Some(column) = ignored.iter().find(|column| may_have_results(column)) {
-        let (name, option) = (column.name.escape_debug(), column_option("reply", read));
+        let name = column.name.escape_debug();
+        let option = column_option("reply", read);
         hints.doubt(format!(
             "some commands have no reply: if `{name}` has their results, log all results under one key; if not, add {option}"
         ));

@@ -221,7 +221,8 @@ fn leading_time(reading: Reading, text: &str) -> Option<Timestamp> {
         return None;
     }
     let mut ends = text.match_indices([' ', '\t', ',', ']']).map(|(end, _)| end);
-    let (first, second) = (ends.next(), ends.next());
+    let first = ends.next();
+    let second = ends.next();
     second.into_iter().chain(first).find_map(|end| reading.time(&text[..end]).ok()?.position())
 }
 

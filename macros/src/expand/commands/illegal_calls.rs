@@ -1,19 +1,18 @@
-//! Compile errors for illegal commands and moves.
+//! Compile errors for illegal commands.
 //!
-//! A state has a hidden method for each command and move that is illegal there. The method requires a trait that no
+//! A state has a hidden method for each command that is illegal there. The method requires a trait that no
 //! type implements, and the trait carries the message: "`Ship` is not a legal command in state `Shipped`". The
 //! `for<'illegal>` in front of the bound defers its check to the caller, so that the method itself compiles. The bound
 //! has the span of the declared name, and the compiler points there.
 
-use super::bare_moves::move_method;
 use super::command_in_state::{callable_states, is_callable};
 use super::signatures::Signature;
 use super::touched_rows::{describe_touched_rows, is_multi_row};
 use crate::expand::scope::{Scope, docs, list_names};
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote, quote_spanned};
-use selvedge_spec::ir::{Command, CommandId, Entity, EntityId, MoveId, StateId};
-use selvedge_spec::spelling::{pascal, snake};
+use selvedge_spec::ir::{Command, CommandId, Entity, EntityId, StateId};
+use selvedge_spec::spelling::snake;
 
 /// A trait that no type implements, and the text of the compile error.
 struct UnimplementedTrait {
@@ -55,13 +54,13 @@ impl UnimplementedTrait {
     }
 }
 
-/// The methods of a command or move that exist only for their compile error.
+/// The methods of a command that exist only for their compile error.
 struct IllegalMethod {
     signatures: Vec<Signature>,
     bound: UnimplementedTrait,
 }
 
-/// The illegal commands and moves of an entity, in every state.
+/// The illegal commands of an entity, in every state.
 pub(crate) struct IllegalCalls<'a> {
     entity: &'a Entity,
     methods: Vec<IllegalMethod>,
@@ -74,12 +73,6 @@ impl<'a> IllegalCalls<'a> {
         for state in entity.state_ids() {
             let commands = scope.system.commands_on(id);
             methods.extend(commands.filter_map(|(id, command)| illegal_command(id, command, state, scope)));
-            if scope.extras.no_bare_moves {
-                continue;
-            }
-
-            let moves = (0..entity.moves.len()).map(MoveId).filter(|mv| !entity.move_(*mv).from.contains(&state));
-            methods.extend(moves.map(|mv| illegal_move(entity, mv, state, scope)));
         }
         Self { entity, methods }
     }
@@ -185,27 +178,6 @@ fn describe_legal_states(id: CommandId, command: &Command, scope: &Scope<'_>) ->
         (true, Some(absent)) => format!("`{name}` is legal only {absent}"),
         (true, None) => format!("`{name}` is legal in no state"),
     }
-}
-
-fn illegal_move(entity: &Entity, id: MoveId, state: StateId, scope: &Scope<'_>) -> IllegalMethod {
-    let mv = entity.move_(id);
-    let state_name = &entity.state(state).name.text;
-    let described = scope.describe_state(entity, state);
-    let from = list_names(mv.from.iter().map(|state| entity.state(*state).name.as_str()));
-    let legal = entity.moves.iter().filter(|mv| mv.from.contains(&state));
-    let legal = list_names(legal.map(|mv| mv.name.as_str()));
-    let bound = UnimplementedTrait {
-        state,
-        ident: scope.derived(&format!("{}From{state_name}", pascal(&mv.name.text)), &mv.name),
-        message: format!("`{}` is not a legal move from {described}", mv.name),
-        label: format!("`{}` does not start in {described}", mv.name),
-        notes: vec![
-            format!("`{}` leads from {from} to `{}`", mv.name, entity.state(mv.to).name),
-            format!("legal moves from {described}: {legal}"),
-        ],
-    };
-    let signature = Signature { method: move_method(entity, id, scope), names: Vec::new(), types: Vec::new() };
-    IllegalMethod { signatures: vec![signature], bound }
 }
 
 /// Expands the hidden methods of a row in any state, which name the remedy in their compile error.

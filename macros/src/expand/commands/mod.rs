@@ -1,6 +1,5 @@
 //! Commands: their outcomes, the typed methods that execute them, and the errors for calls that do not compile.
 
-pub(crate) mod bare_moves;
 pub(crate) mod command_in_state;
 pub(crate) mod describe;
 pub(crate) mod effects;

@@ -104,7 +104,7 @@ fn one_row_if<'a>(
     if let Operand::Record(record) = &mut key {
         record.selects_rows = true;
     }
-    let own_key = PathDecl { key: None, names: vec![row, local.system.entity(entity).key.name.clone()] };
+    let own_key = PathDecl::of(vec![row, local.system.entity(entity).key.name.clone()]);
     let has_key = ConditionDecl::Compare(Comparison::Eq, at, Operand::Path(own_key), key);
     let has_key = local.scope.resolve_again(|| inner.condition(&has_key))?;
     Some((changed, Target::Each { entity, condition: Expr::All(vec![condition, has_key]) }))

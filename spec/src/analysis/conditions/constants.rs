@@ -139,6 +139,12 @@ impl LocalScope<'_> {
                     (None, None) => self.scope.report_unknown("variant", word, &mut names()),
                     (Some(_), _) => {}
                 }
+                let wanted = &self.system.type_def(id).name;
+                if let Some(other) = path.qualifier.as_ref().filter(|it| found.is_some() && it.text != wanted.text) {
+                    let message = format!("expected a `{wanted}`, found `{other}::{word}`");
+                    let help = format!("write `{wanted}::{word}`, or give this place the type `{other}`");
+                    self.scope.report_two_readings(other.at, message, help);
+                }
                 found.inspect(|index| self.scope.add_reference(word, variants[*index].0.at));
                 found.map(|index| Literal::Variant(id, index))
             }

@@ -57,7 +57,7 @@ impl LocalScope<'_> {
     pub(super) fn member(&self, value: &Operand, at: SpanId, list: &PathDecl) -> Option<Expr> {
         let name = Name { text: "an element".to_owned(), at };
         let (list, inner) = self.bind_element(&name, list)?;
-        let element = Operand::Path(PathDecl { key: None, names: vec![name] });
+        let element = Operand::Path(PathDecl::of(vec![name]));
         let condition = inner.compare(Comparison::Eq, at, &element, value)?;
         Some(Elements { query: ListQuery::Some, list, condition }.into())
     }

@@ -99,6 +99,11 @@ impl<'a> LocalScope<'a> {
                 None => self.out_of_place(*at, "elsewhere"),
             },
             ConditionDecl::Not(inner) => Some(Expr::Not(Box::new(self.condition(inner)?))),
+            ConditionDecl::NotBeforeComparison(at, inner) => {
+                let comparison = self.condition(inner)?;
+                self.refuse_negated_number(*at, inner);
+                Some(Expr::Not(Box::new(comparison)))
+            }
             ConditionDecl::All(parts) => self.sequence(parts, true).map(Expr::All),
             ConditionDecl::Any(parts) => self.sequence(parts, false).map(Expr::Any),
             ConditionDecl::Implies(premise, conclusion) => {
@@ -112,6 +117,32 @@ impl<'a> LocalScope<'a> {
             ConditionDecl::Member(value, at, list) => self.member(value, *at, list),
             ConditionDecl::Skipped => None,
         }
+    }
+
+    /// Refuses `!a == b` for numbers, where Rust inverts the bits of `a`.
+    fn refuse_negated_number(&self, at: SpanId, comparison: &ConditionDecl) {
+        let ConditionDecl::Compare(operator, _, left, right) = comparison else { return };
+        let is_number = match left {
+            Operand::Path(path) => self.is_value(path) && self.path(path).is_some_and(|it| self.is_number(&it.0.ty)),
+            _ => numbers::is_computed(left) || matches!(left, Operand::Literal(_, LiteralDecl::Int(_))),
+        };
+        if is_number {
+            let help = format!(
+                "write `!({left} {} {right})` to negate the comparison, or a subtraction such as `u8::MAX - x` to invert bits",
+                operator.symbol()
+            );
+            self.scope.report_two_readings(at, format!("in Rust, this `!` would invert the bits of `{left}`"), help);
+        }
+    }
+
+    /// Returns a printer for the expressions of this scope.
+    fn printer(&self) -> Printer<'_> {
+        let mut printer = Printer::new(self.system).with_inputs(self.inputs.map_or(&[], |inputs| inputs.fields));
+        if let Some(entity) = self.row.or(self.step) {
+            printer = printer.on(entity);
+        }
+        let printer = self.bound.iter().fold(printer, |printer, (_, entity)| printer.bind(*entity).1);
+        self.elements.iter().fold(printer, |printer, element| printer.bind_element(Some(&element.ty)))
     }
 
     fn out_of_place<T>(&self, at: SpanId, word: &str) -> Option<T> {

@@ -155,6 +155,15 @@ impl Narrowing {
         self.in_doubt || low > 0 || self.premises.least(number, low) > 0
     }
 
+    /// Raises the lower limit `low` of a number by what is known.
+    pub(super) fn least(&self, number: &Expr, low: i128) -> i128 {
+        if self.in_doubt {
+            low.max(0)
+        } else {
+            self.premises.least(number, low).max(self.premises.least_difference(number, low))
+        }
+    }
+
     fn row(&mut self, root: &Root) -> &mut RowNarrowing {
         self.rows.entry(root.clone()).or_default()
     }

@@ -132,13 +132,16 @@ impl LocalScope<'_> {
             _ if left.unit.is_time() || right.unit.is_time() => self.time_unit(decl, &left.unit, &right)?,
             Arithmetic::Div | Arithmetic::Rem => {
                 right = self.divisor(decl, right)?;
-                left.unit
+                left.unit.clone()
             }
-            Arithmetic::Mul => self.product(decl.at, left.unit, right.unit)?,
+            Arithmetic::Mul => self.product(decl.at, left.unit.clone(), right.unit)?,
             Arithmetic::Add | Arithmetic::Sub | Arithmetic::Min | Arithmetic::Max => {
-                self.agree(decl.at, left.unit, right.unit)?
+                self.agree(decl.at, left.unit.clone(), right.unit)?
             }
         };
+        if matches!(decl.operator, Arithmetic::Div | Arithmetic::Rem) && !decl.is_euclidean && left.range.low < 0 {
+            self.refuse_negative_dividend(decl, &left);
+        }
         let Some(range) = left.range.combine(decl.operator, right.range) else {
             let message = "this number may need more than 128 bits";
             let problem = Problem::new(Code::OutOfRange, decl.at, message);
@@ -151,6 +154,26 @@ impl LocalScope<'_> {
             _ => Expr::Arithmetic(decl.operator, Box::new(left.expr), Box::new(right.expr)),
         };
         Some(Number { expr, unit, range })
+    }
+
+    /// Refuses `/` and `%` unless the types or the conditions before them exclude a negative dividend.
+    fn refuse_negative_dividend(&self, decl: &ArithmeticDecl, dividend: &Number) {
+        if !self.printer().may_be_negative(&dividend.expr, &|number, low| self.known.least(number, low)) {
+            return;
+        }
+
+        let mut help = format!("write `{}` to round down", decl.as_method("div_euclid", "rem_euclid"));
+        if dividend.unit.is_time() {
+            help += &format!(", or require `{} >= 0s` before it", decl.left);
+        } else {
+            help += &format!(
+                ", or `{}` to round toward zero, as Rust does",
+                decl.as_method("wrapping_div", "wrapping_rem")
+            );
+        }
+        let message =
+            format!("`{}` can be negative here, so `{}` could round in two ways", decl.left, decl.operator.symbol());
+        self.scope.report_two_readings(decl.at, message, help);
     }
 
     /// Checks that a divisor is positive, by its type or by the conditions before it. One that is no constant becomes

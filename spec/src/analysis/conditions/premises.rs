@@ -1,7 +1,7 @@
 //! Conclusions from several conditions together: if `a && b` is false and `a` is true, then `b` is false.
 
 use crate::analysis::overflow::integer;
-use crate::ir::{Comparison, Expr};
+use crate::ir::{Arithmetic, Comparison, Expr};
 use selvedge_core::internal::Binder;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -60,6 +60,23 @@ impl Premises {
             }
         }
         if least == 0 && !may_be_zero { 1 } else { least }
+    }
+
+    /// Raises the lower limit `low` of `a - b` by the comparisons of `a` with `b`.
+    pub(super) fn least_difference(&self, number: &Expr, low: i128) -> i128 {
+        let Expr::Arithmetic(Arithmetic::Sub, a, b) = number else { return low };
+        let operands = [unconverted(a), unconverted(b)];
+        let limits = self.decided().values.into_iter().filter_map(|(condition, value)| {
+            let Expr::Compare(comparison, left, right) = condition else { return None };
+            let comparison = if value { *comparison } else { comparison.negated() };
+            let [left, right] = [left, right].map(|side| unconverted(side));
+            let mut readings = [(comparison, [left, right]), (comparison.mirrored(), [right, left])].into_iter();
+            match readings.find(|(_, sides)| *sides == operands)?.0 {
+                Comparison::Gt | Comparison::Ge | Comparison::Eq => Some(0),
+                Comparison::Lt | Comparison::Le | Comparison::Ne => None,
+            }
+        });
+        limits.fold(low, i128::max)
     }
 
     /// Everything that follows from the premises, alone or together.

@@ -1,7 +1,7 @@
 //! Effects as other languages spell them. Each function consumes and reports such a spelling if it is next.
 
 use super::{EFFECTS, also, changed_row, values};
-use crate::ast::{AlsoDecl, ArithmeticDecl, EffectDecl, Operand, PathDecl, TargetDecl, ValueDecl};
+use crate::ast::{AlsoDecl, EffectDecl, Operand, PathDecl, TargetDecl, ValueDecl};
 use crate::diagnostics::Edit;
 use crate::ir::{Arithmetic, Name};
 use crate::parse::cursor::Cursor;
@@ -106,7 +106,7 @@ pub(super) fn compound_assignment(cursor: &mut Cursor<'_>, row: &PathDecl, field
         edits.extend([Edit::before(start, "("), Edit::after(cursor.last_location(), ")")]);
     }
 
-    let value = Operand::Arithmetic(Box::new(ArithmeticDecl { operator, at, left: Operand::Path(stored), right }));
+    let value = operand::arithmetic(operator, at, Operand::Path(stored), right);
     cursor.parser().correct_rust(at, format!("there is no `{text}`"), &format!("{field} = {value}"), edits);
     Ok(Some(value))
 }

@@ -35,7 +35,7 @@ pub(crate) const DEFAULTS: [(&str, &str, &[&str], &[&str]); 12] = [
     ("Reader", "Timestamp", &["Reader.added=self.since"], &["since", "since"]),
     ("Reader", "Card", &["Reader.added=self.card"], &["card", "card"]),
     ("Reader", "String", &["Reader.added=nobody", "Reader.added=self.card.owner"], &["'Ann'", "'nobody'"]),
-    ("Reader", "Int", &["Reader.added=self.card.number / 2 + self.card.number % 4"], &["6", "-3"]),
+    ("Reader", "Int", &["Reader.added=self.card.number.div_euclid(2) + self.card.number.rem_euclid(4)"], &["6", "-3"]),
     ("Reader", "Int", &["Reader.added=count(l in Loan: l.reader == self.id && !(l in Back))"], &["2", "0"]),
     ("Reader", "Int", &["Reader.added=sum(l.days for l in Loan: l.reader == self.id)"], &["140", "0"]),
     ("Reader", "Int", &["Reader.added=1 if all l in Loan: l.reader != self.id", "Reader.added=0"], &["0", "1"]),

@@ -243,7 +243,7 @@ fn a_column_that_is_too_coarse_for_now_is_refused() {
         ("timestamp(3)", "now + 30s", true),
         ("timestamp(0)", "self.until + 30s", true),
         ("timestamp(0)", "next(self.until, 30s)", true),
-        ("timestamp(0)", "self.until + (now - self.until) / 1000 * 1000", true),
+        ("timestamp(0)", "self.until + (now - self.until).div_euclid(1000) * 1000", true),
     ];
     for (column, value, fits) in cases {
         let text = format!(

@@ -47,8 +47,12 @@ pub(super) fn add(draft: &mut Draft) {
 
 fn create_under_computed_key(draft: &mut Draft) {
     // The remainder keeps the key within its range.
-    let key =
-        draft.one_of(&["<number:input.id> % 4 + 1", "4 - <number:input.id> % 4", "<number:input.id> % 4 * 2", "2"]);
+    let key = draft.one_of(&[
+        "<number:input.id>.rem_euclid(4) + 1",
+        "4 - <number:input.id>.rem_euclid(4)",
+        "<number:input.id>.rem_euclid(4) * 2",
+        "2",
+    ]);
     let key = format!("<as_room>({key})");
 
     let (command, outcome) = draft.one_of(&[("Make", "made"), ("Go", "lit"), ("Go", "lit"), ("Go", "quenched")]);

@@ -79,12 +79,12 @@ fn add_arithmetic(draft: &mut Draft) {
     grammar.add(
         "level",
         &[
-            "(self.level + input.n) % 2",
-            "(self.level + 1) % 2",
+            "(self.level + input.n).rem_euclid(2)",
+            "(self.level + 1).rem_euclid(2)",
             "min(max(self.level - 1, 0), 1)",
             "min(max(input.n * 2, 0), 3) / 2",
-            "(1 - input.n) % 2",
-            "min(max((self.level + 1) / Int(input.n), 0), 1)«input.n > 0»",
+            "(1 - input.n).rem_euclid(2)",
+            "min(max((self.level + 1).div_euclid(Int(input.n)), 0), 1)«input.n > 0»",
             "<level_type>(min(count(x in Lamp: <own:x><related><lamp:x>), 1))",
         ],
     );
@@ -93,11 +93,14 @@ fn add_arithmetic(draft: &mut Draft) {
         &[
             "self.level + input.n <op> 1",
             "input.n - self.level <op> 0",
-            "self.level % 2 * 3 / 2 <op> 1",
+            "self.level.rem_euclid(2) * 3 / 2 <op> 1",
             "max(self.level, input.n) <is_level>",
             "Int(self.level) * 2 <op> 1",
-            "(input.n - 1) / 2 <op> 0",
-            "(self.level >= 1 && (input.n - 1) % Int(self.level) <op> 0)",
+            "(input.n - 1).div_euclid(2) <op> 0",
+            "(input.n - 1).wrapping_div(2) <op> 0",
+            "(input.n - 2).wrapping_rem(2) <op> 0",
+            "(input.n >= self.level && (input.n - self.level) % 2 <op> 0)",
+            "(self.level >= 1 && (input.n - 1).rem_euclid(Int(self.level)) <op> 0)",
         ],
     );
     grammar.add("step", &["after.level <op> before.level + 1"]);

@@ -54,14 +54,14 @@ fn add_symbols(draft: &mut Draft) {
             "present",
             "absent",
             "elsewhere",
-            "in <states>",
+            "self in <states>",
             "Lamp[input.id] is <presence>",
             "Lamp[input.id] in <states>",
         ],
     );
     grammar.add(
         "own_test",
-        &["(present && <test>)", "(absent || <test>)", "(in <states> && <test>)", "(present implies <test>)"],
+        &["(present && <test>)", "(absent || <test>)", "(self in <states> && <test>)", "(present implies <test>)"],
     );
     grammar.add("atom", &["<tests_row><own_test>"]);
     // Only the guard of `lost` shows that the row exists in this turn.
@@ -81,7 +81,10 @@ fn add_symbols(draft: &mut Draft) {
             "<needs_row>count(k in self.tags: <mixed>)",
         ],
     );
-    grammar.add("spare_quantity", &["Int(input.n)", "(Int(input.n) % 2 <plus_one>)", "<needs_row>Int(self.level)"]);
+    grammar.add(
+        "spare_quantity",
+        &["Int(input.n)", "(Int(input.n).rem_euclid(2) <plus_one>)", "<needs_row>Int(self.level)"],
+    );
     grammar.add("condition", &["<mixed>", "<mixed>", "<mixed>", "<quantity> <op> 1"]);
 
     grammar.add("other_lamp", &["Lamp[input.other]"]);
@@ -224,7 +227,7 @@ impl Writer<'_> {
 
     /// A level of 0 or 1, so that the worlds stay few.
     fn level(&mut self, row: Row) -> String {
-        format!("{}({} % 2)", self.draft.expand("<level_type>"), self.number(row))
+        format!("{}(({}).rem_euclid(2))", self.draft.expand("<level_type>"), self.number(row))
     }
 
     fn place_of(&self, row: Row) -> Place {

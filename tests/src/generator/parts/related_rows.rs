@@ -62,7 +62,7 @@ fn add_rooms(draft: &mut Draft) {
         room.allow = is_shared.then(|| "#[allow(shared_rows, reason = \"all tenants use them\")]".to_owned());
 
         draft.grammar.add("own_room", &[""]);
-        draft.grammar.add("room_key", &["<as_room>(<number:input.id> % 4)"]);
+        draft.grammar.add("room_key", &["<as_room>(<number:input.id>.rem_euclid(4))"]);
         draft.grammar.add("same_key", &["(some x in Lamp: <own:x>(some r in Room: Int(r.id) <is> <number:x.id>))"]);
     } else {
         draft.grammar.add("own_room", &["<own:$>"]);

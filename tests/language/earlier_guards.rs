@@ -1,4 +1,4 @@
-//! Text that is accepted with a warning, and text that the guards before it make valid.
+//! Text that the guards before it make valid.
 
 use selvedge_spec::internal::{Examined, examine};
 use selvedge_spec::source;
@@ -8,7 +8,7 @@ fn examined(outcomes: &str) -> Examined {
     let text = format!(
         "context shop {{
             newtype Cents(Int in 0..=100);
-            entity Bill {{ key id: Int; total: Cents; states initial Open, final Paid; move pay: any -> Paid; move undo: any -> Open; }}
+            entity Bill {{ key id: Int; total: Cents; states initial Open, final Paid; move pay: any -> Paid; move undo: {{Open, Paid}} -> Open; }}
             event Charged {{ total: Cents }}
             command Add(id: Int, total: Cents) on Bill[id] {{
                 added when absent => create, set {{ total }}, emit Charged;
@@ -23,30 +23,6 @@ fn examined(outcomes: &str) -> Examined {
         }}"
     );
     examine(source::tokens(&text).unwrap(), true)
-}
-
-#[test]
-fn a_warning_goes_away_with_the_spelling_that_it_proposes() {
-    for (outcomes, unclear, clear, words) in [
-        ("back when # => move undo;", "input.a == 1", "in Open", "`back` leaves the final state `Paid`"),
-        (
-            "let total = self.total / 2; cut when in Open => set { total }, emit #;",
-            "Charged",
-            "Charged { total }",
-            "not the `let`",
-        ),
-        (
-            "gone when Bill[input.a] is some => keep, also Bill[input.a] when # Open { delete };",
-            "in",
-            "self in",
-            "addresses",
-        ),
-    ] {
-        let [unclear, clear] = [unclear, clear].map(|text| examined(&outcomes.replace('#', text)));
-        assert_eq!([unclear.problems, clear.problems], [[], []]);
-        assert!(matches!(&unclear.warnings[..], [only] if only.message.contains(words)), "{:?}", unclear.warnings);
-        assert!(clear.warnings.is_empty(), "{:?}", clear.warnings);
-    }
 }
 
 #[test]
