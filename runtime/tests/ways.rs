@@ -4,24 +4,20 @@
 
 use quote::ToTokens;
 use std::collections::BTreeSet;
-use syn::{Attribute, FnArg, ImplItem, Item, Signature, TraitItem, Visibility};
+use syn::{FnArg, ImplItem, Item, Signature, TraitItem, Visibility};
 
 /// The types that contain a row.
 const HOLDERS: &str = "Door AnyDoor DoorRow DoorStore HangOutcome Lamp AnyLamp LampRow LampStore NewOutcome";
 
 /// They run the code of the dispatcher, which a check explores.
 const COMMANDS: &str = "execute hang do_hang push do_push pull do_pull wall do_wall scrap do_scrap new new_with light";
-/// A command does exactly the same.
-const CHECKED_MOVES: &str = "take_free";
-const DEPRECATED_MOVES: &str = "take_guarded take_writing take_emitting take_counted take_delivered";
 const LOADING: &str = "deserialize decode read from_fields load insert insert_typed remove clone dispatch_with_totals";
 /// They return the same row in another form, a carried value, or an empty store.
 const ACCESS: &str = "from try_from into_any row get get_mut slot at at_mut iter carry carried_mut into_parts default";
 
 #[derive(Default)]
 struct Ways {
-    current: BTreeSet<String>,
-    deprecated: BTreeSet<String>,
+    names: BTreeSet<String>,
 }
 
 fn has_word(tokens: &impl ToTokens, words: &str) -> bool {
@@ -37,11 +33,11 @@ impl Ways {
             Item::Struct(it) if has_word(&it.ident, HOLDERS) => {
                 assert!(it.fields.iter().all(|field| !is_open(&field.vis)), "a field of `{}` is public", it.ident);
             }
-            Item::Fn(it) if is_open(&it.vis) => self.add(&it.sig, &it.attrs, false),
+            Item::Fn(it) if is_open(&it.vis) => self.add(&it.sig, false),
             Item::Trait(it) => {
                 for item in &it.items {
                     if let TraitItem::Fn(method) = item {
-                        self.add(&method.sig, &method.attrs, true);
+                        self.add(&method.sig, true);
                     }
                 }
             }
@@ -50,7 +46,7 @@ impl Ways {
                     if let ImplItem::Fn(method) = item
                         && (it.trait_.is_some() || is_open(&method.vis))
                     {
-                        self.add(&method.sig, &method.attrs, has_word(&it.self_ty, HOLDERS));
+                        self.add(&method.sig, has_word(&it.self_ty, HOLDERS));
                     }
                 }
             }
@@ -58,15 +54,13 @@ impl Ways {
         }
     }
 
-    fn add(&mut self, signature: &Signature, attributes: &[Attribute], is_of_holder: bool) {
+    fn add(&mut self, signature: &Signature, is_of_holder: bool) {
         let is_row =
             |tokens: &dyn ToTokens| has_word(&tokens, HOLDERS) || (is_of_holder && has_word(&tokens, "Self self"));
         let changes = signature.inputs.iter().any(|input: &FnArg| has_word(input, "mut") && is_row(input));
         let makes = is_row(&signature.output) && !has_word(&signature.output, "Key");
         if changes || makes {
-            let is_deprecated = attributes.iter().any(|attribute| attribute.path().is_ident("deprecated"));
-            let names = if is_deprecated { &mut self.deprecated } else { &mut self.current };
-            names.insert(signature.ident.to_string());
+            self.names.insert(signature.ident.to_string());
         }
     }
 }
@@ -81,8 +75,7 @@ fn every_way_to_a_row_is_a_command_or_is_documented() {
 
     let names =
         |lists: &[&str]| lists.iter().flat_map(|list| list.split(' ')).map(str::to_owned).collect::<BTreeSet<_>>();
-    assert_eq!(ways.current, names(&[COMMANDS, CHECKED_MOVES, LOADING, ACCESS]));
-    assert_eq!(ways.deprecated, names(&[DEPRECATED_MOVES]));
+    assert_eq!(ways.names, names(&[COMMANDS, LOADING, ACCESS]));
 
     let page = include_str!("../../docs/reference/generated-api.md");
     for name in LOADING.split(' ') {
