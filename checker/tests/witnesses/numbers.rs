@@ -61,9 +61,9 @@ fn a_fault_of_each_kind_is_found() {
     for (right, wrong) in [
         ("(Int(LEVEL) + input.by).rem_euclid(5)", "(Int(LEVEL) - input.by).rem_euclid(5)"),
         ("(Int(LEVEL) - input.by).rem_euclid(5)", "(input.by - Int(LEVEL)).rem_euclid(5)"),
-        ("Int(LEVEL) * 3 % 7", "Int(LEVEL) * 4 % 7"),
-        ("Int(LEVEL) / 2", "Int(LEVEL) % 2"),
-        ("Int(LEVEL) % 3", "Int(LEVEL) % 4"),
+        ("(Int(LEVEL) * 3).rem_euclid(7)", "(Int(LEVEL) * 4).rem_euclid(7)"),
+        ("Int(LEVEL).div_euclid(2)", "Int(LEVEL).rem_euclid(2)"),
+        ("Int(LEVEL).rem_euclid(3)", "Int(LEVEL).rem_euclid(4)"),
         ("min(Int(LEVEL), 0)", "max(Int(LEVEL), 0)"),
         ("max(Int(LEVEL), input.by.rem_euclid(4))", "max(Int(LEVEL), input.by.rem_euclid(3))"),
     ] {

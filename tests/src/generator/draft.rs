@@ -5,6 +5,7 @@
 
 use super::grammar::{Grammar, Place, names_after, words};
 use super::outline::{Bound, Command, Entity, Field, Outcome, Outline, Sender};
+use super::parts::events::with_old_value;
 use super::{Construct, TimeUnit};
 use fastrand::Rng;
 use std::collections::BTreeSet;
@@ -288,7 +289,7 @@ impl Draft {
             let emitted = effects.iter().flat_map(|effect| names_after("emit ", effect)).filter(|it| *it != "Changed");
             let place = place.banning(&emitted.collect::<Vec<_>>());
             if self.one_in(3) {
-                effects.extend(self.grammar.expand(symbol, &place, &mut self.random));
+                effects.extend(self.grammar.expand(symbol, &place, &mut self.random).map(with_old_value));
             }
         }
     }

@@ -45,3 +45,13 @@ pub(in crate::generator) fn mark_events(outline: &mut Outline, mark: Construct, 
         }
     }
 }
+
+/// Lets the `Changed` of an `also` say that it carries the old value of the field that this `also` writes.
+pub(in crate::generator) fn with_old_value(effect: String) -> String {
+    let Some((target, change)) = effect.split_once(" { set { ").or_else(|| effect.split_once(" { clear { ")) else {
+        return effect;
+    };
+    let row = if target.starts_with("also each z") { "z" } else { target.trim_start_matches("also ") };
+    let field = change.split(' ').next().expect("a split has a first part");
+    effect.replace("emit Changed", &format!("emit Changed {{ {field} = {row}.{field} }}"))
+}

@@ -20,7 +20,7 @@
 
 mod also;
 mod calendar;
-mod events;
+pub(super) mod events;
 mod first_rows;
 mod keys;
 mod lifecycle;
