@@ -148,7 +148,7 @@ fn no_bound_contradicts_a_proof_with_inferred_invariants() {
 
     // One of these takes as long as ten of the other declarations with Z3.
     let declarations = Generator::all().with(Construct::Totals).declarations();
-    for (index, drawn) in declarations.take(scaled(40) / 10).enumerate() {
+    for (index, drawn) in declarations.take(scaled(40) / 5).enumerate() {
         prove_and_compare(&drawn, true, index % 10 == 0, &mut counts);
     }
 
