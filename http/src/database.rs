@@ -1,19 +1,31 @@
 //! A database whose kind is chosen when the program starts.
 
-use crate::pools;
 use crate::start_error::{StartError, variable};
+use crate::subcommands::{self, Invocation};
+use crate::{Mode, pools};
 use selvedge::Timestamp;
 use selvedge::query::{Page, PageRequest, Query};
 use selvedge::serve::RowRequest;
 use selvedge::storage::{Persistent, StoredRow};
 use selvedge::wire::Decode;
-use selvedge_sql::{Database, Erasure, Error, Message, SetAsideMessage, Status};
+use selvedge_sql::{Backend, Database, Erasure, Error, Message, SetAsideMessage, Status};
 use serde_core::Serialize;
 use serde_json::Value;
 use std::time::Duration;
 
 /// The time for a call of a worker or of the user's code. No client waits for these, so it is longer than that of a request.
 const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The remedy for a database that does not exist.
+pub(crate) const NO_DATABASE: &str = "check `DATABASE_URL`. To begin with an empty database, run this program once with the \
+    argument `create-database`, or use `connect_or_create` in the place of `connect`";
+
+/// What becomes of a database that lacks its file or its schema.
+#[derive(Clone, Copy)]
+pub(crate) enum IfMissing {
+    Create,
+    Refuse,
+}
 
 /// The outputs of `selvedge export sql`. That of a database which you do not use can be empty.
 #[derive(Clone, Copy, Debug)]
@@ -65,45 +77,75 @@ impl<S> From<Database<S, sqlx::Sqlite>> for AnyDatabase<S> {
 }
 
 impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
-    /// [Connects](Self::connect) to the URL in the environment variable `DATABASE_URL`, or else to `default_url`.
+    /// [Connects](Self::connect) to the URL in the environment variable `DATABASE_URL`. In [development](Mode), that
+    /// defaults to `development_url`.
+    ///
+    /// The program's arguments count too. With none, a missing database at `development_url` is created. With
+    /// `create-database`, any is. With `--help`, this prints the [subcommands](crate::Service::run_with_subcommands)
+    /// and ends the program.
     ///
     /// # Errors
-    /// As [`connect`](Self::connect).
-    pub async fn from_env(default_url: &str, schemas: Schemas<'_>) -> Result<Self, StartError> {
-        Self::connect(&variable("DATABASE_URL", default_url)?, schemas).await
+    /// As [`connect`](Self::connect), and if the variable is missing in production.
+    pub async fn from_env(development_url: &str, schemas: Schemas<'_>) -> Result<Self, StartError> {
+        let is_given = std::env::var_os("DATABASE_URL").is_some();
+        let if_missing = match Invocation::from_arguments() {
+            Invocation::Help => subcommands::exit_with_help(),
+            Invocation::CreateDatabase => IfMissing::Create,
+            Invocation::Serve if !is_given => IfMissing::Create,
+            Invocation::Serve | Invocation::Other => IfMissing::Refuse,
+        };
+        if Mode::from_env()? == Mode::Production && !is_given {
+            let remedy = "production has no default: set it, or set `SELVEDGE_MODE=development`";
+            return Err(StartError::new("read `DATABASE_URL`", remedy));
+        }
+        Self::open(&variable("DATABASE_URL", development_url)?, schemas, if_missing).await
     }
 
-    /// Opens the database at a URL that starts with `postgres:`, `postgresql:` or `sqlite:`, and creates a missing
-    /// schema or file. A call then waits at most two seconds for a connection, and has a
+    /// Opens the database at a URL that starts with `postgres:`, `postgresql:` or `sqlite:`. It creates none, except
+    /// `sqlite::memory:`. A call then waits at most two seconds for a connection, and has a
     /// [timeout](Self::with_timeout) of ten seconds. The environment variables `SELVEDGE_POOL_SIZE`,
     /// `SELVEDGE_POOL_WAIT_MS` and `SELVEDGE_CONNECT_WAIT_MS` change the pool.
     ///
     /// # Errors
-    /// If the URL is wrong, the database does not answer, or its schema does not fit the declaration.
+    /// If the URL is wrong, the database does not answer, or its schema is missing or does not fit the declaration.
     pub async fn connect(url: &str, schemas: Schemas<'_>) -> Result<Self, StartError> {
+        Self::open(url, schemas, IfMissing::Refuse).await
+    }
+
+    /// Like [`connect`](Self::connect), but it creates a missing schema, and a missing file for its owner alone.
+    ///
+    /// # Errors
+    /// As that method, and if creating fails.
+    pub async fn connect_or_create(url: &str, schemas: Schemas<'_>) -> Result<Self, StartError> {
+        Self::open(url, schemas, IfMissing::Create).await
+    }
+
+    async fn open(url: &str, schemas: Schemas<'_>, if_missing: IfMissing) -> Result<Self, StartError> {
         let settings = pools::Settings::from_env()?;
-        let opened = match url.split(':').next() {
+        let database: Self = match url.split(':').next() {
             #[cfg(feature = "postgres")]
             Some("postgres" | "postgresql") => {
                 let pool = pools::postgres(url, settings).await.map_err(unreachable)?;
-                let opened = Database::open_or_create(pool, schemas.postgres).await;
-                opened.map(|database| selvedge_sql::internal::with_connection_wait(database, settings.wait).into())
+                let database = open_schema(pool, schemas.postgres, if_missing).await?;
+                selvedge_sql::internal::with_connection_wait(database, settings.wait).into()
             }
             #[cfg(feature = "sqlite")]
             Some("sqlite") => {
-                let (writer, readers) = pools::sqlite(url, settings).await.map_err(unreachable)?;
-                let opened = Database::open_or_create(writer, schemas.sqlite).await;
-                opened.map(|database| match readers {
+                let if_missing = if crate::sqlite_file::is_in_memory(url) { IfMissing::Create } else { if_missing };
+                let file = crate::sqlite_file::connect_options(url, if_missing)?;
+                let (writer, readers) = pools::sqlite(file, settings).await.map_err(unreachable)?;
+                let database = open_schema(writer, schemas.sqlite, if_missing).await?;
+                match readers {
                     Some(readers) => database.with_readers(readers).into(),
                     None => database.into(),
-                })
+                }
             }
             _ => {
                 let remedy = "its URL must start with `postgres:` or `sqlite:`, and `selvedge-http` needs that feature";
                 return Err(StartError::new("connect to the database", remedy));
             }
         };
-        opened.map(Self::with_some_timeout).map_err(|error| StartError::new("open the database", error))
+        Ok(database.with_some_timeout())
     }
 
     /// Executes a command, as [`Database::run`] does. Nobody checks its actor.
@@ -301,6 +343,25 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
     pub(crate) async fn close(&self) {
         with_database!(self, database => database.close().await);
     }
+}
+
+async fn open_schema<S: Persistent<Reply: Decode>, B: Backend>(
+    pool: sqlx::Pool<B>,
+    script: &str,
+    if_missing: IfMissing,
+) -> Result<Database<S, B>, StartError> {
+    const ACTION: &str = "open the database";
+
+    let opened = match if_missing {
+        IfMissing::Create => Database::open_or_create(pool, script).await,
+        IfMissing::Refuse => selvedge_sql::internal::open_own(pool).await,
+    };
+    opened.map_err(|error| match error {
+        Error::Version { system, schema, .. } if schema.is_empty() => {
+            StartError::new(ACTION, format!("it has no tables of `{system}`: {NO_DATABASE}"))
+        }
+        error => StartError::new(ACTION, error),
+    })
 }
 
 fn unreachable(error: sqlx::Error) -> StartError {

@@ -33,6 +33,7 @@
 //! | [`Api`], [`Identity`] | the routes of `selvedge export openapi`; who sends a request |
 //! | [`respond`], [`Problem`] | the response with a reply, and that to a request which has none |
 //! | [`AnyDatabase`] | `PostgreSQL` or `SQLite`, as a URL chooses |
+//! | [`Mode`] | development or production |
 //! | [`Service`] | a whole program, made of the items below |
 //! | [`health`], [`metrics`], [`run_timers`], [`run_outbox`], [`stop_signal`] | these parts alone, for an existing application |
 //!
@@ -48,15 +49,19 @@ mod health;
 mod identity;
 mod log_limit;
 mod metrics;
+mod mode;
 mod origins;
 mod parameters;
 mod pools;
 #[cfg(feature = "postgres")]
 mod postgres_url;
 mod problem;
+mod receivers;
 mod request;
 mod service;
 mod session;
+#[cfg(feature = "sqlite")]
+mod sqlite_file;
 mod start_error;
 mod subcommands;
 mod threads;
@@ -67,6 +72,7 @@ pub use database::{AnyDatabase, Schemas};
 pub use health::health;
 pub use identity::Identity;
 pub use metrics::metrics;
+pub use mode::Mode;
 pub use problem::Problem;
 pub use selvedge_sql::{self, Message};
 pub use service::{Service, stop_signal};

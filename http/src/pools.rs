@@ -38,6 +38,14 @@ pub(crate) async fn postgres(url: &str, settings: Settings) -> sqlx::Result<sqlx
     /// The time for that test. The test of `sqlx` has no limit, and would leave none to replace a silent connection.
     const PING_TIMEOUT: Duration = Duration::from_secs(1);
 
+    let server = crate::postgres_url::connect_options(url)?;
+    tracing::info!(
+        host = ?server.get_socket().map_or(server.get_host().into(), |folder| folder.to_string_lossy()),
+        port = server.get_port(),
+        name = ?server.get_database().unwrap_or(server.get_username()),
+        "the database is PostgreSQL"
+    );
+
     let options =
         sqlx::postgres::PgPoolOptions::new().max_connections(settings.connections).acquire_timeout(settings.connect);
     let options = options.test_before_acquire(false).before_acquire(|connection, about| {
@@ -48,18 +56,18 @@ pub(crate) async fn postgres(url: &str, settings: Settings) -> sqlx::Result<sqlx
             Ok(matches!(tokio::time::timeout(PING_TIMEOUT, connection.ping()).await, Ok(Ok(()))))
         })
     });
-    options.connect_with(crate::postgres_url::connect_options(url)?).await
+    options.connect_with(server).await
 }
 
 /// Returns the pool for writing, and for a file one for reading.
 #[cfg(feature = "sqlite")]
 pub(crate) async fn sqlite(
-    url: &str,
+    file: sqlx::sqlite::SqliteConnectOptions,
     settings: Settings,
 ) -> sqlx::Result<(sqlx::SqlitePool, Option<sqlx::SqlitePool>)> {
-    use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
+    use sqlx::sqlite::{SqliteJournalMode, SqlitePoolOptions};
 
-    let file = url.parse::<SqliteConnectOptions>()?.create_if_missing(true).journal_mode(SqliteJournalMode::Wal);
+    let file = file.journal_mode(SqliteJournalMode::Wal);
     let options = SqlitePoolOptions::new().acquire_timeout(settings.wait);
     // SQLite has one writer, and the queue of the pool is fairer than SQLite's own waiting. A database in memory ends
     // with its connection, so that one stays.
@@ -67,32 +75,9 @@ pub(crate) async fn sqlite(
     let writer = writer.connect_with(file.clone()).await?;
 
     // Only with a write-ahead log do readers and the writer not wait for each other. A database in memory has none.
-    let select = "SELECT journal_mode, sqlite_version() FROM pragma_journal_mode";
-    let (mode, version): (String, String) = sqlx::query_as(select).fetch_one(&writer).await?;
+    let mode: String = sqlx::query_scalar("PRAGMA journal_mode").fetch_one(&writer).await?;
     if mode != "wal" {
-        // This is what an empty variable leaves of `sqlite:$FILE`.
-        if file.get_filename().as_os_str().is_empty() {
-            tracing::warn!("the URL of the database names no file, so all rows are lost when the program ends");
-        }
         return Ok((writer, None));
     }
-
-    if has_wal_reset_bug(&version) {
-        tracing::warn!(
-            version,
-            "this SQLite can corrupt a file that several processes write to: `cargo update libsqlite3-sys` gets 3.51.3 or later"
-        );
-    }
     Ok((writer, Some(options.max_connections(4).connect_lazy_with(file))))
-}
-
-/// See <https://sqlite.org/wal.html#the_wal_reset_bug>. Two older branches have got the correction too.
-#[cfg(feature = "sqlite")]
-fn has_wal_reset_bug(version: &str) -> bool {
-    let numbers: Vec<u32> = version.split('.').map_while(|part| part.parse().ok()).collect();
-    match numbers[..] {
-        [3, 44, patch] => patch < 6,
-        [3, 50, patch] => patch < 7,
-        _ => numbers[..] < [3, 51, 3][..],
-    }
 }

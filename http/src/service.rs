@@ -2,7 +2,6 @@
 
 use crate::database::with_database;
 use crate::start_error::{StartError, variable};
-use crate::threads::Threads;
 use crate::workers::{self, Copies, SendError};
 use crate::{AnyDatabase, connections, health, metrics, origins, run_timers, subcommands};
 use axum::Router;
@@ -19,7 +18,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
-use tracing::{error, info, warn};
+use tracing::{info, warn};
 
 /// The time for open requests and rounds after the signal to stop. Kubernetes kills a process after 30 seconds.
 const GRACE: Duration = Duration::from_secs(25);
@@ -32,11 +31,18 @@ type Stop = futures_util::future::Shared<BoxFuture<'static, ()>>;
 /// A worker for the outbox that has not started yet. It gets the longest pause between attempts, if one is set.
 type Worker = Box<dyn FnOnce(Option<Duration>, Stop) -> BoxFuture<'static, ()> + Send>;
 
+/// Who sends the messages of the outbox.
+enum Sender {
+    Nobody,
+    Service(Worker),
+    Other,
+}
+
 /// A program that serves your routes and `GET /health`, and runs the workers.
 pub struct Service<S> {
     database: AnyDatabase<S>,
     routes: Router,
-    outbox: Option<Worker>,
+    outbox: Sender,
     longest_pause: Option<Duration>,
     key_age: Option<Duration>,
     history_age: Option<Duration>,
@@ -55,13 +61,14 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     #[must_use]
     pub fn new(database: impl Into<AnyDatabase<S>>, routes: Router) -> Self {
         let database = database.into().with_some_timeout();
-        Self { database, routes, outbox: None, longest_pause: None, key_age: None, history_age: None }
+        Self { database, routes, outbox: Sender::Nobody, longest_pause: None, key_age: None, history_age: None }
     }
 
     /// Adds a worker for the outbox. It passes each message to `send` with its event as the generated enum `Event`, and
     /// executes the commands that come `from` the event. See [`selvedge_sql::Outbox::send_due`].
     ///
-    /// Each call of `send` has a thread to itself, so it may block. While calls hang, up to seven further workers step in.
+    /// Each call of `send` has a thread to itself, so it may block. Calls that hang delay only their own kind of event,
+    /// and the later messages of their rows.
     #[must_use]
     pub fn on_event<Event, Sent, E>(self, send: impl Fn(Message, Event) -> Sent + Send + Sync + 'static) -> Self
     where
@@ -71,26 +78,31 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     {
         let database = self.database.clone();
         let worker = move |longest_pause: Option<Duration>, stop| {
-            let threads = Threads::new();
             let send = Arc::new(send);
-            let send_apart = move |message, event| {
+            let call = move |message, event| {
                 let send = send.clone();
-                threads.run(async move { send(message, event).await.map_err(Into::<SendError>::into) }.boxed())
+                async move { send(message, event).await.map_err(Into::<SendError>::into) }.boxed()
             };
 
             with_database!(database, database => {
                 let new_worker = move || match longest_pause {
-                    Some(pause) => database.outbox().with_longest_pause(pause).with_attempts(attempts_for(pause)),
+                    Some(pause) => database.outbox().with_longest_pause(pause),
                     None => database.outbox(),
                 };
-                workers::run_outbox_with_spares(new_worker, send_apart, stop).boxed()
+                workers::run_outbox_with_spares(new_worker, call, stop).boxed()
             })
         };
-        Self { outbox: Some(Box::new(worker)), ..self }
+        Self { outbox: Sender::Service(Box::new(worker)), ..self }
     }
 
-    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour. With a
-    /// shorter one a message gets more attempts, so that it is still tried for about eight hours.
+    /// Says that another worker sends the outbox, such as [`run_outbox`](crate::run_outbox) or another program.
+    #[must_use]
+    pub fn with_outbox_elsewhere(self) -> Self {
+        Self { outbox: Sender::Other, ..self }
+    }
+
+    /// Sets the pause at which those between the attempts of a message stop growing. See
+    /// [`selvedge_sql::Outbox::with_longest_pause`].
     #[must_use]
     pub fn with_longest_pause(self, pause: Duration) -> Self {
         Self { longest_pause: Some(pause), ..self }
@@ -116,7 +128,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// As [`run`](Self::run), and if the subcommand is unknown or fails.
     ///
     /// # Panics
-    /// As [`run_until`](Self::run_until).
+    /// As [`run`](Self::run).
     pub async fn run_with_subcommands(self) -> Result<(), StartError> {
         let arguments: Result<Vec<_>, _> = std::env::args_os().skip(1).map(std::ffi::OsString::into_string).collect();
         let arguments = arguments.map_err(|_| StartError::new("read the arguments", "one is not UTF-8"))?;
@@ -138,7 +150,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// If an address is wrong or in use, or a setting cannot work.
     ///
     /// # Panics
-    /// As [`run_until`](Self::run_until).
+    /// If your routes have `GET /health` too.
     pub async fn run(self) -> Result<(), StartError> {
         self.check_settings()?;
         let routes = origins::allow_listed(self.all_routes())?;
@@ -167,10 +179,10 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     /// and the rounds of the workers, and closes the pool.
     ///
     /// # Panics
-    /// If your routes have `GET /health` too.
+    /// If your routes have `GET /health` too, or a setting cannot work.
     pub async fn run_until(self, listener: TcpListener, stop: impl Future<Output = ()> + Send + 'static) {
         if let Err(error) = self.check_settings() {
-            error!("{error}");
+            panic!("{error}");
         }
         let routes = self.all_routes();
         self.serve(routes, listener, stop.boxed().shared()).await;
@@ -182,7 +194,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 
     async fn serve(self, routes: Router, listener: TcpListener, stop: Stop) {
-        if self.outbox.is_none() {
+        if matches!(self.outbox, Sender::Nobody) {
             warn!("without `on_event`, events stay in the outbox unless another worker sends them");
         }
 
@@ -192,7 +204,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
         let mut tasks = JoinSet::new();
         tasks.spawn(connections::serve(listener, routes, stop.clone()));
         tasks.spawn(spawned(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed())));
-        if let Some(worker) = outbox {
+        if let Sender::Service(worker) = outbox {
             tasks.spawn(spawned(worker(longest_pause, stop.clone())));
         }
         for (copies, age) in [(Copies::Keys, key_age), (Copies::History, history_age)] {
@@ -218,28 +230,36 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 
     fn check_settings(&self) -> Result<(), StartError> {
-        let timeout = with_database!(&self.database, database => database.timeout());
-        let problem = if timeout.is_some_and(|timeout| timeout.is_zero()) {
-            "with a timeout of zero each call of the database fails: give `with_timeout` some seconds"
-        } else if self.key_age.is_some_and(|age| age < FIRST_RETRY) {
-            "a key would expire before a client repeats its command: give `expire_keys_after` at least a second"
-        } else if self.longest_pause.is_some_and(|pause| pause < FIRST_RETRY) {
-            "the first pause of a message is a second: give `with_longest_pause` at least that"
-        } else {
-            return Ok(());
-        };
-        Err(StartError::new("use the settings", problem))
+        let refuse = |problem: &str| Err(StartError::new("use the settings", problem));
+        if with_database!(&self.database, database => database.timeout()).is_some_and(|timeout| timeout.is_zero()) {
+            return refuse("with a timeout of zero each call of the database fails: give `with_timeout` some seconds");
+        }
+        if self.key_age.is_some_and(|age| age < FIRST_RETRY) {
+            return refuse(
+                "a key would expire before a client repeats its command: give `expire_keys_after` at least a second",
+            );
+        }
+
+        if let Some(pause) = self.longest_pause {
+            if pause < FIRST_RETRY {
+                return refuse("the first pause of a message is a second: give `with_longest_pause` at least that");
+            }
+            let exceeded =
+                with_database!(&self.database, it => it.outbox().with_longest_pause(pause).exceeded_delays());
+            if let Some(problem) = exceeded.first() {
+                return refuse(problem);
+            }
+        }
+
+        match (&self.outbox, S::CONSUMERS.iter().find(|consumer| consumer.is_own)) {
+            (Sender::Nobody, Some(consumer)) => refuse(&format!(
+                "`{}` comes from an event, and would never run: call `on_event`, or `with_outbox_elsewhere` if another \
+                 worker sends the outbox",
+                consumer.command
+            )),
+            _ => Ok(()),
+        }
     }
-}
-
-/// The number of attempts that outlast an outage of about eight hours, as those of a worker without settings do.
-fn attempts_for(longest_pause: Duration) -> u32 {
-    /// The number of pauses that are shorter than an hour.
-    const GROWING: u32 = 12;
-
-    let pause = longest_pause.clamp(FIRST_RETRY, Duration::from_hours(1));
-    let steady = Duration::from_hours(8).as_millis() / pause.as_millis();
-    GROWING + u32::try_from(steady).expect("at most one for each second")
 }
 
 /// Listens on the address that an environment variable has chosen.

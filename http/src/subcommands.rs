@@ -12,6 +12,7 @@ use std::fmt;
 use std::io::{self, Write};
 
 const USAGE: &str = "Without arguments, the program serves. Its subcommands use the same database:
+  create-database     creates the file and the tables, unless they exist
   status              counts the messages, shows how late the timers are, and fails unless the database is ready
   messages            lists the messages that have failed, with the cause
   send-again SEQ      makes such a message due, with all its attempts
@@ -26,13 +27,35 @@ const USAGE: &str = "Without arguments, the program serves. Its subcommands use 
                       lists what mentions a person, such as `user=ann tenant=acme`; with `--confirm`, it does what
                       `erase` and `erase-callers` do to the commands that have all these values";
 
-const NEW_DATABASE: &str =
-    "no service has used this database, and its tables were created just now: check `DATABASE_URL` and the folder";
-
 /// The number of messages that one query returns.
 const PAGE: u32 = 1000;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
+
+/// What the program's arguments ask for, as far as that matters before the database is open.
+pub(crate) enum Invocation {
+    Serve,
+    Help,
+    CreateDatabase,
+    Other,
+}
+
+impl Invocation {
+    pub(crate) fn from_arguments() -> Self {
+        let arguments: Vec<_> = std::env::args_os().skip(1).collect();
+        match &arguments[..] {
+            [] => Self::Serve,
+            [only] if only == "create-database" => Self::CreateDatabase,
+            [only] if only == "help" || only == "-h" => Self::Help,
+            _ if arguments.iter().any(|it| it == "--help") => Self::Help,
+            _ => Self::Other,
+        }
+    }
+}
+
+pub(crate) fn exit_with_help() -> ! {
+    std::process::exit(print(&USAGE).is_err().into())
+}
 
 /// The failure of a subcommand that has done all that it could, and printed that.
 #[derive(Debug)]
@@ -58,8 +81,8 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
     let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
     let result = match arguments[..] {
         ["help" | "--help" | "-h"] => print(&USAGE),
-        // After a mistake in the URL, each answer would say that all is well.
-        _ if with_database!(database, database => internal::is_new(database)) => Err(NEW_DATABASE.into()),
+        // Opening the database has done that.
+        ["create-database"] => database.check_ready().await.map_err(Into::into),
         ["status"] => status(database).await,
         ["messages"] => messages(database).await,
         ["send-again", seq] => resume(database, seq, Remedy::SendAgain).await,

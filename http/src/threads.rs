@@ -10,7 +10,7 @@ use futures_util::future::BoxFuture;
 use tokio::runtime::{Builder, Handle, Runtime};
 use tokio::sync::oneshot;
 
-/// A call that blocks for ever keeps its thread. When all are taken, further messages fail by their timeout.
+/// A call that blocks for ever keeps its thread. When all are taken, further messages for this pool fail by their timeout.
 const MAX_THREADS: usize = 256;
 
 /// A pool of threads that nobody waits for.

@@ -2,23 +2,26 @@
 
 use crate::AnyDatabase;
 use crate::log_limit::LogLimit;
-use futures_util::FutureExt;
-use futures_util::future::{BoxFuture, join_all};
+use crate::receivers::Receivers;
+use futures_util::future::BoxFuture;
+use futures_util::stream::FuturesUnordered;
+use futures_util::{FutureExt, StreamExt};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_sql::{Backend, Error, Message, Outbox, OutboxFailure, Timers};
+use selvedge_sql::{Backend, Error, Message, Outbox, OutboxRound, Timers};
+use std::collections::VecDeque;
 use std::panic::AssertUnwindSafe;
 use std::pin::{Pin, pin};
-use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use tokio::time::Instant;
 use tracing::{error, warn};
 
 /// The pause after a round that has failed as a whole.
 const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
-/// The time after which the round of a worker for the outbox counts as slow.
-const SLOW_ROUND: Duration = Duration::from_secs(1);
-/// The number of those workers in a service. All but one are spares.
-const OUTBOX_WORKERS: usize = 8;
+/// The time after which a round for the outbox counts as slow, so that a spare worker starts the next.
+const SLOW_ROUND: Duration = Duration::from_millis(500);
+/// The greatest number of such rounds that wait for the database, and not for a receiver.
+const MAX_WAITING_ROUNDS: usize = 4;
 /// The time between two searches for old copies, unless they expire sooner.
 const LONGEST_EXPIRY_PAUSE: Duration = Duration::from_hours(1);
 /// The same after a search that has failed.
@@ -55,7 +58,7 @@ pub async fn run_timers<S: Persistent<Reply: Decode>, B: Backend>(
 ///
 /// It first logs a warning for each `delay` of the declaration that its pauses can exceed.
 pub async fn run_outbox<S, B, Event, Sent, E>(
-    outbox: Outbox<S, B>,
+    mut outbox: Outbox<S, B>,
     send: impl Fn(Message, Event) -> Sent,
     stop: impl Future<Output = ()>,
 ) where
@@ -65,63 +68,12 @@ pub async fn run_outbox<S, B, Event, Sent, E>(
     Sent: Future<Output = Result<(), E>>,
     E: Into<Box<dyn std::error::Error + Send + Sync>>,
 {
-    warn_of_delays(&outbox);
-    run_rounds(outbox, &send, &[], &RoundStart::default(), stop).await;
-}
-
-/// Like [`run_outbox`], with several workers. A round ends with its slowest message, so each further worker steps in
-/// while all before it are in slow rounds.
-pub(crate) async fn run_outbox_with_spares<S: Persistent<Reply: Decode>, B: Backend, Event: Decode>(
-    new_worker: impl Fn() -> Outbox<S, B>,
-    send: impl Fn(Message, Event) -> BoxFuture<'static, Result<(), SendError>>,
-    stop: impl Future<Output = ()> + Clone,
-) {
-    warn_of_delays(&new_worker());
-
-    let starts: [RoundStart; OUTBOX_WORKERS] = Default::default();
-    let mut workers = Vec::new();
-    for (index, own) in starts.iter().enumerate() {
-        let worker = if index == 0 { new_worker() } else { new_worker().into_spare() };
-        workers.push(run_rounds(worker, &send, &starts[..index], own, stop.clone()));
-    }
-    join_all(workers).await;
-}
-
-fn warn_of_delays<S: Persistent<Reply: Decode>, B: Backend>(outbox: &Outbox<S, B>) {
     for problem in outbox.exceeded_delays() {
         warn!("{problem}");
     }
-}
 
-/// The instant at which a worker has begun its round, while it is in one.
-#[derive(Default)]
-struct RoundStart(Mutex<Option<Instant>>);
-
-impl RoundStart {
-    fn set(&self, start: Option<Instant>) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = start;
-    }
-
-    fn is_slow(&self) -> bool {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).is_some_and(|start| start.elapsed() >= SLOW_ROUND)
-    }
-}
-
-/// Runs the rounds of one worker, while those of the `earlier` workers are all slow.
-async fn run_rounds<S, B, Event, Sent, E>(
-    mut outbox: Outbox<S, B>,
-    send: &impl Fn(Message, Event) -> Sent,
-    earlier: &[RoundStart],
-    own: &RoundStart,
-    stop: impl Future<Output = ()>,
-) where
-    S: Persistent<Reply: Decode>,
-    B: Backend,
-    Event: Decode,
-    Sent: Future<Output = Result<(), E>>,
-    E: Into<Box<dyn std::error::Error + Send + Sync>>,
-{
     // Otherwise one message would end the program several times before it is set aside.
+    let send = &send;
     let send = |message, event| {
         let sent = AssertUnwindSafe(async move { send(message, event).await.map_err(Into::into) });
         sent.catch_unwind().map(|result| result.unwrap_or_else(|_| Err(SendError::from(PANICKED))))
@@ -129,28 +81,77 @@ async fn run_rounds<S, B, Event, Sent, E>(
 
     let mut stop = pin!(stop);
     let mut log_limit = LogLimit::new("outbox");
-    // After a round that has failed, only this worker can store its results.
-    let mut has_failed = false;
     loop {
-        let mut pause = Ok(SLOW_ROUND / 4);
-        if has_failed || earlier.iter().all(RoundStart::is_slow) {
-            own.set(Some(Instant::now()));
-            pause = outbox.send_due(&send).await.map(|round| {
-                log_failures(log_limit.admit(&round.failures));
-                round.pause
-            });
-            own.set(None);
-        }
-
-        has_failed = pause.is_err();
+        let pause = outbox.send_due(&send).await.map(|round| log_failures(&round, &mut log_limit));
         if is_stopped("outbox", pause, stop.as_mut()).await {
             return;
         }
     }
 }
 
-fn log_failures(failures: &[OutboxFailure]) {
-    for failure in failures {
+/// Like [`run_outbox`], but a round that is slow does not delay the next, and each kind of event has its own threads.
+pub(crate) async fn run_outbox_with_spares<S: Persistent<Reply: Decode>, B: Backend, Event: Decode>(
+    new_worker: impl Fn() -> Outbox<S, B>,
+    call: impl Fn(Message, Event) -> BoxFuture<'static, Result<(), SendError>>,
+    stop: impl Future<Output = ()>,
+) {
+    let receivers = Receivers::default();
+    let send = &|message, event| receivers.run(message, |message| call(message, event));
+
+    let mut stop = pin!(stop);
+    let mut log_limit = LogLimit::new("outbox");
+    let mut idle = VecDeque::from([new_worker()]);
+    let mut rounds = FuturesUnordered::new();
+    let mut latest = 0_u64;
+    let mut next_start = Instant::now();
+    loop {
+        tokio::select! {
+            biased;
+            () = &mut stop => break,
+            Some((number, worker, result)) = rounds.next() => {
+                let result: Result<OutboxRound, Error> = result;
+                let worker: Outbox<S, B> = worker;
+                if result.is_err() {
+                    // Only this worker can store the results of its round.
+                    idle.push_front(worker);
+                } else if !worker.is_spare() || idle.is_empty() {
+                    idle.push_back(worker);
+                }
+
+                let pause = pause_after("outbox", result.map(|round| log_failures(&round, &mut log_limit)));
+                if number == latest {
+                    next_start = Instant::now() + pause;
+                }
+            }
+            () = sleep_until(next_start) => {
+                next_start = Instant::now() + SLOW_ROUND;
+                if rounds.len() < MAX_WAITING_ROUNDS + receivers.calls() {
+                    let mut worker = idle.pop_front().unwrap_or_else(|| new_worker().into_spare());
+                    latest += 1;
+                    rounds.push(async move {
+                        let result = worker.send_due(send).await;
+                        (latest, worker, result)
+                    });
+                }
+            }
+        }
+    }
+
+    while let Some((_, _, result)) = rounds.next().await {
+        pause_after("outbox", result.map(|round| log_failures(&round, &mut log_limit)));
+    }
+}
+
+async fn sleep_until(instant: Instant) {
+    // Even a sleep of no time lasts until the next millisecond.
+    if instant > Instant::now() {
+        tokio::time::sleep_until(instant).await;
+    }
+}
+
+/// Logs the failures of a round, and returns its pause.
+fn log_failures(round: &OutboxRound, log_limit: &mut LogLimit) -> Duration {
+    for failure in log_limit.admit(&round.failures) {
         let (seq, attempts, error) = (failure.seq, failure.attempts, failure.error.to_string());
         if failure.is_set_aside {
             error!(seq, attempts, ?error, "a message is set aside");
@@ -158,6 +159,7 @@ fn log_failures(failures: &[OutboxFailure]) {
             warn!(seq, attempts, ?error, "a message has failed");
         }
     }
+    round.pause
 }
 
 /// The copies of commands that can expire.
@@ -184,12 +186,19 @@ pub(crate) async fn expire<S: Persistent<Reply: Decode>>(database: AnyDatabase<S
     }
 }
 
-/// Waits until the next round. Returns true if the worker is to stop instead.
-async fn is_stopped(worker: &str, pause: Result<Duration, Error>, stop: Pin<&mut impl Future<Output = ()>>) -> bool {
-    let pause = pause.unwrap_or_else(|error| {
+/// The pause that a round asks for. If it has failed, this logs the error.
+fn pause_after(worker: &str, round: Result<Duration, Error>) -> Duration {
+    round.unwrap_or_else(|error| {
         error!(worker, error = ?error.to_string(), "a round has failed");
         PAUSE_AFTER_ERROR
-    });
-    // Even a sleep of no time lasts until the next millisecond.
-    if pause.is_zero() { stop.now_or_never().is_some() } else { tokio::time::timeout(pause, stop).await.is_ok() }
+    })
+}
+
+/// Waits until the next round. Returns true if the worker is to stop instead.
+async fn is_stopped(worker: &str, round: Result<Duration, Error>, stop: Pin<&mut impl Future<Output = ()>>) -> bool {
+    tokio::select! {
+        biased;
+        () = stop => true,
+        () = sleep_until(Instant::now() + pause_after(worker, round)) => false,
+    }
 }

@@ -44,8 +44,6 @@ pub struct Database<S, B: Backend> {
     pub(crate) failed_rows: Arc<Mutex<FailedRows>>,
     pub(crate) pool: LimitedPool<B>,
     pub(crate) file: Option<Arc<OpenedFile>>,
-    /// True if the call that opened it has created the schema.
-    pub(crate) is_new: bool,
     pub(crate) history: History,
     pub(crate) has_history_index: bool,
     /// True if triggers of the user could change what a command writes.
@@ -85,7 +83,6 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             failed_rows: Arc::default(),
             pool,
             file,
-            is_new: false,
             history: History::Off,
             has_history_index,
             reads_back,
@@ -105,8 +102,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             return Ok(database);
         }
 
-        let is_new = schema::create::<S, B>(&pool, schema).await?;
-        Ok(Self { is_new, ..Self::open(pool).await? })
+        schema::create::<S, B>(&pool, schema).await?;
+        Self::open(pool).await
     }
 
     /// Records every command with its reply in the table `selvedge_history`.

@@ -11,13 +11,16 @@ use serde_core::Serialize;
 
 pub use crate::erasure::by_person::{ErasureMode, Mention, erase_person};
 pub use crate::long_work::spawned;
-pub use crate::outbox::Remedy;
+pub use crate::outbox::{Busy, Remedy};
 pub use crate::person::Person;
 
-/// Returns true if the call that opened the database has created its schema.
-#[must_use]
-pub fn is_new<S, B: Backend>(database: &Database<S, B>) -> bool {
-    database.is_new
+/// Like [`Database::open`], but it refuses the tables of another tenant as [`Database::open_or_create`] does.
+///
+/// # Errors
+/// As these two.
+pub async fn open_own<S: Persistent<Reply: Decode>, B: Backend>(pool: sqlx::Pool<B>) -> Result<Database<S, B>, Error> {
+    crate::search_path::check::<B>(&mut *pool.acquire().await?, S::SYSTEM).await?;
+    Database::open(pool).await
 }
 
 /// Limits the wait of a call for a connection to `PostgreSQL`. One that is being opened still gets the time of the pool.

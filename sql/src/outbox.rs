@@ -11,12 +11,14 @@ mod batch;
 mod claim;
 mod deaths;
 mod deliver;
+mod policy;
 mod queue;
 mod route;
 mod set_aside;
 mod upgrade;
 mod worker;
 
+pub use batch::Busy;
 pub(crate) use deaths::Backlog;
 pub(crate) use set_aside::Failed;
 pub use set_aside::{Remedy, SetAsideMessage};

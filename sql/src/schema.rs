@@ -52,18 +52,15 @@ pub async fn build_indexes<B: Backend>(pool: &Pool<B>, step: &str) -> Result<(),
     Ok(())
 }
 
-/// Runs the script unless the system has a schema. Returns true if it has run.
-pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &str) -> Result<bool, Error> {
+/// Runs the script unless the system has a schema.
+pub(crate) async fn create<S: Persistent, B: Backend>(pool: &Pool<B>, script: &str) -> Result<(), Error> {
     let mut transaction = begin_change(pool).await?;
-    let is_missing = versions::<B>(&mut transaction, S::SYSTEM).await?.is_empty();
-    if is_missing {
+    if versions::<B>(&mut transaction, S::SYSTEM).await?.is_empty() {
         crate::encoding::check::<B>(&mut transaction, script).await?;
         B::fetch(&mut transaction, script.to_owned(), Vec::new()).await?;
         verify::<S, B>(&mut transaction).await?;
     }
-
-    transaction.commit().await?;
-    Ok(is_missing)
+    Ok(transaction.commit().await?)
 }
 
 /// Starts a transaction that waits for other programs that change the schema.

@@ -46,8 +46,10 @@ pub const TEMPLATES: &[Template] = &[
         program: &[
             ("src/main.rs", include_str!("../../templates/service/main.rs")),
             ("src/credentials.rs", include_str!("../../templates/service/credentials.rs")),
+            ("src/endpoint.rs", include_str!("../../templates/service/endpoint.rs")),
             ("src/key_cache.rs", include_str!("../../templates/service/key_cache.rs")),
             ("src/keys.rs", include_str!("../../templates/service/keys.rs")),
+            ("src/receivers.rs", include_str!("../../templates/service/receivers.rs")),
             ("src/tokens.rs", include_str!("../../templates/service/tokens.rs")),
             ("src/webhooks.rs", include_str!("../../templates/service/webhooks.rs")),
             ("tests/application.rs", include_str!("../../templates/service/application.rs")),

@@ -11,7 +11,7 @@ FROM debian:trixie-slim
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /source/target/release/{package} /usr/local/bin/
 USER 65534:65534
-# Pass DATABASE_URL, TOKEN_KEYS, TOKEN_ISSUER, TOKEN_AUDIENCE and WEBHOOK_SECRET.
+# Pass DATABASE_URL, TOKEN_KEYS, TOKEN_ISSUER, TOKEN_AUDIENCE, WEBHOOK_SECRET, PROVIDER_URL and MAIL_URL.
 ENV ADDRESS=0.0.0.0:3000
 EXPOSE 3000
 ENTRYPOINT ["/usr/local/bin/{package}"]

@@ -1,15 +1,18 @@
 //! Serves the tickets on `ADDRESS` from `DATABASE_URL`. `--help` lists the subcommands for operators.
 mod credentials;
+mod endpoint;
 mod key_cache;
 mod keys;
+mod receivers;
 mod tokens;
 mod webhooks;
 
 use axum::{http::request::Parts, routing::post};
 use credentials::Trust;
-use selvedge_example_tickets::{Caller, Command, Event, Tenant, TicketsStore, User};
-use selvedge_http::{AnyDatabase, Api, Identity, Message, Problem, Schemas, Service, StartError};
-use std::io::{self, Write};
+use receivers::Receivers;
+use selvedge_example_tickets::{Caller, Command, Tenant, TicketsStore, User};
+use selvedge_http::{AnyDatabase, Api, Identity, Problem, Schemas, Service, StartError};
+use std::io;
 use std::time::Duration;
 use webhooks::{Events, webhook};
 
@@ -23,11 +26,14 @@ pub(crate) async fn main() -> Result<(), StartError> {
     // By default, a log on a full disk would end the program.
     tracing_subscriber::fmt().with_writer(io::stderr).log_internal_errors(false).init();
     let trust: &Trust = Box::leak(Box::new(Trust::from_env().await?));
-    let events: &Events = Box::leak(Box::new(Events::from_env()?));
+    let receivers: &Receivers = Box::leak(Box::new(Receivers::from_env(trust)?));
     let database = Database::from_env("sqlite:tickets.db", SCHEMAS).await?;
+    let events: &Events = Box::leak(Box::new(Events::from_env()?));
+    trust.warn_of_headers();
 
     let api = Api::new(database.clone(), move |head| identify(trust, head));
     let routes = api.router().route("/provider", post(webhook)).with_state((trust, events, database.clone()));
+    let send = move |message, event| async move { receivers.send(&message, &event) };
     let service = Service::new(database, routes).on_event(send);
     service.expire_keys_after(Duration::from_hours(24)).run_with_subcommands().await
 }
@@ -41,9 +47,4 @@ async fn identify(trust: &Trust, head: Parts) -> Result<Identity<TicketsStore>, 
     actors.retain(|(name, _)| claims.roles.iter().any(|role| role == name));
     actors.first().ok_or_else(|| Problem::forbidden("the role is unknown"))?;
     Ok(actors.into_iter().fold(Identity::new(claims.user, caller), |identity, (_, actor)| identity.acting_as(actor)))
-}
-
-/// Prints each event. Call the provider and the mail service here instead; after an error the event comes again.
-async fn send(message: Message, _: Event) -> io::Result<()> {
-    writeln!(io::stdout(), "{}", message.event)
 }

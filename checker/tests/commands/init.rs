@@ -46,8 +46,10 @@ fn the_service_is_the_example_under_another_name() {
     let code = [
         "src/main.rs",
         "src/credentials.rs",
+        "src/endpoint.rs",
         "src/key_cache.rs",
         "src/keys.rs",
+        "src/receivers.rs",
         "src/tokens.rs",
         "src/webhooks.rs",
         "tests/application.rs",

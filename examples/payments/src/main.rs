@@ -1,4 +1,4 @@
-//! Serves payments on `ADDRESS` (default `127.0.0.1:3000`) from `DATABASE_URL` (default `sqlite:payments.db`).
+//! Serves payments on `ADDRESS` (default `127.0.0.1:3000`) from `DATABASE_URL` (in development `sqlite:payments.db`).
 
 use selvedge_example_payments::{Event, SCHEMAS, routes};
 use selvedge_http::{AnyDatabase, Message, Service, StartError};

@@ -120,7 +120,7 @@ async fn a_request_that_is_dropped_and_repeated_takes_effect_once() {
     // A pool closes a connection whose call is dropped at some points, so the rows need a file.
     let folder = tempfile::tempdir().unwrap();
     let url = format!("sqlite:{}", folder.path().join("payments.db").display());
-    let database = AnyDatabase::<PaymentStore>::connect(&url, SCHEMAS).await.unwrap();
+    let database = AnyDatabase::<PaymentStore>::connect_or_create(&url, SCHEMAS).await.unwrap();
     let routes = routes(database.clone());
     assert_eq!(send(&routes, post("/commands/Authorize", "k", r#"{"id":"p","amount":1000}"#)).await.0, 200);
     for polls in 1.. {

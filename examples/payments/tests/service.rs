@@ -61,6 +61,10 @@ async fn a_command_commits_with_other_writes() -> Result<(), Box<dyn std::error:
 fn serves(url: Option<String>) {
     let folder = tempfile::tempdir().unwrap();
     let mut program = Command::new(env!("CARGO_BIN_EXE_selvedge-example-payments"));
+    if let Some(url) = &url {
+        let mut create = Command::new(program.get_program());
+        assert!(create.env_clear().env("DATABASE_URL", url).arg("create-database").status().unwrap().success());
+    }
     program.env_clear().env("ADDRESS", "127.0.0.1:0").envs(url.map(|url| ("DATABASE_URL", url)));
     for _ in 0..2 {
         let mut service = Running::start(program.current_dir(&folder).stdout(Stdio::piped()));

@@ -46,7 +46,7 @@ async fn client(address: SocketAddr, folder: &str, name: String, payments: u32) 
 async fn compare(name: &str, url: &str) -> String {
     let rounds: usize = scaled(1);
     let payments: u32 = if is_long_run() { 20 } else { 1 };
-    let database = AnyDatabase::<PaymentStore>::connect(url, SCHEMAS).await.unwrap();
+    let database = AnyDatabase::<PaymentStore>::connect_or_create(url, SCHEMAS).await.unwrap();
     let handlers = Router::new()
         .route("/by-hand/Authorize", post(by_hand::<Authorize>))
         .route("/by-hand/Capture", post(by_hand::<Capture>));

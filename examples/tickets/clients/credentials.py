@@ -5,6 +5,7 @@ import hmac
 import http.client
 import json
 import os
+import socket
 import sqlite3
 import subprocess
 import sys
@@ -33,12 +34,17 @@ SECRET = os.urandom(32)
 ENCODED_SECRET = base64.b64encode(SECRET).decode()
 FOLDER = tempfile.TemporaryDirectory()
 DATABASE = f"{FOLDER.name}/tickets.db"
+# Nobody accepts the connections of this socket, so the events stay in the outbox.
+RECEIVER = socket.create_server(("127.0.0.1", 0))
+RECEIVER_URL = f"http://127.0.0.1:{RECEIVER.getsockname()[1]}"
 WITHOUT_KEYS = {"ADDRESS": "127.0.0.1:0", "DATABASE_URL": f"sqlite:{DATABASE}"}
 WITH_KEYS = WITHOUT_KEYS | {
     "TOKEN_KEYS": key_set(KEYS),
     "TOKEN_ISSUER": "issuer",
     "TOKEN_AUDIENCE": "tickets",
     "WEBHOOK_SECRET": f"whsec_{ENCODED_SECRET}",
+    "PROVIDER_URL": RECEIVER_URL,
+    "MAIL_URL": RECEIVER_URL,
 }
 
 
@@ -112,12 +118,14 @@ def check_starts():
         (WITHOUT_KEYS | {"TOKEN_KEYS": ""}, "set all of"),
         (WITH_KEYS | {"TOKEN_KEYS": json.dumps(ENCODED_SECRET)}, "jwks_uri"),
         (WITH_KEYS | {"TOKEN_KEYS": key_set({"RS256": rsa.generate_private_key(65537, 1024)})}, "2048 bits"),
+        (WITH_KEYS | {"MAIL_URL": ""}, "`MAIL_URL`: production needs it"),
         (WITH_KEYS | {"WEBHOOK_SECRET": ENCODED_SECRET[:16]}, "24 bytes"),
     ]:
         assert_no_start(environment, words)
 
 
 def log_of(environment, checks):
+    run(environment, "create-database").check_returncode()
     program = subprocess.Popen(sys.argv[1], env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     try:
         address = program.stdout.readline().strip().removeprefix("listening on http://")

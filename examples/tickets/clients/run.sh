@@ -69,6 +69,7 @@ checks=(--checks all --exclude-checks positive_data_acceptance)
 for database in "${databases[@]}"; do
     url=sqlite:tickets.db
     [[ $database == sqlite ]] || url="postgres:///postgres?user=test&port=5432&host=$cluster"
+    DATABASE_URL=$url quietly "$target/debug/selvedge-example-tickets" create-database
     : >output
     ADDRESS=127.0.0.1:0 DATABASE_URL=$url "$target/debug/selvedge-example-tickets" >output 2>log &
     service=$!

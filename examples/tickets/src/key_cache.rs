@@ -1,18 +1,15 @@
 //! Keeps the issuer's keys current. One task fetches them, so no number of requests can flood the issuer.
 
 use super::credentials::{optional, required};
+use super::endpoint::Endpoint;
 use super::keys::{TokenKey, token_keys};
-use axum::http::Uri;
 use selvedge_http::StartError;
-use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
-use ureq::tls::{RootCerts, TlsConfig};
 
 /// The least time between two fetches for tokens that no known key has signed.
 const PAUSE: Duration = Duration::from_secs(5);
-const FETCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
@@ -33,7 +30,7 @@ impl KeyCache {
         }
 
         let period = refresh_period()?;
-        let source = KeySource::new(&setting).map_err(unusable)?;
+        let source = KeySource(Endpoint::new(&setting).map_err(|remedy| unusable(remedy.into()))?);
         let (sender, keys) = watch::channel(source.fetch().await.map_err(unusable)?);
         tokio::spawn(source.follow(period, wanted.clone(), sender));
         Ok(Self { keys, wanted })
@@ -61,32 +58,12 @@ fn refresh_period() -> Result<Duration, StartError> {
     }
 }
 
-struct KeySource {
-    agent: ureq::Agent,
-    url: Uri,
-}
+/// The issuer's `jwks_uri`.
+struct KeySource(Endpoint);
 
 impl KeySource {
-    fn new(url: &str) -> Result<Self, Failure> {
-        let url: Uri = url.parse().map_err(|_| "it is no URL: give it the issuer's `jwks_uri`")?;
-        let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
-        let is_loopback = host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
-        if url.scheme_str() != Some("https") && !is_loopback {
-            return Err("anybody on the way could replace the keys: use `https`".into());
-        }
-
-        // This fails only if the program has chosen a provider already.
-        #[allow(deprecated, reason = "`sqlx` uses it too, and another provider would be a second library")]
-        let _ = rustls::crypto::ring::default_provider().install_default();
-        let tls = TlsConfig::builder().root_certs(RootCerts::PlatformVerifier).build();
-        let config = ureq::Agent::config_builder().tls_config(tls).timeout_global(Some(FETCH_TIMEOUT));
-        // A redirect must not lead to plain HTTP on another host.
-        let config = if is_loopback { config.proxy(None).max_redirects(0) } else { config.https_only(true) };
-        Ok(Self { agent: config.max_idle_connections(0).build().new_agent(), url })
-    }
-
     async fn fetch(&self) -> Result<Arc<[TokenKey]>, Failure> {
-        let request = self.agent.get(&self.url);
+        let request = self.0.agent.get(&self.0.url);
         let json = tokio::task::spawn_blocking(move || request.call()?.body_mut().read_to_string()).await?;
         let json = json.map_err(|error| format!("{error}: check that the issuer answers at this `jwks_uri`"))?;
         Ok(token_keys(&json)?)

@@ -1,12 +1,15 @@
 //! What a declaration says about its events reaches the service: which are internal, and how late they may be.
 
+use crate::program::PATIENCE;
 use claims::ClaimsStore;
 use selvedge::{Timestamp, serve, wire};
 use selvedge_engine::declaration::Declaration;
+use selvedge_http::Service;
 use selvedge_http::selvedge_sql::Database;
 use selvedge_spec::export;
 use selvedge_sql_schema::{Dialect, schema};
 use serde_json::json;
+use sqlx::Sqlite;
 use std::time::Duration;
 
 #[allow(dead_code, unreachable_pub)]
@@ -49,22 +52,50 @@ fn a_response_has_exactly_the_public_events_and_fits_the_description() {
     }
 }
 
-#[tokio::test]
-async fn a_worker_reports_pauses_that_exceed_the_greatest_declared_delay() {
+async fn in_memory() -> Database<ClaimsStore, Sqlite> {
     let pool = sqlx::sqlite::SqlitePoolOptions::new().max_connections(1).connect("sqlite::memory:").await.unwrap();
-    let schema = schema(&declaration().system, Dialect::Sqlite).unwrap();
-    let database = Database::<ClaimsStore, _>::open_or_create(pool, &schema).await.unwrap();
+    Database::open_or_create(pool, &schema(&declaration().system, Dialect::Sqlite).unwrap()).await.unwrap()
+}
 
-    let [problem] = &database.outbox().exceeded_delays()[..] else { panic!("the default is an hour") };
+#[tokio::test]
+async fn only_pauses_that_were_asked_for_exceed_the_greatest_declared_delay() {
+    let database = in_memory().await;
+    let hourly = || database.outbox().with_longest_pause(Duration::from_hours(1));
+
+    let [problem] = &hourly().exceeded_delays()[..] else { panic!("one command has a delay") };
     assert!(problem.contains("`Note` comes again within 600s") && problem.contains("3600s"), "{problem}");
 
     // The pause after the tenth failure is 512 seconds.
     for (worker, is_reported) in [
+        (database.outbox(), false),
         (database.outbox().with_longest_pause(Duration::from_mins(10)), false),
         (database.outbox().with_longest_pause(Duration::from_secs(601)), true),
-        (database.outbox().with_attempts(11), false),
-        (database.outbox().with_attempts(12), true),
+        (hourly().with_attempts(11), false),
+        (hourly().with_attempts(12), true),
     ] {
         assert_eq!(!worker.exceeded_delays().is_empty(), is_reported, "{worker:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_service_starts_only_if_its_commands_from_events_run_in_time() {
+    let service = async || Service::new(in_memory().await, axum::Router::new());
+    let accept = |_, _: claims::Event| async { Ok::<_, String>(()) };
+
+    for (service, words) in [
+        (service().await, "`Note` comes from an event, and would never run: call `on_event`"),
+        (service().await.on_event(accept).with_longest_pause(Duration::from_hours(1)), "raise `Note.delay`"),
+    ] {
+        let error = tokio::time::timeout(PATIENCE, service.run()).await.unwrap().unwrap_err();
+        assert!(error.to_string().contains(words), "{error}");
+    }
+
+    for (service, starts) in [
+        (service().await, false),
+        (service().await.on_event(accept), true),
+        (service().await.with_outbox_elsewhere(), true),
+    ] {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        assert_eq!(tokio::spawn(service.run_until(listener, async {})).await.is_ok(), starts);
     }
 }

@@ -1,6 +1,6 @@
 //! What an operator sees and does: metrics, subcommands, and the expiry of idempotency keys.
 
-use crate::program::{Program, command, eventually, id, key, on_both, one_seat, value_of};
+use crate::program::{Program, eventually, id, key, on_both, one_seat, value_of};
 use selvedge_sql_testing::Server;
 use serde_json::json;
 use std::fs;
@@ -188,17 +188,6 @@ fn all_messages_of_a_cause_are_sent_again() {
 }
 
 #[test]
-fn a_subcommand_in_the_wrong_folder_does_not_say_that_all_is_well() {
-    for subcommand in ["status", "messages"] {
-        let folder = tempfile::tempdir().unwrap();
-        let output = command(folder.path()).arg(subcommand).output().unwrap();
-
-        assert!(!output.status.success() && output.stdout.is_empty(), "{output:?}");
-        assert!(String::from_utf8_lossy(&output.stderr).contains("`DATABASE_URL`"), "{output:?}");
-    }
-}
-
-#[test]
 fn a_file_that_cannot_keep_commands_is_reported() {
     let folder = tempfile::tempdir().unwrap();
     let [file, moved] = ["file", "moved"].map(|name| folder.path().join(name));
@@ -219,8 +208,6 @@ fn a_file_that_cannot_keep_commands_is_reported() {
 
     fs::remove_file(folder.path().join("file-wal")).unwrap();
     assert_eq!(health(&program), 503);
-
-    assert!(Program::start(Some("sqlite:".to_owned())).log().contains("names no file"));
 }
 
 #[test]

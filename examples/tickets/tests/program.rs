@@ -208,6 +208,10 @@ impl Program {
 
     fn launch(executable: &'static str, settings: Settings, given_url: Option<String>) -> Self {
         let folder = tempfile::tempdir().unwrap();
+        if let Some(url) = given_url.as_ref().filter(|url| !url.ends_with("mode=ro")) {
+            let created = command(folder.path()).env("DATABASE_URL", url).arg("create-database").output().unwrap();
+            assert!(created.status.success(), "{created:?}");
+        }
         let (event_sender, events) = channel();
         let (stall_sender, stalls) = channel();
         let reader = Reader { events: event_sender, stalls: stall_sender, trigger: Arc::default() };

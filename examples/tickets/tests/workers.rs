@@ -3,13 +3,14 @@
 use crate::program::{PATIENCE, key};
 use selvedge::{Timestamp, wire};
 use selvedge_example_tickets::{Command, Event, TicketsStore};
-use selvedge_http::Service;
 use selvedge_http::selvedge_sql::{Backend, Database, Message, Outbox};
+use selvedge_http::{AnyDatabase, Service};
 use selvedge_sql_testing::Server;
 use selvedge_tests::scaled;
 use serde_json::{Value, json};
 use sqlx::sqlite::SqlitePoolOptions;
 use sqlx::{PgPool, Sqlite};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::time::Duration;
@@ -152,6 +153,57 @@ async fn a_message_that_hangs_keeps_no_later_one_of_another_row_waiting() {
         assert_eq!(tokio::time::timeout(PATIENCE, starts.recv()).await, Ok(Some(key(name))));
     }
     assert!(!is_given_up.load(Ordering::Relaxed), "a message has waited for the timeout of another");
+    running.abort();
+}
+
+on_both!(a_receiver_that_hangs_keeps_no_other_kind_of_event_waiting, hanging_kind);
+
+async fn hanging_kind<B: Backend>(database: Database<TicketsStore, B>)
+where
+    AnyDatabase<TicketsStore>: From<Database<TicketsStore, B>>,
+{
+    // Each booking has a mail, and every tenth a charge too. There are more mails than threads.
+    const BOOKINGS: usize = 300;
+    let names: Vec<_> = (0..BOOKINGS).map(|number| number.to_string()).collect();
+    run_all(&database, vec![open_show("s", 999)]).await;
+    for (number, name) in names.iter().enumerate() {
+        run_all(&database, vec![one_seat("Book", name, "s")]).await;
+        if number % 10 == 0 {
+            run_all(&database, vec![pay(name)]).await;
+        }
+    }
+
+    let (recover, is_recovered) = tokio::sync::watch::channel(false);
+    let (accepted, mut events) = tokio::sync::mpsc::unbounded_channel();
+    let send = move |message: Message, event: Event| {
+        let mut is_recovered = is_recovered.clone();
+        let accepted = accepted.clone();
+        async move {
+            if matches!(event, Event::SeatsHeld(_)) {
+                is_recovered.wait_for(|it| *it).await.unwrap();
+            }
+            accepted.send(message.seq)
+        }
+    };
+    let service = Service::new(database.clone(), axum::Router::new()).on_event(send);
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let running = tokio::spawn(service.run_until(listener, std::future::pending()));
+
+    let mut seen = BTreeSet::new();
+    let mut expect = async |messages: usize| {
+        for _ in 0..messages {
+            let seq = tokio::time::timeout(PATIENCE, events.recv()).await.unwrap().unwrap();
+            assert!(seen.insert(seq), "message {seq} has come twice");
+        }
+    };
+    expect(BOOKINGS / 10).await;
+    // The earlier charge of this row was in a batch with mails that still hang.
+    run_all(&database, vec![command("ChargeFailed", &json!({ "booking": key("0") })), pay("0")]).await;
+    expect(1).await;
+    assert_eq!(count(&database, "selvedge_backlogs WHERE attempts > 0").await, 0, "no mail has timed out or failed");
+
+    recover.send_replace(true);
+    expect(BOOKINGS).await;
     running.abort();
 }
 

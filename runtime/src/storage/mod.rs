@@ -43,9 +43,9 @@ pub trait Persistent: Store {
         &[]
     }
 
-    /// The commands that come `from` an event of the service and have a `delay`, each with the greatest in milliseconds.
+    /// The commands that come `from` an event of the service.
     #[doc(hidden)]
-    const MESSAGE_DELAYS: &'static [(&'static str, u64)] = &[];
+    const CONSUMERS: &'static [internal::Consumer] = &[];
 
     /// The aggregates that a database can compute for the command with this index.
     #[doc(hidden)]

@@ -1,12 +1,13 @@
-//! The two transactions around a batch: one takes a lease on its messages, and the other stores what became of them.
+//! The transactions around a batch: one takes a lease on its messages, and others store what became of them.
 
-use super::batch::{Batch, RowBatch};
+use super::batch::{Batch, RowBatch, Stage};
 use super::deaths::Backlog;
+use super::policy::Policy;
 use super::queue::{Queue, Waiting};
-use super::worker::Policy;
 use super::{StoredMessage, illegal, is_one_of, list};
 use crate::Error;
 use crate::backend::{Backend, integer};
+use crate::pause::millis;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
 
@@ -20,6 +21,25 @@ const LOCKED_PAUSE: i64 = 1000;
 const MAX_CAUSE_CHARS: usize = 2000;
 const COUNT_FAILURE: &str = "UPDATE selvedge_backlogs SET seq = CAST($2 AS bigint), attempts = CAST($3 AS bigint), \
     due = CAST($4 AS bigint), cause = $5 WHERE id = CAST($1 AS bigint)";
+
+/// The rows of a batch that one transaction settles.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Part {
+    /// Those without a running send. The others keep the lease.
+    Idle,
+    /// All that are still in the lease.
+    Whole,
+}
+
+impl Part {
+    pub(super) fn has(self, row: &RowBatch) -> bool {
+        match row.stage {
+            Stage::Untried | Stage::Tried => true,
+            Stage::Sending => self == Self::Whole,
+            Stage::Released => false,
+        }
+    }
+}
 
 /// The part of a batch that comes from backlogs.
 #[derive(Default)]
@@ -52,10 +72,9 @@ impl<B: Backend> Queue<'_, B> {
         let (fresh, is_any_fresh) = if is_suspect { (Vec::new(), false) } else { self.fresh(size, &leased).await? };
         let id = RandomState::new().hash_one(until).cast_signed();
         if !(backlogs.is_empty() && fresh.is_empty()) {
-            let rows = backlogs.iter().chain(&fresh);
-            let pairs = list(rows.flat_map(|row| row.messages.iter().map(|it| format!("[{},{}]", it.seq, row.row))));
+            let messages = lease_list(backlogs.iter().chain(&fresh));
             let insert = format!(
-                "INSERT INTO selvedge_leases (id, system, until, messages) VALUES ({id}, '{}', {until}, '[{pairs}]')",
+                "INSERT INTO selvedge_leases (id, system, until, messages) VALUES ({id}, '{}', {until}, '{messages}')",
                 self.system
             );
             self.run(insert).await?;
@@ -237,41 +256,58 @@ impl<B: Backend> Queue<'_, B> {
         Ok(self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect())
     }
 
-    /// Deletes the accepted messages, ends the lease, and counts the failures. Returns false if the lease was gone:
-    /// the other messages then belong to someone else. So a second call changes nothing.
-    pub(super) async fn settle(&mut self, batch: &Batch, policy: &Policy) -> Result<bool, Error> {
+    /// Deletes the accepted messages of some rows, ends their lease, and counts their failures. Returns false if the
+    /// lease was gone: the other messages then belong to someone else.
+    pub(super) async fn settle(&mut self, batch: &Batch, part: Part, policy: &Policy) -> Result<bool, Error> {
         let Self { system, now, .. } = *self;
+        let rows = || batch.rows.iter().filter(move |it| part.has(it));
 
         // A message that was locked during its send stays, and is repeated.
-        if batch.rows.iter().any(|it| it.accepted > 0) {
-            let accepted = batch.rows.iter().flat_map(|it| &it.messages[..it.accepted]);
+        if rows().any(|it| it.accepted > 0) {
+            let accepted = rows().flat_map(|it| &it.messages[..it.accepted]);
             let is_accepted = is_one_of(B::DIALECT, accepted.map(|it| it.seq));
             let delete = format!("DELETE FROM selvedge_outbox AS o WHERE {is_accepted} AND NOT {}", Self::IS_LOCKED);
             self.run(delete).await?;
         }
-        let end =
-            format!("DELETE FROM selvedge_leases WHERE system = '{system}' AND id = {} RETURNING system", batch.lease);
+        let end = match part {
+            Part::Whole => "DELETE FROM selvedge_leases".to_owned(),
+            Part::Idle => {
+                let kept = lease_list(batch.rows.iter().filter(|it| it.stage == Stage::Sending));
+                format!("UPDATE selvedge_leases SET messages = '{kept}'")
+            }
+        };
+        let end = format!("{end} WHERE system = '{system}' AND id = {} RETURNING system", batch.lease);
         if self.run(end).await?.is_empty() {
             return Ok(false);
         }
+
+        // A row that is only slow gets a backlog too, so that its many messages do not fill every window.
+        let mut waiting = Vec::new();
+        for row in rows().filter(|it| it.stage != Stage::Untried) {
+            waiting.extend(row.rest().iter().map(|it| Waiting { seq: it.seq, row: row.row, due: batch.until }));
+        }
+        self.hold_back(&waiting).await?;
+
         // These include the backlogs that other workers have made for rows of this batch.
         let select = format!(
             "SELECT CAST(id AS text) FROM selvedge_backlogs WHERE system = '{system}' AND due = {}",
             batch.until
         );
         let found: BTreeSet<_> = self.run(select).await?.iter().map(|cells| integer(cells, 0)).collect();
-        // Those that have not had their turn come first next time.
-        for (is_started, due) in [(false, now - 1), (true, now)] {
-            let own = batch.rows.iter().filter(|it| it.is_started == is_started && found.contains(&it.row));
-            self.set_due(&own.map(|it| it.row).collect::<Vec<_>>(), due).await?;
+        let mut by_due = BTreeMap::<_, Vec<_>>::new();
+        for row in rows().filter(|it| found.contains(&it.row)) {
+            let due = match row.postponement {
+                Some(pause) => now.saturating_add(millis(pause.min(policy.longest_pause))),
+                // Those that have not had their turn come first next time.
+                None => now - i64::from(row.stage == Stage::Untried),
+            };
+            by_due.entry(due).or_default().push(row.row);
         }
-        // A row that is only slow gets a backlog too, so that its many messages do not fill every window.
-        let mut waiting = Vec::new();
-        for row in batch.rows.iter().filter(|it| it.is_started) {
-            waiting.extend(row.rest().iter().map(|it| Waiting { seq: it.seq, row: row.row, due: now }));
+        for (due, rows) in by_due {
+            self.set_due(&rows, due).await?;
         }
-        self.hold_back(&waiting).await?;
-        for row in &batch.rows {
+
+        for row in rows() {
             let Some(error) = &row.error else { continue };
             let attempts = row.attempts();
             let due = policy.pause(attempts, error).map(|pause| now.saturating_add(pause));
@@ -282,6 +318,11 @@ impl<B: Backend> Queue<'_, B> {
         }
         Ok(true)
     }
+}
+
+/// The column `messages` of a lease: the number and the row of each, as JSON.
+fn lease_list<'b>(rows: impl Iterator<Item = &'b RowBatch>) -> String {
+    format!("[{}]", list(rows.flat_map(|row| row.messages.iter().map(|it| format!("[{},{}]", it.seq, row.row)))))
 }
 
 /// An error with its sources, as a text that both databases store.

@@ -1,7 +1,8 @@
 //! The worker that sends the outbox: claim a batch, send it outside any transaction, and settle it.
 
-use super::batch::{Batch, SLICE};
-use super::claim::WINDOW;
+use super::batch::{Batch, SLICE, Sends, Stage};
+use super::claim::{Part, WINDOW};
+use super::policy::Policy;
 use super::queue::Queue;
 use super::{Message, StoredMessage, exclude_deliver, upgrade};
 use crate::backend::Backend;
@@ -9,11 +10,14 @@ use crate::backend::driver::Dialect;
 use crate::clock::Jump;
 use crate::pause::{self, millis};
 use crate::{Database, Error};
+use futures_util::StreamExt;
+use futures_util::future::{Either, select};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
+use std::pin::pin;
 use std::time::Duration;
 
-/// The part of a lease that is for its two transactions.
+/// The part of a lease that is for its transactions.
 const LEASE_MARGIN: Duration = Duration::from_secs(5);
 
 /// A worker that sends the messages of the outbox. Any number of them can run at once, in any processes.
@@ -69,41 +73,13 @@ pub struct OutboxFailure {
     pub error: Error,
 }
 
-/// The settings of a worker.
-#[derive(Debug)]
-pub(super) struct Policy {
-    pub(super) concurrency: usize,
-    pub(super) timeout: Duration,
-    attempts: u32,
-    first_pause: Duration,
-    longest_pause: Duration,
-}
-
-impl Policy {
-    /// The milliseconds until the next attempt; `None` if the message is to be set aside.
-    pub(super) fn pause(&self, attempts: u32, error: &Error) -> Option<i64> {
-        let pause = pause::growing(self.first_pause, self.longest_pause, attempts);
-
-        // Only a fault of the message itself is sure to last. Any other can end with a repair or a migration.
-        let is_lasting = matches!(error, Error::Row { table: "selvedge_outbox", .. } | Error::Value { .. });
-        (attempts < self.attempts && !is_lasting).then(|| millis(pause))
-    }
-}
-
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Creates a worker for the outbox.
     #[must_use]
     pub fn outbox(&self) -> Outbox<S, B> {
-        let policy = Policy {
-            concurrency: 16,
-            timeout: Duration::from_secs(30),
-            attempts: 20,
-            first_pause: Duration::from_secs(1),
-            longest_pause: Duration::from_hours(1),
-        };
         Outbox {
             database: self.clone(),
-            policy,
+            policy: Policy::new::<S>(),
             is_upgraded: false,
             is_spare: false,
             had_suspect: false,
@@ -116,10 +92,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
 }
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
-    /// Sets a message aside when it has failed this often. The default is 20.
+    /// Sets a message aside when it has failed this often. By default it is tried for about eight hours, which are 20
+    /// attempts with the default pauses.
     #[must_use]
     pub fn with_attempts(mut self, attempts: u32) -> Self {
-        self.policy.attempts = attempts;
+        self.policy.attempts = Some(attempts);
         self
     }
 
@@ -131,7 +108,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         self
     }
 
-    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour.
+    /// Sets the pause at which those between the attempts of a message stop growing. The default is an hour, or the
+    /// shortest `delay` of the declaration.
     #[must_use]
     pub fn with_longest_pause(mut self, pause: Duration) -> Self {
         self.policy.longest_pause = pause;
@@ -146,25 +124,18 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         Self { is_spare: true, ..self }
     }
 
+    /// Returns true after [`into_spare`](Self::into_spare).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_spare(&self) -> bool {
+        self.is_spare
+    }
+
     /// Describes each `delay` of the declaration that the pauses of this worker can exceed.
     #[doc(hidden)]
     #[must_use]
     pub fn exceeded_delays(&self) -> Vec<String> {
-        let Policy { attempts, first_pause, longest_pause, .. } = self.policy;
-        // No pause follows the last attempt.
-        if attempts <= 1 {
-            return Vec::new();
-        }
-
-        let longest = pause::growing(first_pause, longest_pause, attempts - 1);
-        let delays = S::MESSAGE_DELAYS.iter().map(|(command, millis)| (command, Duration::from_millis(*millis)));
-        let describe = |(command, delay)| {
-            format!(
-                "the check assumes that a message for `{command}` comes again within {delay:?}, but the pause between two \
-                 attempts grows to {longest:?}: shorten it with `with_longest_pause`, or raise `{command}.delay`"
-            )
-        };
-        delays.filter(|(_, delay)| *delay < longest).map(describe).collect()
+        self.policy.exceeded_delays::<S>()
     }
 
     /// Drops a send after this time, and counts that as a failure. The default is 30 seconds. Other workers take over
@@ -220,7 +191,8 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
                     if commands.is_empty() { Ok(()) } else { Box::pin(database.route(seq, &commands)).await }
                 }
             };
-            batch.send(&self.policy, attempt).await;
+            let sends = batch.send(&self.policy, attempt).await;
+            finish(batch, sends, database, &self.policy).await;
         }
         self.settle().await
     }
@@ -245,7 +217,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         }
 
         let jump = self.database.clock.last_jump();
-        if jump != self.jump {
+        if jump != self.jump && !self.is_spare {
             queue.end_pauses().await?;
         }
         self.last_checked = queue.resume_after_deleted(self.last_checked).await?;
@@ -266,28 +238,76 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
     async fn settle(&mut self) -> Result<OutboxRound, Error> {
         let mut is_counted = false;
         if let Some(batch) = self.batch.as_ref().filter(|batch| !batch.rows.is_empty()) {
-            let mut connection = self.database.pool.writer().await?;
-            let call = async {
-                let mut queue = Queue::lock(&self.database, &mut connection).await?;
-                let is_counted = queue.settle(batch, &self.policy).await?;
-                queue.commit().await.map(|()| is_counted)
-            };
-            let result = self.database.pool.in_time(Error::Database, call).await;
-            self.database.pool.react_to_failure(&mut connection, &result);
-
-            is_counted = result?;
+            is_counted = store(batch, Part::Whole, &self.database, &self.policy).await?;
             self.size = batch.next_size(self.size);
         }
+
         let mut round = OutboxRound::default();
         for mut row in self.batch.take().into_iter().flat_map(|batch| batch.rows) {
             round.sent += row.accepted;
             let attempts = row.attempts();
             if let Some(error) = row.error {
                 let StoredMessage { seq, entity, key, .. } = row.messages.swap_remove(row.accepted);
-                let is_set_aside = is_counted && self.policy.pause(attempts, &error).is_none();
+                let is_stored = is_counted || row.stage == Stage::Released;
+                let is_set_aside = is_stored && self.policy.pause(attempts, &error).is_none();
                 round.failures.push(OutboxFailure { seq, entity, key, attempts, is_set_aside, error });
             }
         }
         Ok(round)
     }
+}
+
+/// Waits for the sends that have outlasted the slice. While some go on, it releases the other rows to other workers.
+async fn finish<S: Persistent<Reply: Decode>, B: Backend>(
+    batch: &mut Batch,
+    mut sends: Sends<impl Future<Output = (usize, Result<(), Error>)>>,
+    database: &Database<S, B>,
+    policy: &Policy,
+) {
+    while sqlx_core::rt::timeout(SLICE, batch.wait_for(&mut sends)).await.is_err() {
+        let idle: Vec<_> = (0..batch.rows.len()).filter(|place| Part::Idle.has(&batch.rows[*place])).collect();
+        if idle.is_empty() {
+            continue;
+        }
+
+        // The sends go on meanwhile, because the commands of one may hold the only connection.
+        let mut results = Vec::new();
+        let stored = {
+            let mut storing = pin!(store(batch, Part::Idle, database, policy));
+            loop {
+                match select(&mut storing, sends.next()).await {
+                    Either::Left((stored, _)) => break stored,
+                    Either::Right((Some(result), _)) => results.push(result),
+                    Either::Right((None, storing)) => break storing.await,
+                }
+            }
+        };
+        for (place, result) in results {
+            batch.rows[place].record(result);
+        }
+
+        // The end of the round stores these rows too, and reports an error that lasts.
+        let Ok(true) = stored else { return batch.wait_for(&mut sends).await };
+        for place in idle {
+            batch.rows[place].stage = Stage::Released;
+        }
+    }
+}
+
+/// Calls [`Queue::settle`] in a transaction of its own.
+async fn store<S: Persistent<Reply: Decode>, B: Backend>(
+    batch: &Batch,
+    part: Part,
+    database: &Database<S, B>,
+    policy: &Policy,
+) -> Result<bool, Error> {
+    let mut connection = database.pool.writer().await?;
+    let call = async {
+        let mut queue = Queue::lock(database, &mut connection).await?;
+        let is_counted = queue.settle(batch, part, policy).await?;
+        queue.commit().await.map(|()| is_counted)
+    };
+    let result = database.pool.in_time(Error::Database, call).await;
+    database.pool.react_to_failure(&mut connection, &result);
+    result
 }

@@ -113,7 +113,7 @@ fn an_encoding_or_a_mode_of_tls_that_cannot_work_ends_the_start() {
         (server.url().replace('?', "?ssl_mode=require&"), "write `sslmode`"),
         (server.url().replace("/postgres?", "/bytes?pasword=hushed&"), "unknown parameter"),
     ] {
-        let output = command(folder.path()).env("DATABASE_URL", url).arg("help").output().unwrap();
+        let output = command(folder.path()).env("DATABASE_URL", url).arg("create-database").output().unwrap();
         assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(remedy), "{output:?}");
         assert!(!String::from_utf8_lossy(&output.stderr).contains("hushed"), "{output:?}");
     }
@@ -126,7 +126,7 @@ fn no_spelling_of_tls_connects_in_plain_text() {
     let folder = tempfile::tempdir().unwrap();
     let start = |query: &str| {
         let url = relay.url("test").replace("sslmode=disable", query);
-        command(folder.path()).env("DATABASE_URL", url).arg("help").output().unwrap()
+        command(folder.path()).env("DATABASE_URL", url).arg("create-database").output().unwrap()
     };
 
     let demands = "ssl=true ssl %73sl=1 requiressl=1 channel_binding=require useSSL=TRUE tls=on ssl=verify-full \

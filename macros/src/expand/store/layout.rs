@@ -14,7 +14,7 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
     let tables = (0..system.entities.len()).map(|index| expand_table(EntityId(index), system));
     let commands = system.commands.iter().map(|command| expand_footprint(command, system));
     let timers = expand_timers(scope);
-    let delays = expand_message_delays(system);
+    let consumers = expand_consumers(scope);
     let unordered = expand_unordered_events(system);
     let totals = super::totals::expand_totals(scope);
     let rows_unlike = expand_rows_unlike(scope);
@@ -26,7 +26,7 @@ pub(super) fn expand_layout(store: &Ident, scope: &Scope<'_>) -> TokenStream {
                 &s::StorageLayout { version: #version, tables: &[#(#tables),*], commands: &[#(#commands),*] }
             };
             #timers
-            #delays
+            #consumers
             #unordered
             #totals
             #rows_unlike
@@ -68,21 +68,26 @@ fn expand_unordered_events(system: &System) -> Option<TokenStream> {
     })
 }
 
-/// `const MESSAGE_DELAYS`, if a bound limits the delay of a message that the outbox sends.
-fn expand_message_delays(service: &System) -> Option<TokenStream> {
-    let whole = service.as_declared();
-    let delays = whole.commands.iter().enumerate().filter_map(|(index, command)| {
-        command.from.as_ref()?.event.filter(|event| event.0 < service.events.len())?;
-        let millis = whole.bounds.iter().filter_map(|bound| bound.delay[index]).max()?.unsigned_abs();
+/// `const CONSUMERS`, if a command comes from an event of the service.
+fn expand_consumers(scope: &Scope<'_>) -> Option<TokenStream> {
+    let krate = scope.krate();
+    let whole = scope.system.as_declared();
+    let consumers = whole.commands.iter().enumerate().filter_map(|(index, command)| {
+        command.from.as_ref()?.event.filter(|event| event.0 < scope.system.events.len())?;
         let name = command.name.as_str();
-        Some(quote!((#name, #millis)))
+        let is_own = index < scope.system.commands.len();
+        let delay = match whole.bounds.iter().filter_map(|bound| bound.delay[index]).max().map(i64::unsigned_abs) {
+            // Without time, no verdict rests on a delay.
+            Some(millis) if whole.uses_time() => quote!(Some(::core::time::Duration::from_millis(#millis))),
+            _ => quote!(None),
+        };
+        Some(quote! {
+            #krate::storage::internal::Consumer { command: #name, is_own: #is_own, delay: ::core::option::Option::#delay }
+        })
     });
-    let delays: Vec<_> = delays.collect();
-
-    // Without time, no verdict rests on a delay.
-    (!delays.is_empty() && whole.uses_time()).then(|| {
-        quote!(const MESSAGE_DELAYS: &'static [(&'static ::core::primitive::str, ::core::primitive::u64)] = &[#(#delays),*];)
-    })
+    let consumers: Vec<_> = consumers.collect();
+    (!consumers.is_empty())
+        .then(|| quote!(const CONSUMERS: &'static [#krate::storage::internal::Consumer] = &[#(#consumers),*];))
 }
 
 /// `const TIMERS`, if a command has `due`.

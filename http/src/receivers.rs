@@ -1,0 +1,62 @@
+//! Keeps the calls for one kind of event from using up what the other kinds need (the bulkhead pattern).
+
+use crate::threads::Threads;
+use crate::workers::SendError;
+use futures_util::FutureExt;
+use futures_util::future::BoxFuture;
+use selvedge_sql::Message;
+use selvedge_sql::internal::Busy;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use tokio::sync::Semaphore;
+
+/// The greatest number of running calls for one kind. Two workers fit.
+const MAX_CALLS: usize = 32;
+/// The range of the time, in seconds, for which a further message waits.
+const PAUSES: [u64; 2] = [1, 20];
+
+/// The receivers of the events that have come so far, by the name of the event.
+#[derive(Default)]
+pub(crate) struct Receivers(Mutex<BTreeMap<String, Receiver>>);
+
+struct Receiver {
+    threads: Threads,
+    calls: Arc<Semaphore>,
+    last_start: Instant,
+}
+
+impl Receivers {
+    /// Runs the call for a message, or declines it if too many of its kind are running.
+    pub(crate) fn run(
+        &self,
+        message: Message,
+        call: impl FnOnce(Message) -> BoxFuture<'static, Result<(), SendError>>,
+    ) -> BoxFuture<'static, Result<(), SendError>> {
+        // An event is an object with its name as the only key.
+        let name = message.event.as_object().and_then(|event| event.keys().next()).cloned().unwrap_or_default();
+        let mut receivers = self.lock();
+        let receiver = receivers.entry(name).or_insert_with(|| Receiver {
+            threads: Threads::new(),
+            calls: Arc::new(Semaphore::new(MAX_CALLS)),
+            last_start: Instant::now(),
+        });
+
+        let Ok(permit) = receiver.calls.clone().try_acquire_owned() else {
+            // The longer a receiver hangs, the less often its messages take a worker's time.
+            let seconds = receiver.last_start.elapsed().as_secs().clamp(PAUSES[0], PAUSES[1]);
+            return std::future::ready(Err(Busy(Duration::from_secs(seconds)).into())).boxed();
+        };
+        receiver.last_start = Instant::now();
+        receiver.threads.run(call(message)).inspect(move |_| drop(permit)).boxed()
+    }
+
+    /// The number of running calls.
+    pub(crate) fn calls(&self) -> usize {
+        self.lock().values().map(|receiver| MAX_CALLS - receiver.calls.available_permits()).sum()
+    }
+
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<String, Receiver>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
