@@ -16,9 +16,17 @@ const FETCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
+/// The keys that are in force.
+#[derive(Clone)]
+pub(crate) struct KeySet {
+    pub(crate) keys: Arc<[TokenKey]>,
+    /// The last fetch has failed, so the issuer may have further keys.
+    pub(crate) is_stale: bool,
+}
+
 pub(crate) struct KeyCache {
     /// It is marked as changed after each fetch. Fixed keys have no sender.
-    keys: watch::Receiver<Arc<[TokenKey]>>,
+    keys: watch::Receiver<KeySet>,
     wanted: Arc<Notify>,
 }
 
@@ -29,7 +37,7 @@ impl KeyCache {
         let wanted = Arc::new(Notify::new());
         if !setting.starts_with("http") {
             let keys = token_keys(&setting).map_err(|remedy| unusable(remedy.into()))?;
-            return Ok(Self { keys: watch::channel(keys).1, wanted });
+            return Ok(Self { keys: watch::channel(KeySet { keys, is_stale: false }).1, wanted });
         }
 
         let period = refresh_period()?;
@@ -39,12 +47,12 @@ impl KeyCache {
         Ok(Self { keys, wanted })
     }
 
-    pub(crate) fn known(&self) -> Arc<[TokenKey]> {
+    pub(crate) fn known(&self) -> KeySet {
         self.keys.borrow().clone()
     }
 
     /// Waits for the next fetch. Refusing at once during the pause would let forged tokens lock out those of a new key.
-    pub(crate) async fn refreshed(&self) -> Option<Arc<[TokenKey]>> {
+    pub(crate) async fn refreshed(&self) -> Option<KeySet> {
         let mut keys = self.keys.clone();
         keys.mark_unchanged();
         self.wanted.notify_one();
@@ -85,14 +93,14 @@ impl KeySource {
         Ok(Self { agent: config.max_idle_connections(0).build().new_agent(), url })
     }
 
-    async fn fetch(&self) -> Result<Arc<[TokenKey]>, Failure> {
+    async fn fetch(&self) -> Result<KeySet, Failure> {
         let request = self.agent.get(&self.url);
         let json = tokio::task::spawn_blocking(move || request.call()?.body_mut().read_to_string()).await?;
         let json = json.map_err(|error| format!("{error}: check that the issuer answers at this `jwks_uri`"))?;
-        Ok(token_keys(&json)?)
+        Ok(KeySet { keys: token_keys(&json)?, is_stale: false })
     }
 
-    async fn follow(self, period: Duration, wanted: Arc<Notify>, keys: watch::Sender<Arc<[TokenKey]>>) {
+    async fn follow(self, period: Duration, wanted: Arc<Notify>, keys: watch::Sender<KeySet>) {
         let mut pause = Duration::ZERO;
         loop {
             let demand = async {
@@ -103,7 +111,7 @@ impl KeySource {
 
             let current = self.fetch().await.unwrap_or_else(|cause| {
                 tracing::warn!("cannot refresh TOKEN_KEYS, so the known keys stay in force: {cause}");
-                keys.borrow().clone()
+                KeySet { is_stale: true, ..keys.borrow().clone() }
             });
             keys.send_replace(current);
             pause = PAUSE;

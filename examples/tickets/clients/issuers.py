@@ -87,14 +87,17 @@ def check_auth0():
 
 
 def check_entra():
-    issuer = "https://issuer.example/{tenantid}/v2.0"
+    issuer = "https://login.microsoftonline.com/{tenantid}/v2.0"
     acme, bolt = ({"tid": tenant, "iss": issuer.format(tenantid=tenant)} for tenant in ["acme", "bolt"])
+    # Tokens of version 1.0 name their issuer differently.
+    old_acme, old_bolt = ({"iss": f"https://sts.windows.net/{tenant}/"} for tenant in ["acme", "bolt"])
     shared, of_bolt = (json.loads(key_set(keys))["keys"][0] for keys in [KEYS, LATER])
     keys = json.dumps({"keys": [shared | {"issuer": issuer}, of_bolt | {"issuer": bolt["iss"]}]})
     check_shape(
         {"TOKEN_KEYS": keys, "TOKEN_ISSUER": issuer, "TOKEN_TENANT_CLAIM": "tid", "TOKEN_USER_CLAIM": "oid"},
         acme | {"oid": "1", "roles": ["staff"]},
-        [(bolt, 200), (bolt | {"keys": LATER}, 200), ({"keys": LATER}, 401), ({"tid": "bolt"}, 401), ({"oid": None}, 401)],
+        [(bolt, 200), (bolt | {"keys": LATER}, 200), ({"keys": LATER}, 401), ({"tid": "bolt"}, 401), ({"oid": None}, 401)]
+        + [(old_acme, 200), (old_bolt, 401), (old_acme | {"keys": LATER}, 401), (bolt | old_bolt | {"keys": LATER}, 200)],
     )
 
 
@@ -132,11 +135,21 @@ def check_outage_and_withdrawal():
     def check(address):
         for body in [None, "<html>", '{"keys": []}']:
             issuer.publish(body)
-            assert [status(address, bearer(keys=keys)) for keys in [KEYS, LATER]] == [200, 401], body
+            assert [status(address, bearer(keys=keys)) for keys in [KEYS, LATER]] == [200, 503], body
+            assert status(address, bearer(exp=1)) == 401
         issuer.publish(key_set(LATER))
         assert [status(address, bearer(keys=keys)) for keys in [KEYS, LATER]] == [401, 200]
 
     assert "the known keys stay in force" in log_of(issuer.settings | {"TOKEN_KEYS_REFRESH_MS": "100"}, [check])
+
+
+def check_unsupported_algorithm():
+    issuer = Issuer()
+
+    def check(address):
+        assert (status(address, bearer("PS256", {"PS256": KEYS["RS256"]})), issuer.fetches) == (401, 1)
+
+    assert "its algorithm is not supported" in log_of(issuer.settings, [check])
 
 
 def check_starts():
@@ -164,4 +177,5 @@ check_entra()
 check_cognito()
 check_rotation_under_load()
 check_outage_and_withdrawal()
+check_unsupported_algorithm()
 print("issuers: four shapes of tokens pass, and the keys follow a rotation")

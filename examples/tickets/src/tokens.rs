@@ -3,14 +3,14 @@
 use super::credentials::{Claims, header, optional, required};
 use super::key_cache::KeyCache;
 use super::keys::TokenKey;
-use axum::http::HeaderMap;
+use axum::http::{HeaderMap, StatusCode};
+use jsonwebtoken::Algorithm;
 use jsonwebtoken::errors::{Error, ErrorKind};
-use selvedge_http::StartError;
+use selvedge_http::{Problem, StartError};
 use serde_json::Value;
 
 /// Microsoft Entra has an issuer for each tenant, and writes this in its place.
 const TENANT_PLACEHOLDER: &str = "{tenantid}";
-const UNKNOWN_KEY: &str = "no key of TOKEN_KEYS has signed it";
 
 pub(crate) struct Issuer {
     name: String,
@@ -49,31 +49,37 @@ impl Issuer {
         })
     }
 
-    /// The reasons are fixed texts, because an error of the library can quote a part of the token.
-    pub(crate) async fn claims(&self, headers: &HeaderMap) -> Result<Claims, &'static str> {
-        let token = match header(headers, "authorization").and_then(|value| value.split_once(' ')) {
-            Some((scheme, token)) if scheme.eq_ignore_ascii_case("bearer") => token.trim(),
-            _ => return Err("the request has no bearer token"),
-        };
-
-        match self.verify(token, &self.keys.known()) {
-            Err(UNKNOWN_KEY) => self.verify(token, &self.keys.refreshed().await.ok_or(UNKNOWN_KEY)?),
-            result => result,
+    pub(crate) async fn claims(&self, headers: &HeaderMap) -> Result<Claims, Problem> {
+        let token = bearer_token(headers).map_err(refused)?;
+        if let Some(claims) = self.verify(token, &self.keys.known().keys).map_err(refused)? {
+            return Ok(claims);
         }
+
+        let claims = match self.keys.refreshed().await {
+            // The token may be of a new key, and a client would take 401 for a bad login.
+            Some(set) if set.is_stale => {
+                let detail = "the keys of the token's issuer are unavailable: repeat the request";
+                return Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, detail));
+            }
+            Some(set) => self.verify(token, &set.keys).map_err(refused)?,
+            None => None,
+        };
+        claims.ok_or_else(|| refused("no key of TOKEN_KEYS has signed it"))
     }
 
-    fn verify(&self, token: &str, keys: &[TokenKey]) -> Result<Claims, &'static str> {
+    /// Returns `None` if none of the keys has signed the token.
+    fn verify(&self, token: &str, keys: &[TokenKey]) -> Result<Option<Claims>, &'static str> {
         for key in keys {
             return match jsonwebtoken::decode::<Value>(token, &key.public, &key.rules).map_err(Error::into_kind) {
-                Ok(verified) => self.read_claims(&verified.claims, key),
+                Ok(verified) => self.read_claims(&verified.claims, key).map(Some),
                 Err(ErrorKind::InvalidSignature | ErrorKind::InvalidAlgorithm) => continue,
                 Err(ErrorKind::ExpiredSignature) => Err("it has expired"),
                 Err(ErrorKind::ImmatureSignature) => Err("it is not valid yet"),
                 Err(ErrorKind::MissingRequiredClaim(_)) => Err("it lacks `exp`"),
-                Err(_) => Err("it is malformed or unsigned"),
+                Err(_) => Err("it is malformed"),
             };
         }
-        Err(UNKNOWN_KEY)
+        Ok(None)
     }
 
     fn read_claims(&self, claims: &Value, key: &TokenKey) -> Result<Claims, &'static str> {
@@ -84,7 +90,8 @@ impl Issuer {
             }
         };
 
-        let is_from = |issuer: &str, tenant| claims["iss"] == issuer.replace(TENANT_PLACEHOLDER, tenant);
+        let own = claims["iss"].as_str().map(canonical_issuer);
+        let is_from = |issuer: &str, tenant| own == Some(canonical_issuer(&issuer.replace(TENANT_PLACEHOLDER, tenant)));
         if !is_from(&self.name, tenant) {
             return Err("its `iss` is not TOKEN_ISSUER");
         }
@@ -102,6 +109,33 @@ impl Issuer {
             tracing::info!("a token has no role in TOKEN_ROLES_CLAIM");
         }
         Ok(Claims { tenant: tenant.to_owned(), user: user.to_owned(), roles })
+    }
+}
+
+fn bearer_token(headers: &HeaderMap) -> Result<&str, &'static str> {
+    let token = match header(headers, "authorization").and_then(|value| value.split_once(' ')) {
+        Some((scheme, token)) if scheme.eq_ignore_ascii_case("bearer") => token.trim(),
+        _ => return Err("the request has no bearer token"),
+    };
+
+    match jsonwebtoken::decode_header(token).map(|header| header.alg) {
+        Ok(Algorithm::RS256 | Algorithm::ES256 | Algorithm::EdDSA) => Ok(token),
+        Ok(_) => Err("its algorithm is not supported: let the issuer sign with RS256, ES256 or EdDSA"),
+        Err(_) => Err("it is malformed, unsigned or of an unknown algorithm"),
+    }
+}
+
+/// Logs a refusal. The reason is a fixed text, because an error of the library can quote a part of the token.
+fn refused(reason: &'static str) -> Problem {
+    tracing::info!("refused a token: {reason}");
+    Problem::unauthorized("Bearer")
+}
+
+/// Microsoft Entra has two names for the issuer of a tenant: in tokens of version 1.0, its default, and of version 2.0.
+fn canonical_issuer(name: &str) -> String {
+    match name.strip_prefix("https://sts.windows.net/") {
+        Some(tenant_and_slash) => format!("https://login.microsoftonline.com/{tenant_and_slash}v2.0"),
+        None => name.to_owned(),
     }
 }
 
