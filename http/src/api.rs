@@ -1,5 +1,6 @@
 //! The routes of a declaration.
 
+use crate::connections::{MAX_BODY_BYTES, read_body, watch_body};
 use crate::metrics::{Note, Observation};
 use crate::parameters::Parameters;
 use crate::session::Session;
@@ -9,6 +10,7 @@ use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode};
+use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, any, on};
 use axum::{Extension, Router};
@@ -73,7 +75,7 @@ impl Api {
             let identified = identify(head);
             Box::pin(async move { Ok(Box::new((database, identified.await?)) as Box<dyn Session>) })
         });
-        Self { identify, operations: S::OPERATIONS, body_limit: 1 << 20, timeout: Duration::from_secs(5) }
+        Self { identify, operations: S::OPERATIONS, body_limit: MAX_BODY_BYTES, timeout: Duration::from_secs(5) }
     }
 
     /// Answers 413 to a body with more bytes. The default is 1 MiB.
@@ -105,7 +107,7 @@ impl Api {
             ("/views/{name}", "no view has this name"),
             ("/rows/{name}", "no view of this name gives single rows"),
         ] {
-            router = router.route(path, any(Problem::new(StatusCode::NOT_FOUND, detail)));
+            router = router.route(path, any(Problem::new(StatusCode::NOT_FOUND, detail)).layer(from_fn(watch_body)));
         }
         router.with_state(())
     }
@@ -139,7 +141,8 @@ impl Api {
             Target::Described(_) | Target::KeyInPath(_) => (MethodFilter::GET, "use `GET`"),
         };
         let handler = move |request: Request| async move { api.respond(target, request).await };
-        on(method, handler).fallback(Problem::new(StatusCode::METHOD_NOT_ALLOWED, remedy))
+        // The router may be served without a `Service`.
+        on(method, handler).fallback(Problem::new(StatusCode::METHOD_NOT_ALLOWED, remedy)).layer(from_fn(watch_body))
     }
 
     async fn respond(&self, target: Target, request: Request) -> Response {
@@ -186,7 +189,9 @@ impl Api {
             permit(&*session, operation, span)?;
         }
         let key = key?;
-        let Json(body) = wire::from_str(&request::text(body, self.body_limit).await?)?;
+        let body = read_body(body, self.body_limit).await?;
+        let text = str::from_utf8(&body).map_err(|_| Problem::bad_request("the body is not UTF-8"))?;
+        let Json(body) = wire::from_str(text)?;
         let (operation, inputs) = if let Some(operation) = operation {
             (operation, body)
         } else {

@@ -312,10 +312,11 @@ fn unreachable(error: sqlx::Error) -> StartError {
                          or needs a larger `SELVEDGE_CONNECT_WAIT_MS`";
             return StartError::new(ACTION, cause);
         }
-        sqlx::Error::Tls(_) if cfg!(feature = "tls") => "this URL needs a server with TLS",
-        sqlx::Error::Tls(_) => "this URL needs a server with TLS, and the feature `tls` of `selvedge-http`",
+        sqlx::Error::Tls(_) if cfg!(feature = "tls") => "this URL needs a server with TLS, or `sslmode=disable`",
+        sqlx::Error::Tls(_) => "this URL needs a server with TLS, and the feature `tls`, or `sslmode=disable`",
         sqlx::Error::Io(cause) if cause.to_string().contains("certificate") => {
-            "use the host name of the certificate, and name a private authority by `sslrootcert=FILE`"
+            "use the host name of the certificate, and name a private authority by `extra-root-cert=FILE`; \
+             `sslmode=require` verifies nothing"
         }
         _ => return StartError::new(ACTION, error),
     };

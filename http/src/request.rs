@@ -1,16 +1,11 @@
-//! Reads the body, the idempotency key and the query of a request.
+//! Reads the media type, the idempotency key and the query of a request.
 
 use crate::Problem;
-use axum::body::{Body, HttpBody};
 use axum::http::header::CONTENT_TYPE;
 use axum::http::{HeaderMap, StatusCode};
-use futures_util::StreamExt;
 use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
-use std::time::Duration;
 
-/// The time in which a client must send the body.
-const BODY_TIMEOUT: Duration = Duration::from_secs(20);
 /// The longest idempotency key. The `OpenAPI` description states it too.
 const MAX_KEY_BYTES: usize = 255;
 
@@ -57,29 +52,6 @@ fn unquoted(text: &str) -> Option<String> {
         });
     }
     Some(content)
-}
-
-/// Reads a body of at most `limit` bytes.
-pub(crate) async fn text(body: Body, limit: usize) -> Result<String, Problem> {
-    let too_large = || Problem::new(StatusCode::PAYLOAD_TOO_LARGE, format!("a body has at most {limit} bytes"));
-    if usize::try_from(body.size_hint().lower()).map_or(true, |announced| announced > limit) {
-        return Err(too_large());
-    }
-    let read = async {
-        let (mut chunks, mut bytes) = (body.into_data_stream(), Vec::new());
-        while let Some(chunk) = chunks.next().await {
-            let chunk = chunk.map_err(|_| Problem::bad_request("the body is incomplete"))?;
-            if chunk.len() > limit - bytes.len() {
-                return Err(too_large());
-            }
-            bytes.extend_from_slice(&chunk);
-        }
-        String::from_utf8(bytes).map_err(|_| Problem::bad_request("the body is not UTF-8"))
-    };
-    tokio::time::timeout(BODY_TIMEOUT, read).await.unwrap_or_else(|_| {
-        let detail = format!("send the body within {} seconds", BODY_TIMEOUT.as_secs());
-        Err(Problem::new(StatusCode::REQUEST_TIMEOUT, detail))
-    })
 }
 
 /// The names and values of a query, in their order.

@@ -1,5 +1,6 @@
 //! A whole program: the routes, the workers, the health route and an orderly shutdown.
 
+use crate::connections::Port;
 use crate::database::with_database;
 use crate::start_error::{StartError, variable};
 use crate::threads::Threads;
@@ -154,7 +155,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
             let (listener, address) = listen("METRICS_ADDRESS", &metrics_address).await?;
             lines += &format!("metrics on http://{address}/metrics\n");
             let routes = Router::new().route("/metrics", metrics(self.database.clone()));
-            scraped.spawn(connections::serve(listener, routes, std::future::pending()));
+            scraped.spawn(connections::serve(listener, Port::Metrics, routes, std::future::pending()));
         }
 
         // A closed stdout is no reason not to serve.
@@ -177,7 +178,9 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
     }
 
     fn all_routes(&self) -> Router {
-        let observed = self.routes.clone().layer(axum::middleware::from_fn(metrics::observe_others));
+        // Inside the other layers, so that the 408 of a late body is counted and gets the headers for browsers.
+        let watched = self.routes.clone().layer(axum::middleware::from_fn(connections::watch_body));
+        let observed = watched.layer(axum::middleware::from_fn(metrics::observe_others));
         observed.route("/health", health(self.database.clone()))
     }
 
@@ -190,7 +193,7 @@ impl<S: Persistent<Reply: Decode> + 'static> Service<S> {
 
         // Each part has a task of its own, so that one which computes for long does not hold up the others.
         let mut tasks = JoinSet::new();
-        tasks.spawn(connections::serve(listener, routes, stop.clone()));
+        tasks.spawn(connections::serve(listener, Port::Routes, routes, stop.clone()));
         tasks.spawn(spawned(with_database!(&database, it => run_timers(it.timers(), stop.clone()).boxed())));
         if let Some(worker) = outbox {
             tasks.spawn(spawned(worker(longest_pause, stop.clone())));

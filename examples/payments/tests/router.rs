@@ -102,6 +102,21 @@ async fn a_body_without_a_length_ends_at_the_limit() {
 }
 
 #[tokio::test]
+async fn the_router_alone_gives_up_a_late_body_and_says_that_it_closes() {
+    let routes = Api::new(database().await, identify).router();
+    let known = routes.clone().layer(Extension("ann"));
+    tokio::time::pause();
+    for (routes, path, status) in
+        [(&known, "/commands/Capture", 408), (&known, "/commands/Other", 404), (&routes, "/commands/Capture", 401)]
+    {
+        let body = Body::from_stream(stream::pending::<io::Result<Bytes>>());
+        let response = routes.clone().oneshot(post(path, "k", body)).await.unwrap();
+        assert_eq!(response.status(), status);
+        assert_eq!(response.headers()["connection"], "close");
+    }
+}
+
+#[tokio::test]
 async fn the_timeout_does_not_depend_on_that_of_the_pool() {
     let pool = sqlx::sqlite::SqlitePoolOptions::new().max_connections(1).acquire_timeout(Duration::from_hours(1));
     let pool = pool.connect("sqlite::memory:").await.unwrap();

@@ -145,3 +145,37 @@ fn no_spelling_of_tls_connects_in_plain_text() {
     let output = start("ssl=false&requiressl=0&channel_binding=prefer&sslsni=1&p%61sword=hushed");
     assert!(output.status.success() && !String::from_utf8_lossy(&output.stderr).contains("hushed"), "{output:?}");
 }
+
+#[test]
+#[ignore = "slow: needs OpenSSL"]
+fn a_named_root_is_the_only_one() {
+    let Some(mut server) = Server::start() else { return };
+    let Some(url) = server.restart_with_tls() else { return };
+    let (url, ours) = url.split_once("sslmode=verify-full&sslrootcert=").unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::copy(ours, folder.path().join("right.pem")).unwrap();
+    let Some(mut stranger) = Server::start() else { return };
+    let other = stranger.restart_with_tls().unwrap();
+    std::fs::copy(other.rsplit_once('=').unwrap().1, folder.path().join("wrong.pem")).unwrap();
+
+    for (query, system, refusal) in [
+        ("sslmode=require&sslrootcert=right.pem", "right.pem", None),
+        ("sslmode=require&sslrootcert=wrong.pem", "wrong.pem", Some("invalid peer certificate")),
+        ("sslmode=verify-full&sslrootcert=wrong.pem", "right.pem", Some("to trust both")),
+        ("extra-root-cert=right.pem", "wrong.pem", None),
+        ("extra-root-cert=wrong.pem", "wrong.pem", Some("invalid peer certificate")),
+        ("sslrootcert=system", "right.pem", None),
+        ("sslrootcert=system", "wrong.pem", Some("invalid peer certificate")),
+    ] {
+        let mut program = command(folder.path());
+        program.env("DATABASE_URL", format!("{url}{query}")).env("SSL_CERT_FILE", system).env_remove("SSL_CERT_DIR");
+        // The URL replaces this variable.
+        if query.contains("sslrootcert") {
+            program.env("PGSSLROOTCERT", "right.pem");
+        }
+
+        let log = String::from_utf8(program.arg("status").output().unwrap().stderr).unwrap();
+        assert_eq!(log.contains("connect to the database"), refusal.is_some(), "{query}: {log}");
+        assert!(log.contains(refusal.unwrap_or_default()), "{query}: {log}");
+    }
+}
