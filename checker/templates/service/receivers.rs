@@ -62,9 +62,11 @@ impl Receiver {
         }
         // A client follows a redirect without the body.
         let request = request.content_type("application/json").config().max_redirects(0).build();
-        match request.send(message.event.to_string())?.status() {
-            status if status.is_success() => Ok(()),
-            status => Err(format!("the receiver has answered {status}").into()),
+        let host = endpoint.url.host().unwrap_or_default();
+        match request.send(message.event.to_string()) {
+            Ok(response) if response.status().is_success() => Ok(()),
+            Ok(response) => Err(format!("{host}: http status: {}", response.status().as_u16()).into()),
+            Err(error) => Err(format!("{host}: {error}").into()),
         }
     }
 }
