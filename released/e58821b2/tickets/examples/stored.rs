@@ -220,7 +220,7 @@ pub async fn main() -> Done {
     let [_, mode, url, folder] = &arguments[..] else { return Err("usage: stored write|read URL FOLDER".into()) };
     let schemas =
         Schemas { postgres: include_str!("../schema/postgres.sql"), sqlite: include_str!("../schema/sqlite.sql") };
-    match AnyDatabase::<TicketsStore>::connect(url, schemas).await? {
+    match AnyDatabase::<TicketsStore>::connect_or_create(url, schemas).await? {
         AnyDatabase::Postgres(db) => run!(mode, db, Path::new(folder)),
         AnyDatabase::Sqlite(db) => run!(mode, db, Path::new(folder)),
         _ => unreachable!(),
