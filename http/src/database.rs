@@ -141,7 +141,7 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
                 }
             }
             _ => {
-                let remedy = "its URL must start with `postgres:` or `sqlite:`, and `selvedge-http` needs that feature";
+                let remedy = "its URL, usually `DATABASE_URL`, must start with `postgres:` or `sqlite:`, and `selvedge-http` needs that feature";
                 return Err(StartError::new("connect to the database", remedy));
             }
         };
@@ -373,11 +373,16 @@ fn unreachable(error: sqlx::Error) -> StartError {
                          or needs a larger `SELVEDGE_CONNECT_WAIT_MS`";
             return StartError::new(ACTION, cause);
         }
-        sqlx::Error::Tls(_) if cfg!(feature = "tls") => "this URL needs a server with TLS, or `sslmode=disable`",
+        sqlx::Error::Tls(_) if cfg!(feature = "tls") => {
+            "this URL needs a server with TLS and a valid host name, or `sslmode=disable`"
+        }
         sqlx::Error::Tls(_) => "this URL needs a server with TLS, and the feature `tls`, or `sslmode=disable`",
         sqlx::Error::Io(cause) if cause.to_string().contains("certificate") => {
             "use the host name of the certificate, and name a private authority by `extra-root-cert=FILE`; \
              `sslmode=require` verifies nothing"
+        }
+        sqlx::Error::Io(cause) if cause.kind() == std::io::ErrorKind::NotFound => {
+            "check the paths in its URL, such as the folder of a socket or the file of `extra-root-cert`"
         }
         _ => return StartError::new(ACTION, error),
     };

@@ -12,8 +12,7 @@ const KNOWN: &str =
 /// A parameter with one of these in its name is about encryption.
 const TLS_WORDS: [&str; 6] = ["ssl", "tls", "encrypt", "secure", "channelbinding", "gssenc"];
 /// The parameters of `libpq` that only adjust TLS if it is used.
-const TLS_DETAILS: &str =
-    "sslcompression sslcrl sslcrldir sslkeylogfile sslmaxprotocolversion sslminprotocolversion sslpassword sslsni";
+const TLS_DETAILS: &str = "sslcompression sslkeylogfile sslmaxprotocolversion sslminprotocolversion sslpassword sslsni";
 /// The values that allow plain text. The last is the default of `sslnegotiation`.
 const OPTIONAL: &str = "0 false no off disable disabled allow prefer preferred postgres";
 
@@ -69,6 +68,12 @@ fn connect_options_in(url: &str, environment: Environment) -> sqlx::Result<PgCon
             }
             _ if is_listed(KNOWN, name) || name.starts_with("options[") => kept.push(parameter),
             _ if normalized(name) == "sslmode" => return Err(refusal(format!("write `sslmode` in place of `{name}`"))),
+            _ if is_about_certificates(&normalized(name)) => {
+                return Err(refusal(format!(
+                    "the driver would ignore `{shown}`: remove it. Certificates are named by `sslrootcert`, \
+                     `extra-root-cert` and `sslcert`"
+                )));
+            }
             _ => {
                 if let Some(mode) = demanded_mode(&normalized(name), &normalized(value)) {
                     tracing::warn!(name = shown, "an unknown parameter of the database's URL only makes TLS mandatory");
@@ -166,6 +171,12 @@ fn require_only_root(root: &Setting, environment: Environment) -> sqlx::Result<(
          same path, and unset `SSL_CERT_DIR`",
         root.name
     )))
+}
+
+/// Returns true if a parameter may name an authority, or a list of revoked certificates.
+fn is_about_certificates(name: &str) -> bool {
+    ["cert", "crl", "trust"].iter().any(|word| name.contains(word))
+        || is_listed("ca cafile sslca tlsca tlscafile", name)
 }
 
 fn demanded_mode(name: &str, value: &str) -> Option<PgSslMode> {

@@ -24,7 +24,7 @@ pub(crate) fn connect_options(url: &str, if_missing: IfMissing) -> Result<Sqlite
 
     // An empty variable leaves this of `sqlite:$FILE`. SQLite would use a file that it deletes at the end.
     let path = std::path::absolute(options.get_filename())
-        .map_err(|_| StartError::new(ACTION, "its URL names no file: write `sqlite:FILE`, or `sqlite::memory:`"))?;
+        .map_err(|_| StartError::new(ACTION, "its URL, usually `DATABASE_URL`, names no file: write `sqlite:FILE`"))?;
     tracing::info!(file = ?path, "the database is SQLite");
 
     let failed = |cause: String| StartError::new(format!("{ACTION} {:?}", path.to_string_lossy()), cause);

@@ -19,7 +19,7 @@ use tracing::{error, warn};
 /// The pause after a round that has failed as a whole.
 const PAUSE_AFTER_ERROR: Duration = Duration::from_secs(1);
 /// The time after which a round for the outbox counts as slow, so that a spare worker starts the next.
-const SLOW_ROUND: Duration = Duration::from_millis(500);
+pub(crate) const SLOW_ROUND: Duration = Duration::from_millis(500);
 /// The greatest number of such rounds that wait for the database, and not for a receiver.
 const MAX_WAITING_ROUNDS: usize = 4;
 /// The time between two searches for old copies, unless they expire sooner.
@@ -123,6 +123,7 @@ pub(crate) async fn run_outbox_with_spares<S: Persistent<Reply: Decode>, B: Back
                     next_start = Instant::now() + pause;
                 }
             }
+            () = receivers.hopeless_call() => next_start = Instant::now(),
             () = sleep_until(next_start) => {
                 next_start = Instant::now() + SLOW_ROUND;
                 if rounds.len() < MAX_WAITING_ROUNDS + receivers.calls() {

@@ -1,7 +1,7 @@
 //! Conditions outside a declaration. The browser front end searches for worlds with them, migrations select rows, and
 //! proofs have lemmas.
 
-use crate::ast::RuleBodyDecl;
+use crate::ast::{ConditionDecl, Context, RuleBodyDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Sink, Spans};
 use crate::examine::examine_without_lints;
@@ -31,6 +31,7 @@ pub fn parse_row_condition(declaration: TokenStream, entity: &str, text: &str) -
     rule.extend(with_self_as(&row, lex(text)?));
     let in_users_words = |mut problem: Diagnostic| {
         problem.message = problem.message.replace(&row, "self");
+        problem.help = problem.help.map(|help| help.replace(&row, "self"));
         problem
     };
     match resolve(declaration, rule).map_err(|problems| problems.into_iter().map(in_users_words).collect::<Vec<_>>())? {
@@ -50,21 +51,37 @@ pub fn parse_lemma(declaration: TokenStream, system: &System, text: &str) -> Res
         return Err("expected the end of the line after `;`".to_owned());
     }
 
-    let name = unused_name(&declaration);
     // In a stored lemma, `/` and `%` round down. It is proved before it counts.
     let sink = Sink::without_lints();
-    let parsed = crate::parse::parse(with_rule(declaration, condition), &Spans::default(), &sink);
-    let resolved = parsed.and_then(|(context, _)| {
-        let RuleBodyDecl::World(condition) = &context.rules.iter().find(|rule| rule.name.text == name)?.body else {
-            return None;
-        };
-        crate::analysis::resolve_lemma(&context, condition, system, &sink)
-    });
+    let resolved = parse_condition(declaration, condition, &sink)
+        .and_then(|(context, condition)| crate::analysis::resolve_lemma(&context, &condition, system, &sink));
 
     match sink.into_diagnostics().first() {
         Some(problem) => Err(problem.message.replace("`emitted_", "`emitted ")),
         None => resolved.ok_or_else(|| "a lemma is a condition over worlds".to_owned()),
     }
+}
+
+/// Parses a declaration, and a condition over worlds with its constants.
+fn parse_condition(declaration: TokenStream, condition: TokenStream, sink: &Sink) -> Option<(Context, ConditionDecl)> {
+    let name = unused_name(&declaration);
+    let (context, _) = crate::parse::parse(with_rule(declaration, condition), &Spans::default(), sink)?;
+    let RuleBodyDecl::World(condition) = &context.rules.iter().find(|rule| rule.name.text == name)?.body else {
+        return None;
+    };
+    let condition = condition.clone();
+    Some((context, condition))
+}
+
+/// Returns the places of a valid condition that have two readings. The declaration may be an old one that has some too.
+fn two_readings(declaration: TokenStream, condition: TokenStream, system: &System) -> Vec<Diagnostic> {
+    let lenient = Sink::without_lints();
+    let strict = Sink::default();
+    if let Some((context, condition)) = parse_condition(declaration, condition, &lenient) {
+        crate::analysis::resolve_lemma(&context, &condition, system, &strict);
+    }
+    let problems = [lenient, strict].into_iter().flat_map(Sink::into_problems);
+    problems.filter(|problem| problem.code == Code::TwoReadings.into()).map(|problem| problem.released()).collect()
 }
 
 /// Replaces `in emitted Paid` by `in emitted_Paid`.
@@ -98,8 +115,13 @@ fn resolve(declaration: TokenStream, condition: TokenStream) -> Result<Expr, Vec
     if has_semicolon(&condition) {
         return Err(wrong("a search takes one condition, without a `;`"));
     }
-    let declared = examine_without_lints(with_rule(declaration, condition), false).analysis;
+    let declared = examine_without_lints(with_rule(declaration.clone(), condition.clone()), false).analysis;
     let (system, _) = declared.into_valid().map_err(|declared| declared.diagnostics)?;
+    let unclear = two_readings(declaration, condition, &system);
+    if !unclear.is_empty() {
+        return Err(unclear);
+    }
+
     match system.rules.into_iter().next_back().map(|rule| rule.body) {
         Some(RuleBody::World(condition)) => Ok(condition),
         _ => Err(wrong("a search needs a condition over worlds, and this one is over steps")),

@@ -3,8 +3,8 @@
 use selvedge_spec::internal::{Examined, examine, examine_without_lints};
 use selvedge_spec::ir::System;
 use selvedge_spec::print::Printer;
-use selvedge_spec::source;
 use selvedge_spec::storage::timer_view;
+use selvedge_spec::{parse_row_condition, source};
 
 /// The command `Go` has the outcomes `#` first.
 const SHOP: &str = "context shop {
@@ -95,6 +95,33 @@ fn an_event_says_which_value_of_a_written_field_it_carries() {
     let place = "cut when in Open => set { total = max(self.total, input.total) }, emit @;";
     let spellings = ["Charged { total = input.total }", "Charged { total = max(self.total, input.total) }"];
     assert_two_readings(&adding, place, "Charged", spellings);
+}
+
+#[test]
+fn the_help_calls_each_row_by_its_written_name() {
+    let place =
+        "spread when input.b == 1 => keep, also each other in Bill: other.id != self.id { set { total = 1 }, emit @ };";
+    assert_two_readings(SHOP, place, "Charged", ["Charged { total = other.total }", "Charged { total = 1 }"]);
+}
+
+#[test]
+fn a_constant_says_how_it_rounds_a_negative_dividend() {
+    let frame =
+        SHOP.replace('#', "met when input.a == K && input.b == 0 => keep;").replace("entity", "const K = #; entity");
+    assert_two_readings(&frame, "@", "-7 / 2", ["(-7).div_euclid(2)", "-3"]);
+    assert_two_readings(&frame, "@", "-7 % 5", ["(-7).rem_euclid(5)", "-2"]);
+    assert_eq!(examined(&frame.replace('#', "7 / 2 - 7 % 5")).problems, []);
+}
+
+#[test]
+fn a_condition_beside_an_old_declaration_has_one_reading() {
+    let old = source::tokens(&SHOP.replace('#', "halved when input.a / 2 == 1 => keep;")).unwrap();
+    let help = |text| Some(parse_row_condition(old.clone(), "Bill", text).err()?[0].help.clone().unwrap());
+
+    assert!(help("self.total / 2 == 1").unwrap().contains("`self.total.div_euclid(2)`"));
+    assert!(help("!self.total == 0").unwrap().contains("`!(self.total == 0)`"));
+    assert_eq!(help("self.total.div_euclid(2) == 1"), None);
+    assert_eq!(help("self.total >= 0 && self.total / 2 == 1"), None);
 }
 
 #[test]

@@ -61,6 +61,19 @@ fn the_summary_of_a_job_is_added_to() {
 }
 
 #[test]
+fn the_summary_of_a_job_is_added_to_no_declaration_or_report() {
+    let scratch = Scratch::new("summary-in-use");
+    scratch.file("desk.life", include_str!("desk.life"));
+    for summary in ["desk.life", "report.json"] {
+        let mut command =
+            selvedge(scratch.directory(), &["desk.life", "--format", "github", "--report", "json=report.json"]);
+        let ran = Ran::of(command.env("GITHUB_STEP_SUMMARY", summary));
+        assert!(ran.exit == 2 && ran.err.contains("`GITHUB_STEP_SUMMARY`"), "{}", ran.err);
+    }
+    assert_eq!(scratch.read("desk.life"), include_str!("desk.life"));
+}
+
+#[test]
 fn the_page_has_its_date_and_the_revision_of_the_declaration() {
     let scratch = Scratch::new("stamp");
     let run = |program: &str, arguments: &str| {

@@ -173,6 +173,18 @@ where
         }
     }
 
+    // A worker has died with the first 22 messages, of which two are charges. So each gets a batch of its own.
+    let mut dying = database.clone().with_clock(|| Timestamp::from_millis(0)).outbox().with_concurrency(22);
+    let (started, mut starts) = tokio::sync::mpsc::unbounded_channel();
+    let hang = |_, _: Event| {
+        started.send(()).unwrap();
+        std::future::pending::<Result<(), String>>()
+    };
+    tokio::select! {
+        _ = Box::pin(dying.send_due(hang)) => unreachable!("its messages hang"),
+        _ = starts.recv() => {}
+    }
+
     let (recover, is_recovered) = tokio::sync::watch::channel(false);
     let (accepted, mut events) = tokio::sync::mpsc::unbounded_channel();
     let send = move |message: Message, event: Event| {

@@ -135,8 +135,12 @@ fn outdated_events(system: &System, command: &Command, decl: &OutcomeDecl, outco
     for effect in &decl.effects {
         let EffectDecl::Also(at, written) = effect else { continue };
         let Some(also) = outcome.also.iter().find(|also| also.at == *at) else { continue };
-        let printer =
-            if let Target::Each { entity, .. } = also.target { printer.bind(entity).1 } else { printer.clone() };
+        let printer = match (&written.target, &also.target) {
+            (TargetDecl::Each(row, _), Target::Each { entity, .. }) => {
+                printer.clone().bind_first(row.as_str(), *entity)
+            }
+            _ => printer.clone(),
+        };
         check(&written.effects, also.emits.iter().collect(), &[also.change(), own], &printer);
     }
 }

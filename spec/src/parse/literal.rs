@@ -3,9 +3,9 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, operand};
-use crate::ast::{Attributes, ConstDecl, LiteralDecl, Operand};
+use crate::ast::{ArithmeticDecl, Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Problem, Sink};
 use crate::foreign_words::time_unit;
 use crate::internal::rust_integer_range;
 use crate::ir::{Arithmetic, Name, SpanId};
@@ -51,7 +51,7 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     cursor.punct("=")?;
     let is_computed = cursor.rest().len() > 2 || cursor.peek_group(Delimiter::Parenthesis);
     let value = if is_computed && !cursor.peek_record() {
-        Operand::Literal(name.at, evaluate(&operand::operand(cursor)?)?)
+        Operand::Literal(name.at, evaluate(&operand::operand(cursor)?, cursor.parser().sink)?)
     } else if let Some(value) = literal(cursor)? {
         Operand::Literal(name.at, value)
     } else if let Some(record) = operand::record_value(cursor)? {
@@ -92,14 +92,40 @@ fn check_type(ty: &Name, value: &Operand) -> Parsed<()> {
 }
 
 /// Computes a constant from literals.
-fn evaluate(value: &Operand) -> Parsed<LiteralDecl> {
+fn evaluate(value: &Operand, sink: &Sink) -> Parsed<LiteralDecl> {
     let result = match value {
         Operand::Literal(_, literal) => Some(literal.clone()),
-        Operand::Arithmetic(it) => apply(it.operator, &evaluate(&it.left)?, &evaluate(&it.right)?),
+        Operand::Arithmetic(it) => {
+            let left = evaluate(&it.left, sink)?;
+            let right = evaluate(&it.right, sink)?;
+            if !sink.ignores_lints() {
+                refuse_negative_dividend(it, &left, &right)?;
+            }
+            apply(it.operator, &left, &right)
+        }
         _ => None,
     };
     let problem = || Problem::new(Code::TypeMismatch, value.location(), format!("`{value}` is not a constant"));
     result.ok_or_else(|| problem().help("compute it from literals and the constants above, within 64 bits").into())
+}
+
+/// Refuses `-7 / 2` and `-7 % 2`.
+fn refuse_negative_dividend(decl: &ArithmeticDecl, left: &LiteralDecl, right: &LiteralDecl) -> Parsed<()> {
+    let (&LiteralDecl::Int(dividend @ ..0) | &LiteralDecl::Duration(dividend @ ..0)) = left else { return Ok(()) };
+    let &LiteralDecl::Int(divisor @ 1..) = right else { return Ok(()) };
+    let in_rust = match decl.operator {
+        Arithmetic::Div if !decl.is_euclidean => dividend / divisor,
+        Arithmetic::Rem if !decl.is_euclidean => dividend % divisor,
+        _ => return Ok(()),
+    };
+
+    let message = format!("`{}` is negative, so `{}` could round in two ways", decl.left, decl.operator.symbol());
+    let help = format!(
+        "write `{}` to round down, or `{in_rust}{}` to round toward zero, as Rust does",
+        decl.as_method("div_euclid", "rem_euclid"),
+        if matches!(left, LiteralDecl::Duration(_)) { "ms" } else { "" }
+    );
+    Err(Problem::new(Code::TwoReadings, decl.at, message).help(help).into())
 }
 
 fn apply(operator: Arithmetic, left: &LiteralDecl, right: &LiteralDecl) -> Option<LiteralDecl> {

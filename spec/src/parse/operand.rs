@@ -110,7 +110,9 @@ fn with_methods(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     let mut value = primary(cursor, at)?;
     if has_minus && cursor.peek_method() {
         let problem = Problem::new(Code::Syntax, at, "in Rust, this minus would apply to the result of the method");
-        return Err(problem.help(format!("write `({value})`")).into());
+        return Err(problem
+            .help(format!("write `({value})` to negate the number, or subtract the result from 0"))
+            .into());
     }
     if let Operand::Path(path) = &value
         && let Some((dot, _)) = cursor.take_method(&["len"])

@@ -33,6 +33,8 @@ pub struct Printer<'a> {
     inputs: &'a [Field],
     /// The entities of the bound rows, outermost first.
     bound: Vec<EntityId>,
+    /// The name that the author has given to the outermost of them.
+    first_row: Option<&'a str>,
     /// The types of the bound elements, outermost first.
     elements: Vec<Option<&'a Type>>,
     /// True if `div_euclid` and `rem_euclid` are written as `/` and `%`.
@@ -49,6 +51,7 @@ impl<'a> Printer<'a> {
             command: None,
             inputs: &[],
             bound: Vec::new(),
+            first_row: None,
             elements: Vec::new(),
             omits_rounding: false,
         }
@@ -57,6 +60,11 @@ impl<'a> Printer<'a> {
     /// Writes every division with `/` or `%`, for a text whose hash is stored.
     pub(crate) fn without_rounding(self) -> Self {
         Self { omits_rounding: true, ..self }
+    }
+
+    /// Binds the outermost row under the author's name.
+    pub(crate) fn bind_first(self, name: &'a str, entity: EntityId) -> Self {
+        Self { bound: vec![entity], first_row: Some(name), ..self }
     }
 
     /// Binds an element of a list, whose type may be unknown.
@@ -261,6 +269,7 @@ impl<'a> Printer<'a> {
             Root::Before => "before".into(),
             Root::After => "after".into(),
             Root::Basis => "basis".into(),
+            Root::Bound(0) if let Some(name) = self.first_row => name.into(),
             Root::Bound(depth) => bound_name(*depth),
             Root::Element(0) => "item".into(),
             Root::Element(depth) => format!("item{}", depth + 1),

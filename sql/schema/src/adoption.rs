@@ -4,6 +4,7 @@
 use crate::audit::{Checks, Script, refusal, union};
 use crate::ddl;
 use crate::dialect::{Dialect, name, text, texts};
+use crate::step;
 use crate::table::{Table, tables};
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::ir::{SqlType, System};
@@ -36,19 +37,19 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     );
     sql.extend(unchecked.iter().map(|it| format!("-- Not checked: {it}.\n")));
     let names: Vec<String> = adopted.iter().map(|table| name(&table.name)).collect();
-    sql += &dialect.choose(
+    let locks = dialect.choose(
         format!(
             "SET LOCAL lock_timeout = '5s';\nSET LOCAL jit = off;\nSET LOCAL row_security = off;\n\
              -- Writers wait from here on. Readers wait only for the last statements, which read no rows.\n\
              LOCK TABLE {} IN SHARE ROW EXCLUSIVE MODE;\n",
             names.join(", ")
         ),
-        "SAVEPOINT selvedge_adoption;\n".to_owned(),
+        String::new(),
     );
+    sql += &step::begin(&locks, dialect);
     sql += &ddl::own_tables(dialect);
     sql += &format!(
-        "\nCREATE TEMPORARY TABLE selvedge_problems (problem text NOT NULL);\n\
-         INSERT INTO selvedge_problems SELECT 'the database has a schema of this system already: use `selvedge migrate`'\n    \
+        "\nINSERT INTO selvedge_problems SELECT 'the database has a schema of this system already: use `selvedge migrate`'\n    \
          FROM selvedge_schema WHERE system = {} LIMIT 1;\n",
         text(system.name.as_str())
     );
@@ -66,15 +67,11 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
         "nothing was adopted, because stored rows are illegal; the query of `selvedge export audit` lists all",
         dialect,
     );
-    sql += dialect.choose("DROP TABLE selvedge_problems;\n", "");
     sql.extend(adopted.iter().map(|table| ddl::create_trigger(table, &table.moves(), dialect)));
     sql += &ddl::accept_version(system);
     sql += &crate::views::create(system, dialect)?;
     sql.extend(adopted.iter().map(|table| add_checks(table, dialect)));
-    // Without `-bail`, the program `sqlite3` goes on after a refusal. Then this takes everything back.
-    let end = "INSERT OR ROLLBACK INTO selvedge_problems SELECT NULL FROM selvedge_problems;\n\
-               DROP TABLE selvedge_problems;\nRELEASE selvedge_adoption;\n";
-    Ok(Script { sql: sql + dialect.choose("", end), unchecked })
+    Ok(Script { sql: sql + step::end(dialect), unchecked })
 }
 
 /// Adds the constraints. The audit has checked the rows, and the lock has kept them as they were, so `PostgreSQL` need

@@ -16,6 +16,7 @@ mod precision;
 mod query;
 mod searched;
 mod solver;
+mod step;
 mod table;
 mod views;
 

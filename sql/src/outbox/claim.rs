@@ -1,7 +1,7 @@
 //! The transactions around a batch: one takes a lease on its messages, and others store what became of them.
 
 use super::batch::{Batch, RowBatch, Stage};
-use super::deaths::Backlog;
+use super::deaths::{Backlog, Suspects};
 use super::policy::Policy;
 use super::queue::{Queue, Waiting};
 use super::{StoredMessage, illegal, is_one_of, list};
@@ -60,15 +60,9 @@ struct Candidate {
 impl<B: Backend> Queue<'_, B> {
     /// Takes a lease on up to `size` fresh messages, and as many from backlogs that are due. Returns `None` if there was
     /// nothing to do. The batch is empty if the claim has only moved messages to backlogs, or removed empty ones.
-    pub(super) async fn claim(
-        &mut self,
-        size: usize,
-        until: i64,
-        skips_suspects: bool,
-    ) -> Result<Option<Batch>, Error> {
+    pub(super) async fn claim(&mut self, size: usize, until: i64, suspects: Suspects) -> Result<Option<Batch>, Error> {
         let leased = self.leased().await?;
-        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } =
-            self.due_backlogs(size, until, skips_suspects).await?;
+        let FromBacklogs { rows: backlogs, is_any_due, is_suspect } = self.due_backlogs(size, until, suspects).await?;
         let (fresh, is_any_fresh) = if is_suspect { (Vec::new(), false) } else { self.fresh(size, &leased).await? };
         let id = RandomState::new().hash_one(until).cast_signed();
         if !(backlogs.is_empty() && fresh.is_empty()) {
@@ -113,11 +107,11 @@ impl<B: Backend> Queue<'_, B> {
     }
 
     /// Takes the first messages of the backlogs that are due, or one suspect among them. Removes those that are empty.
-    async fn due_backlogs(&mut self, size: usize, until: i64, skips_suspects: bool) -> Result<FromBacklogs, Error> {
+    async fn due_backlogs(&mut self, size: usize, until: i64, suspects: Suspects) -> Result<FromBacklogs, Error> {
         let Self { system, now, .. } = *self;
-        let filter = if skips_suspects { format!("AND {}", Backlog::has_seen_no_death()) } else { String::new() };
+        let filter = Backlog::is_within(suspects);
         let select = format!(
-            "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} {filter}
+            "SELECT {} FROM selvedge_backlogs b WHERE system = '{system}' AND due <= {now} AND {filter}
              ORDER BY b.due, b.seq LIMIT {}",
             Backlog::COLUMNS,
             size.min(MAX_BACKLOGS)

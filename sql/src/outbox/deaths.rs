@@ -20,6 +20,16 @@ const CAUSES: [&str; 3] = [
     "three workers have died, the last two while they sent only this message",
 ];
 
+/// The suspects that a claim may take.
+#[derive(Clone, Copy)]
+pub(super) enum Suspects {
+    None,
+    /// Most of these were only in the wrong batch. One more death sets none of them aside, so a process can send
+    /// several at once.
+    OfOneDeath,
+    All,
+}
+
 /// An entry of `selvedge_backlogs`.
 pub(crate) struct Backlog {
     pub(super) row: i64,
@@ -41,14 +51,19 @@ impl Backlog {
         }
     }
 
-    /// The condition on the backlogs `b` that leaves out all with suspects.
-    pub(super) fn has_seen_no_death() -> String {
-        format!("coalesce(b.cause, '') NOT IN ('{}')", CAUSES.join("', '"))
+    /// The condition on the backlogs `b` that leaves out the suspects that a claim does not take.
+    pub(super) fn is_within(suspects: Suspects) -> String {
+        let excluded = match suspects {
+            Suspects::None => &CAUSES[..],
+            Suspects::OfOneDeath => &CAUSES[1..],
+            Suspects::All => return "TRUE".to_owned(),
+        };
+        format!("coalesce(b.cause, '') NOT IN ('{}')", excluded.join("', '"))
     }
 
     /// The condition on the backlogs `b` whose message has failed or is a suspect.
     pub(crate) fn has_failed() -> String {
-        format!("(b.attempts > 0 OR NOT {})", Self::has_seen_no_death())
+        format!("(b.attempts > 0 OR NOT {})", Self::is_within(Suspects::None))
     }
 
     /// The number of times that a message of this row has failed.

@@ -2,6 +2,7 @@
 
 use super::batch::{Batch, SLICE, Sends, Stage};
 use super::claim::{Part, WINDOW};
+use super::deaths::Suspects;
 use super::policy::Policy;
 use super::queue::Queue;
 use super::{Message, StoredMessage, exclude_deliver, upgrade};
@@ -116,7 +117,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         self
     }
 
-    /// Makes this a further worker in the process of another. It leaves the suspects of a death to that one: if a
+    /// Makes this a further worker in the process of another. It leaves the suspects of several deaths to that one: if a
     /// process sent two of them at once, its death would count against both.
     #[doc(hidden)]
     #[must_use]
@@ -223,10 +224,11 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Outbox<S, B> {
         self.last_checked = queue.resume_after_deleted(self.last_checked).await?;
         self.size = self.size.clamp(self.policy.concurrency, WINDOW);
         let until = queue.now.saturating_add(millis(self.policy.timeout.saturating_add(SLICE + LEASE_MARGIN)));
+        let suspects = if self.is_spare { Suspects::OfOneDeath } else { Suspects::All };
         // If the result of the commit stays unknown, the next call ends the lease.
-        self.batch = queue.claim(self.size, until, self.is_spare || self.had_suspect).await?;
+        self.batch = queue.claim(self.size, until, if self.had_suspect { Suspects::None } else { suspects }).await?;
         if self.batch.is_none() && self.had_suspect {
-            self.batch = queue.claim(self.size, until, self.is_spare).await?;
+            self.batch = queue.claim(self.size, until, suspects).await?;
         }
         self.had_suspect = self.batch.as_ref().is_some_and(|batch| batch.is_suspect);
 

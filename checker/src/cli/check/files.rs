@@ -1,5 +1,6 @@
 //! The files that `selvedge check` reads and writes.
 
+use super::publish::claim_job_summary;
 use crate::cli::CheckArgs;
 use crate::cli::destination::UsedFiles;
 use crate::cli::target::CliTarget;
@@ -27,6 +28,9 @@ pub(super) fn claim_files(
     }
     if let Some(path) = &args.certificate {
         used.claim("--certificate", path)?;
+    }
+    if args.format == Format::Github {
+        claim_job_summary(&mut used)?;
     }
     args.report.iter().map(|report| used.claim_report(report, Format::named)).collect()
 }

@@ -2,6 +2,7 @@
 
 use super::planning::uses_default_targets;
 use crate::cli::CheckArgs;
+use crate::cli::destination::UsedFiles;
 use crate::cli::output::{self, Output};
 use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
 use selvedge_engine::progress::Watch;
@@ -122,14 +123,19 @@ pub(super) fn publish_errors(
     written.map(|()| exit)
 }
 
+/// Claims the file for the summary of the job, if GitHub Actions runs the command.
+pub(super) fn claim_job_summary(used: &mut UsedFiles) -> Result<Option<PathBuf>, CommandError> {
+    match std::env::var_os(JOB_SUMMARY) {
+        Some(path) if !path.is_empty() => used.claim(JOB_SUMMARY, Path::new(&path)).map(Some),
+        _ => Ok(None),
+    }
+}
+
 /// Adds Markdown to the summary of the job, if GitHub Actions runs the command.
 pub(in crate::cli) fn job_summary(text: &str) -> Result<(), CommandError> {
-    let Some(path) = std::env::var_os(JOB_SUMMARY).filter(|path| !path.is_empty()) else { return Ok(()) };
+    let Some(path) = claim_job_summary(&mut UsedFiles::new(Vec::new()))? else { return Ok(()) };
     let written = std::fs::OpenOptions::new().append(true).create(true).open(&path);
     written.and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| {
-        CommandError::usage(format!(
-            "cannot add to `{}`, which {JOB_SUMMARY} names: {error}",
-            PathBuf::from(path).display()
-        ))
+        CommandError::usage(format!("cannot add to `{}`, which {JOB_SUMMARY} names: {error}", path.display()))
     })
 }

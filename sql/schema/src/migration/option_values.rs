@@ -53,8 +53,8 @@ impl OptionReader<'_> {
         let in_macro = source::lifecycles(old_text).ok().and_then(|mut found| found.pop());
         let declaration = in_macro.map_or_else(|| source::tokens(old_text), Ok).map_err(|error| error.message)?;
         let condition = parse_row_condition(declaration, self.old.entity.name.as_str(), text).map_err(|problems| {
-            let first = problems.first().map_or("", |problem| problem.message.as_str());
-            format!("in the old declaration: {first}")
+            let words = problems.iter().take(1).flat_map(|first| [Some(&first.message), first.help.as_ref()]);
+            format!("in the old declaration: {}", words.flatten().cloned().collect::<Vec<_>>().join("; "))
         })?;
         if condition.reads_elements() {
             return Err("a step cannot read the elements of a list or a set".to_owned());

@@ -83,13 +83,11 @@ pub(super) fn fail_if_any(queries: &[String], headline: &str, dialect: Dialect) 
         "CAST((julianday('now') - 2440587.5) * 86400000 + 0.5 AS integer)",
     );
     format!(
-        "{}CREATE TEMPORARY TABLE selvedge_problems (problem text NOT NULL);
-INSERT INTO selvedge_problems WITH {CLOCK} (now) AS (SELECT {now})
+        "{}INSERT INTO selvedge_problems WITH {CLOCK} (now) AS (SELECT {now})
 SELECT coalesce(entity || ' ' || key, entity, 'the database') || ' ' || problem FROM (
 {}
 ) AS broken LIMIT {MOST_ROWS};
-{}DROP TABLE selvedge_problems;
-
+{}
 ",
         dialect.choose("SET LOCAL jit = off;\n", ""),
         union(queries),

@@ -9,8 +9,10 @@ use super::mapping::{Mapping, TableMapping};
 use super::new_data::refuse_loss;
 use super::premises::{DataTests, test};
 use super::privileges;
+use crate::audit::refusal;
 use crate::ddl::{self, version};
 use crate::dialect::{Dialect, dollar_quoted, name, text, texts};
+use crate::step;
 use crate::table::Table;
 use crate::views::ViewSchema;
 use selvedge_spec::export::Unexportable;
@@ -82,7 +84,7 @@ pub(super) fn scripts(
     }
     let mut contraction: String = changed.iter().map(|table| contract(table, offline, dialect)).collect();
     contraction += &(drop_tables(&mapping.removed, dialect) + &refuse_version(old));
-    let end = dialect.choose("", "RELEASE selvedge_step;\n");
+    let end = step::end(dialect);
     if offline {
         contraction += &(test(&tests.after_conversion, dialect) + &new_views.create() + &grant_readers);
         return Ok(Scripts {
@@ -124,7 +126,7 @@ pub(super) fn scripts(
 /// Waits for other steps of the system, and fails unless the schema has exactly these versions, apart from `ignored`.
 fn header(target: &System, versions: &[&str], ignored: Option<&str>, when: &str, dialect: Dialect) -> String {
     let others = ignored.map(|version| format!(" AND version != {}", text(version))).unwrap_or_default();
-    let constraint = name(&format!("this step needs the schema of version {}", versions.join(" and ")));
+    let problem = text(&format!("this step needs the schema of version {}", versions.join(" and ")));
     let system = text(target.name.as_str());
     // At a stricter level, the step would not see the commands for whose end it has waited.
     // `LOCK` fails outside a transaction, and this mode keeps out no command. Deferred triggers of the user's own
@@ -139,20 +141,20 @@ SELECT FROM selvedge_schema WHERE system = {system} FOR UPDATE;
 "
     );
     // `SQLite` waits for its write lock only in a transaction that has not read yet.
-    let write_lock = "SAVEPOINT selvedge_step;\nDELETE FROM selvedge_schema WHERE 0 = 1;\n";
+    let write_lock = "DELETE FROM selvedge_schema WHERE 0 = 1;\n";
     format!(
         "-- Migrates {} to version {:?}, written by `selvedge migrate`. Run it in one transaction, {when}.
-{}CREATE TEMPORARY TABLE selvedge_guard (fits boolean CONSTRAINT {constraint} CHECK (fits));
-INSERT INTO selvedge_guard SELECT count(*) = {} AND count(*) = count(*) FILTER (WHERE version IN ({}))
-    FROM selvedge_schema WHERE system = {system}{others};
-DROP TABLE selvedge_guard;
-
+{}INSERT INTO selvedge_problems SELECT {problem} WHERE NOT (
+    SELECT count(*) = {} AND count(*) = count(*) FILTER (WHERE version IN ({}))
+    FROM selvedge_schema WHERE system = {system}{others});
+{}
 ",
         target.name,
         version(target),
-        dialect.choose(settings.as_str(), write_lock),
+        step::begin(dialect.choose(settings.as_str(), write_lock), dialect),
         versions.len(),
         texts(versions),
+        refusal("nothing was changed", dialect),
     )
 }
 

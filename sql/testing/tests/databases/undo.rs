@@ -5,8 +5,10 @@ use crate::support::{declare, dialect, fails, holds, on_both, schema, sql};
 use selvedge_sql::{Backend, migrate};
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, plan_migration};
 use selvedge_sql_testing::Server;
+use selvedge_tests::OptionalProgram;
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, PgPool, Pool, SqlitePool};
+use std::process::Command;
 use std::time::Duration;
 
 on_both!(new_data_is_deleted_only_on_purpose, a_message_for_new_code_is_not_left_behind);
@@ -130,4 +132,51 @@ async fn sqlite_tests_nothing_before_a_writer_has_ended() {
 
     fails(migrate(&pool, &undo).await, words);
     holds(&pool, is_kept).await;
+}
+
+/// By default, `psql` and `sqlite3` go on after an error. `run` gives them a script.
+async fn a_refusal_is_final<B: Backend>(pool: Pool<B>, run: impl Fn(&str) -> String) {
+    let planned = old_notes(&pool).await;
+    sql(&pool, &planned.before).await;
+    let is_unchanged = "(SELECT count(*) = 2 FROM selvedge_schema) AND (SELECT cents = 500 FROM receipt)";
+    sql(&pool, WRITES[0][0]).await;
+
+    let steps = [(planned.undo.unwrap(), "nothing was undone"), (planned.before, "needs the schema of version 1")];
+    for (step, words) in steps {
+        assert!(run(&format!("BEGIN;\n{step}COMMIT;\n")).contains(words));
+        holds(&pool, is_unchanged).await;
+        assert_ne!(run(&step), "");
+        holds(&pool, is_unchanged).await;
+    }
+
+    assert_eq!(run(&format!("BEGIN;\n{}COMMIT;\nDELETE FROM note;\n", planned.undo_and_discard.unwrap())), "");
+    holds(&pool, "(SELECT max(version) = '1' FROM selvedge_schema) AND (SELECT count(*) = 0 FROM note)").await;
+}
+
+/// Runs a program with a script as its input, and returns its errors.
+fn errors_of(program: &mut Command, script: &str) -> String {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, script).unwrap();
+    String::from_utf8(program.stdin(file.reopen().unwrap()).output().unwrap().stderr).unwrap()
+}
+
+#[tokio::test]
+async fn psql_changes_nothing_after_a_refusal() {
+    let Some(server) = Server::start() else { return };
+    let psql = OptionalProgram::Postgres.path().with_file_name("psql");
+    let run = |script: &str| {
+        let mut program = Command::new(&psql);
+        errors_of(program.env("PGOPTIONS", "-c client_min_messages=error").args(["-X", &server.url()]), script)
+    };
+    a_refusal_is_final(PgPool::connect(&server.url()).await.unwrap(), run).await;
+}
+
+#[tokio::test]
+async fn sqlite3_changes_nothing_after_a_refusal() {
+    selvedge_tests::need!(Sqlite);
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("notes.db");
+    let pool = SqlitePool::connect_with(SqliteConnectOptions::new().filename(&path).create_if_missing(true));
+    let run = |script: &str| errors_of(OptionalProgram::Sqlite.command().arg(&path), script);
+    a_refusal_is_final(pool.await.unwrap(), run).await;
 }
