@@ -2,6 +2,7 @@
 //! of these tables.
 
 use crate::audit::{Checks, Script, refusal, union};
+use crate::control_characters::escaped;
 use crate::ddl;
 use crate::dialect::{Dialect, name, text, texts};
 use crate::table::{Table, tables};
@@ -74,7 +75,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     // Without `-bail`, the program `sqlite3` goes on after a refusal. Then this takes everything back.
     let end = "INSERT OR ROLLBACK INTO selvedge_problems SELECT NULL FROM selvedge_problems;\n\
                DROP TABLE selvedge_problems;\nRELEASE selvedge_adoption;\n";
-    Ok(Script { sql: sql + dialect.choose("", end), unchecked })
+    Ok(Script { sql: escaped(&(sql + dialect.choose("", end)), dialect), unchecked })
 }
 
 /// Adds the constraints. The audit has checked the rows, and the lock has kept them as they were, so `PostgreSQL` need

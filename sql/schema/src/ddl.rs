@@ -2,6 +2,7 @@
 
 use crate::column::spelled;
 use crate::condition::Condition;
+use crate::control_characters::escaped;
 use crate::dialect::{Dialect, name, text, texts};
 use crate::searched::canonical_record;
 use crate::table::{Table, tables, unenforced};
@@ -33,7 +34,7 @@ pub fn schema(system: &System, dialect: Dialect) -> Result<String, Unexportable>
         sql += &format!("\n{}", create_table(table, dialect));
     }
     sql += &crate::views::create(system, dialect)?;
-    Ok(format!("{sql}\n{}{}", own_tables(dialect), accept_version(system)))
+    Ok(escaped(&format!("{sql}\n{}{}", own_tables(dialect), accept_version(system)), dialect))
 }
 
 /// The tables that all systems in a database share.

@@ -9,6 +9,7 @@ mod audit;
 mod column;
 mod condition;
 mod constraint;
+mod control_characters;
 mod ddl;
 mod dialect;
 mod migration;

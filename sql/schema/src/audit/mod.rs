@@ -6,6 +6,7 @@
 mod rules;
 mod types;
 
+use crate::control_characters::escaped;
 use crate::dialect::{Dialect, name, sqlite_failure, text};
 use crate::query::{Row, Translator};
 use crate::searched::canonical_record;
@@ -46,7 +47,7 @@ pub fn audit(system: &System, dialect: Dialect) -> Result<Script, Unexportable> 
             sql += &format!("-- The rule `{}` is left out: `within` restricts it to a bound.\n", rule.name);
         }
     }
-    Ok(Script { sql: format!("{sql}{};\n", union(&queries)), unchecked })
+    Ok(Script { sql: escaped(&format!("{sql}{};\n", union(&queries)), dialect), unchecked })
 }
 
 /// The queries for all requirements of a system.

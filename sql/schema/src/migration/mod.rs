@@ -22,6 +22,7 @@ pub use premises::Premise;
 pub use rows::{DefaultValue, FieldDefault, RowConversion, StateSplit};
 pub use rust_values::unknown_values;
 
+use crate::control_characters::escaped;
 use crate::ddl::version;
 use crate::dialect::Dialect;
 use crate::table::{tables, unenforced};
@@ -241,6 +242,10 @@ pub fn plan_migration(
 
     let steps::Scripts { before, backfill, indexes, after, undo, undo_and_discard } =
         steps::scripts([old, new], &mapping, &tests, options.offline, dialect)?;
+    let before = escaped(&before, dialect);
+    let [backfill, indexes, after, undo, undo_and_discard] =
+        [backfill, indexes, after, undo, undo_and_discard].map(|script| Some(escaped(&script?, dialect)));
+
     let meaning = |system, rule: &Rule| (rule.kind, Printer::new(system).rule(&rule.body));
     let uncovered = unenforced(new, &new_tables)
         .into_iter()

@@ -124,7 +124,8 @@ pub(super) fn scripts(
 /// Waits for other steps of the system, and fails unless the schema has exactly these versions, apart from `ignored`.
 fn header(target: &System, versions: &[&str], ignored: Option<&str>, when: &str, dialect: Dialect) -> String {
     let others = ignored.map(|version| format!(" AND version != {}", text(version))).unwrap_or_default();
-    let constraint = name(&format!("this step needs the schema of version {}", versions.join(" and ")));
+    let needed = versions.join(" and ").replace(char::is_control, " ");
+    let constraint = name(&format!("this step needs the schema of version {needed}"));
     let system = text(target.name.as_str());
     // At a stricter level, the step would not see the commands for whose end it has waited.
     // `LOCK` fails outside a transaction, and this mode keeps out no command. Deferred triggers of the user's own

@@ -6,6 +6,7 @@ mod cancellation;
 mod columns;
 mod commands;
 mod concurrency;
+mod control_characters;
 mod conversions;
 mod deployments;
 mod driven;
