@@ -1,5 +1,6 @@
 //! Tests of the checker: it detects every seeded fault, and reports "holds" only for proved rules.
 
+mod actors;
 mod changed_rows;
 mod classes;
 pub(crate) mod cli;

@@ -1,5 +1,6 @@
 //! A machine as an actor of stateright, which has the models of networks.
 
+use super::arrivals;
 use selvedge::Timestamp;
 use stateright::actor::{Actor, Id, Out, model_timeout};
 use std::borrow::Cow;
@@ -11,10 +12,17 @@ use std::sync::Arc;
 type Receive<M, E> = dyn Fn(&mut M, E, Timestamp) -> Vec<E> + Send + Sync;
 type Wake<M, E> = dyn Fn(&mut M, Timestamp) -> Vec<E> + Send + Sync;
 
+/// The key of the choice among the instants at which a message can arrive.
+const ARRIVAL: &str = "arrival";
+
+/// The most timers that are fired ahead to compare two such instants.
+const LOOK_AHEAD: usize = 32;
+
 /// A machine `M` in any state that exchanges its events `E` with one peer.
 ///
-/// Each actor has a clock of its own. That starts at the Unix epoch, and moves only to the deadline of a timer that
-/// fires. A timer can fire before or after any message, however long its delay.
+/// Each actor has a clock of its own. That starts at the Unix epoch, and moves to the deadline of a timer that fires.
+/// A timer can fire before or after any message, however long its delay. If the instant at which a message arrives
+/// decides the order of the timers after it, the search tries instants with each order.
 #[derive(Clone)]
 pub struct MachineActor<M, E> {
     machine: M,
@@ -28,11 +36,13 @@ pub struct MachineActor<M, E> {
 /// The state of a [`MachineActor`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
-pub struct Endpoint<M> {
+pub struct Endpoint<M, E> {
     /// The machine.
     pub machine: M,
     /// The reading of its clock.
     pub now: Timestamp,
+    /// A message that has left the network, while the search chooses the instant of its arrival.
+    pub arriving: Option<E>,
 }
 
 /// An event in the network. Stateright sorts its messages and events have no order, so this compares their `Debug` texts.
@@ -116,30 +126,68 @@ impl<M: Clone + Debug + PartialEq + Hash, E: Clone + Debug + Eq + Hash> MachineA
             None => out.cancel_timer(()),
         }
     }
+
+    /// Passes the arriving message to the machine, if there is one.
+    fn deliver(&self, end: &mut Endpoint<M, E>, out: &mut Out<Self>) {
+        let Some(event) = end.arriving.take() else { return };
+        out.remove_random(ARRIVAL);
+        let events = (self.receive)(&mut end.machine, event, end.now);
+        self.finish_step(&end.machine, events, out);
+    }
+
+    /// The deadlines of the timers that fire after a message at this instant, if no other message comes.
+    fn deadlines_after(&self, machine: &M, event: &E, mut now: Timestamp) -> Vec<Timestamp> {
+        let mut machine = machine.clone();
+        (self.receive)(&mut machine, event.clone(), now);
+
+        let fire = || {
+            let deadline = (self.next_deadline)(&machine)?;
+            now = now.max(deadline);
+            (self.handle_timeout)(&mut machine, now);
+            Some(deadline)
+        };
+        std::iter::from_fn(fire).take(LOOK_AHEAD).collect()
+    }
 }
 
 impl<M: Clone + Debug + PartialEq + Hash, E: Clone + Debug + Eq + Hash> Actor for MachineActor<M, E> {
     type Msg = Packet<E>;
-    type State = Endpoint<M>;
+    type State = Endpoint<M, E>;
     type Timer = ();
     type Storage = ();
-    type Random = ();
+    type Random = Timestamp;
 
-    fn on_start(&self, _: Id, _: &Option<()>, out: &mut Out<Self>) -> Endpoint<M> {
-        let mut end = Endpoint { machine: self.machine.clone(), now: Timestamp::from_millis(0) };
+    fn on_start(&self, _: Id, _: &Option<()>, out: &mut Out<Self>) -> Endpoint<M, E> {
+        let mut end = Endpoint { machine: self.machine.clone(), now: Timestamp::from_millis(0), arriving: None };
         let events = (self.start)(&mut end.machine, end.now);
         self.finish_step(&end.machine, events, out);
         end
     }
 
-    fn on_msg(&self, _: Id, end: &mut Cow<'_, Endpoint<M>>, _: Id, packet: Packet<E>, out: &mut Out<Self>) {
+    fn on_msg(&self, _: Id, end: &mut Cow<'_, Endpoint<M, E>>, _: Id, packet: Packet<E>, out: &mut Out<Self>) {
         // Stateright would leave a message in the network if it changed nothing. A refused one must be gone.
         let end = end.to_mut();
-        let events = (self.receive)(&mut end.machine, packet.event, end.now);
-        self.finish_step(&end.machine, events, out);
+        // No message overtakes another here. The later instants of the first one are tried on other paths.
+        self.deliver(end, out);
+
+        let deadlines_after = |arrival| self.deadlines_after(&end.machine, &packet.event, arrival);
+        let instants = arrivals::distinct(end.now, (self.next_deadline)(&end.machine), &deadlines_after);
+        end.arriving = Some(packet.event);
+        if instants.len() == 1 {
+            self.deliver(end, out);
+        } else {
+            out.cancel_timer(());
+            out.choose_random(ARRIVAL, instants);
+        }
     }
 
-    fn on_timeout(&self, _: Id, end: &mut Cow<'_, Endpoint<M>>, (): &(), out: &mut Out<Self>) {
+    fn on_random(&self, _: Id, end: &mut Cow<'_, Endpoint<M, E>>, arrival: &Timestamp, out: &mut Out<Self>) {
+        let end = end.to_mut();
+        end.now = *arrival;
+        self.deliver(end, out);
+    }
+
+    fn on_timeout(&self, _: Id, end: &mut Cow<'_, Endpoint<M, E>>, (): &(), out: &mut Out<Self>) {
         let end = end.to_mut();
         end.now = (self.next_deadline)(&end.machine).map_or(end.now, |deadline| deadline.max(end.now));
         let events = (self.handle_timeout)(&mut end.machine, end.now);

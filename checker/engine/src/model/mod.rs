@@ -2,6 +2,7 @@
 //! one of its actors.
 
 mod actor;
+mod arrivals;
 mod properties;
 mod state;
 mod steps;
