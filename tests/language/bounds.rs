@@ -250,6 +250,7 @@ fn wrong_values_are_refused_with_the_remedy() {
             "bad_bound: over 10000 lists have up to 9 of 10 elements",
             "allow fewer elements",
         ),
+        ("List<Int>", "value: up to 9999 of {1};", "bad_bound: the lists of up to 9999 elements contain over", "fewer"),
         ("Int", "value: up to 2 of {1};", "bad_bound: `value` is a `Int`, not a list", "write its values"),
         ("Json", "value: {Red};", "bad_bound: expected a JSON value", "Json { key = ... }"),
     ];
@@ -290,4 +291,40 @@ fn a_count_gives_record_keys_one_tenant_unless_the_bound_lists_more() {
         keys("shop: Shop, place: Place", "")[2],
         serde_json::json!({"shop": "a", "place": {"aisle": "a", "number": 3}})
     );
+}
+
+#[test]
+fn a_bound_is_refused_by_the_number_of_its_commands_and_by_the_length_of_its_values() {
+    let long_list = format!("[{}]", vec!["1"; 5_000].join(", "));
+    let long_text = format!("{:?}", "a".repeat(160_000));
+    let with = |inputs: &str, entries: &str| {
+        declared(&format!(
+            "context c {{
+                #[allow(unused_type, reason = \"only some cases have it\")]
+                record Pair {{ n: Int, l: List<Int> }}
+                entity E {{ key id: Int; states initial final A; }}
+                command Add(id: Int, {inputs}) on E[id] {{ made when absent => create; no otherwise => keep; }}
+                bound b {{ E: 1; {entries} }}
+            }}"
+        ))
+    };
+    let flags = (0..20).map(|index| format!("f{index}: Bool")).collect::<Vec<_>>().join(", ");
+
+    assert!(with("n: Int, m: Int", "n: 1..=1000; m: 1..=1000;").is_ok());
+    for (inputs, entries, expected) in [
+        ("n: Int, m: Int", "n: 0..=1000; m: 1..=1000;".to_owned(), "has 1001000 commands, more than the limit"),
+        (&flags, String::new(), "has 1048576 commands"),
+        ("n: Int, l: List<Int>", format!("n: 0..=9000; l: {{{long_list}}};"), "values in its commands"),
+        ("n: Int, t: String", format!("n: 0..=9000; t: {{{long_text}}};"), "values in its commands"),
+        ("n: Int, l: List<Int>", "n: 0..=9000; l: up to 99 of {1};".to_owned(), "values in its commands"),
+        ("p: Pair", format!("n: 0..=9000; l: {{{long_list}}};"), "`Pair` have 9001 combinations"),
+        ("l: List<List<Int>>", format!("l: up to 999 of {{{long_list}}};"), "contain over 1000000 values"),
+    ] {
+        let problem = with(inputs, &entries).map(drop).expect_err(inputs);
+        assert!(problem.starts_with("bad_bound") && problem.contains(expected), "{inputs}: {problem}");
+    }
+
+    let first_rows = format!("start {{ Lamp[1] in Dark {{ level = 0..=9000, note = {long_text} }} }}");
+    let problem = declared(&lamps(&first_rows)).map(drop).unwrap_err();
+    assert!(problem.contains("values in its commands and first worlds"), "{problem}");
 }

@@ -3,7 +3,7 @@
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::related_groups;
 use crate::explored::Explored;
-use crate::limits::{Limits, MAX_COMMANDS, Stop};
+use crate::limits::{Limits, Stop};
 use crate::options::{EngineChoice, Options, all_threads};
 use crate::report::internal::excuse_missing_way_back;
 use crate::report::{CheckRun, Report};
@@ -13,8 +13,9 @@ use crate::support::Instant;
 use crate::task::Task;
 use crate::verdict::{Exit, Verdict};
 use selvedge_report::slicing::Slicing;
+use selvedge_spec::internal::Oversize;
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Command, CommandId, System};
+use selvedge_spec::ir::{Bound, Command, CommandId, System};
 use std::sync::Arc;
 
 /// Creates the system under check for the commands of a bound.
@@ -50,12 +51,7 @@ pub(crate) fn check_with_engine(
     let system = &declaration.system;
     let (bound_index, bound) = declaration.bound(options.bound.as_deref())?;
 
-    let count = interpret::command_count(system, bound);
-    if count > MAX_COMMANDS {
-        let message = format!("the bound `{}` has {count} commands, more than the limit of a million", bound.name);
-        return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
-    }
-    let commands: Arc<[(CommandId, Input)]> = interpret::commands(system, bound).collect();
+    let commands = list_commands(system, bound)?;
 
     let subject = match make(system, &commands) {
         Ok(subject) => subject,
@@ -101,6 +97,17 @@ pub(crate) fn check_with_engine(
         message: format!("error: internal error of the checker, please report it: {fault}"),
         exit: Exit::Internal,
     })
+}
+
+/// Lists the commands of a bound.
+///
+/// # Errors
+/// If the bound is too large. The analysis has refused such a declared one, but tools also build bounds of their own.
+pub fn list_commands(system: &System, bound: &Bound) -> Result<Arc<[(CommandId, Input)]>, CommandError> {
+    match Oversize::of(bound) {
+        Some(size) => Err(CommandError::usage(format!("the bound `{}` has {size}: {}", bound.name, Oversize::HELP))),
+        None => Ok(interpret::commands(system, bound).collect()),
+    }
 }
 
 /// Returns true if a violation of `rows_come_back` may be due to the bound, which leaves out steps of the way back.

@@ -1,5 +1,6 @@
 //! Items for the other crates of Selvedge. They may change in any release.
 
+pub use crate::bounded::list_commands;
 pub use crate::comparison::{Comparison, compare};
 pub use crate::derived_bounds::with_derived_bound;
 pub use crate::evidence::{is_about_coverage, proof_file_problems, with_kept_paths_only};

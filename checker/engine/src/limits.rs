@@ -1,13 +1,10 @@
-//! Limits that end a search before it is complete, and the sizes beyond which a check is refused.
+//! Limits that end a search before it is complete.
 
 use crate::memory::addressable_bytes;
 use crate::progress::Watch;
 use crate::support::Instant;
 use std::sync::LazyLock;
 use std::time::Duration;
-
-/// The maximum number of commands that a bound may have: with more, even listing them takes too long.
-pub const MAX_COMMANDS: u128 = 1_000_000;
 
 /// Bytes of worlds that a search may keep where [`Limits::bytes`] is not set.
 pub(crate) const DEFAULT_BYTES: u64 = 4 << 30;

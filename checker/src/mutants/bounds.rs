@@ -5,7 +5,8 @@
 use super::Mutant;
 use super::derived_bounds::{sharpened, widened};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::limits::{Limits, MAX_COMMANDS};
+use selvedge_engine::internal::list_commands;
+use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::search::ReachableRows;
 use selvedge_spec::interpret::{self, Input, World};
@@ -43,14 +44,7 @@ impl SurveyBound {
         };
 
         let system = system.with_messages();
-        let bound = &system.bounds[index];
-        let count = interpret::command_count(&system, bound);
-        if count > MAX_COMMANDS {
-            let message = format!("the bound `{name}` has {count} commands, more than the limit of a million");
-            return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
-        }
-
-        let commands = interpret::commands(&system, bound).collect();
+        let commands = list_commands(&system, &system.bounds[index])?;
         Ok(Self { system: Arc::new(system), name, commands, index, reachable: None })
     }
 

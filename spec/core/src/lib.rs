@@ -24,6 +24,7 @@ pub mod internal {
     pub use crate::deliveries::deliveries;
     pub use crate::ir::aggregate::Aggregate;
     pub use crate::ir::binders::{Binder, PathRoots};
+    pub use crate::ir::bound_size::{Oversize, single_values, values_in};
     pub use crate::ir::build::{all, any, compare, compute, implies, not};
     pub use crate::ir::clock_start::names_time_beyond_clock;
     pub use crate::ir::command::{declared_paths, key_sources, sends_message, with_built_key};

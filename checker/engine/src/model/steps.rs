@@ -4,8 +4,9 @@
 //! steps, in any order and on several threads, and expects equal results. So each step gets a `Lockstep` of its own.
 //! The properties of stateright see only states, so a state carries the violations of the step before it.
 
+use crate::bounded::list_commands;
 use crate::declaration::{CommandError, Declaration};
-use crate::limits::{Limits, MAX_COMMANDS};
+use crate::limits::Limits;
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Builtin, Kind, RuleId, RuleRef, rules_of};
 use crate::state_graph::{Action, SystemState};
@@ -14,7 +15,7 @@ use crate::subject::Opaque;
 use crate::support::Instant;
 use crate::task::Task;
 use selvedge_report::slicing::Slicing;
-use selvedge_spec::interpret::{self, Input};
+use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -48,12 +49,7 @@ pub(super) fn commands_of(declaration: &Declaration, bound: usize) -> Result<Arc
     }
     declaration.refuse_time("a stateright model")?;
 
-    let bound = &system.bounds[bound];
-    if interpret::command_count(system, bound) > MAX_COMMANDS {
-        let message = format!("the bound `{}` has more than a million commands", bound.name);
-        return Err(CommandError::usage(format!("{message}: give its inputs fewer values")));
-    }
-    Ok(interpret::commands(system, bound).collect())
+    list_commands(system, &system.bounds[bound])
 }
 
 pub(super) struct ModelSteps {

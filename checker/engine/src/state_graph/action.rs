@@ -13,7 +13,7 @@ impl CommandIndex {
     /// Converts an index.
     ///
     /// # Panics
-    /// If the bound has 2^32 commands or more; [`MAX_COMMANDS`](crate::limits::MAX_COMMANDS) excludes that.
+    /// If the bound has 2^32 commands or more; the limit on its size excludes that.
     pub(crate) fn new(index: usize) -> Self {
         Self(u32::try_from(index).expect("a bound has fewer than 2^32 commands"))
     }

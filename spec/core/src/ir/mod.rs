@@ -6,6 +6,7 @@
 
 pub(crate) mod aggregate;
 pub(crate) mod binders;
+pub(crate) mod bound_size;
 pub(crate) mod build;
 pub(crate) mod clock_start;
 pub(crate) mod command;

@@ -1,8 +1,8 @@
 //! Values of a domain.
 
-use super::{BoundResolver, Values};
+use super::{BoundResolver, MAX_GENERATED, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
-use crate::internal::made_up;
+use crate::internal::{made_up, single_values};
 use crate::ir::{Command, Entity, Field, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
@@ -158,12 +158,25 @@ impl BoundResolver<'_> {
         let element = Field { ty: (**element).clone(), optional: false, ..field.clone() };
         let elements: Vec<Literal> = self.domain_values(elements, &element).into_iter().flatten().collect();
         let (mut lists, mut longest) = (vec![Vec::new()], vec![Vec::new()]);
+        let of_elements: u128 = elements.iter().map(single_values).sum();
+        let mut values = 0;
         for _ in 0..most {
-            if lists.len() + longest.len() * elements.len() > MAX_LISTS {
-                let message = format!("over {MAX_LISTS} lists have up to {most} of {} elements", elements.len());
+            // Each of the longest lists is about to be copied once for each element.
+            let of_longest: u128 = longest.iter().flatten().map(single_values).sum();
+            let added = of_longest * elements.len() as u128 + of_elements * longest.len() as u128;
+            let excess = if lists.len() + longest.len() * elements.len() > MAX_LISTS {
+                Some(format!("over {MAX_LISTS} lists have up to {most} of {} elements", elements.len()))
+            } else if values + added > MAX_GENERATED {
+                Some(format!("the lists of up to {most} elements contain over {MAX_GENERATED} values in all"))
+            } else {
+                None
+            };
+            if let Some(message) = excess {
                 self.report(at, message, "allow fewer elements, or write the lists that matter: `{[...], [...]}`");
                 return Vec::new();
             }
+            values += added;
+
             let with =
                 |list: &Vec<Literal>, element: &Literal| [list.as_slice(), std::slice::from_ref(element)].concat();
             longest = longest.iter().flat_map(|list| elements.iter().map(move |element| with(list, element))).collect();

@@ -15,11 +15,15 @@ use super::scope::{BASES, GlobalScope};
 use crate::ast::{BoundDecl, BoundEntry, Context};
 use crate::code::Code;
 use crate::diagnostics::Problem;
+use crate::internal::Oversize;
 use crate::ir::{Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
 use crate::name_map::{NameMap, NameSet};
 use crate::print::Printer;
 use comparisons::Comparisons;
 use std::cell::{Cell, RefCell};
+
+/// The most [single values](crate::internal::single_values) in the lists or the records that are generated for one input.
+const MAX_GENERATED: u128 = 1_000_000;
 
 /// The values of an input or entity. `None` is an absent value.
 type Values = Vec<Option<Literal>>;
@@ -55,8 +59,8 @@ fn resolve(
     (bounds, earliest.get())
 }
 
-/// Does what needs the rules and a system without errors: derives values from its comparisons, and sets the start of
-/// the clock, given the earliest instant in the bounds. `now` in a bound moves with it.
+/// Does what needs the rules and a system without errors: derives values from its comparisons, sets the start of
+/// the clock, given the earliest instant in the bounds, and tests their sizes. `now` in a bound moves with the clock.
 pub(super) fn complete(
     context: &Context,
     scope: &GlobalScope<'_>,
@@ -73,6 +77,14 @@ pub(super) fn complete(
         let comparisons = Comparisons::of(system);
         system.bounds = scope.resolve_again(|| resolve(context, scope, system, members, &comparisons).0);
     }
+    system.bounds.iter().for_each(|bound| refuse_oversize(bound, scope));
+}
+
+/// Reports a bound that is too large to be listed, so that no tool tries it.
+fn refuse_oversize(bound: &Bound, scope: &GlobalScope<'_>) {
+    let Some(size) = Oversize::of(bound) else { return };
+    let message = format!("the bound `{}` has {size}", bound.name);
+    scope.report(Problem::new(Code::BadBound, bound.name.at, message).help(Oversize::HELP));
 }
 
 /// Resolves one bound.

@@ -1,6 +1,7 @@
 //! Domains of records, derived from those of their fields.
 
-use super::{BoundResolver, Values, with_absence};
+use super::{BoundResolver, MAX_GENERATED, Values, with_absence};
+use crate::internal::values_in;
 use crate::ir::{Field, Literal, Name, Type, TypeDef, TypeId, TypeKind};
 use std::collections::BTreeSet;
 
@@ -53,9 +54,11 @@ impl BoundResolver<'_> {
             |field| self.field_values(&def.name, field, keys).or_else(|| Some(with_absence(field, derive(field)?)));
         let domains: Vec<Values> = fields.iter().map(values).collect::<Option<_>>()?;
         let count = domains.iter().fold(1, |product: usize, values| product.saturating_mul(values.len()));
-        if count > MAX_RECORDS {
+        let values = values_in(count as u128, &domains);
+        if count > MAX_RECORDS || values > MAX_GENERATED {
             if self.local.scope.is_first_report(format!("{}: {}", self.decl.name, def.name)) {
-                let message = format!("the fields of `{}` have {count} combinations of values", def.name);
+                let message =
+                    format!("the fields of `{}` have {count} combinations, with {values} values in all", def.name);
                 self.report(self.decl.name.at, message, &format!("list those that matter: `{}: {{...}};`", def.name));
             }
             return Some(Vec::new());
