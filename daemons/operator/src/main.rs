@@ -22,7 +22,7 @@ use tracing_subscriber::prelude::*;
 enum Command {
     /// Manage agents until SIGTERM or SIGINT
     Run(RunArgs),
-    /// Print the operator's rights and its Deployment, and without --namespace the CRD, for `kubectl apply`
+    /// Print the operator's rights and its Deployment, for `kubectl apply`
     Manifests {
         /// The image that contains this program
         #[arg(long, value_parser = NonEmptyStringValueParser::new())]
@@ -30,7 +30,7 @@ enum Command {
         #[command(flatten)]
         settings: Settings,
     },
-    /// Print the CRD and the users' rights to agents, which all operators of a cluster share
+    /// Print the CRD, the users' rights to agents and the namespace selvedge-system; deleting them deletes every agent
     Crd,
 }
 
@@ -64,11 +64,7 @@ async fn main() -> ExitCode {
         Command::Run(args) => run(args).await,
         Command::Crd => writeln!(io::stdout(), "{:#}", shared()).map_err(Into::into),
         Command::Manifests { image, settings } => {
-            if settings.namespace.is_some() {
-                eprintln!("note: all namespaces share the CRD, so it is not included: `{NAME} crd` prints it");
-            } else {
-                eprintln!("note: the CRD is included: deleting it deletes every agent of the cluster");
-            }
+            eprintln!("note: the CRD is not included: apply the output of `{NAME} crd` first, and keep it");
             writeln!(io::stdout(), "{:#}", manifests(&image, &settings)).map_err(Into::into)
         }
     };

@@ -13,13 +13,10 @@ const SYSTEM_NAMESPACE: &str = "selvedge-system";
 const PORT: u16 = 8080;
 const RBAC: &str = "rbac.authorization.k8s.io";
 
-/// Lists the objects that all operators of a cluster share: the CRD, and the rights of users to agents.
+/// Lists the objects that outlast every operator of a cluster: the CRD, the rights of users to agents, and the namespace
+/// of an operator for the whole cluster. Deleting the first or the last deletes agents.
 #[must_use]
 pub fn shared() -> Value {
-    json!({ "apiVersion": "v1", "kind": "List", "items": shared_items() })
-}
-
-fn shared_items() -> Vec<Value> {
     // The built-in role `admin` includes `edit`, which includes `view`.
     let aggregated = |role: &str, verbs: &[&str]| {
         let labels = json!({ format!("{RBAC}/aggregate-to-{role}"): "true" });
@@ -30,31 +27,28 @@ fn shared_items() -> Vec<Value> {
             "rules": [right(Kind::LoomAgent, "", verbs)],
         })
     };
-    vec![
+    let labels = json!({ "pod-security.kubernetes.io/enforce": "restricted" });
+    let items = [
         definition(),
         aggregated("view", &["get", "list", "watch"]),
         aggregated("edit", &["create", "update", "patch", "delete", "deletecollection"]),
-    ]
+        json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": SYSTEM_NAMESPACE, "labels": labels } }),
+    ];
+    json!({ "apiVersion": "v1", "kind": "List", "items": items })
 }
 
-/// Lists the operator's rights and its Deployment, for `kubectl apply`. An operator for the whole cluster also gets the
-/// [`shared`] objects. One for a namespace does not, because deleting the CRD would delete the agents of all others.
+/// Lists the operator's rights and its Deployment, for `kubectl apply`. They need the [`shared`] objects, but contain
+/// none of them, so that deleting them deletes no agent.
 #[must_use]
 pub fn manifests(image: &str, settings: &Settings) -> Value {
     let namespace = settings.namespace.as_deref().unwrap_or(SYSTEM_NAMESPACE);
     let metadata = json!({ "name": NAME, "namespace": namespace });
-    let mut items = Vec::new();
     let (role, role_metadata) = if settings.namespace.is_some() {
         ("Role", metadata.clone())
     } else {
-        items = shared_items();
-        let labels = json!({ "pod-security.kubernetes.io/enforce": "restricted" });
-        items.push(
-            json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": namespace, "labels": labels } }),
-        );
         ("ClusterRole", json!({ "name": NAME }))
     };
-    items.extend([
+    let items = [
         json!({ "apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata }),
         json!({ "apiVersion": format!("{RBAC}/v1"), "kind": role, "metadata": role_metadata, "rules": rights() }),
         json!({
@@ -65,7 +59,7 @@ pub fn manifests(image: &str, settings: &Settings) -> Value {
             "subjects": [{ "kind": "ServiceAccount", "name": NAME, "namespace": namespace }],
         }),
         json!({ "apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": deployment(image, settings) }),
-    ]);
+    ];
     json!({ "apiVersion": "v1", "kind": "List", "items": items })
 }
 

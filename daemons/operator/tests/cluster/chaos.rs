@@ -5,7 +5,7 @@ use crate::cluster::{Cluster, ROOT, await_text, client, eventually};
 use crate::process::Process;
 use crate::promises::{self, Real};
 use crate::relay::Relay;
-use crate::tenant::{MANIFESTS, Tenant, child_name, name, operated, text};
+use crate::tenant::{CRD, Tenant, child_name, name, operated, text};
 use fastrand::Rng;
 use selvedge_operator::api::Kind::{self, ConfigMap, CronJob, Deployment, Job, LoomAgent};
 use selvedge_operator::api::condition;
@@ -43,7 +43,7 @@ fn no_history_on_a_real_server_breaks_a_promise() {
 fn every_agent_settles_and_the_declaration_explains_the_watch() {
     let Some(cluster) = Cluster::start(&[]) else { return };
     let operations = operations();
-    cluster.install(MANIFESTS);
+    cluster.install(CRD);
     let tenant = Tenant::new(&cluster, "default");
     // The function records the watch, and lets the test end it.
     let record = r#"kubectl() { sh -c 'echo $$ >~/watcher; exec kubectl "$@"' - "$@" | tee ~/watch; }"#;

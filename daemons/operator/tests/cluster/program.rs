@@ -1,9 +1,9 @@
 //! Options, endpoints, signals and rights.
 
-use crate::cluster::{PROGRAM, RUNTIME, await_text};
+use crate::cluster::{Cluster, PROGRAM, RUNTIME, await_text};
 use crate::process::Process;
 use crate::relay::Relay;
-use crate::tenant::{MANIFESTS, operated, text};
+use crate::tenant::{CRD, MANIFESTS, operated, text};
 use http::{StatusCode, Uri};
 use selvedge_operator::api::{Kind, items};
 use serde_json::json;
@@ -113,4 +113,21 @@ fn removing_an_operator_leaves_all_agents_and_ends_its_readiness() {
     leaving.cluster.run(&format!("{MANIFESTS} --namespace leaving | kubectl delete --ignore-not-found -f -"));
     assert_eq!([&leaving, &staying].map(|tenant| tenant.get(Kind::LoomAgent, "a")), agents);
     staying.agent("b", json!({}), "Running Starting");
+}
+
+#[test]
+#[ignore = "slow: needs Kubernetes"]
+fn removing_the_operator_of_a_whole_cluster_leaves_all_agents() {
+    let Some(cluster) = Cluster::start(&["--controllers"]) else { return };
+    cluster.install(CRD);
+    cluster.run(&format!("{MANIFESTS} | kubectl apply --warnings-as-errors -f -"));
+    let agent = r#"{"apiVersion": "VERSION", "kind": "LoomAgent", "metadata": {"name": "a"}, "spec": {"routes": {}}}"#;
+    let agent = agent.replace("VERSION", &Kind::LoomAgent.resource().api_version);
+    for namespace in ["default", "selvedge-system"] {
+        cluster.run(&format!("echo '{agent}' | kubectl create --namespace {namespace} -f -"));
+    }
+
+    cluster.run(&format!("{MANIFESTS} | kubectl delete -f -"));
+    assert_eq!(cluster.run("kubectl get deployments --all-namespaces --output name"), "");
+    assert_eq!(cluster.run("kubectl get loomagents --all-namespaces --output name").lines().count(), 2);
 }

@@ -9,9 +9,10 @@ use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
 
+pub(crate) const CRD: &str = "selvedge-operator crd";
 pub(crate) const MANIFESTS: &str = "selvedge-operator manifests --image operator:1";
 
-static SHARED: LazyLock<Option<Cluster>> = LazyLock::new(|| Cluster::start(&[]).inspect(|it| it.install(MANIFESTS)));
+static SHARED: LazyLock<Option<Cluster>> = LazyLock::new(|| Cluster::start(&[]).inspect(|it| it.install(CRD)));
 
 pub(crate) struct Tenant<'a> {
     pub(crate) cluster: &'a Cluster,
