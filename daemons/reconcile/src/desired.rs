@@ -2,6 +2,7 @@
 
 use super::{BlobId, Container, EggId, HostId, ImageRef, Version, WorkloadId};
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 use std::sync::Arc;
 
 /// The desired state of one host.
@@ -32,6 +33,8 @@ pub struct WorkloadSpec {
     pub port: Option<u16>,
     /// The port of the host that is forwarded to [`port`](Self::port).
     pub publish_port: Option<u16>,
+    /// The address of the host on which that port listens. `None` is all addresses, for which a file has to say `all`.
+    pub publish_address: Option<IpAddr>,
     /// The host names of its containers in their network.
     pub hostnames: Vec<Arc<str>>,
     /// The environment variables of its containers: `NAME=value`, or `NAME` alone for the value in the agent's
@@ -100,6 +103,7 @@ impl WorkloadSpec {
             replicas,
             port: None,
             publish_port: None,
+            publish_address: None,
             hostnames: Vec::new(),
             env: Vec::new(),
             health_check_path: None,

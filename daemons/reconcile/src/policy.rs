@@ -8,12 +8,12 @@ use super::{Container, DesiredState, Memory, Plan, Version, WorkloadSpec};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Policy {
     /// The agent as first published: it stops a container and then starts its successor.
-    #[default]
     Published,
     /// Keeps a workload available. It starts a new container while the old one still runs, and drains the old one once
     /// the new one is healthy. If both need something exclusive (a port, a volume, a name), the old one ends first, one
     /// replica at a time. Of several containers in a slot it keeps a healthy one. It removes containers that were never
     /// started, and leaves paused ones alone.
+    #[default]
     Steady,
 }
 

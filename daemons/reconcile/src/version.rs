@@ -18,6 +18,7 @@ impl WorkloadSpec {
             replicas: _,
             port,
             publish_port,
+            publish_address,
             hostnames,
             env,
             health_check_path,
@@ -39,6 +40,9 @@ impl WorkloadSpec {
         }
         if let Some(seconds) = start_period {
             seconds.hash(&mut hasher);
+        }
+        if let Some(address) = publish_address {
+            address.to_string().hash(&mut hasher);
         }
         let Hex(text) = hasher.finish();
         Version::new(text)

@@ -3,6 +3,7 @@
 use super::relaxed::relaxed;
 use super::{BlobId, DesiredState, EggId, HostId, ImageRef, Limits, Policy, Version, Volume, WorkloadId, WorkloadSpec};
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use std::net::IpAddr;
 use std::sync::Arc;
 
 /// The maximum number of replicas. A larger number is probably a typing error.
@@ -62,6 +63,7 @@ impl Decode for WorkloadSpec {
             "replicas",
             "port",
             "publishPort",
+            "publishAddress",
             "hostnames",
             "env",
             "healthCheckPath",
@@ -75,6 +77,8 @@ impl Decode for WorkloadSpec {
 
         let mut fields = Fields::read(doc, known)?;
         let id: Arc<str> = fields.required::<NamePart>("id")?.into();
+        let publish_port = positive(&mut fields, "publishPort", "a port is a number from 1 to 65535")?;
+        let address = fields.optional::<PublishAddress>("publishAddress")?;
         let spec = Self {
             egg: EggId::new(fields.optional::<Filled>("egg")?.map_or_else(|| Arc::clone(&id), Into::into)),
             blob: BlobId::new(fields.optional::<Filled>("blob")?.map_or_else(|| Arc::clone(&id), Into::into)),
@@ -82,7 +86,8 @@ impl Decode for WorkloadSpec {
             image: ImageRef::new(fields.required::<Image>("image")?),
             replicas: fields.required::<Relaxed<i32>>("replicas")?.0,
             port: positive(&mut fields, "port", "a port is a number from 1 to 65535")?,
-            publish_port: positive(&mut fields, "publishPort", "a port is a number from 1 to 65535")?,
+            publish_port,
+            publish_address: address.and_then(|address| address.0),
             hostnames: texts(&mut fields, "hostnames")?,
             env: fields.optional::<Env>("env")?.unwrap_or_default().0,
             health_check_path: fields.optional::<Path>("healthCheckPath")?.map(Into::into),
@@ -99,11 +104,37 @@ impl Decode for WorkloadSpec {
         if let Some((field, _)) = needs_port.iter().find(|(_, given)| *given && spec.port.is_none()) {
             return Err(WireError::new("needs a `port` beside it").under(field));
         }
+        match (publish_port, address) {
+            (Some(_), None) => {
+                let message = format!("needs a `publishAddress` beside it: {ADDRESSES}");
+                return Err(WireError::new(message).under("publishPort"));
+            }
+            (None, Some(_)) => return Err(WireError::new("needs a `publishPort` beside it").under("publishAddress")),
+            _ => {}
+        }
         if spec.replicas > MAX_REPLICAS {
             return Err(WireError::new(format!("more than {MAX_REPLICAS} replicas")).under("replicas"));
         }
 
         Ok(spec)
+    }
+}
+
+const ADDRESSES: &str = r#"write "127.0.0.1" for this host only, another of its IP addresses, or "all""#;
+
+/// An address of the host; `None` stands for all.
+#[derive(Clone, Copy)]
+struct PublishAddress(Option<IpAddr>);
+
+impl Decode for PublishAddress {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        match String::decode(doc)?.as_str() {
+            "all" => Ok(Self(None)),
+            text => {
+                let address = text.parse().map_err(|_| WireError::new(format!("{text:?} is no address: {ADDRESSES}")));
+                Ok(Self(Some(address?)))
+            }
+        }
     }
 }
 

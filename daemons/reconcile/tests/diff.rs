@@ -256,13 +256,13 @@ fn rd_08_a_duplicate_workload_is_planned_once() {
     assert_eq!(lines(&diff(&state, &[])), ["start a/0"]);
 }
 
-/// RD-5: the default policy pauses longer after each restart.
+/// RD-5: the policy `published` pauses longer after each restart.
 #[test]
 fn rd_05_restarts_back_off() {
     let (state, crashed) = (desired(&[("a", 1)]), [container("1", "a", 0, ContainerState::Crashed)]);
     let (mut memory, mut restarts) = (Memory::default(), Vec::new());
     for round in 0..64 {
-        let (plan, next) = Policy::default().plan(&state, &crashed, &memory);
+        let (plan, next) = Policy::Published.plan(&state, &crashed, &memory);
         restarts.extend((lines(&plan) == ["restart a/0 (1)"]).then_some(round));
         memory = next;
     }

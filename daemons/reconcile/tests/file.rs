@@ -11,7 +11,8 @@ fn full() -> Value {
             { "id": "web", "egg": "egg-1", "blob": "blob-1", "image": "web:1", "replicas": 2 },
             {
                 "id": "db", "egg": "egg-2", "blob": "blob-2", "image": "db:1", "replicas": 1,
-                "port": 5432, "publishPort": 15432, "hostnames": ["db.example"], "env": ["PASSWORD"],
+                "port": 5432, "publishPort": 15432, "publishAddress": "::1",
+                "hostnames": ["db.example"], "env": ["PASSWORD"],
                 "healthCheckPath": "/healthy",
                 "limits": {
                     "memoryMb": 64, "cpuFloor": 100, "cpuBurst": 500, "pidsLimit": 32, "readOnlyRootfs": true,
@@ -37,6 +38,7 @@ fn every_field_is_read() {
     let db = WorkloadSpec {
         port: Some(5432),
         publish_port: Some(15432),
+        publish_address: Some(std::net::Ipv6Addr::LOCALHOST.into()),
         hostnames: vec!["db.example".into()],
         env: vec!["PASSWORD".into()],
         health_check_path: Some("/healthy".into()),
@@ -210,7 +212,7 @@ fn unrunnable_workloads_are_rejected() {
 
     let refused = [
         (
-            web(r#","publishPort":8080"#),
+            web(r#","publishPort":8080,"publishAddress":"all""#),
             "at `workloads[0].publishPort`: only one container can have it, and there are 2 replicas: say 1",
         ),
         (
@@ -218,10 +220,23 @@ fn unrunnable_workloads_are_rejected() {
             "at `workloads[0].containerName`: only one container can have it, and there are 2 replicas: say 1",
         ),
         (
-            [one("a", r#","publishPort":1"#), one("b", r#","publishPort":1"#)].join(","),
+            [
+                one("a", r#","publishPort":1,"publishAddress":"all""#),
+                one("b", r#","publishPort":1,"publishAddress":"all""#),
+            ]
+            .join(","),
             "at `workloads[1].publishPort`: the port 1 is that of `a` as well: only one of them can have it",
         ),
         (web(r#","limits":{"memoryMb":0}"#), "at `workloads[0].limits.memoryMb`: 0 would be no limit: leave it out"),
+        (
+            one("a", r#","publishPort":1"#),
+            r#"at `workloads[0].publishPort`: needs a `publishAddress` beside it: write "127.0.0.1" for this host only, another of its IP addresses, or "all""#,
+        ),
+        (
+            one("a", r#","publishPort":1,"publishAddress":"localhost""#),
+            r#"at `workloads[0].publishAddress`: "localhost" is no address: write "127.0.0.1" for this host only, another of its IP addresses, or "all""#,
+        ),
+        (one("a", r#","publishAddress":"all""#), "at `workloads[0].publishAddress`: needs a `publishPort` beside it"),
         (web(r#","publishPort":0"#), "at `workloads[0].publishPort`: a port is a number from 1 to 65535"),
         (
             web(r#","env":["A: 1"]"#),
@@ -239,4 +254,13 @@ fn unrunnable_workloads_are_rejected() {
             assert_eq!(read(&text, policy), Err(told.to_owned()), "{text}");
         }
     }
+}
+
+/// Earlier releases published on all addresses, and had no field for that.
+#[test]
+fn publishing_on_all_addresses_replaces_no_container_of_an_earlier_release() {
+    let mut document = full();
+    document["workloads"][1]["publishAddress"] = "all".into();
+    let spec = read(&document.to_string(), Policy::Steady).unwrap().workloads.remove(1);
+    assert_eq!((spec.publish_address, spec.version().as_str()), (None, "1ad465e0a9f549bbf1061a4fce3a568d"));
 }

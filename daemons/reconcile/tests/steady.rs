@@ -178,13 +178,14 @@ fn the_version_depends_on_every_field_of_the_container() {
     // This value must be the same in every build. Otherwise a new version of the agent would replace all containers of
     // a host.
     assert_eq!(spec.version().as_str(), "d9f457c84d2b5da41e26f00497b91eec");
-    let changes: [fn(&mut WorkloadSpec); 14] = [
+    let changes: [fn(&mut WorkloadSpec); 15] = [
         |spec| spec.id = "b".into(),
         |spec| spec.egg = "b".into(),
         |spec| spec.blob = "b".into(),
         |spec| spec.image = "b".into(),
         |spec| spec.port = Some(1),
         |spec| spec.publish_port = Some(1),
+        |spec| spec.publish_address = Some([127, 0, 0, 1].into()),
         |spec| spec.hostnames = vec!["b".into()],
         |spec| spec.env = vec!["b".into()],
         |spec| spec.health_check_path = Some("/b".into()),

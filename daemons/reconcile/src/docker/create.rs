@@ -85,7 +85,8 @@ fn health_check(spec: &WorkloadSpec) -> Option<HealthConfig> {
 }
 
 fn port_bindings(spec: &WorkloadSpec) -> Option<bollard::models::PortMap> {
-    let binding = PortBinding { host_ip: None, host_port: Some(spec.publish_port?.to_string()) };
+    let host_ip = spec.publish_address.map(|address| address.to_string());
+    let binding = PortBinding { host_ip, host_port: Some(spec.publish_port?.to_string()) };
     Some(BTreeMap::from([(tcp(spec.port?), Some(vec![binding]))]).into_iter().collect())
 }
 

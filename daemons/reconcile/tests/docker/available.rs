@@ -29,12 +29,12 @@ fn a_workload_with_a_published_port_is_updated() {
     under_each_policy(|policy| {
         let Some(mut scenario) = Scenario::new("port", policy) else { return };
         let port = if policy == Policy::Steady { 18081 } else { 18082 };
-        scenario.want_with("app:1", 1, &json!({ "publishPort": port }));
+        scenario.want_with("app:1", 1, &json!({ "publishPort": port, "publishAddress": "127.0.0.1" }));
         let mut command = scenario.command();
         command.args(["--network", NETWORK]);
         let agent = scenario.spawn(command);
         scenario.wait_for_goal();
-        scenario.want_with("app:2", 1, &json!({ "publishPort": port }));
+        scenario.want_with("app:2", 1, &json!({ "publishPort": port, "publishAddress": "127.0.0.1" }));
         let checked = scenario.end(agent);
         let end = &checked.end[0];
         assert_eq!((&end.image, end.published_port), (&Some(ImageRef::new("app:2")), Some(port)));
@@ -108,4 +108,21 @@ fn a_paused_container_is_left_alone_and_reported() {
     scenario.raw().with(|docker| async move { docker.unpause_container(paused.as_str()).await });
     let checked = scenario.end(agent);
     assert_eq!((&checked.end[0].id, checked.calls), (&before[0].id, 1));
+}
+
+#[test]
+#[ignore = "slow: needs Docker"]
+fn a_published_port_listens_only_on_its_address() {
+    let Some(mut scenario) = Scenario::new("address", Policy::Steady) else { return };
+    for address in ["127.0.0.1", "127.0.0.2"] {
+        scenario.want_with("app:1", 1, &json!({ "publishPort": 18086, "publishAddress": address, "startPeriod": 0 }));
+        let mut command = scenario.command();
+        command.args(["--network", NETWORK]);
+        super::replace::once(command, true);
+
+        let ports = scenario.inspect().network_settings.unwrap().ports.unwrap();
+        let addresses: Vec<_> = ports.into_values().flatten().flatten().filter_map(|binding| binding.host_ip).collect();
+        assert_eq!(addresses, [address]);
+    }
+    scenario.clean();
 }

@@ -160,7 +160,7 @@ fn each_failed_step_has_one_line_with_its_image() {
 #[ignore = "slow: needs Docker"]
 fn a_warning_of_the_engine_is_logged() {
     let Some(mut scenario) = Scenario::new("warning", Policy::Steady) else { return };
-    scenario.want_with("app:needs", 1, &serde_json::json!({ "publishPort": 18083 }));
+    scenario.want_with("app:needs", 1, &serde_json::json!({ "publishPort": 18083, "publishAddress": "127.0.0.1" }));
     let log = said(&scenario.command().args(["--once", "--network", "host"]).output().expect("the agent runs"));
     assert!(log.contains("the engine warns: web/0: Published ports are discarded"), "{log}");
     scenario.clean();

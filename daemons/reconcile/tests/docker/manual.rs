@@ -42,6 +42,12 @@ fn the_manual_names_every_option_and_field() {
     }
 }
 
+#[test]
+fn the_default_policy_keeps_a_workload_available() {
+    let help = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).arg("--help").output().expect("it runs").stdout;
+    assert!(String::from_utf8_lossy(&help).contains("[default: steady]"));
+}
+
 /// Runs the commands of the manual with the engine and the image of the tests.
 #[test]
 #[ignore = "slow: needs Docker"]

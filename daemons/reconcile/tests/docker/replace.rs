@@ -106,7 +106,7 @@ fn a_port_that_the_network_cannot_publish_replaces_nothing() {
     scenario.want("app:1", 1);
     once(scenario.command(), true);
     let before = scenario.containers();
-    scenario.want_with("app:mute", 1, &json!({ "publishPort": 18084 }));
+    scenario.want_with("app:mute", 1, &json!({ "publishPort": 18084, "publishAddress": "127.0.0.1" }));
     for network in ["none", "host", "container:other", "missing"] {
         let mut command = scenario.command();
         command.args(["--network", network]);
@@ -122,7 +122,11 @@ fn a_port_that_the_network_cannot_publish_replaces_nothing() {
 fn a_renamed_workload_that_crashes_within_its_start_period_gives_the_port_back() {
     let Some(mut scenario) = Scenario::new("renamed", Policy::Published) else { return };
     let run = |scenario: &mut Scenario, id: &str, start_period: u32, succeeds| {
-        scenario.want_with("app:1", 1, &json!({ "id": id, "publishPort": 18085, "startPeriod": start_period }));
+        scenario.want_with(
+            "app:1",
+            1,
+            &json!({ "id": id, "publishPort": 18085, "publishAddress": "127.0.0.1", "startPeriod": start_period }),
+        );
         let mut command = scenario.command();
         command.args(["--network", NETWORK]);
         once(command, succeeds);
@@ -207,7 +211,7 @@ fn an_update_waits_until_a_foreign_container_has_freed_its_port() {
     let Some(mut holder) = Scenario::new("holder", Policy::Published) else { return };
     let Some(mut scenario) = Scenario::new("waiter", Policy::Published) else { return };
     let run = |scenario: &mut Scenario, port: u16, succeeds| {
-        scenario.want_with("app:1", 1, &json!({ "publishPort": port }));
+        scenario.want_with("app:1", 1, &json!({ "publishPort": port, "publishAddress": "127.0.0.1" }));
         let mut command = scenario.command();
         command.args(["--network", NETWORK]);
         once(command, succeeds)

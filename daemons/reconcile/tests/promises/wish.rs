@@ -182,11 +182,13 @@ impl Wish {
                 "startPeriod" => json!(200),
                 "port" if !has_check && self.port.is_none() => Value::Null,
                 "port" | "env" | "healthCheckPath" | "volumes" => continue,
+                "publishAddress" => Value::Null,
                 _ => panic!("the histories have no value for the field `{field}`"),
             };
         }
         fields.as_object_mut().expect("an object").retain(|_, value| !value.is_null());
 
+        let address = if self.toggled.contains("publishAddress") { "127.0.0.2" } else { "127.0.0.1" };
         let optional = [
             ("volumes", self.declares_volume().then(|| json!([{ "name": "data", "target": "/data" }]))),
             ("limits", (self.kind == Kind::RefusedSetting).then(|| json!({ "memoryMb": 4 }))),
@@ -195,6 +197,7 @@ impl Wish {
             ("startPeriod", (self.kind == Kind::CrashesLate).then(|| json!(3600))),
             ("containerName", self.name.as_ref().map(|name| json!(name))),
             ("publishPort", self.port.map(|port| json!(port))),
+            ("publishAddress", self.port.map(|_| json!(address))),
         ];
         for (name, value) in optional {
             if let Some(value) = value {
