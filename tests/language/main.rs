@@ -27,6 +27,7 @@ mod slips;
 mod tables;
 mod tla;
 mod two_readings;
+mod users_text;
 mod uses;
 mod values;
 mod walk;

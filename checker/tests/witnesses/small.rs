@@ -159,3 +159,39 @@ fn a_broken_rule_over_steps_is_found() {
     broken(&COUNTER.replace("RULE", "always begun: step of Counter by Count.begun: input.value == 9;"), "begun");
     agree(&COUNTER.replace("RULE", "always begun: step of Counter by Count.begun: before.value == 9;"), 16);
 }
+
+/// The names are words of Promela, macros of C compilers and of their headers, and identifiers of SPIN's own code.
+#[test]
+#[ignore = "slow: needs SPIN and rumur"]
+fn names_and_texts_mean_nothing_to_another_checker() {
+    const FIELDS: [&str; 12] = [
+        "unix",
+        "linux",
+        "errno",
+        "stdin",
+        "asm",
+        "typeof",
+        "uchar",
+        "np",
+        "d_step",
+        "c_code",
+        "st_mtime",
+        "sa_handler",
+    ];
+    let fields: String = FIELDS.iter().map(|name| format!("{name}: Bool;")).collect();
+    let values = FIELDS.map(|name| format!("{name} = true")).join(", ");
+
+    for (entity, command) in [("EOF", "NULL"), ("SYNC", "D_proctype"), ("P0", "BUFSIZ")] {
+        let text = format!(
+            r#"context small.names @ "*/ \r\n ??/" {{
+                entity {entity} {{ key id: String; {fields} states initial final Open; }}
+                command {command}(id: String) on {entity}[id] {{
+                    made when absent => create, set {{ {values} }};
+                    stays otherwise => keep;
+                }}
+                bound small {{ {entity}: {{"*/ \r\n /* \\"}}; }}
+            }}"#
+        );
+        agree(&text, 2);
+    }
+}

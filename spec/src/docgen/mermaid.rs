@@ -33,6 +33,10 @@ const RESERVED: &[&str] = &[
     "style",
 ];
 
+/// The values of `direction`, in lower case. Mermaid reads that word, white space and a value as a statement wherever
+/// they stand: also as parts of other words, and across lines.
+const DIRECTIONS: [&str; 4] = ["bt", "lr", "rl", "tb"];
+
 /// Renders a diagram as a `stateDiagram-v2`.
 pub(super) fn render(diagram: &Diagram) -> String {
     let mut out = format!("stateDiagram-v2\n    accTitle: {}\n    direction LR\n", escape(&diagram.title));
@@ -74,7 +78,8 @@ fn is_plain(name: &str) -> bool {
     let ascii = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let lower = name.to_ascii_lowercase();
     let own = lower == "any_state" || lower.starts_with("state_");
-    ascii && name.starts_with(|c: char| c.is_ascii_alphabetic()) && !own && !RESERVED.contains(&lower.as_str())
+    let is_reserved = RESERVED.contains(&lower.as_str()) || DIRECTIONS.iter().any(|value| lower.starts_with(value));
+    ascii && name.starts_with(|c: char| c.is_ascii_alphabetic()) && !own && !is_reserved
 }
 
 /// The label of an edge: the move, and the outcomes below it.
@@ -86,10 +91,10 @@ fn label(edge: &Edge) -> String {
 /// Escapes text for Mermaid: all characters except letters, digits and a few others become numeric entities.
 fn escape(text: &str) -> String {
     let mut out = String::new();
-    for c in text.chars() {
+    for c in text.replace(char::is_control, " ").chars() {
         match c {
+            ' ' if out.to_ascii_lowercase().ends_with("direction") => out.push_str("#32;"),
             c if c.is_alphanumeric() || " _-.,@()".contains(c) => out.push(c),
-            c if c.is_control() => out.push(' '),
             c => {
                 let _ = write!(out, "#{};", u32::from(c));
             }

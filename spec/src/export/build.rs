@@ -3,7 +3,7 @@
 use super::Unexportable;
 use super::columns::{Column, Layout, Shape};
 use super::constants::{Constant, Constants};
-use super::identifiers::Identifiers;
+use super::identifiers::{Identifiers, Naming};
 use super::keys::Keys;
 use super::lists::MAX_ELEMENTS;
 use super::lower::LoweringScope;
@@ -30,20 +30,15 @@ pub(super) struct MachineBuilder<'a> {
 }
 
 impl Machine {
-    pub(super) fn new(
-        system: &System,
-        bound: usize,
-        with_rules: bool,
-        reserved: &'static [&'static str],
-    ) -> Result<Self, Unexportable> {
+    pub(super) fn new(system: &System, bound: usize, with_rules: bool, naming: Naming) -> Result<Self, Unexportable> {
         let source = &Source::new(system)?;
         let system = &source.system;
 
         // Columns that are never written are omitted. They are only known after a first translation.
         let whole =
-            Self::without_columns(source, bound, with_rules, reserved, &vec![BTreeSet::new(); system.entities.len()])?;
+            Self::without_columns(source, bound, with_rules, naming, &vec![BTreeSet::new(); system.entities.len()])?;
         let empty: Vec<_> = (0..system.entities.len()).map(|table| whole.empty(table)).collect();
-        Self::without_columns(source, bound, with_rules, reserved, &empty)
+        Self::without_columns(source, bound, with_rules, naming, &empty)
     }
 
     /// Builds the machine without the columns in `empty`, which are grouped by entity.
@@ -51,14 +46,14 @@ impl Machine {
         source: &Source,
         bound: usize,
         with_rules: bool,
-        reserved: &'static [&'static str],
+        naming: Naming,
         empty: &[BTreeSet<String>],
     ) -> Result<Self, Unexportable> {
         let system = &source.system;
         let declared = &system.bounds[bound];
         refuse_late(system, declared)?;
 
-        let mut names = Identifiers::new(reserved);
+        let mut names = Identifiers::new(naming);
         let reserved = reserved_idents(system, declared, &mut names);
         let constants = Constants::new(system, declared, &mut names)?;
         let mut plan = MachineBuilder {
@@ -77,7 +72,8 @@ impl Machine {
             plan.table(EntityId(entity), empty)?;
         }
 
-        let names: Vec<String> = system.commands.iter().map(|command| plan.names.give(&command.name.text)).collect();
+        let names: Vec<String> =
+            system.commands.iter().map(|command| plan.names.give_declared(&command.name.text)).collect();
         let rules = with_rules.then_some(bound);
         let is_sent = |command| !plan.bound.leaves_out(system, crate::ir::CommandId(command));
         let sent = names.into_iter().enumerate().filter(|(command, _)| is_sent(*command));
@@ -156,7 +152,7 @@ fn reserved_idents(system: &System, bound: &Bound, names: &mut Identifiers) -> R
 impl MachineBuilder<'_> {
     fn table(&mut self, id: EntityId, empty: &BTreeSet<String>) -> Result<(), Unexportable> {
         let entity = self.system.entity(id);
-        let name = self.names.give(&entity.name.text);
+        let name = self.names.give_declared(&entity.name.text);
         let mut state = |(index, state): (usize, &State)| Constant {
             name: self.names.give(&format!("{}_{}", entity.name, state.name)),
             code: index + 1,
@@ -172,7 +168,7 @@ impl MachineBuilder<'_> {
         let columns = layout.columns;
         self.states.push(states.iter().map(Constant::term).collect());
         self.shapes.push(shapes);
-        let mut ident = |what| self.names.give(&format!("{name}_{what}"));
+        let mut ident = |what| self.names.give(&format!("{}_{what}", entity.name));
         let [row_type, key_type, none, all_type, saved] = ["row", "key", "none", "rows", "saved"].map(&mut ident);
         self.tables.push(RowTable { name, row_type, key_type, none, all_type, saved, keys, states, columns });
         Ok(())

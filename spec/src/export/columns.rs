@@ -80,7 +80,7 @@ impl Layout<'_, '_> {
     }
 
     fn column(&mut self, path: &str, most: usize) -> usize {
-        let name = self.names.give(&path.replace('.', "_"));
+        let name = self.names.give_declared(&path.replace('.', "_"));
         self.columns.push(Column { name, most, meaning: path.to_owned() });
         self.columns.len() - 1
     }

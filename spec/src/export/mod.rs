@@ -56,7 +56,7 @@ use crate::ir::System;
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, promela::RESERVED).map(|machine| promela::render(&machine))
+    Machine::new(system, bound, with_rules, promela::NAMING).map(|machine| promela::render(&machine))
 }
 
 /// Exports a bounded system to Murphi, for rumur and `CMurphi`.
@@ -67,7 +67,7 @@ pub fn promela(system: &System, bound: usize, with_rules: bool) -> Result<String
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, murphi::RESERVED).map(|machine| murphi::render(&machine))
+    Machine::new(system, bound, with_rules, murphi::NAMING).map(|machine| murphi::render(&machine))
 }
 
 /// Exports a bounded system to a TLA+ module, followed by the configuration for TLC.
@@ -78,5 +78,5 @@ pub fn murphi(system: &System, bound: usize, with_rules: bool) -> Result<String,
 /// # Panics
 /// Panics if `bound` is no index into [`System::bounds`].
 pub fn tla(system: &System, bound: usize, with_rules: bool) -> Result<String, Unexportable> {
-    Machine::new(system, bound, with_rules, tla::RESERVED).map(|machine| tla::render(&machine))
+    Machine::new(system, bound, with_rules, tla::NAMING).map(|machine| tla::render(&machine))
 }

@@ -1,6 +1,7 @@
 //! Murphi, for rumur and `CMurphi`.
 
 use super::first_worlds::FirstWorld;
+use super::identifiers::Naming;
 use super::machine::{Branch, Claim, ColumnSet, Machine, Param, Procedure, RowTable, RowUpdate};
 use super::symbolic::{Term, Test, When};
 use super::target_language::{TargetLanguage, header, next_bound};
@@ -9,7 +10,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 /// Reserved words.
-pub(super) const RESERVED: &[&str] = &[
+const RESERVED: &[&str] = &[
     "alias",
     "array",
     "as",
@@ -87,6 +88,8 @@ pub(super) const RESERVED: &[&str] = &[
     "var",
     "while",
 ];
+
+pub(super) const NAMING: Naming = Naming { reserved: RESERVED, suffix: "" };
 
 const COUNT: &str = "\
 There is one state for each world, the first and empty one among them, and each command with each input is one

@@ -1,6 +1,7 @@
 //! TLA+, for TLC.
 
 use super::first_worlds::FirstWorld;
+use super::identifiers::Naming;
 use super::machine::{Branch, Claim, Machine, Param, Procedure, RowTable, RowUpdate};
 use super::symbolic::{Test, When};
 use super::target_language::{TargetLanguage, header, next_bound};
@@ -8,7 +9,7 @@ use crate::ir::Comparison;
 use std::fmt::Write as _;
 
 /// Reserved words, and the names that the standard modules and this export define.
-pub(super) const RESERVED: &[&str] = &[
+const RESERVED: &[&str] = &[
     "action",
     "any",
     "append",
@@ -87,6 +88,8 @@ pub(super) const RESERVED: &[&str] = &[
     "with",
     "witness",
 ];
+
+pub(super) const NAMING: Naming = Naming { reserved: RESERVED, suffix: "" };
 
 const COUNT: &str = "\
 There is one state for each world, the first and empty one among them: the \"distinct states found\" of TLC are the

@@ -21,47 +21,47 @@
 
 typedef Link_row {
     byte state; /* the state, to 2 */
-    byte next; /* next, to 2 */
+    byte next_; /* next, to 2 */
 };
-Link_row Link[2];
+Link_row Link_[2];
 hidden Link_row Link_saved[2];
 
 /* by smith */
-inline Tie(row, in_next) {
+inline Tie_(row, in_next) {
     if
-    :: (Link[row].state == 0) -> Link[row].state = Link_Slack; Link[row].next = in_next /* tied: create */
+    :: (Link_[row].state == 0) -> Link_[row].state = Link_Slack; Link_[row].next_ = in_next /* tied: create */
     :: else ->
     if
-    :: (Link[row].state == Link_Slack && Link[row].next != 0 && (Link[row].next == Int_1 -> Link[0].state : (Link[row].next == Int_2 -> Link[1].state : 0)) == Link_Taut) -> Link_saved[0].state = Link[0].state; Link_saved[1].state = Link[1].state; Link_saved[0].next = Link[0].next; Link_saved[1].next = Link[1].next; Link[row].state = Link_Taut; Link[row].next = 0; Link[(Link_saved[row].next == Int_1 -> 0 : 1)].state = Link_Slack; assert(Link_saved[row].state == 0 || ((Link[0].state == 0 || Link[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link[1].state == 0 || Link[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* pulled: move pull, also Link[...] move slip */
+    :: (Link_[row].state == Link_Slack && Link_[row].next_ != 0 && (Link_[row].next_ == Int_1 -> Link_[0].state : (Link_[row].next_ == Int_2 -> Link_[1].state : 0)) == Link_Taut) -> Link_saved[0].state = Link_[0].state; Link_saved[1].state = Link_[1].state; Link_saved[0].next_ = Link_[0].next_; Link_saved[1].next_ = Link_[1].next_; Link_[row].state = Link_Taut; Link_[row].next_ = 0; Link_[(Link_saved[row].next_ == Int_1 -> 0 : 1)].state = Link_Slack; assert(Link_saved[row].state == 0 || ((Link_[0].state == 0 || Link_[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link_[1].state == 0 || Link_[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* pulled: move pull, also Link[...] move slip */
     :: else ->
     if
-    :: (Link[row].state == Link_Slack && !((Link[0].state != 0 && Link[0].state == Link_Taut) || (Link[1].state != 0 && Link[1].state == Link_Taut))) -> Link_saved[0].state = Link[0].state; Link_saved[1].state = Link[1].state; Link[row].state = Link_Taut; assert(Link_saved[row].state == 0 || ((Link[0].state == 0 || Link[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link[1].state == 0 || Link[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* first: move pull */
+    :: (Link_[row].state == Link_Slack && !((Link_[0].state != 0 && Link_[0].state == Link_Taut) || (Link_[1].state != 0 && Link_[1].state == Link_Taut))) -> Link_saved[0].state = Link_[0].state; Link_saved[1].state = Link_[1].state; Link_[row].state = Link_Taut; assert(Link_saved[row].state == 0 || ((Link_[0].state == 0 || Link_[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link_[1].state == 0 || Link_[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* first: move pull */
     :: else ->
-    assert(Link[row].state == 0 || Link[row].state != Link_Taut || ((Link[0].state == 0 || Link[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link[1].state == 0 || Link[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* stays: keep */
+    assert(Link_[row].state == 0 || Link_[row].state != Link_Taut || ((Link_[0].state == 0 || Link_[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link_[1].state == 0 || Link_[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* stays: keep */
     fi fi fi
 }
 
-inline Cut(row) {
+inline Cut_(row) {
     if
-    :: (Link[row].state == 0) -> assert(Link[row].state == 0 || Link[row].state != Link_Taut || ((Link[0].state == 0 || Link[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link[1].state == 0 || Link[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* missing: reject Missing */
+    :: (Link_[row].state == 0) -> assert(Link_[row].state == 0 || Link_[row].state != Link_Taut || ((Link_[0].state == 0 || Link_[0].state == Link_Slack || Int_1 == (row == 0 -> Int_1 : Int_2)) && (Link_[1].state == 0 || Link_[1].state == Link_Slack || Int_2 == (row == 0 -> Int_1 : Int_2)))) /* one */ /* missing: reject Missing */
     :: else ->
     if
-    :: (Link[row].state != 0) -> Link[row].state = 0; Link[row].next = 0 /* cut: delete */
+    :: (Link_[row].state != 0) -> Link_[row].state = 0; Link_[row].next_ = 0 /* cut: delete */
     fi fi
 }
 
 inline rules() {
-    assert((Link[0].state == 0 || !((Link[0].state != 0 && Link[0].state == Link_Taut && Link[0].state == Link_Taut && Int_1 != Int_1) || (Link[1].state != 0 && Link[0].state == Link_Taut && Link[1].state == Link_Taut && Int_2 != Int_1))) && (Link[1].state == 0 || !((Link[0].state != 0 && Link[1].state == Link_Taut && Link[0].state == Link_Taut && Int_1 != Int_2) || (Link[1].state != 0 && Link[1].state == Link_Taut && Link[1].state == Link_Taut && Int_2 != Int_2)))) /* apart */;
+    assert((Link_[0].state == 0 || !((Link_[0].state != 0 && Link_[0].state == Link_Taut && Link_[0].state == Link_Taut && Int_1 != Int_1) || (Link_[1].state != 0 && Link_[0].state == Link_Taut && Link_[1].state == Link_Taut && Int_2 != Int_1))) && (Link_[1].state == 0 || !((Link_[0].state != 0 && Link_[1].state == Link_Taut && Link_[0].state == Link_Taut && Int_1 != Int_2) || (Link_[1].state != 0 && Link_[1].state == Link_Taut && Link_[1].state == Link_Taut && Int_2 != Int_2)))) /* apart */;
 }
 
 active proctype world() {
     do
     :: d_step { rules() }
-    :: d_step { Tie(0, Int_1) }
-    :: d_step { Tie(0, Int_2) }
-    :: d_step { Tie(1, Int_1) }
-    :: d_step { Tie(1, Int_2) }
-    :: d_step { Cut(0) }
-    :: d_step { Cut(1) }
+    :: d_step { Tie_(0, Int_1) }
+    :: d_step { Tie_(0, Int_2) }
+    :: d_step { Tie_(1, Int_1) }
+    :: d_step { Tie_(1, Int_2) }
+    :: d_step { Cut_(0) }
+    :: d_step { Cut_(1) }
     od
 }

@@ -52,149 +52,149 @@
 
 typedef LoomAgent_row {
     byte state; /* the state, to 6 */
-    byte observed_generation; /* observed_generation, to 3 */
-    byte check; /* check, to 1 */
-    byte check_exit_code; /* check.exit_code, to 3 */
-    byte check_message; /* check.message, to 2 */
-    byte deployment; /* deployment, to 1 */
-    byte deployment_availability; /* deployment.availability, to 2 */
-    byte variant; /* variant, to 2 */
+    byte observed_generation_; /* observed_generation, to 3 */
+    byte check_; /* check, to 1 */
+    byte check_exit_code_; /* check.exit_code, to 3 */
+    byte check_message_; /* check.message, to 2 */
+    byte deployment_; /* deployment, to 1 */
+    byte deployment_availability_; /* deployment.availability, to 2 */
+    byte variant_; /* variant, to 2 */
     byte run_; /* run, to 1 */
-    byte run_exit_code; /* run.exit_code, to 3 */
-    byte last_run; /* last_run, to 1 */
-    byte last_run_phase; /* last_run.phase, to 3 */
-    byte last_run_exit_code; /* last_run.exit_code, to 3 */
+    byte run_exit_code_; /* run.exit_code, to 3 */
+    byte last_run_; /* last_run, to 1 */
+    byte last_run_phase_; /* last_run.phase, to 3 */
+    byte last_run_exit_code_; /* last_run.exit_code, to 3 */
 };
-LoomAgent_row LoomAgent[1];
+LoomAgent_row LoomAgent_[1];
 
-inline ApplyLoomAgent(row, in_generation) {
+inline ApplyLoomAgent_(row, in_generation) {
     if
-    :: (LoomAgent[row].state == 0) -> LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation /* created: create */
+    :: (LoomAgent_[row].state == 0) -> LoomAgent_[row].state = LoomAgent_Pending; LoomAgent_[row].observed_generation_ = in_generation /* created: create */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation > in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
+    :: (LoomAgent_[row].observed_generation_ > in_generation) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation == in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unchanged: keep */
+    :: (LoomAgent_[row].observed_generation_ == in_generation) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unchanged: keep */
     :: else ->
-    assert(LoomAgent[row].state == 0 || LoomAgent[row].observed_generation <= in_generation) /* only_growing */; LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].run_exit_code = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0; LoomAgent[row].last_run_exit_code = 0 /* respecified: move respecify */
+    assert(LoomAgent_[row].state == 0 || LoomAgent_[row].observed_generation_ <= in_generation) /* only_growing */; LoomAgent_[row].state = LoomAgent_Pending; LoomAgent_[row].observed_generation_ = in_generation; LoomAgent_[row].check_ = 0; LoomAgent_[row].check_exit_code_ = 0; LoomAgent_[row].check_message_ = 0; LoomAgent_[row].deployment_ = 0; LoomAgent_[row].deployment_availability_ = 0; LoomAgent_[row].variant_ = 0; LoomAgent_[row].run_ = 0; LoomAgent_[row].run_exit_code_ = 0; LoomAgent_[row].last_run_ = 0; LoomAgent_[row].last_run_phase_ = 0; LoomAgent_[row].last_run_exit_code_ = 0 /* respecified: move respecify */
     fi fi fi
 }
 
-inline DeleteLoomAgent(row) {
+inline DeleteLoomAgent_(row) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
-    LoomAgent[row].state = 0; LoomAgent[row].observed_generation = 0; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].run_exit_code = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0; LoomAgent[row].last_run_exit_code = 0 /* deleted: delete */
+    LoomAgent_[row].state = 0; LoomAgent_[row].observed_generation_ = 0; LoomAgent_[row].check_ = 0; LoomAgent_[row].check_exit_code_ = 0; LoomAgent_[row].check_message_ = 0; LoomAgent_[row].deployment_ = 0; LoomAgent_[row].deployment_availability_ = 0; LoomAgent_[row].variant_ = 0; LoomAgent_[row].run_ = 0; LoomAgent_[row].run_exit_code_ = 0; LoomAgent_[row].last_run_ = 0; LoomAgent_[row].last_run_phase_ = 0; LoomAgent_[row].last_run_exit_code_ = 0 /* deleted: delete */
     fi
 }
 
-inline RecordCheck(row, in_generation, in_exit_code, in_message, in_variant) {
+inline RecordCheck_(row, in_generation, in_exit_code, in_message, in_variant) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation != in_generation) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
+    :: (LoomAgent_[row].observed_generation_ != in_generation) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running || LoomAgent[row].state == LoomAgent_Refused || LoomAgent[row].state == LoomAgent_Degraded || LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* out-of-order: reject LoomAgentStateConflict */
+    :: (LoomAgent_[row].state == LoomAgent_Running || LoomAgent_[row].state == LoomAgent_Refused || LoomAgent_[row].state == LoomAgent_Degraded || LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* out-of-order: reject LoomAgentStateConflict */
     :: else ->
     if
-    :: (in_exit_code == Int_0) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].check = 1; LoomAgent[row].check_exit_code = in_exit_code; LoomAgent[row].check_message = in_message; LoomAgent[row].variant = in_variant /* running: move run */
+    :: (in_exit_code == Int_0) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].check_ = 1; LoomAgent_[row].check_exit_code_ = in_exit_code; LoomAgent_[row].check_message_ = in_message; LoomAgent_[row].variant_ = in_variant /* running: move run */
     :: else ->
-    LoomAgent[row].state = LoomAgent_Refused; LoomAgent[row].check = 1; LoomAgent[row].check_exit_code = in_exit_code; LoomAgent[row].check_message = in_message; LoomAgent[row].variant = in_variant /* refused: move refuse */
+    LoomAgent_[row].state = LoomAgent_Refused; LoomAgent_[row].check_ = 1; LoomAgent_[row].check_exit_code_ = in_exit_code; LoomAgent_[row].check_message_ = in_message; LoomAgent_[row].variant_ = in_variant /* refused: move refuse */
     fi fi fi fi
 }
 
-inline ObserveDeployment(row, in_availability) {
+inline ObserveDeployment_(row, in_availability) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_availability == DeploymentAvailability_Unavailable) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* degraded: move degrade */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_availability == DeploymentAvailability_Unavailable) -> LoomAgent_[row].state = LoomAgent_Degraded; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* degraded: move degrade */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* still-running: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* still-running: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Degraded && in_availability == DeploymentAvailability_Available) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* recovered: move recover */
+    :: (LoomAgent_[row].state == LoomAgent_Degraded && in_availability == DeploymentAvailability_Available) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* recovered: move recover */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Degraded) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* still-degraded: move observe_degraded */
+    :: (LoomAgent_[row].state == LoomAgent_Degraded) -> LoomAgent_[row].state = LoomAgent_Degraded; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* still-degraded: move observe_degraded */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* no-deployment: reject LoomAgentStateConflict */
+    assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* no-deployment: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
-inline ObserveRun(row, in_phase, in_exit_code) {
+inline ObserveRun_(row, in_phase, in_exit_code) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Active) -> LoomAgent[row].state = LoomAgent_Running /* still-active: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Active) -> LoomAgent_[row].state = LoomAgent_Running /* still-active: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || ((LoomAgent[row].run_exit_code != 0 || in_exit_code != 0) && (LoomAgent[row].run_exit_code == 0 || in_exit_code == 0 || LoomAgent[row].run_exit_code != in_exit_code))))) /* second_ending */; LoomAgent[row].state = LoomAgent_Completed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* completed: move complete */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || ((LoomAgent_[row].run_exit_code_ != 0 || in_exit_code != 0) && (LoomAgent_[row].run_exit_code_ == 0 || in_exit_code == 0 || LoomAgent_[row].run_exit_code_ != in_exit_code))))) /* second_ending */; LoomAgent_[row].state = LoomAgent_Completed; LoomAgent_[row].run_ = 1; LoomAgent_[row].run_exit_code_ = in_exit_code /* completed: move complete */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || ((LoomAgent[row].run_exit_code != 0 || in_exit_code != 0) && (LoomAgent[row].run_exit_code == 0 || in_exit_code == 0 || LoomAgent[row].run_exit_code != in_exit_code))))) /* second_ending */; LoomAgent[row].state = LoomAgent_Failed; LoomAgent[row].run_ = 1; LoomAgent[row].run_exit_code = in_exit_code /* failed: move fail */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || ((LoomAgent_[row].run_exit_code_ != 0 || in_exit_code != 0) && (LoomAgent_[row].run_exit_code_ == 0 || in_exit_code == 0 || LoomAgent_[row].run_exit_code_ != in_exit_code))))) /* second_ending */; LoomAgent_[row].state = LoomAgent_Failed; LoomAgent_[row].run_ = 1; LoomAgent_[row].run_exit_code_ = in_exit_code /* failed: move fail */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* finished: keep */
+    :: (LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* finished: keep */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* no-run: reject LoomAgentStateConflict */
+    assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* no-run: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
-inline ObserveScheduledRun(row, in_phase, in_exit_code) {
+inline ObserveScheduledRun_(row, in_phase, in_exit_code) {
     if
-    :: (LoomAgent[row].state == 0) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase; LoomAgent[row].last_run_exit_code = in_exit_code /* last-run-succeeded: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].last_run_ = 1; LoomAgent_[row].last_run_phase_ = in_phase; LoomAgent_[row].last_run_exit_code_ = in_exit_code /* last-run-succeeded: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase; LoomAgent[row].last_run_exit_code = in_exit_code /* last-run-failed: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].last_run_ = 1; LoomAgent_[row].last_run_phase_ = in_phase; LoomAgent_[row].last_run_exit_code_ = in_exit_code /* last-run-failed: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running) -> assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* run-active: keep */
+    :: (LoomAgent_[row].state == LoomAgent_Running) -> assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* run-active: keep */
     :: else ->
-    assert(LoomAgent[row].state == 0 || !((LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) && (LoomAgent[row].run_ == 0 || (LoomAgent[row].run_exit_code != 0 && LoomAgent[row].run_exit_code == 0)))) /* second_ending */ /* not-running: reject LoomAgentStateConflict */
+    assert(LoomAgent_[row].state == 0 || !((LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) && (LoomAgent_[row].run_ == 0 || (LoomAgent_[row].run_exit_code_ != 0 && LoomAgent_[row].run_exit_code_ == 0)))) /* second_ending */ /* not-running: reject LoomAgentStateConflict */
     fi fi fi fi
 }
 
 inline rules() {
-    assert((LoomAgent[0].state == 0 || !(LoomAgent[0].check != 0 && LoomAgent[0].check_exit_code != Int_0) || LoomAgent[0].state == LoomAgent_Refused)) /* failed_check_refuses */;
-    assert(!((LoomAgent[0].state != 0 && (LoomAgent[0].state == LoomAgent_Running || LoomAgent[0].state == LoomAgent_Degraded || LoomAgent[0].state == LoomAgent_Completed || LoomAgent[0].state == LoomAgent_Failed) && LoomAgent[0].check == 0))) /* unchecked_run */;
+    assert((LoomAgent_[0].state == 0 || !(LoomAgent_[0].check_ != 0 && LoomAgent_[0].check_exit_code_ != Int_0) || LoomAgent_[0].state == LoomAgent_Refused)) /* failed_check_refuses */;
+    assert(!((LoomAgent_[0].state != 0 && (LoomAgent_[0].state == LoomAgent_Running || LoomAgent_[0].state == LoomAgent_Degraded || LoomAgent_[0].state == LoomAgent_Completed || LoomAgent_[0].state == LoomAgent_Failed) && LoomAgent_[0].check_ == 0))) /* unchecked_run */;
 }
 
 active proctype world() {
     do
     :: d_step { rules() }
-    :: d_step { ApplyLoomAgent(0, Int_1) }
-    :: d_step { ApplyLoomAgent(0, Int_2) }
-    :: d_step { DeleteLoomAgent(0) }
-    :: d_step { RecordCheck(0, Int_1, Int_0, Text_2, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_1, Int_0, Text_2, AgentVariant_Command) }
-    :: d_step { RecordCheck(0, Int_1, Int_1, Text_2, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_1, Int_1, Text_2, AgentVariant_Command) }
-    :: d_step { RecordCheck(0, Int_2, Int_0, Text_2, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_2, Int_0, Text_2, AgentVariant_Command) }
-    :: d_step { RecordCheck(0, Int_2, Int_1, Text_2, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_2, Int_1, Text_2, AgentVariant_Command) }
-    :: d_step { ObserveDeployment(0, DeploymentAvailability_Available) }
-    :: d_step { ObserveDeployment(0, DeploymentAvailability_Unavailable) }
-    :: d_step { ObserveRun(0, RunPhase_Active, 0) }
-    :: d_step { ObserveRun(0, RunPhase_Active, Int_0) }
-    :: d_step { ObserveRun(0, RunPhase_Succeeded, 0) }
-    :: d_step { ObserveRun(0, RunPhase_Succeeded, Int_0) }
-    :: d_step { ObserveRun(0, RunPhase_Failed, 0) }
-    :: d_step { ObserveRun(0, RunPhase_Failed, Int_0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Active, 0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Active, Int_0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Succeeded, 0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Succeeded, Int_0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Failed, 0) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Failed, Int_0) }
+    :: d_step { ApplyLoomAgent_(0, Int_1) }
+    :: d_step { ApplyLoomAgent_(0, Int_2) }
+    :: d_step { DeleteLoomAgent_(0) }
+    :: d_step { RecordCheck_(0, Int_1, Int_0, Text_2, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_1, Int_0, Text_2, AgentVariant_Command) }
+    :: d_step { RecordCheck_(0, Int_1, Int_1, Text_2, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_1, Int_1, Text_2, AgentVariant_Command) }
+    :: d_step { RecordCheck_(0, Int_2, Int_0, Text_2, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_2, Int_0, Text_2, AgentVariant_Command) }
+    :: d_step { RecordCheck_(0, Int_2, Int_1, Text_2, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_2, Int_1, Text_2, AgentVariant_Command) }
+    :: d_step { ObserveDeployment_(0, DeploymentAvailability_Available) }
+    :: d_step { ObserveDeployment_(0, DeploymentAvailability_Unavailable) }
+    :: d_step { ObserveRun_(0, RunPhase_Active, 0) }
+    :: d_step { ObserveRun_(0, RunPhase_Active, Int_0) }
+    :: d_step { ObserveRun_(0, RunPhase_Succeeded, 0) }
+    :: d_step { ObserveRun_(0, RunPhase_Succeeded, Int_0) }
+    :: d_step { ObserveRun_(0, RunPhase_Failed, 0) }
+    :: d_step { ObserveRun_(0, RunPhase_Failed, Int_0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Active, 0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Active, Int_0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Succeeded, 0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Succeeded, Int_0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Failed, 0) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Failed, Int_0) }
     od
 }

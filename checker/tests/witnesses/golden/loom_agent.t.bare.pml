@@ -58,110 +58,110 @@
 
 typedef LoomAgent_row {
     byte state; /* the state, to 6 */
-    byte observed_generation; /* observed_generation, to 3 */
-    byte check; /* check, to 1 */
-    byte check_exit_code; /* check.exit_code, to 3 */
-    byte check_message; /* check.message, to 3 */
-    byte deployment; /* deployment, to 1 */
-    byte deployment_availability; /* deployment.availability, to 2 */
-    byte variant; /* variant, to 2 */
+    byte observed_generation_; /* observed_generation, to 3 */
+    byte check_; /* check, to 1 */
+    byte check_exit_code_; /* check.exit_code, to 3 */
+    byte check_message_; /* check.message, to 3 */
+    byte deployment_; /* deployment, to 1 */
+    byte deployment_availability_; /* deployment.availability, to 2 */
+    byte variant_; /* variant, to 2 */
     byte run_; /* run, to 1 */
-    byte last_run; /* last_run, to 1 */
-    byte last_run_phase; /* last_run.phase, to 3 */
+    byte last_run_; /* last_run, to 1 */
+    byte last_run_phase_; /* last_run.phase, to 3 */
 };
-LoomAgent_row LoomAgent[2];
+LoomAgent_row LoomAgent_[2];
 
-inline ApplyLoomAgent(row, in_generation) {
+inline ApplyLoomAgent_(row, in_generation) {
     if
-    :: (LoomAgent[row].state == 0) -> LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation /* created: create */
+    :: (LoomAgent_[row].state == 0) -> LoomAgent_[row].state = LoomAgent_Pending; LoomAgent_[row].observed_generation_ = in_generation /* created: create */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation > in_generation) -> skip /* stale: reject StaleGeneration */
+    :: (LoomAgent_[row].observed_generation_ > in_generation) -> skip /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation == in_generation) -> skip /* unchanged: keep */
+    :: (LoomAgent_[row].observed_generation_ == in_generation) -> skip /* unchanged: keep */
     :: else ->
-    LoomAgent[row].state = LoomAgent_Pending; LoomAgent[row].observed_generation = in_generation; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0 /* respecified: move respecify */
+    LoomAgent_[row].state = LoomAgent_Pending; LoomAgent_[row].observed_generation_ = in_generation; LoomAgent_[row].check_ = 0; LoomAgent_[row].check_exit_code_ = 0; LoomAgent_[row].check_message_ = 0; LoomAgent_[row].deployment_ = 0; LoomAgent_[row].deployment_availability_ = 0; LoomAgent_[row].variant_ = 0; LoomAgent_[row].run_ = 0; LoomAgent_[row].last_run_ = 0; LoomAgent_[row].last_run_phase_ = 0 /* respecified: move respecify */
     fi fi fi
 }
 
-inline DeleteLoomAgent(row) {
+inline DeleteLoomAgent_(row) {
     if
-    :: (LoomAgent[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
     :: else ->
-    LoomAgent[row].state = 0; LoomAgent[row].observed_generation = 0; LoomAgent[row].check = 0; LoomAgent[row].check_exit_code = 0; LoomAgent[row].check_message = 0; LoomAgent[row].deployment = 0; LoomAgent[row].deployment_availability = 0; LoomAgent[row].variant = 0; LoomAgent[row].run_ = 0; LoomAgent[row].last_run = 0; LoomAgent[row].last_run_phase = 0 /* deleted: delete */
+    LoomAgent_[row].state = 0; LoomAgent_[row].observed_generation_ = 0; LoomAgent_[row].check_ = 0; LoomAgent_[row].check_exit_code_ = 0; LoomAgent_[row].check_message_ = 0; LoomAgent_[row].deployment_ = 0; LoomAgent_[row].deployment_availability_ = 0; LoomAgent_[row].variant_ = 0; LoomAgent_[row].run_ = 0; LoomAgent_[row].last_run_ = 0; LoomAgent_[row].last_run_phase_ = 0 /* deleted: delete */
     fi
 }
 
-inline RecordCheck(row, in_generation, in_exit_code, in_message, in_variant) {
+inline RecordCheck_(row, in_generation, in_exit_code, in_message, in_variant) {
     if
-    :: (LoomAgent[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].observed_generation != in_generation) -> skip /* stale: reject StaleGeneration */
+    :: (LoomAgent_[row].observed_generation_ != in_generation) -> skip /* stale: reject StaleGeneration */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running || LoomAgent[row].state == LoomAgent_Refused || LoomAgent[row].state == LoomAgent_Degraded || LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> skip /* out-of-order: reject LoomAgentStateConflict */
+    :: (LoomAgent_[row].state == LoomAgent_Running || LoomAgent_[row].state == LoomAgent_Refused || LoomAgent_[row].state == LoomAgent_Degraded || LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) -> skip /* out-of-order: reject LoomAgentStateConflict */
     :: else ->
     if
-    :: (in_exit_code == Int_0) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].check = 1; LoomAgent[row].check_exit_code = in_exit_code; LoomAgent[row].check_message = in_message; LoomAgent[row].variant = in_variant /* running: move run */
+    :: (in_exit_code == Int_0) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].check_ = 1; LoomAgent_[row].check_exit_code_ = in_exit_code; LoomAgent_[row].check_message_ = in_message; LoomAgent_[row].variant_ = in_variant /* running: move run */
     :: else ->
-    LoomAgent[row].state = LoomAgent_Refused; LoomAgent[row].check = 1; LoomAgent[row].check_exit_code = in_exit_code; LoomAgent[row].check_message = in_message; LoomAgent[row].variant = in_variant /* refused: move refuse */
+    LoomAgent_[row].state = LoomAgent_Refused; LoomAgent_[row].check_ = 1; LoomAgent_[row].check_exit_code_ = in_exit_code; LoomAgent_[row].check_message_ = in_message; LoomAgent_[row].variant_ = in_variant /* refused: move refuse */
     fi fi fi fi
 }
 
-inline ObserveDeployment(row, in_availability) {
+inline ObserveDeployment_(row, in_availability) {
     if
-    :: (LoomAgent[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_availability == DeploymentAvailability_Unavailable) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* degraded: move degrade */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_availability == DeploymentAvailability_Unavailable) -> LoomAgent_[row].state = LoomAgent_Degraded; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* degraded: move degrade */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* still-running: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* still-running: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Degraded && in_availability == DeploymentAvailability_Available) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* recovered: move recover */
+    :: (LoomAgent_[row].state == LoomAgent_Degraded && in_availability == DeploymentAvailability_Available) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* recovered: move recover */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Degraded) -> LoomAgent[row].state = LoomAgent_Degraded; LoomAgent[row].deployment = 1; LoomAgent[row].deployment_availability = in_availability /* still-degraded: move observe_degraded */
+    :: (LoomAgent_[row].state == LoomAgent_Degraded) -> LoomAgent_[row].state = LoomAgent_Degraded; LoomAgent_[row].deployment_ = 1; LoomAgent_[row].deployment_availability_ = in_availability /* still-degraded: move observe_degraded */
     :: else ->
     skip /* no-deployment: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
-inline ObserveRun(row, in_phase) {
+inline ObserveRun_(row, in_phase) {
     if
-    :: (LoomAgent[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Active) -> LoomAgent[row].state = LoomAgent_Running /* still-active: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Active) -> LoomAgent_[row].state = LoomAgent_Running /* still-active: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent[row].state = LoomAgent_Completed; LoomAgent[row].run_ = 1 /* completed: move complete */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent_[row].state = LoomAgent_Completed; LoomAgent_[row].run_ = 1 /* completed: move complete */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent[row].state = LoomAgent_Failed; LoomAgent[row].run_ = 1 /* failed: move fail */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent_[row].state = LoomAgent_Failed; LoomAgent_[row].run_ = 1 /* failed: move fail */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Completed || LoomAgent[row].state == LoomAgent_Failed) -> skip /* finished: keep */
+    :: (LoomAgent_[row].state == LoomAgent_Completed || LoomAgent_[row].state == LoomAgent_Failed) -> skip /* finished: keep */
     :: else ->
     skip /* no-run: reject LoomAgentStateConflict */
     fi fi fi fi fi
 }
 
-inline ObserveScheduledRun(row, in_phase) {
+inline ObserveScheduledRun_(row, in_phase) {
     if
-    :: (LoomAgent[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
+    :: (LoomAgent_[row].state == 0) -> skip /* unknown: reject LoomAgentNotFound */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase /* last-run-succeeded: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Succeeded) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].last_run_ = 1; LoomAgent_[row].last_run_phase_ = in_phase /* last-run-succeeded: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent[row].state = LoomAgent_Running; LoomAgent[row].last_run = 1; LoomAgent[row].last_run_phase = in_phase /* last-run-failed: move observe_running */
+    :: (LoomAgent_[row].state == LoomAgent_Running && in_phase == RunPhase_Failed) -> LoomAgent_[row].state = LoomAgent_Running; LoomAgent_[row].last_run_ = 1; LoomAgent_[row].last_run_phase_ = in_phase /* last-run-failed: move observe_running */
     :: else ->
     if
-    :: (LoomAgent[row].state == LoomAgent_Running) -> skip /* run-active: keep */
+    :: (LoomAgent_[row].state == LoomAgent_Running) -> skip /* run-active: keep */
     :: else ->
     skip /* not-running: reject LoomAgentStateConflict */
     fi fi fi fi
@@ -169,35 +169,35 @@ inline ObserveScheduledRun(row, in_phase) {
 
 active proctype world() {
     do
-    :: d_step { ApplyLoomAgent(0, Int_1) }
-    :: d_step { ApplyLoomAgent(0, Int_2) }
-    :: d_step { ApplyLoomAgent(1, Int_1) }
-    :: d_step { ApplyLoomAgent(1, Int_2) }
-    :: d_step { DeleteLoomAgent(0) }
-    :: d_step { DeleteLoomAgent(1) }
-    :: d_step { RecordCheck(0, Int_1, Int_0, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_1, Int_1, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_2, Int_0, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(0, Int_2, Int_1, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(1, Int_1, Int_0, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(1, Int_1, Int_1, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(1, Int_2, Int_0, Text_3, AgentVariant_AgentServe) }
-    :: d_step { RecordCheck(1, Int_2, Int_1, Text_3, AgentVariant_AgentServe) }
-    :: d_step { ObserveDeployment(0, DeploymentAvailability_Available) }
-    :: d_step { ObserveDeployment(0, DeploymentAvailability_Unavailable) }
-    :: d_step { ObserveDeployment(1, DeploymentAvailability_Available) }
-    :: d_step { ObserveDeployment(1, DeploymentAvailability_Unavailable) }
-    :: d_step { ObserveRun(0, RunPhase_Active) }
-    :: d_step { ObserveRun(0, RunPhase_Succeeded) }
-    :: d_step { ObserveRun(0, RunPhase_Failed) }
-    :: d_step { ObserveRun(1, RunPhase_Active) }
-    :: d_step { ObserveRun(1, RunPhase_Succeeded) }
-    :: d_step { ObserveRun(1, RunPhase_Failed) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Active) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Succeeded) }
-    :: d_step { ObserveScheduledRun(0, RunPhase_Failed) }
-    :: d_step { ObserveScheduledRun(1, RunPhase_Active) }
-    :: d_step { ObserveScheduledRun(1, RunPhase_Succeeded) }
-    :: d_step { ObserveScheduledRun(1, RunPhase_Failed) }
+    :: d_step { ApplyLoomAgent_(0, Int_1) }
+    :: d_step { ApplyLoomAgent_(0, Int_2) }
+    :: d_step { ApplyLoomAgent_(1, Int_1) }
+    :: d_step { ApplyLoomAgent_(1, Int_2) }
+    :: d_step { DeleteLoomAgent_(0) }
+    :: d_step { DeleteLoomAgent_(1) }
+    :: d_step { RecordCheck_(0, Int_1, Int_0, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_1, Int_1, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_2, Int_0, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(0, Int_2, Int_1, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(1, Int_1, Int_0, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(1, Int_1, Int_1, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(1, Int_2, Int_0, Text_3, AgentVariant_AgentServe) }
+    :: d_step { RecordCheck_(1, Int_2, Int_1, Text_3, AgentVariant_AgentServe) }
+    :: d_step { ObserveDeployment_(0, DeploymentAvailability_Available) }
+    :: d_step { ObserveDeployment_(0, DeploymentAvailability_Unavailable) }
+    :: d_step { ObserveDeployment_(1, DeploymentAvailability_Available) }
+    :: d_step { ObserveDeployment_(1, DeploymentAvailability_Unavailable) }
+    :: d_step { ObserveRun_(0, RunPhase_Active) }
+    :: d_step { ObserveRun_(0, RunPhase_Succeeded) }
+    :: d_step { ObserveRun_(0, RunPhase_Failed) }
+    :: d_step { ObserveRun_(1, RunPhase_Active) }
+    :: d_step { ObserveRun_(1, RunPhase_Succeeded) }
+    :: d_step { ObserveRun_(1, RunPhase_Failed) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Active) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Succeeded) }
+    :: d_step { ObserveScheduledRun_(0, RunPhase_Failed) }
+    :: d_step { ObserveScheduledRun_(1, RunPhase_Active) }
+    :: d_step { ObserveScheduledRun_(1, RunPhase_Succeeded) }
+    :: d_step { ObserveScheduledRun_(1, RunPhase_Failed) }
     od
 }

@@ -1,7 +1,8 @@
 //! Commands: a table of outcomes by state, and a decision table for each command.
 
+use super::comment::inline;
 use super::table::{Table, code, codes};
-use super::{differing, paragraph};
+use super::{differing, in_list_item, paragraph};
 use crate::internal::{actor_names, declared_actors, permits};
 use crate::ir::{Command, CommandId, Effect, Entity, EntityId, Outcome, OutcomeId, StateId, System};
 use crate::print::Printer;
@@ -29,7 +30,7 @@ fn actors(out: &mut String, system: &System) {
     let mut table = Table::new(["Issued by", "Commands", "Meaning"]);
     for (id, actor) in declared_actors(system) {
         let issued = system.commands.iter().filter(|it| it.actor.is_some() && permits(system, it.actor, id));
-        table.row([code(actor.name.as_str()), codes(issued.map(|it| it.name.as_str())), actor.docs.clone()]);
+        table.row([code(actor.name.as_str()), codes(issued.map(|it| it.name.as_str())), inline(&actor.docs)]);
     }
     let by_anybody = codes(system.commands.iter().filter(|it| it.actor.is_none()).map(|it| it.name.as_str()));
     if !by_anybody.is_empty() {
@@ -92,15 +93,10 @@ fn section(out: &mut String, system: &System, command: &Command) {
     decision_table(out, system, command, &printer);
     let documented = command.outcomes.iter().filter(|outcome| !outcome.docs.trim().is_empty());
     let notes: Vec<_> =
-        documented.map(|outcome| format!("- {}: {}", code(&outcome.wire), indented(&outcome.docs))).collect();
+        documented.map(|outcome| format!("- {}: {}", code(&outcome.wire), in_list_item(&outcome.docs))).collect();
     if !notes.is_empty() {
         let _ = writeln!(out, "{}\n", notes.join("\n"));
     }
-}
-
-/// Indents documentation inside a list item.
-fn indented(docs: &str) -> String {
-    docs.trim().lines().map(str::trim_end).collect::<Vec<_>>().join("\n  ")
 }
 
 /// Writes the inputs, if the table adds information to the signature above it.
@@ -108,7 +104,7 @@ fn inputs_table(out: &mut String, printer: &Printer<'_>, command: &Command) {
     let mut table = Table::new(["Input", "Type", "On the wire", "Meaning"]);
     for input in &command.inputs {
         let wire = differing(input.name.as_str(), &input.wire);
-        table.row([code(input.name.as_str()), code(&printer.field_type(input)), wire, input.docs.clone()]);
+        table.row([code(input.name.as_str()), code(&printer.field_type(input)), wire, inline(&input.docs)]);
     }
     if table.uses(2) || table.uses(3) {
         table.write(out);

@@ -1,5 +1,6 @@
 //! Entities: lifecycle, missing transitions, fields, and facts in each state.
 
+use super::comment::{inline, plain};
 use super::table::{Table, code, codes};
 use super::{differing, outcomes_where, paragraph};
 use crate::docgen::Diagram;
@@ -78,7 +79,7 @@ fn states(out: &mut String, system: &System, id: EntityId) {
         table.row([
             code(declared.name.as_str()),
             mark.to_owned(),
-            declared.docs.clone(),
+            inline(&declared.docs),
             codes(entered.map(|mv| &mv.wire)),
             codes(left.map(|mv| &mv.wire)),
             codes(legal.map(|(_, command)| command.name.as_str())),
@@ -99,7 +100,7 @@ fn moves(out: &mut String, system: &System, id: EntityId) {
         } else {
             codes(mv.from.iter().map(|state| entity.state(*state).name.as_str()))
         };
-        table.row([code(&mv.wire), from, code(entity.state(mv.to).name.as_str()), takers, mv.docs.clone()]);
+        table.row([code(&mv.wire), from, code(entity.state(mv.to).name.as_str()), takers, inline(&mv.docs)]);
     }
     if !entity.moves.is_empty() {
         let _ = writeln!(out, "### Moves\n");
@@ -118,7 +119,7 @@ fn no_moves(out: &mut String, entity: &Entity) {
     if !other.is_empty() {
         out.push_str("### What may not happen\n\nNo move leads from the one to the other:\n\n");
         for (from, to) in &other {
-            let _ = writeln!(out, "- {} may not become {}", name(*from), name(*to));
+            let _ = writeln!(out, "- {} may not become {}", plain(name(*from)), plain(name(*to)));
         }
         out.push('\n');
     }
@@ -135,7 +136,7 @@ fn fields(out: &mut String, system: &System, id: EntityId) {
     let key = &entity.key;
     let [name, ty, wire] =
         [code(key.name.as_str()), code(&printer.field_type(key)), differing(key.name.as_str(), &key.wire)];
-    table.row([name, ty, wire, "the identity".to_owned(), String::new(), key.docs.clone()]);
+    table.row([name, ty, wire, "the identity".to_owned(), String::new(), inline(&key.docs)]);
     for (index, field) in entity.fields.iter().enumerate() {
         let set = |change: &Change<'_>| change.sets.iter().any(|assignment| assignment.field.0 == index);
         let clear = |change: &Change<'_>| change.clears.iter().any(|cleared| cleared.0 == index);
@@ -146,7 +147,7 @@ fn fields(out: &mut String, system: &System, id: EntityId) {
             differing(field.name.as_str(), &field.wire),
             if set.is_empty() { "nothing".to_owned() } else { set },
             changing(system, id, clear),
-            field.docs.clone(),
+            inline(&field.docs),
         ]);
     }
     let _ = writeln!(out, "### Fields\n");

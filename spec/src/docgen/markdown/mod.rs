@@ -1,6 +1,7 @@
 //! Documentation of a system in Markdown.
 
 mod command;
+mod comment;
 mod entity;
 mod payload;
 mod rules;
@@ -33,7 +34,7 @@ pub(super) fn render(system: &System) -> String {
 
 fn title(out: &mut String, system: &System) {
     let version = system.version.as_ref().map_or_else(String::new, |version| format!(", version {version}"));
-    let _ = writeln!(out, "# {}{version}\n", system.name);
+    let _ = writeln!(out, "# {}\n", comment::plain(&format!("{}{version}", system.name)));
     paragraph(out, &system.docs);
     let outcomes = system.commands.iter().map(|command| command.outcomes.len()).sum();
     let moves = system.entities.iter().map(|entity| entity.moves.len()).sum();
@@ -68,16 +69,21 @@ fn supplied(out: &mut String, system: &System) {
             ""
         };
         let field = code(&crate::print::Printer::new(system).field(&value.field));
-        let _ = writeln!(out, "{}", format!("- {field}.{isolates} {}", value.field.docs.replace('\n', " ")).trim_end());
+        let _ = writeln!(out, "{}", format!("- {field}.{isolates} {}", in_list_item(&value.field.docs)).trim_end());
     }
     out.push('\n');
 }
 
-/// Writes a paragraph of documentation unchanged.
+/// Writes a documentation comment.
 fn paragraph(out: &mut String, docs: &str) {
     if !docs.trim().is_empty() {
-        let _ = writeln!(out, "{}\n", docs.trim());
+        let _ = writeln!(out, "{}\n", comment::blocks(docs));
     }
+}
+
+/// Formats a documentation comment for the end of a list item.
+fn in_list_item(docs: &str) -> String {
+    comment::inline(docs).replace('\n', "\n  ")
 }
 
 /// Formats the outcomes that satisfy a condition: `` `ApplyLoomAgent` (`created`, `respecified`) ``.

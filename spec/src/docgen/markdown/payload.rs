@@ -1,5 +1,6 @@
 //! Events and errors, with the outcomes that emit or report them.
 
+use super::comment::inline;
 use super::table::{Table, code};
 use super::{differing, outcomes_where};
 use crate::ir::{Effect, Outcome, Payload, System};
@@ -39,7 +40,7 @@ fn section(
             code(payload.name.as_str()) + marks,
             carried(system, payload),
             if outcomes.is_empty() { "nothing".to_owned() } else { outcomes },
-            payload.docs.clone(),
+            inline(&payload.docs),
         ]);
     }
 

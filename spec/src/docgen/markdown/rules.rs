@@ -1,5 +1,6 @@
 //! Rules and bounds.
 
+use super::comment::inline;
 use super::paragraph;
 use super::table::{Table, code, codes, counted};
 use crate::ir::{Bound, Command, Literal, RuleBody, RuleKind, Start, System};
@@ -26,7 +27,7 @@ pub(super) fn write(out: &mut String, system: &System) {
             claim = format!("{claim}, under {}", code(&printer.fairness(run)));
         }
         let condition = code(&printer.rule(&rule.body));
-        table.row([claim, code(rule.name.as_str()), condition, rule.docs.clone()]);
+        table.row([claim, code(rule.name.as_str()), condition, inline(&rule.docs)]);
     }
 
     out.push_str(

@@ -1,5 +1,6 @@
 //! Declared types by kind.
 
+use super::comment::inline;
 use super::differing;
 use super::table::{Table, code, codes};
 use crate::ir::{Field, System, TypeDef, TypeKind};
@@ -19,7 +20,7 @@ pub(super) fn write(out: &mut String, system: &System) {
         let name = code(declared.name.as_str());
         match &declared.kind {
             TypeKind::Newtype(base, range) => {
-                wrapped.row([name, code(&printer.base_of(declared, base, *range)), declared.docs.clone()]);
+                wrapped.row([name, code(&printer.base_of(declared, base, *range)), inline(&declared.docs)]);
             }
             TypeKind::Enum(variants) => {
                 let meaning =
@@ -27,7 +28,7 @@ pub(super) fn write(out: &mut String, system: &System) {
                 enums.row([name, codes(variants.iter().map(|(name, _)| name.as_str())), meaning]);
             }
             TypeKind::Record(fields) => record(&mut records, &printer, declared, fields),
-            TypeKind::External(home) => external.row([name, code(home), declared.docs.clone()]),
+            TypeKind::External(home) => external.row([name, code(home), inline(&declared.docs)]),
         }
     }
     for table in [wrapped, enums, records, external] {
@@ -38,8 +39,8 @@ pub(super) fn write(out: &mut String, system: &System) {
 /// Formats the documentation of an enum and its variants.
 fn variant_docs<'a>(declared: &TypeDef, variants: impl Iterator<Item = (&'a str, &'a str)>) -> String {
     let documented = variants.filter(|(_, docs)| !docs.trim().is_empty());
-    let paragraphs = documented.map(|(name, docs)| format!("{}: {}", code(name), docs.trim()));
-    std::iter::once(declared.docs.clone()).chain(paragraphs).collect::<Vec<_>>().join("\n\n")
+    let paragraphs = documented.map(|(name, docs)| format!("{}: {}", code(name), inline(docs)));
+    std::iter::once(inline(&declared.docs)).chain(paragraphs).collect::<Vec<_>>().join("\n\n")
 }
 
 /// Writes a record with one row for each field. Its own documentation gets a row above them.
@@ -47,11 +48,11 @@ fn record(table: &mut Table, printer: &Printer<'_>, declared: &TypeDef, fields: 
     let mut name = code(declared.name.as_str());
     if fields.is_empty() || !declared.docs.trim().is_empty() {
         let name = std::mem::take(&mut name);
-        table.row([name, String::new(), String::new(), String::new(), declared.docs.clone()]);
+        table.row([name, String::new(), String::new(), String::new(), inline(&declared.docs)]);
     }
     for field in fields {
         let wire = differing(field.name.as_str(), &field.wire);
         let ty = code(&printer.field_type(field));
-        table.row([std::mem::take(&mut name), code(field.name.as_str()), ty, wire, field.docs.clone()]);
+        table.row([std::mem::take(&mut name), code(field.name.as_str()), ty, wire, inline(&field.docs)]);
     }
 }
