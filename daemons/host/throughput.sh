@@ -31,7 +31,8 @@ echo "daemon off; pid $1.pid; worker_processes $2; events {} http { access_log o
 exec nginx -p "$PWD" -e stderr -c "$1.conf"
 END
 
-echo '{"principals": [{"name": "a", "token": "token-of-the-benchmark", "spaces": ["a"]}]}' >tokens
+digest=$(printf %s token-of-the-benchmark | sha256sum | cut -c -64)
+echo '{"principals": [{"name": "a", "tokenSha256": "'"$digest"'", "spaces": ["a"]}]}' >tokens
 chmod 600 tokens
 jq -n --arg form $forms/WorkerVersion/0.6.0/ '{workers: [{uid: "w", space: "a", versions: [("old", "new") | {uid: ., $form,
     provides: ["fetch"], server: {}, program: ["sh", "run-nginx", ., "1", "server { listen 127.0.0.1:{port}; return 200 hello; }"]}]}]}' >workers

@@ -1,4 +1,6 @@
-//! Who is known by which bearer token (WD-11).
+//! The principals, by the digests of their bearer tokens (WD-11).
+//!
+//! The programs of Versions run as the host's user, and can read its files. So no file contains a token.
 
 use super::super::principal::Principal;
 use super::super::refusal::{Code, Refusal};
@@ -6,27 +8,27 @@ use super::super::spec::is_id;
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use subtle::ConstantTimeEq;
 
-/// The length of the shortest token.
+/// The length of the shortest token. Without a limit, the digest of an unset variable would let everybody in.
 const SHORTEST: usize = 16;
 
 /// The principals of a host. Copies of one value stay equal, also if others [take their place](Tokens::replace).
 #[derive(Clone)]
 pub struct Tokens(Arc<RwLock<Known>>);
 
-/// Each principal with its token.
+/// Each principal with the SHA-256 digest of its token, in small hexadecimal digits.
 type Known = Vec<(Arc<Principal>, String)>;
 
 impl Tokens {
-    /// Reads `{"principals": [{"name": ..., "token": ..., "spaces": [...]}]}`.
+    /// Reads `{"principals": [{"name": ..., "tokenSha256": ..., "spaces": [...]}]}`.
     ///
     /// # Errors
-    /// If the text is anything else, a token is shorter than 16 letters or holds more than visible ASCII, or two principals share
-    /// a name or a token. No error tells a token.
+    /// If the text is anything else, or two principals share a name or a token. No error tells a token.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
         wire::from_str(text)
     }
@@ -48,12 +50,20 @@ impl Tokens {
             shown.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token.as_bytes());
         let detail = match shown {
             None => "show a bearer token: Authorization: Bearer ...",
+            Some(token) if token.len() < SHORTEST => "a token has at least 16 characters",
             Some(_) => "this host knows no such token",
         };
+
+        let shown = shown.filter(|token| token.len() >= SHORTEST).map(digest);
         let principals = self.known();
-        let known = shown.and_then(|shown| principals.iter().find(|(_, token)| token.as_bytes().ct_eq(shown).into()));
+        let known =
+            shown.and_then(|shown| principals.iter().find(|(_, it)| it.as_bytes().ct_eq(shown.as_bytes()).into()));
         known.map(|(principal, _)| principal.clone()).ok_or_else(|| Refusal::new(Code::Unauthorized, detail))
     }
+}
+
+fn digest(token: &[u8]) -> String {
+    Sha256::digest(token).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 impl fmt::Debug for Tokens {
@@ -65,17 +75,17 @@ impl fmt::Debug for Tokens {
 impl Decode for Tokens {
     fn decode(doc: Doc) -> Result<Self, WireError> {
         let known: Vec<TokenEntry> = Fields::read(doc, &["principals"])?.required("principals")?;
-        let (mut names, mut tokens) = (BTreeSet::new(), BTreeSet::new());
-        for (index, TokenEntry { principal, token }) in known.iter().enumerate() {
-            let twice = match (names.insert(principal.name()), tokens.insert(token)) {
+        let (mut names, mut digests) = (BTreeSet::new(), BTreeSet::new());
+        for (index, TokenEntry { principal, digest }) in known.iter().enumerate() {
+            let twice = match (names.insert(principal.name()), digests.insert(digest)) {
                 (false, _) => "name",
-                (_, false) => "token",
+                (_, false) => "tokenSha256",
                 _ => continue,
             };
             let error = WireError::new(format!("two principals have the same {twice}"));
             return Err(error.under(twice).at_index(index).under("principals"));
         }
-        let known = known.into_iter().map(|TokenEntry { principal, token }| (Arc::new(principal), token));
+        let known = known.into_iter().map(|TokenEntry { principal, digest }| (Arc::new(principal), digest));
         Ok(Self(Arc::new(RwLock::new(known.collect()))))
     }
 }
@@ -86,19 +96,26 @@ fn unusable(text: &str) -> WireError {
     WireError::new(format!("{text:?} cannot be used: expected {form}"))
 }
 
+const DIGEST: &str = r#"the 64 digits that `printf %s "$TOKEN" | sha256sum` prints"#;
+
 struct TokenEntry {
     principal: Principal,
-    token: String,
+    digest: String,
 }
 
 impl Decode for TokenEntry {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["name", "token", "spaces"])?;
-        let (name, token): (String, String) = (fields.required("name")?, fields.required("token")?);
-        let spaces: Vec<String> = fields.required("spaces")?;
-        if token.len() < SHORTEST || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
-            let message = format!("a token has at least {SHORTEST} letters, all of them visible ASCII");
+        let mut fields = Fields::read(doc, &["name", "tokenSha256", "spaces", "token"])?;
+        if fields.optional::<String>("token")?.is_some() {
+            let message = format!("the programs of Versions could read it: replace it by `tokenSha256`, {DIGEST}");
             return Err(WireError::new(message).under("token"));
+        }
+
+        let name: String = fields.required("name")?;
+        let digest = fields.required::<String>("tokenSha256")?.to_ascii_lowercase();
+        let spaces: Vec<String> = fields.required("spaces")?;
+        if digest.len() != 64 || !digest.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            return Err(WireError::new(format!("expected {DIGEST}")).under("tokenSha256"));
         }
         if !is_id(&name) {
             return Err(unusable(&name).under("name"));
@@ -106,6 +123,6 @@ impl Decode for TokenEntry {
         if let Some((index, space)) = spaces.iter().enumerate().find(|(_, space)| !is_id(space)) {
             return Err(unusable(space).at_index(index).under("spaces"));
         }
-        Ok(Self { principal: Principal::new(name, spaces), token })
+        Ok(Self { principal: Principal::new(name, spaces), digest })
     }
 }

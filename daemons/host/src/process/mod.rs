@@ -190,6 +190,8 @@ impl Processes {
 
         let spawned = Command::new(program)
             .args(arguments.iter().map(with_port))
+            .env_clear()
+            .envs(known.inherited_variables())
             .envs(more.iter().map(|(name, value)| (name, value)))
             .env("SELVEDGE_CONTEXT", context.as_str())
             .env("SELVEDGE_VERSION", version.as_str())

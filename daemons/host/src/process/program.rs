@@ -2,7 +2,7 @@
 
 use rustix::fs::{Access, access};
 use rustix::process::{Resource, getrlimit};
-use std::ffi::{CStr, OsStr};
+use std::ffi::{CStr, OsStr, OsString};
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::os::unix::ffi::OsStrExt;
@@ -19,7 +19,12 @@ pub struct Program {
     pub handlers: Option<Vec<String>>,
     /// True if the output starts with headers, as CGI defines (RFC 3875).
     pub cgi: bool,
+    /// The variables of the host's environment that it gets, apart from those that every program gets.
+    pub pass_env: Vec<String>,
 }
+
+/// The variables of the host's environment that every program gets.
+const COMMON_VARIABLES: [&str; 6] = ["HOME", "LANG", "LC_ALL", "PATH", "TMPDIR", "TZ"];
 
 impl From<Vec<String>> for Program {
     /// A program without further settings.
@@ -39,6 +44,12 @@ pub(crate) struct FileState {
 impl Program {
     /// The most bytes that Linux accepts in one argument, or in one variable with its name and `=`.
     pub(crate) const LONGEST_STRING: usize = 128 * 1024 - 1;
+
+    /// The part of the host's environment that the program gets.
+    pub(super) fn inherited_variables(&self) -> impl Iterator<Item = (&str, OsString)> {
+        let names = COMMON_VARIABLES.into_iter().chain(self.pass_env.iter().map(String::as_str));
+        names.filter_map(|name| Some((name, std::env::var_os(name)?)))
+    }
 
     pub(super) fn path(&self) -> io::Result<PathBuf> {
         found(self.command.first().map_or("", String::as_str))

@@ -58,6 +58,9 @@ fn run(options: &Options) -> Result<(), Box<dyn Error>> {
     }
     let tokens = files::tokens(options)?;
     let workers = files::workers(options)?;
+    // Otherwise its programs, which have the same user, could read its environment and its memory in `/proc`.
+    #[cfg(target_os = "linux")]
+    rustix::process::set_dumpable_behavior(rustix::process::DumpableBehavior::NotDumpable)?;
     raise_file_limit();
     let runtime = Runtime::new()?;
     let bind = |address| runtime.block_on(async { listen(address) }).map_err(|error| format!("{address}: {error}"));

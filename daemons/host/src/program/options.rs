@@ -30,7 +30,7 @@ pub(crate) struct Options {
     /// sent to running Versions
     #[arg(long, value_name = "FILE")]
     pub(crate) store: PathBuf,
-    /// The clients and their tokens, in JSON; only the owner may have access to this file
+    /// The clients and the digests of their tokens, in JSON; only the owner may have access to this file
     #[arg(long, value_name = "FILE", required_unless_present = "backup")]
     token_file: Option<PathBuf>,
     /// The Workers and the programs of their Versions, in JSON
@@ -63,7 +63,8 @@ enum LogFormat {
 fn after() -> String {
     format!(
         r#"The token file:
-  {{"principals": [{{"name": "ann", "token": "AT-LEAST-16-LETTERS", "spaces": ["main"]}}]}}
+  {{"principals": [{{"name": "ann", "tokenSha256": "DIGEST", "spaces": ["main"]}}]}}
+  A token is random, and has at least 16 characters. `printf %s "$TOKEN" | sha256sum` prints its digest.
 
 The file with Workers:
   {{"workers": [{{"uid": "w", "space": "main", "versions": [
@@ -71,6 +72,7 @@ The file with Workers:
      "provides": ["fetch"], "program": ["/usr/bin/cat"]}}]}}]}}
   A program reads its event from standard input and writes its answer to standard output.
   With "server": {{}}, it is a web server that listens on 127.0.0.1:$PORT.
+  With "passEnv": ["NAME"], it gets that variable of the host's environment.
 
 After SIGHUP, the host reads both files again, for example to add Versions. SIGTERM and SIGINT stop
 the host. Running programs continue, and the next host with the same store takes them over.

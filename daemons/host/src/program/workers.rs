@@ -27,6 +27,7 @@ pub(crate) struct Version {
     pub(crate) provides: Vec<String>,
     program: Vec<String>,
     cgi: bool,
+    pass_env: Vec<String>,
     server: Option<Settings>,
 }
 
@@ -91,7 +92,12 @@ impl Workers {
 
 impl Version {
     fn program(&self) -> Program {
-        Program { command: self.program.clone(), handlers: Some(self.provides.clone()), cgi: self.cgi }
+        Program {
+            command: self.program.clone(),
+            handlers: Some(self.provides.clone()),
+            cgi: self.cgi,
+            pass_env: self.pass_env.clone(),
+        }
     }
 
     /// The part of the definition that must never change for a Version.
@@ -139,7 +145,7 @@ impl Decode for Worker {
 
 impl Decode for Version {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["uid", "form", "provides", "program", "cgi", "server"])?;
+        let mut fields = Fields::read(doc, &["uid", "form", "provides", "program", "cgi", "passEnv", "server"])?;
         let (uid, form) = (Uid::new(id(&mut fields, "uid")?), fields.required::<String>("form")?);
         let Some(form) = version_form(&form) else {
             let forms = VERSION_FORMS.map(|(url, _)| url).join(", ");
@@ -158,7 +164,13 @@ impl Decode for Version {
             let message = r#"a server only answers HTTP: write `"provides": ["fetch"]`, and no `cgi`"#;
             return Err(WireError::new(message).under("server"));
         }
-        Ok(Self { uid, form, provides, program, cgi, server })
+
+        let pass_env: Vec<String> = fields.optional("passEnv")?.unwrap_or_default();
+        if let Some(index) = pass_env.iter().position(|name| name.is_empty() || name.contains(['=', '\0'])) {
+            let message = "expected only the name of a variable: its value is that in the host's environment";
+            return Err(WireError::new(message).at_index(index).under("passEnv"));
+        }
+        Ok(Self { uid, form, provides, program, cgi, pass_env, server })
     }
 }
 

@@ -3,6 +3,7 @@
 use crate::support::update_body;
 use selvedge_host::http::ROOT;
 use serde_json::Value;
+use sha2::{Digest, Sha256};
 use std::time::{Duration, Instant};
 use ureq::Agent;
 use ureq::http::{HeaderMap, Request, Response};
@@ -15,10 +16,17 @@ pub(crate) const BOB: &str = "token-of-bob-0123456789";
 pub(crate) fn tokens() -> String {
     format!(
         r#"{{ "principals": [
-            {{ "name": "ann", "token": "{ANN}", "spaces": ["s", "t"] }},
-            {{ "name": "bob", "token": "{BOB}", "spaces": ["t"] }}
-        ] }}"#
+            {{ "name": "ann", "tokenSha256": "{}", "spaces": ["s", "t"] }},
+            {{ "name": "bob", "tokenSha256": "{}", "spaces": ["t"] }}
+        ] }}"#,
+        digest(ANN),
+        digest(BOB)
     )
+}
+
+/// The digest of a token, as its file has it.
+pub(crate) fn digest(token: &str) -> String {
+    Sha256::digest(token).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// A client of one server.

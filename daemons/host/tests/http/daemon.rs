@@ -1,7 +1,7 @@
 //! `selvedge-host` from an operator's view: changed files, failing programs, and a store that is moved, copied and
 //! monitored.
 
-use super::client::{ANN, Client, until};
+use super::client::{ANN, Client, digest, until};
 use super::command::created;
 use super::place::{FORM, Place, version};
 use crate::support::{alive, create_body, spec, update_body};
@@ -183,7 +183,8 @@ fn a_reload_adds_versions_and_tokens_or_changes_nothing() {
     fs::write(place.path("workers"), "{").unwrap();
     reload("nothing changed");
     place.write_workers(&[version("v3", "echo new", "")], "");
-    fs::write(place.path("tokens"), super::client::tokens().replace(ANN, "another-token-0123")).unwrap();
+    fs::write(place.path("tokens"), super::client::tokens().replace(&digest(ANN), &digest("another-token-0123")))
+        .unwrap();
     reload("the files were read again");
     assert_eq!(client.get("/resources").refusal(), (401, "unauthorized"));
     let other = [("authorization", "Bearer another-token-0123")];

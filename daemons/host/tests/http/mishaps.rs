@@ -1,6 +1,6 @@
 //! Mistakes of operators and clients that must cost neither data nor another tenant's service.
 
-use super::client::{ANN, BOB, Client, tokens, until};
+use super::client::{ANN, BOB, Client, digest, tokens, until};
 use super::place::{FORM, Place, Running, version};
 use crate::support::{alive, create_body, spec};
 use rustix::process::Signal;
@@ -143,7 +143,7 @@ fn a_backup_replaces_nothing_but_an_earlier_backup() {
 fn a_token_is_revoked_although_the_workers_are_refused_and_the_check_knows_it_in_advance() {
     let (place, host, client) = deployed("cat", "");
     place.write_workers(&[version("v1", "echo edited", "")], "");
-    fs::write(place.path("tokens"), tokens().replace(ANN, "another-token-0123")).unwrap();
+    fs::write(place.path("tokens"), tokens().replace(&digest(ANN), &digest("another-token-0123"))).unwrap();
     host.signal(Signal::HUP);
     until("it is refused", || place.log().contains("nothing changed").then_some(()));
     assert_eq!(client.get("/resources").status, 401);

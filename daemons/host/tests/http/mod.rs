@@ -14,6 +14,7 @@ pub(crate) mod place;
 mod refusals;
 mod released;
 mod requests;
+mod secrets;
 mod server;
 mod servers;
 mod versions;

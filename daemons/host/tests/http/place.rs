@@ -83,7 +83,7 @@ impl Place {
         })
     }
 
-    fn launch(&self, command: &mut Command, log: &Path) -> (Running, Client) {
+    pub(crate) fn launch(&self, command: &mut Command, log: &Path) -> (Running, Client) {
         let log = File::options().create(true).append(true).open(log).unwrap();
         let mut child = selvedge_tests::Running::start(command.stdout(Stdio::piped()).stderr(log));
         let mut line = String::new();

@@ -131,16 +131,21 @@ fn ha_13_what_fails_in_the_host_is_500_and_the_next_request_is_503() {
 
 #[test]
 fn wd_11_a_file_with_tokens_is_read_strictly() {
-    let one = |name: &str, token: &str| format!(r#"{{ "name": "{name}", "token": "{token}", "spaces": ["s"] }}"#);
+    let one = |name: &str, token: &str| {
+        format!(r#"{{ "name": "{name}", "tokenSha256": "{}", "spaces": ["s"] }}"#, super::client::digest(token))
+    };
     let (ann, bob) = (one("ann", "0123456789abcdef"), one("bob", "fedcba9876543210"));
     assert!(Tokens::from_json(&format!(r#"{{ "principals": [{ann}, {bob}] }}"#)).is_ok());
     for (principals, path) in [
-        (one("ann", "short"), "principals[0].token"),
-        (one("ann", "with a blank, 0123456789"), "principals[0].token"),
+        (r#"{ "name": "ann", "token": "0123456789abcdef", "spaces": [] }"#.to_owned(), "principals[0].token"),
+        (
+            r#"{ "name": "ann", "tokenSha256": "0123456789abcdef", "spaces": [] }"#.to_owned(),
+            "principals[0].tokenSha256",
+        ),
         (one("-", "0123456789abcdef"), "principals[0].name"),
         (ann.replace(r#"["s"]"#, r#"["s", " t "]"#), "principals[0].spaces[1]"),
         (format!("{ann}, {}", one("ann", "fedcba9876543210")), "principals[1].name"),
-        (format!("{ann}, {}", one("bob", "0123456789abcdef")), "principals[1].token"),
+        (format!("{ann}, {}", one("bob", "0123456789abcdef")), "principals[1].tokenSha256"),
         (ann.replace("spaces", "space"), "principals[0].space"),
     ] {
         let error = Tokens::from_json(&format!(r#"{{ "principals": [{principals}] }}"#)).unwrap_err();

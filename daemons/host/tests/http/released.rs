@@ -1,5 +1,6 @@
 //! Stores of earlier versions of `selvedge-host`, served by this one.
 
+use super::client::digest;
 use super::place::Place;
 use crate::support::update_body;
 use selvedge_host::http::ROOT;
@@ -10,12 +11,25 @@ use std::fs;
 const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../released");
 const TOKEN: (&str, &str) = ("authorization", "Bearer compat-token-0123456789");
 
+/// Takes the upgrade step that the host names for a file with plain tokens.
+fn upgrade_tokens(place: &Place) {
+    assert!(place.refused(&[]).contains("replace it by `tokenSha256`"));
+
+    let mut file: Value = serde_json::from_slice(&fs::read(place.path("tokens")).unwrap()).unwrap();
+    for principal in file["principals"].as_array_mut().unwrap() {
+        let token = principal.as_object_mut().unwrap().remove("token").unwrap();
+        principal["tokenSha256"] = digest(token.as_str().unwrap()).into();
+    }
+    fs::write(place.path("tokens"), file.to_string()).unwrap();
+}
+
 #[test]
 fn stores_of_earlier_versions_are_served_and_continued() {
     for version in ["0068c49", "format-2"] {
         let stored = |name: &str| fs::read(format!("{RELEASED}/{version}/host/{name}")).unwrap();
         let place = Place::new("true");
         ["store", "tokens", "workers"].into_iter().for_each(|name| fs::write(place.path(name), stored(name)).unwrap());
+        upgrade_tokens(&place);
         let expected: Value = serde_json::from_slice(&stored("expected.json")).unwrap();
         let (_host, client) = place.start();
         let path = format!("{ROOT}/resources/{}", expected["uid"].as_str().unwrap());
@@ -39,6 +53,7 @@ fn the_store_of_the_second_release_gives_its_saved_answers() {
     };
     let place = Place::new("true");
     ["tokens", "workers"].into_iter().for_each(|name| fs::write(place.path(name), stored(name)).unwrap());
+    upgrade_tokens(&place);
     fs::write(place.path("store"), fs::read(format!("{RELEASED}/30538c1/host/state")).unwrap()).unwrap();
     let (_host, client) = place.start();
     let table = stored("answers.tsv");

@@ -51,7 +51,7 @@ fn pid(request: &str) -> Pid {
 impl Real {
     fn new() -> Self {
         let place = Place::new("");
-        let principals = SPACES.map(|space| json!({ "name": space, "token": token(space), "spaces": [space] }));
+        let principals = SPACES.map(|space| json!({ "name": space, "tokenSha256": crate::http::client::digest(&token(space)), "spaces": [space] }));
         fs::write(place.path("tokens"), json!({ "principals": principals }).to_string()).unwrap();
         fs::write(place.path("broken"), "#!/no/such/interpreter\n").unwrap();
         fs::set_permissions(place.path("broken"), Permissions::from_mode(0o700)).unwrap();
