@@ -52,8 +52,9 @@ fn rendered(page: &str) -> Rendered {
         match event {
             Event::Text(text) | Event::Code(text) => rendered.text.push_str(&text),
             Event::InlineHtml(tag) if &*tag == "<br>" => {}
-            Event::Start(Tag::Paragraph | Tag::List(_) | Tag::Item | Tag::CodeBlock(_)) => {}
-            Event::End(_) | Event::SoftBreak => {}
+            Event::Start(Tag::Paragraph | Tag::List(_) | Tag::Item | Tag::CodeBlock(_))
+            | Event::End(_)
+            | Event::SoftBreak => {}
             other => rendered.markup.push(format!("{other:?}")),
         }
     }
