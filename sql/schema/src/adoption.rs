@@ -2,6 +2,7 @@
 //! of these tables.
 
 use crate::audit::{Checks, Script, refusal, union};
+use crate::control_characters::escaped;
 use crate::ddl;
 use crate::dialect::{Dialect, name, text, texts};
 use crate::step;
@@ -71,7 +72,7 @@ pub fn adoption(system: &System, created: &[String], dialect: Dialect) -> Result
     sql += &ddl::accept_version(system);
     sql += &crate::views::create(system, dialect)?;
     sql.extend(adopted.iter().map(|table| add_checks(table, dialect)));
-    Ok(Script { sql: sql + step::end(dialect), unchecked })
+    Ok(Script { sql: escaped(&(sql + step::end(dialect)), dialect), unchecked })
 }
 
 /// Adds the constraints. The audit has checked the rows, and the lock has kept them as they were, so `PostgreSQL` need
