@@ -31,7 +31,6 @@ mod aliases;
 pub mod cli;
 pub mod conform;
 pub mod diff;
-mod disclosures;
 pub mod explorer;
 pub mod init;
 mod inputs;

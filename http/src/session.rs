@@ -98,7 +98,9 @@ impl<S: Served<Reply: Decode>> Session for (AnyDatabase<S>, Identity<S>) {
             let key = serve::row::<S>(&identity.supplied, entity, key).map_err(Problem::of_url)?.key().clone();
             let mut store = S::default();
             if let Some(Json(row)) = database.get(entity, key).await? {
-                store.load(entity, &row).map_err(|error| Problem::internal(&format!("a row of {entity}: {error}")))?;
+                store
+                    .load_unchecked(entity, &row)
+                    .map_err(|error| Problem::internal(&format!("a row of {entity}: {error}")))?;
             }
             let mut rows = if S::QUERIES.iter().any(|query| query.name == view) {
                 let page = serve::page::<S>(&identity.supplied, view, json!({}), 1, None).map_err(Problem::of_url)?;

@@ -17,7 +17,7 @@ impl<K: Decode, E: Decode> Record for RowEvent<K, E> {
     const KEYS: &'static [&'static str] = &["row", "event"];
     const SHAPES: Shapes = &[K::shape, E::shape];
 
-    fn from_fields<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
+    fn from_fields_unchecked<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
         Ok(Self { row: fields.optional("row")?, event: fields.required("event")? })
     }
 }

@@ -130,12 +130,21 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
 
     /// Inserts a row of the named entity from JSON. It replaces a row with the same key.
     ///
-    /// This is loading, not a command: it verifies no declared rule, and no check covers it.
+    /// This is loading, not a command: it tests the rules about this row alone, but none about several rows.
+    ///
+    /// # Errors
+    /// If the row breaks such a rule, and as [`load_unchecked`](Store::load_unchecked).
+    fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError>;
+
+    /// Does the same as [`load`](Store::load), but tests no declared rule. Databases and the model checker call it, so
+    /// a store that wraps another passes it on.
     ///
     /// # Errors
     /// If no entity has the name, if the value does not have the form of its rows, or if the row lacks something that
     /// the declaration proves for every row in its state.
-    fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError>;
+    fn load_unchecked(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
+        self.load(entity, row)
+    }
 
     /// Shows the model checker every row and every row of a view. Returns `false` if the store does not support that.
     #[doc(hidden)]

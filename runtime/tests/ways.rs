@@ -11,7 +11,10 @@ const HOLDERS: &str = "Door AnyDoor DoorRow DoorStore HangOutcome Lamp AnyLamp L
 
 /// They run the code of the dispatcher, which a check explores.
 const COMMANDS: &str = "execute hang do_hang push do_push pull do_pull wall do_wall scrap do_scrap new new_with light";
-const LOADING: &str = "deserialize decode read from_fields load insert insert_typed remove clone dispatch_with_totals";
+/// They test the rules about the row, or take a row that exists already.
+const LOADING: &str = "deserialize decode read load insert insert_typed remove clone";
+/// They can give a row that breaks a rule about that row.
+const UNCHECKED: &str = "decode_unchecked from_fields_unchecked load_unchecked dispatch_with_unchecked_totals";
 /// They return the same row in another form, a carried value, or an empty store.
 const ACCESS: &str = "from try_from into_any row get get_mut slot at at_mut iter carry carried_mut into_parts default";
 
@@ -75,13 +78,13 @@ fn every_way_to_a_row_is_a_command_or_is_documented() {
 
     let names =
         |lists: &[&str]| lists.iter().flat_map(|list| list.split(' ')).map(str::to_owned).collect::<BTreeSet<_>>();
-    assert_eq!(ways.names, names(&[COMMANDS, LOADING, ACCESS]));
+    assert_eq!(ways.names, names(&[COMMANDS, LOADING, UNCHECKED, ACCESS]));
 
     let page = include_str!("../../docs/reference/generated-api.md");
-    for name in LOADING.split(' ') {
-        assert!(
-            page.lines().any(|line| line.starts_with("| loading") && line.contains(&format!("`{name}`"))),
-            "{name}"
-        );
+    for (kind, list) in [("| loading", LOADING), ("| unchecked", UNCHECKED)] {
+        for name in list.split(' ') {
+            assert!(page.lines().any(|line| line.starts_with(kind) && line.contains(&format!("`{name}`"))), "{name}");
+            assert_eq!(name.contains("unchecked"), list == UNCHECKED, "{name}");
+        }
     }
 }

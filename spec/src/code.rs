@@ -123,6 +123,10 @@ codes! {
         "No outcome reports the error.";
     HiddenGuardField = "hidden_guard_field", true,
         "A guard reads a field that no view of the entity shows, so that clients cannot predict the outcome.";
+    HiddenFieldInReply = "hidden_field_in_reply", true,
+        "An event or an error takes its value from a stored field, and no view shows that field to the actor of the command. A service would give it to that caller in the reply. Remove it, show the field in a view, or declare the event `internal`. The `allow` can stand before the field of the event or error, before the whole of it, or before a context that is never served.";
+    CommandWithoutActor = "command_without_actor", true,
+        "The command has no `by`, although another command or a view has one. So every caller may send it, even one without a role. Commands with `due` or `from` need none, because no caller can send them. The `allow` can stand before the command, or before a context that is never served.";
     EndlessEvents = "endless_events", true,
         "Each accepted delivery of an event leads to its own emission again, so the messages never end. Let an outcome of the cycle accept without emitting, or send the next round with a `due`.";
     NoIsolation = "no_isolation", true,

@@ -284,7 +284,7 @@ impl<S: Persistent<Reply: Decode>> Request<'_, S> {
         for change in changes {
             let table = &S::layout().tables[change.table];
             if let Some(row) = &change.after {
-                cell::check_nulls(table.name, row, |row| S::default().load(table.entity, row))?;
+                cell::check_nulls(table.name, row, |row| S::default().load_unchecked(table.entity, row))?;
             }
             writes.change(table, change)?;
         }

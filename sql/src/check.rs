@@ -171,4 +171,8 @@ impl<T: Schema> Store for InSqlite<T> {
     fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
         self.0.load(entity, row)
     }
+
+    fn load_unchecked(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
+        self.0.load_unchecked(entity, row)
+    }
 }

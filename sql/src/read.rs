@@ -155,7 +155,7 @@ pub(crate) async fn all_rows<S: Persistent, B: Backend>(connection: &mut B::Conn
     let mut store = S::default();
     for cells in fetch::<B>(connection, query.statement).await? {
         let table = &S::layout().tables[tag_index(cells[0].as_deref())];
-        cell::load_row(table, cells.into_iter().skip(1), |row| store.load(table.entity, &row))?;
+        cell::load_row(table, cells.into_iter().skip(1), |row| store.load_unchecked(table.entity, &row))?;
     }
     Ok(store)
 }

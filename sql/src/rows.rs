@@ -12,13 +12,14 @@ use selvedge::wire::{self, Decode, WireError};
 use serde_json::Value;
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
-    /// Reads a row without a lock, as in `find::<AnyPayment>(&id)`.
+    /// Reads a row without a lock, as in `find::<AnyPayment>(&id)`. Like every stored row, it may be older than a rule,
+    /// and loads although it breaks that.
     ///
     /// # Errors
     /// If the row is illegal, or the database fails.
     pub async fn find<R: StoredRow<Store = S>>(&self, key: &R::Key) -> Result<Option<R>, Error> {
         let key = wire::to_value(key).map_err(|error| Error::Request(error.into()))?;
-        self.row(&S::layout().tables[R::TABLE], &key, |row| wire::from_value(&row)).await
+        self.row(&S::layout().tables[R::TABLE], &key, |row| wire::from_value_unchecked(&row)).await
     }
 
     /// Like [`find`](Self::find), with the name of the entity and the key in its wire format.
@@ -28,7 +29,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     pub async fn get<Row: Decode>(&self, entity: &str, key: impl Into<Value>) -> Result<Option<Row>, Error> {
         let table = S::layout().tables.iter().find(|table| table.entity == entity);
         let table = table.ok_or_else(|| Error::UnknownEntity(entity.to_owned()))?;
-        self.row(table, &key.into(), |row| wire::from_value(&row)).await
+        self.row(table, &key.into(), |row| wire::from_value_unchecked(&row)).await
     }
 
     /// Reads the row that a caller asks for, as JSON. One that the caller may not see counts as absent.
@@ -66,7 +67,7 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
             column: table.name,
             problem: "the query does not select the columns of this table: put `columns` after `SELECT`",
         })?;
-        cell::load_row(table, cells.into_iter(), |row| wire::from_value(&row))
+        cell::load_row(table, cells.into_iter(), |row| wire::from_value_unchecked(&row))
     }
 
     async fn row<T>(
@@ -95,5 +96,5 @@ fn own_name<R: StoredRow>(index: usize) -> String {
 
 /// Returns a row if the declaration allows it.
 pub(crate) fn checked<S: Persistent>(table: &Table, row: Value) -> Result<Value, WireError> {
-    S::default().load(table.entity, &row).map(|()| row)
+    S::default().load_unchecked(table.entity, &row).map(|()| row)
 }

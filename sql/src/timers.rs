@@ -310,7 +310,7 @@ fn instant(timer: &Cells) -> i64 {
 /// The instant that a view would list for a row of its table.
 fn instant_of_row<S: Persistent>(view: &TimerView, row: &Value) -> Option<i64> {
     let mut store = S::default();
-    store.load(S::layout().tables[view.table].entity, row).ok()?;
+    store.load_unchecked(S::layout().tables[view.table].entity, row).ok()?;
     let is_of_view = |command: &S::Command| wire::to_value(command).is_ok_and(|json| json.get(view.command).is_some());
     store.timers().iter().find(|timer| is_of_view(&timer.command)).map(|timer| timer.at.millis())
 }

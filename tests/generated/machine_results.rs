@@ -124,6 +124,9 @@ fn a_sealed_machine_is_decoded_only_if_it_keeps_its_rules() {
         let error = decode(fields).unwrap_err().to_string();
         assert!(error.contains(words), "{error}");
     }
+
+    let forged = serde_json::json!({ "instance": 0, "offset": 20, "size": 11, "state": "Open" });
+    assert!(wire::from_value_unchecked::<AnyLog>(&forged).is_err());
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod machines;
 mod messages;
 mod odd;
 mod owners;
+mod row_rules;
 mod rows;
 mod schema;
 mod several;

@@ -72,6 +72,7 @@ fn a_small_system_for_other_checkers() {
             stays  otherwise   => keep;
         }
         error Missing { link: Int }
+        #[allow(command_without_actor, reason = \"anybody may\")]
         command Cut(link: Int) on Link[link] {
             missing when absent  => reject Missing;
             cut     when present => delete;
@@ -94,6 +95,7 @@ fn the_page_names_the_actor_of_each_command() {
         actor thermostat;
         entity Heater { key room: Int; states initial final On; }
         command Heat(room: Int) on Heater[room] by thermostat { on when absent => create; warm otherwise => keep; }
+        #[allow(command_without_actor, reason = \"anybody may\")]
         command Look(room: Int) on Heater[room] { on when absent => create; seen otherwise => keep; }
     }";
     let page = docgen::markdown(&declare(source::tokens(text).expect("tokens")).into_valid().expect("it is sound").0);

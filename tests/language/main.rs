@@ -2,6 +2,7 @@
 
 mod bounds;
 mod built_values;
+mod callers;
 mod comparisons;
 mod diagrams;
 mod documents;

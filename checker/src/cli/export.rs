@@ -172,9 +172,6 @@ fn openapi(args: &ExportArgs, system: &System) -> Result<String, CommandError> {
         Some(actor) => export::openapi_for_actor(system, actor)?,
         None => export::openapi(system)?,
     };
-    for note in crate::disclosures::notes(system, args.actor.as_deref()) {
-        output::complain(&format!("note: {note}"));
-    }
     Ok(document(&description))
 }
 

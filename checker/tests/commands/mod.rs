@@ -6,7 +6,6 @@ mod answer_first;
 mod conform;
 mod derived_bounds;
 mod diff;
-mod disclosures;
 mod drawn;
 mod every;
 mod examples;

@@ -181,7 +181,10 @@ fn a_weaker_promise_breaks_and_a_stronger_one_fits() {
     let exempt = "#[allow(events_rebuild_rows, reason = \"a notice\")] event Closing";
     let weaker: [(Edits<'_>, &str, &str); 9] = [
         (
-            &[("note: Int) on Order[order]", "note: Int) on Order[order] by clerk")],
+            &[
+                ("note: Int) on Order[order]", "note: Int) on Order[order] by clerk"),
+                (r#"#[allow(command_without_actor, reason = "anybody may add")]"#, ""),
+            ],
             "is now issued by `clerk`",
             "by any actor",
         ),

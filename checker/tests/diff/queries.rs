@@ -53,7 +53,9 @@ fn only_an_actor_that_loses_its_access_is_broken() {
         let with = |actors: &str| {
             let declared: String = actors.split(", ").map(|actor| format!("actor {actor};")).collect();
             let text = SOURCE.replace(" by till", "").replace("actor till;", &declared);
-            parse(&text.replace(place, &format!("{place} by {actors}"))).unwrap()
+            let text = text.replace(place, &format!("{place} by {actors}"));
+            let allow = if place == "of Cart" { r#"#[allow(command_without_actor, reason = "open")]"# } else { "" };
+            parse(&format!("{allow} {text}")).unwrap()
         };
 
         for (new, exit) in

@@ -56,7 +56,7 @@ fn whatever_lets_a_timer_act_unasked_or_later_is_breaking() {
     let notes = |also: &str| {
         format!(
             "entity Note {{ key id: Int; at: Timestamp; states initial final Kept; }}
-            command Jot(id: Int) on Note[id] {{ made when absent => create, set {{ at = now }}; known otherwise => keep; }}
+            command Jot(id: Int) on Note[id] by till {{ made when absent => create, set {{ at = now }}; known otherwise => keep; }}
             command Fade(id: Int) on Note[id] due self.at + 1h {{ faded otherwise => delete{also}; }}
             bound b {{ Note: 1;"
         )

@@ -64,7 +64,7 @@ fn a_saved_path_starts_in_the_same_world() {
         let test = promoted(&declaration, &saved, &replayed, LAMPS.store, name);
         let first = r#"("Lamp", r#"{"lamp":1,"oil":"#;
         assert_eq!(test.matches(first).count(), 2, "the first and the last rows: {test}");
-        assert!(test.contains("Store::load(&mut store, entity, &row)"), "{test}");
+        assert!(test.contains("Store::load_unchecked(&mut store, entity, &row)"), "{test}");
     }
     let moved =
         text.replace("\"entity\": \"Lamp\",\n              \"row\"", "\"entity\": \"Lantern\",\n              \"row\"");

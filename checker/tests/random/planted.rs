@@ -73,6 +73,10 @@ impl<const DEFECT: u8> Store for Broken<DEFECT> {
     fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
         self.0.load(entity, row)
     }
+
+    fn load_unchecked(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
+        self.0.load_unchecked(entity, row)
+    }
 }
 
 fn found<const DEFECT: u8>() -> Difference {

@@ -36,7 +36,8 @@ fn a_token_keeps_out_the_holder_of_an_expired_lease() {
 
 #[test]
 fn a_basis_is_gone_if_only_a_wrong_clock_deletes_it() {
-    let text = "context small.sweep {
+    let text = "#[allow(command_without_actor, reason = \"the actor has a clock\")]
+    context small.sweep {
     actor janitor;
     entity Job { key id: Int; at: Timestamp; states initial final Kept; }
     entity Broom { key id: Int; states initial final Used; }

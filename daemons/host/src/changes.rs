@@ -115,7 +115,7 @@ impl Changes {
 /// Stores a loaded row, or deletes the row if a step deleted it.
 fn put_row(store: &mut WorkerDeploymentStore, entity: &str, uid: &Uid, row: Option<&Value>) -> Result<(), WireError> {
     match (row, entity) {
-        (Some(row), _) => return store.load(entity, row),
+        (Some(row), _) => return store.load_unchecked(entity, row),
         (None, "Worker") => drop(store.remove_worker(uid)),
         (None, "Version") => drop(store.remove_version(uid)),
         (None, "Provision") => drop(store.remove_provision(uid)),

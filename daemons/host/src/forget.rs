@@ -103,7 +103,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         for row in left {
             let mut value = json!(row);
             value["expected"] = (row.expected() - forgotten).into();
-            let loaded = self.store.load("Operation", &value);
+            let loaded = self.store.load_unchecked("Operation", &value);
             debug_assert!(loaded.is_ok(), "a smaller number is as good: {loaded:?}");
             self.changes.touch(Entity::Operation, row.operation().clone());
         }

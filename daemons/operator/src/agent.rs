@@ -1,7 +1,7 @@
 //! A `LoomAgent` as the API server stores it. Spec and status are decoded separately, because either may be unreadable.
 
 use crate::api::Kind;
-use selvedge::wire::{WireError, from_value};
+use selvedge::wire::{WireError, from_value, from_value_unchecked};
 use selvedge_model::loom_agent::{AgentVariant, AnyLoomAgent, LoomAgentSpec};
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -63,7 +63,7 @@ impl Agent {
         let stored = |field: &&str| Some(((*field).to_owned(), self.status.get(field)?.clone()));
         let mut row: Map<String, Value> = ROW_FIELDS.iter().filter_map(stored).collect();
         row.insert("name".to_owned(), self.metadata.name.clone().into());
-        Ok(from_value(&row.into())?)
+        Ok(from_value_unchecked(&row.into())?)
     }
 
     /// The generation that the status describes; 0 without a status.

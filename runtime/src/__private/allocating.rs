@@ -97,12 +97,12 @@ pub fn no_outcome(command: &str, name: &str) -> WireError {
     WireError::new(format!("no command {command:?} has an outcome {name:?}")).under("outcome")
 }
 
-/// Checks a rule on a sealed machine that is decoded.
+/// Checks a rule on a row that is decoded.
 ///
 /// # Errors
 /// If the rule is broken.
 pub fn ensure_rule(holds: bool, rule: &str) -> Result<(), WireError> {
-    if holds { Ok(()) } else { Err(WireError::new(format!("this machine breaks the rule `{rule}`"))) }
+    if holds { Ok(()) } else { Err(WireError::new(format!("this row breaks the rule `{rule}`"))) }
 }
 
 /// Finds the first value that satisfies the test.

@@ -3,13 +3,13 @@
 /// Implements a struct's wire form, a map of its fields in declared order, and `Eq`.
 ///
 /// Each field is given as `required` or `optional`, its name, its key and the type of its value. With `satisfies state`,
-/// decoding also checks the facts that the declaration proves for the state.
+/// decoding also checks the facts that the declaration proves for the state. A row with rules ends with its `ensure_rules`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_record {
     (@is_present required $value:expr) => { true };
     (@is_present optional $value:expr) => { $value.is_some() };
-    ($name:ident $(satisfies $state:ident)? { $($method:ident $field:ident $key:literal $ty:ty,)* }) => {
+    ($name:ident $(satisfies $state:ident)? { $($method:ident $field:ident $key:literal $ty:ty,)* } $($rules:tt)*) => {
         #[automatically_derived]
         impl ::core::cmp::Eq for $name {}
 
@@ -31,13 +31,15 @@ macro_rules! __selvedge_record {
             const KEYS: &'static [&'static ::core::primitive::str] = &[$($key),*];
             const SHAPES: $crate::__private::Shapes = &[$(<$ty as $crate::wire::Decode>::shape),*];
 
-            fn from_fields<Source: $crate::wire::FieldSource>(
+            fn from_fields_unchecked<Source: $crate::wire::FieldSource>(
                 fields: &mut Source,
             ) -> ::core::result::Result<Self, Source::Error> {
                 let record = Self { $($field: fields.$method($key)?,)* };
                 $(record.satisfies(record.$state).map_err($crate::wire::WireError::from)?;)?
                 ::core::result::Result::Ok(record)
             }
+
+            $($rules)*
         }
 
         $crate::__selvedge_deserialize! { $name }

@@ -123,7 +123,7 @@ macro_rules! __selvedge_reply {
                 $(<$crate::__private::Vec<$crate::RowEvent<$key, $events>> as $crate::wire::Decode>::shape)?
             ];
 
-            fn from_fields<Source: $crate::wire::FieldSource>(
+            fn from_fields_unchecked<Source: $crate::wire::FieldSource>(
                 fields: &mut Source,
             ) -> ::core::result::Result<Self, Source::Error> {
                 let command: $crate::__private::String = fields.required("command")?;

@@ -2,8 +2,9 @@
 
 /// Implements `Debug`, `Eq`, `Hash` and on request `Clone` for a typed row, all with those of its holder, and `TryFrom`.
 ///
-/// Two more forms add the ways to a typed row that take no transition, which a sealed machine lacks. `@boxed` converts
-/// from and to stored rows, and decodes the enum over typed rows as one. `@wire` derives the rest of the wire form from that.
+/// Three more forms add the ways to a typed row that take no transition. `@boxed` converts from and to stored rows, and
+/// decodes the enum over typed rows as one. `@sealed` only decodes it, and never unchecked. `@wire` derives the rest of
+/// the wire form from either.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_typed_row {
@@ -82,6 +83,10 @@ macro_rules! __selvedge_typed_row {
                 $crate::wire::Decode::decode(doc).map(|row: $row| Self::of($crate::__private::Box::new(row)))
             }
 
+            fn decode_unchecked(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                <$row as $crate::wire::Decode>::decode_unchecked(doc).map(::core::convert::From::from)
+            }
+
             fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
                 $crate::wire::Decode::read(from).map(|row: $row| Self::of($crate::__private::Box::new(row)))
             }
@@ -92,11 +97,29 @@ macro_rules! __selvedge_typed_row {
             }
         }
     };
+    (@sealed $row:ident, $any:ident) => {
+        #[automatically_derived]
+        impl $crate::wire::Decode for $any {
+            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                $crate::wire::Decode::decode(doc).map(|row: $row| Self::of($crate::__private::typed::with(row, ())))
+            }
+
+            fn shape() -> $crate::__private::Shape {
+                <$row as $crate::wire::Decode>::shape()
+            }
+        }
+    };
     (@wire $name:ident<$row:ident, $any:ident, $state:path>) => {
         #[automatically_derived]
         impl<S: $state> $crate::wire::Decode for $name<S> {
             fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 let any: $any = $crate::wire::Decode::decode(doc)?;
+                <Self as ::core::convert::TryFrom<$any>>::try_from(any)
+                    .map_err(|other| ::core::convert::From::from(other.error))
+            }
+
+            fn decode_unchecked(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                let any: $any = $crate::wire::Decode::decode_unchecked(doc)?;
                 <Self as ::core::convert::TryFrom<$any>>::try_from(any)
                     .map_err(|other| ::core::convert::From::from(other.error))
             }

@@ -68,7 +68,7 @@ impl<S: Persistent> Execution<S> {
     /// # Errors
     /// If the declaration does not allow the row.
     pub fn supply(&mut self, selection: &Selection, row: Value) -> Result<(), WireError> {
-        self.store.load(S::layout().tables[selection.read.table].entity, &row)?;
+        self.store.load_unchecked(S::layout().tables[selection.read.table].entity, &row)?;
         self.reads.rows[selection.index].get_or_insert_default().push(row);
         Ok(())
     }
@@ -85,7 +85,7 @@ impl<S: Persistent> Execution<S> {
     pub fn finish(mut self) -> (S::Reply, Vec<RowChange>) {
         assert!(self.next_selections().is_none(), "`{}` reads more rows", self.footprint().command);
         let before = self.store.clone();
-        let reply = self.store.dispatch_with_totals(self.command, &self.totals);
+        let reply = self.store.dispatch_with_unchecked_totals(self.command, &self.totals);
         if before == self.store {
             return (reply, Vec::new());
         }

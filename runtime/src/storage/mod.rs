@@ -56,7 +56,7 @@ pub trait Persistent: Store {
 
     /// Executes a command with the values of its [`totals`](Self::totals). It computes a missing one from the rows.
     #[doc(hidden)]
-    fn dispatch_with_totals(&mut self, command: Self::Command, _totals: &[Option<i64>]) -> Self::Reply {
+    fn dispatch_with_unchecked_totals(&mut self, command: Self::Command, _totals: &[Option<i64>]) -> Self::Reply {
         self.execute(command)
     }
 

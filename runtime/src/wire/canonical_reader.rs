@@ -139,7 +139,8 @@ impl<'t> Reader<'t> {
     pub fn record<T: Record>(&mut self) -> Result<T, NotCanonical> {
         self.enter()?;
         let mut keys = Keys { reader: self, before: b'{' };
-        let value = T::from_fields(&mut keys)?;
+        let value = T::from_fields_unchecked(&mut keys)?;
+        value.ensure_rules()?;
         if keys.before == b'{' {
             keys.reader.expect(b'{')?;
         }

@@ -34,16 +34,31 @@ pub trait Record: Sized {
     /// The shape of each key's value.
     const SHAPES: Shapes = &[];
 
-    /// Decodes the struct from its fields.
+    /// Decodes the struct from its fields, and tests no declared rule.
     ///
     /// # Errors
     /// The error of the first wrong field.
-    fn from_fields<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error>;
+    fn from_fields_unchecked<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error>;
+
+    /// Tests the declared rules about this value alone. Only rows have such rules.
+    ///
+    /// # Errors
+    /// If one is broken.
+    #[inline]
+    fn ensure_rules(&self) -> Result<(), WireError> {
+        Ok(())
+    }
 }
 
 impl<T: Record> Decode for T {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        T::from_fields(&mut Fields::read(doc, T::KEYS)?)
+        let record = Self::decode_unchecked(doc)?;
+        record.ensure_rules()?;
+        Ok(record)
+    }
+
+    fn decode_unchecked(doc: Doc) -> Result<Self, WireError> {
+        T::from_fields_unchecked(&mut Fields::read(doc, T::KEYS)?)
     }
 
     #[inline]

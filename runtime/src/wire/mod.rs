@@ -57,8 +57,16 @@ pub trait Decode: Sized {
     /// Decodes a document.
     ///
     /// # Errors
-    /// If the document does not have the form of the type.
+    /// If the document does not have the form of the type, or is a row that breaks a rule about that row alone.
     fn decode(doc: Doc) -> Result<Self, WireError>;
+
+    /// Decodes a document. If `Self` is a row, and no sealed machine, this tests no declared rule.
+    ///
+    /// # Errors
+    /// If the document does not have the form of the type.
+    fn decode_unchecked(doc: Doc) -> Result<Self, WireError> {
+        Self::decode(doc)
+    }
 
     /// Reads the canonical text that [`to_string`] writes. This is an optimisation: for any other text,
     /// [`decode`](Decode::decode) is called. Both must return the same value for canonical text. The default
@@ -105,6 +113,16 @@ fn from_any_str<T: Decode>(text: &str) -> Result<T, WireError> {
 /// If the value does not have the form of a `T`.
 pub fn from_value<T: Decode>(value: &Value) -> Result<T, WireError> {
     T::decode(Doc::from(value))
+}
+
+/// Decodes one row without testing the declared rules, such as a row that was stored before a rule was added.
+///
+/// For a sealed machine and for all other types, also a list of rows, this is [`from_value`].
+///
+/// # Errors
+/// If the value does not have the form of a `T`.
+pub fn from_value_unchecked<T: Decode>(value: &Value) -> Result<T, WireError> {
+    T::decode_unchecked(Doc::from(value))
 }
 
 /// Encodes a value as JSON text without whitespace.

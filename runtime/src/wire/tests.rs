@@ -21,7 +21,7 @@ struct Pair {
 impl Record for Pair {
     const KEYS: &'static [&'static str] = &["first", "second"];
 
-    fn from_fields<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
+    fn from_fields_unchecked<S: FieldSource>(fields: &mut S) -> Result<Self, S::Error> {
         Ok(Self { first: fields.required("first")?, second: fields.optional("second")? })
     }
 }
@@ -32,7 +32,7 @@ struct Nothing;
 impl Record for Nothing {
     const KEYS: &'static [&'static str] = &[];
 
-    fn from_fields<S: FieldSource>(_: &mut S) -> Result<Self, S::Error> {
+    fn from_fields_unchecked<S: FieldSource>(_: &mut S) -> Result<Self, S::Error> {
         Ok(Self)
     }
 }

@@ -8,6 +8,7 @@ mod allows;
 mod beginnings;
 mod boundary;
 mod bounds;
+mod callers;
 mod collisions;
 mod commands;
 mod conditions;
@@ -133,6 +134,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     if clean {
         two_readings::check(context, &system, &scope);
         lints::check(context, &system, &by_entity, &scope);
+        callers::check(context, &system, &scope);
         skipped_steps::check(context, &system, &scope);
         messages::check_cycles(context, &system, &scope);
         system.exemptions = exemptions::exemptions(context, &system);

@@ -91,6 +91,18 @@ const ELSEWHERE: &[(Code, &str)] = &[
          always stays: step of Door: before in Hung implies after in Hung; }",
     ),
     (
+        Code::HiddenFieldInReply,
+        "context a { entity Door { key plate: Int; pin: Int; states initial final Hung; } error Taken { pin: Int }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create, set { pin = 1 }; no otherwise => reject Taken; }
+         view Doors of Door { fresh eventual; show { plate }; } }",
+    ),
+    (
+        Code::CommandWithoutActor,
+        "context a { actor guest; entity Door { key plate: Int; states initial final Hung; }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; }
+         view Doors of Door by guest { fresh eventual; } }",
+    ),
+    (
         Code::DeadEndState,
         "context a { entity Door { key plate: Int; states initial Hung; }
          command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; } }",

@@ -225,9 +225,17 @@ impl Drawn {
     ///
     /// # Panics
     /// If its text has no tokens of Rust.
-    pub fn of(seed: u64, outline: Outline) -> Result<Self, Vec<Diagnostic>> {
+    pub fn of(seed: u64, mut outline: Outline) -> Result<Self, Vec<Diagnostic>> {
+        outline.allowed.clear();
         let mut text = outline.to_string();
         let mut analysis = analyse(&text);
+
+        let is_about_callers = |code: &Code| matches!(code, Code::HiddenFieldInReply | Code::CommandWithoutActor);
+        outline.allowed = analysis.diagnostics.iter().map(|it| it.code).filter(is_about_callers).collect();
+        if !outline.allowed.is_empty() {
+            text = outline.to_string();
+            analysis = analyse(&text);
+        }
         if let Some(allowing) = allowing_skipped_steps(&text, &analysis) {
             text = allowing;
             analysis = analyse(&text);

@@ -3,6 +3,8 @@
 //! The text of an outline has one line for each member of an entity, each outcome and each entry of a bound.
 
 use super::machine;
+use selvedge_spec::code::Code;
+use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
 
 /// A declaration.
@@ -12,6 +14,8 @@ pub struct Outline {
     pub is_machine: bool,
     /// True for a machine with `#[sealed(serde)]`.
     pub is_sealed: bool,
+    /// The lints that the whole declaration allows. [`Drawn::of`](super::Drawn::of) finds them.
+    pub allowed: BTreeSet<Code>,
     /// The text after `@`.
     pub version: Option<String>,
     /// Whole items without further structure: types, supplied values, actors and errors.
@@ -188,6 +192,9 @@ impl Outline {
 
 impl Display for Outline {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        for code in &self.allowed {
+            writeln!(f, "#[allow({code}, reason = \"drawn\")]")?;
+        }
         if self.is_sealed {
             writeln!(f, "#[sealed(serde)]")?;
         }

@@ -10,7 +10,7 @@ pub trait DrivenStore {
     /// Removes all rows.
     fn clear(&mut self);
 
-    /// Inserts a row.
+    /// Inserts a row, which may break a rule.
     ///
     /// # Errors
     /// If the store refuses it.
@@ -85,7 +85,7 @@ impl<S: Store, F: Fn(&mut S, S::Command, Timestamp) -> S::Reply> DrivenStore for
     }
 
     fn load(&mut self, entity: &str, row: &Value) -> Result<(), WireError> {
-        self.store.load(entity, row)
+        self.store.load_unchecked(entity, row)
     }
 
     fn execute(&mut self, command: &str, now: Timestamp) -> Result<Result<Value, WireError>, WireError> {

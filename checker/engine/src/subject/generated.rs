@@ -123,7 +123,9 @@ impl<S: Store> Generated<S> {
             if world.row(entity, &row.key).is_some() {
                 return Err(format!("two rows of `{name}` have one identity, one of them {json}"));
             }
-            loaded.load(name, &json).map_err(|error| format!("a row cannot be read back: {error}, in {json}"))?;
+            loaded
+                .load_unchecked(name, &json)
+                .map_err(|error| format!("a row cannot be read back: {error}, in {json}"))?;
             world.put(entity, row);
         }
         // Restored views never lag, so a store whose views lag can differ from its restored copy. Then only rows are
@@ -183,7 +185,8 @@ impl<S: Store + 'static> Subject for Generated<S> {
             let is_inserted = known.typed(entity, row).is_some_and(|typed| store.insert_typed(typed));
             if !is_inserted {
                 let json = reference::encode_row(&self.system, entity, row);
-                let loaded = catch_panic(|| store.load(self.system.entity(entity).name.as_str(), &json)).ok()?;
+                let loaded =
+                    catch_panic(|| store.load_unchecked(self.system.entity(entity).name.as_str(), &json)).ok()?;
                 loaded.ok()?;
             }
         }

@@ -71,16 +71,13 @@ impl ReportDestination<'_> {
     }
 }
 
-/// The notes on what the service of each checked declaration loads and discloses.
+/// The notes on what the service of each checked declaration loads.
 fn notes_on_services(reports: &[Report]) -> String {
     let mut declarations: Vec<_> = reports.iter().map(|report| &report.declaration).collect();
     // A controller has one report for each policy, and a system one for each bound.
     declarations.dedup_by(|one, other| Arc::ptr_eq(&one.system, &other.system));
 
-    let notes = declarations.iter().flat_map(|declaration| {
-        let service = declaration.system.service();
-        [whole_table_notes(&service), crate::disclosures::notes(&service, None)].concat()
-    });
+    let notes = declarations.iter().flat_map(|declaration| whole_table_notes(&declaration.system.service()));
     notes.map(|note| format!("note: {note}\n")).collect()
 }
 

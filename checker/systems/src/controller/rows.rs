@@ -227,7 +227,7 @@ impl<S: Store> Rows<S> {
         let mut store = S::default();
         for (identity, code) in self.identities.iter().zip(codes) {
             for (name, json) in identity.content(*code).store.rows() {
-                store.load(name, &json).map_err(|error| format!("a row cannot be read back: {error}"))?;
+                store.load_unchecked(name, &json).map_err(|error| format!("a row cannot be read back: {error}"))?;
             }
         }
         Ok(store)

@@ -139,7 +139,7 @@ const EACH_TIMED_STEP: &str = r#"    for ((command, outcome), now) in STEPS.iter
 /// Loads the first rows.
 const LOAD: &str = r#"    for (entity, row) in START {
         let row = serde_json::from_str(row).expect("a row is JSON");
-        Store::load(&mut store, entity, &row).expect("the row is still declared");
+        Store::load_unchecked(&mut store, entity, &row).expect("the row is still declared");
     }
 "#;
 

@@ -1,12 +1,15 @@
 //! Drives the generated code of one declaration with random commands.
 //!
 //! The dispatcher is compared with the interpreter. All other ways to execute a command are compared with the
-//! dispatcher: typed calls, and the execution on only the rows that a database would load.
+//! dispatcher: typed calls, and the execution on only the rows that a database would load. Decoders test the
+//! rules about one row as the interpreter does.
 
 use selvedge::storage::{Execution, Persistent, RowChange, Selection, StorageLayout};
 use selvedge::{Store, Timestamp, wire};
 use selvedge_engine::internal::{ExecutedStore, drive_store};
 use selvedge_engine::random_testing::Drive;
+use selvedge_spec::interpret::{Scope, World, wire::decode_row};
+use selvedge_spec::ir::{EntityId, Expr, Rule, RuleBody, RuleKind, System};
 use serde::Serialize;
 use serde_json::Value;
 use std::cell::Cell;
@@ -75,6 +78,7 @@ pub(crate) fn compare<S: Persistent>(seed: u64, text: &str, call: TypedCall<S>, 
         match fastrand::u8(..10) {
             0 => {
                 assert_footprint_suffices(&before, &command, now, store, &reply);
+                assert_loading_tests_rules(&system, store);
                 observe(store, &command, &reply);
             }
             1..6 => {
@@ -111,6 +115,28 @@ impl Drop for NamedOnPanic<'_> {
 /// Compares the result of a getter with the JSON of its row.
 pub(crate) fn assert_field(got: &impl Serialize, row: &Value, name: &str) {
     assert_eq!(serde_json::to_value(got).expect("a field has JSON"), row[name], "the getter of `{name}`");
+}
+
+/// Loads each row, which fails just if the interpreter finds a rule about one row to be false.
+fn assert_loading_tests_rules<S: Store>(system: &System, store: &S) {
+    for (name, json) in store.rows() {
+        let entity = EntityId(system.entities.iter().position(|it| it.name.text == name).expect("an entity"));
+        let mut world = World::empty(system);
+        world.put(entity, decode_row(system, entity, &json).expect("a row"));
+
+        let is_broken = |rule: &&Rule| {
+            let RuleBody::World(claim @ Expr::Quantified { all, body, .. }) = &rule.body else { return false };
+            let is_about_one_row = rule.kind == (if *all { RuleKind::Always } else { RuleKind::Never })
+                && rule.within.is_empty()
+                && !body.relates_rows()
+                && !body.reads_clock();
+            is_about_one_row && Scope::world(system, &world).holds(claim).expect("it has a value") != *all
+        };
+        let broken =
+            system.rules.iter().find(is_broken).map(|rule| format!("this row breaks the rule `{}`", rule.name));
+        assert_eq!(S::default().load(name, &json).err().map(|error| error.to_string()), broken, "{json}");
+        assert_eq!(S::default().load_unchecked(name, &json), Ok(()));
+    }
 }
 
 /// Executes a command on only the rows that a database would load for it.

@@ -1,5 +1,4 @@
-//! The facts that the declaration proves for the rows of each state, as a run-time check of decoded rows and bare
-//! moves.
+//! The facts that the declaration proves for the rows of each state, as a run-time check of decoded rows.
 
 use crate::expand::expressions::place::{Form, Place};
 use crate::expand::scope::{Scope, list_names};

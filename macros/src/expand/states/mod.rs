@@ -7,5 +7,6 @@ pub(crate) mod getters;
 pub(crate) mod loading;
 pub(crate) mod may_become;
 pub(crate) mod row;
+mod rules;
 pub(crate) mod state_types;
 pub(crate) mod typed_row;

@@ -2,6 +2,7 @@
 
 use super::facts::expand_satisfies;
 use super::getters::expand_row_getter;
+use super::rules::expand_ensure_rules;
 use crate::expand::scope::{Scope, docs};
 use crate::expand::types::struct_field::StructField;
 use crate::expand::types::wire_form::expand_row_form;
@@ -9,11 +10,11 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::Entity;
 
-const DECODING: &str = "Decoding a row is loading: it verifies the types of the fields and what the declaration \
-    implies for each single field in the state, but no declared rule.";
+const DECODING: &str = "Decoding a row is loading: it verifies the types of the fields, what the declaration \
+    implies for each single field in the state, and the rules about this row alone.";
 
 /// `pub struct LoomAgentRow` with private fields, getters, and `Keyed`.
-pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
+pub(crate) fn expand_row<'a>(entity: &'a Entity, scope: &Scope<'a>) -> TokenStream {
     let ident = scope.row_type(entity);
     let state_enum = scope.state_enum(entity);
     let private = scope.private();
@@ -25,7 +26,7 @@ pub(crate) fn expand_row(entity: &Entity, scope: &Scope<'_>) -> TokenStream {
     let members = fields.iter().map(|StructField { ident, ty, .. }| quote!(#ident: #ty,));
     let getters = std::iter::once(&entity.key).chain(&entity.fields).map(|field| expand_row_getter(field, scope));
     let satisfies = expand_satisfies(entity, scope);
-    let wire_form = expand_row_form(&ident, &fields, scope);
+    let wire_form = expand_row_form(&ident, &fields, expand_ensure_rules(entity, scope).as_ref(), scope);
     // Clippy would take the method `key` for a getter of that field.
     let has_field_called_key = entity.fields.iter().any(|field| field.name.as_str() == "key");
     let allow_other_key = if has_field_called_key { quote!(#[allow(clippy::misnamed_getters)]) } else { quote!() };

@@ -6,7 +6,7 @@ use quote::quote;
 use selvedge_spec::ir::Entity;
 use selvedge_spec::spelling::snake;
 
-const LOADING: &str = "This is loading, not a command: it verifies no declared rule, and no check covers it.";
+const LOADING: &str = "This is loading, not a command: it can break a rule about several rows or about steps.";
 
 /// Expands the methods. With several entities, each name ends with the entity's: `get_order`, `get_order_mut`.
 pub(super) fn expand_row_access(entity: &Entity, scope: &Scope<'_>) -> TokenStream {

@@ -12,7 +12,6 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
     let AddedNames { command_enum, reply, .. } = &scope.names;
     let krate = scope.krate();
     let private = scope.private();
-    let entities = &scope.system.entities;
     let system_name = &scope.system.name.text;
     let views = view_methods(scope);
     let view_names = views.iter().map(|(view, _)| &view.name.text);
@@ -22,9 +21,8 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
     let time_items = clock::expand_store_items(scope);
     let message_items = messages::expand_store_items(scope);
     let query_items = queries::expand_store_items(scope);
-    let entity_names: Vec<_> = entities.iter().map(|entity| &entity.name.text).collect();
-    let fields = entities.iter().map(|entity| scope.rows_field(entity));
-    let row_types = entities.iter().map(|entity| scope.row_type(entity));
+    let load = expand_load(&quote!(load), &quote!(from_value), scope);
+    let load_unchecked = expand_load(&quote!(load_unchecked), &quote!(from_value_unchecked), scope);
     let rows = expand_encoded_rows(scope);
     let typed_access = expand_typed_access(scope);
     quote! {
@@ -53,21 +51,35 @@ pub(super) fn expand_store_impl(store: &Ident, scope: &Scope<'_>) -> TokenStream
                 #private::list([#((#view_names, #private::encode_all(self.#view_methods(#view_instants), |row| #private::encode(&row)))),*])
             }
 
-            fn load(
-                &mut self,
-                entity: &::core::primitive::str,
-                row: &#private::Value,
-            ) -> ::core::result::Result<(), #krate::wire::WireError> {
-                match entity {
-                    #(#entity_names => {
-                        self.#fields.insert(#private::Box::new(#krate::wire::from_value::<#row_types>(row)?));
-                        ::core::result::Result::Ok(())
-                    })*
-                    _ => ::core::result::Result::Err(#private::no_entity(entity)),
-                }
-            }
+            #load
+            #load_unchecked
 
             #typed_access
+        }
+    }
+}
+
+/// `load` or `load_unchecked`, with the function of `wire` that decodes the row.
+fn expand_load(method: &TokenStream, decode: &TokenStream, scope: &Scope<'_>) -> TokenStream {
+    let krate = scope.krate();
+    let private = scope.private();
+    let entities = &scope.system.entities;
+    let entity_names = entities.iter().map(|entity| &entity.name.text);
+    let fields = entities.iter().map(|entity| scope.rows_field(entity));
+    let row_types = entities.iter().map(|entity| scope.row_type(entity));
+    quote! {
+        fn #method(
+            &mut self,
+            entity: &::core::primitive::str,
+            row: &#private::Value,
+        ) -> ::core::result::Result<(), #krate::wire::WireError> {
+            match entity {
+                #(#entity_names => {
+                    self.#fields.insert(#private::Box::new(#krate::wire::#decode::<#row_types>(row)?));
+                    ::core::result::Result::Ok(())
+                })*
+                _ => ::core::result::Result::Err(#private::no_entity(entity)),
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ use quote::quote;
 use selvedge_spec::internal::{Aggregate, ColumnTest, StoredTotal, StoredTotalKind, stored_totals};
 use selvedge_spec::ir::{Entity, System};
 
-/// `fn totals` and `fn dispatch_with_totals`, if some command has a total.
+/// `fn totals` and `fn dispatch_with_unchecked_totals`, if some command has a total.
 pub(super) fn expand_totals(scope: &Scope<'_>) -> Option<TokenStream> {
     let mut lists = Vec::new();
     let mut calls = Vec::new();
@@ -41,7 +41,7 @@ pub(super) fn expand_totals(scope: &Scope<'_>) -> Option<TokenStream> {
         }
 
         #[inline]
-        fn dispatch_with_totals(&mut self, command: Command, totals: &[::core::option::Option<::core::primitive::i64>]) -> Reply {
+        fn dispatch_with_unchecked_totals(&mut self, command: Command, totals: &[::core::option::Option<::core::primitive::i64>]) -> Reply {
             match command { #(#calls)* }
         }
     })

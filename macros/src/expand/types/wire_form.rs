@@ -7,18 +7,25 @@ use quote::quote;
 
 /// The wire form of a struct: a map of its fields.
 pub(crate) fn expand_record_form(ident: &Ident, fields: &[StructField], scope: &Scope<'_>) -> TokenStream {
-    expand_checked_record_form(ident, &quote!(), fields, scope)
+    expand_checked_record_form(ident, &quote!(), fields, None, scope)
 }
 
-/// The wire form of a row. Decoding also checks the facts that the declaration proves for the row's state.
-pub(crate) fn expand_row_form(ident: &Ident, fields: &[StructField], scope: &Scope<'_>) -> TokenStream {
-    expand_checked_record_form(ident, &quote!(satisfies state), fields, scope)
+/// The wire form of a row. Decoding also checks the facts that the declaration proves for the row's state, and
+/// its `rules`.
+pub(crate) fn expand_row_form(
+    ident: &Ident,
+    fields: &[StructField],
+    rules: Option<&TokenStream>,
+    scope: &Scope<'_>,
+) -> TokenStream {
+    expand_checked_record_form(ident, &quote!(satisfies state), fields, rules, scope)
 }
 
 fn expand_checked_record_form(
     ident: &Ident,
     check: &TokenStream,
     fields: &[StructField],
+    rules: Option<&TokenStream>,
     scope: &Scope<'_>,
 ) -> TokenStream {
     if !scope.has_allocator {
@@ -32,6 +39,7 @@ fn expand_checked_record_form(
     quote! {
         #private::record! {
             #ident #check { #(#methods #idents #keys #types,)* }
+            #rules
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Transactions, idempotency keys, the outbox, and schemas that do not fit.
 
 use crate::support::{STOCK, fails, on_both, open, outbox, sql};
+use selvedge::wire;
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_testing::stock::{AnyItem, Delist, List, Outcome, Release, Remove, Reserve, Restock, StockStore};
 use sqlx::Pool;
@@ -14,7 +15,8 @@ on_both!(
     many_rows_in_one_step,
     changed_schemas,
     a_key_needs_a_unique_index,
-    illegal_rows
+    illegal_rows,
+    a_row_from_before_a_rule_loads
 );
 
 pub(crate) async fn listed<B: Backend>(pool: &Pool<B>, stock: i64) -> Database<StockStore, B> {
@@ -147,6 +149,27 @@ async fn illegal_rows<B: Backend>(pool: Pool<B>) {
     fails(database.get::<AnyItem>("Item", 5).await, "row 5 of the table `item`");
     fails(database.get::<AnyItem>("Itme", 1).await, "no entity `Itme`");
     assert!(matches!(database.get("Item", 1).await, Ok(Some(AnyItem::OnSale(_)))));
+}
+
+mod bill {
+    selvedge::lifecycle!(file = "tests/databases/bill.life");
+}
+
+async fn a_row_from_before_a_rule_loads<B: Backend>(pool: Pool<B>) {
+    use bill::{AnyBill, BillStore};
+    let without_rule = include_str!("bill.life").replace("always limit: all b in Bill: b.paid <= b.total;", "");
+    let database = open::<BillStore, B>(&pool, &without_rule).await;
+    sql(&pool, r#"INSERT INTO bill (id, state, total, paid, address) VALUES (1, 'Settled', 5, 9, '{"city":"B"}')"#)
+        .await;
+
+    let found = database.find::<AnyBill>(&1).await.unwrap().unwrap();
+    assert!(wire::from_value::<AnyBill>(&wire::to_value(&found).unwrap()).is_err());
+    assert_eq!(database.get("Bill", 1).await.unwrap(), Some(found.clone()));
+    assert_eq!(database.snapshot().await.unwrap().get(&1), Some(found.row()));
+
+    let row = found.row();
+    let advance = bill::Advance { id: 1, total: row.total(), note: None, address: row.address().clone() };
+    assert_eq!(database.run(advance).await.unwrap().outcome, bill::Outcome::AdvanceDone);
 }
 
 mod printer {

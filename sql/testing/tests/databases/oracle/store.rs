@@ -90,7 +90,7 @@ impl Store for Interpreted {
     const READS_CLOCK: bool = true;
 
     fn execute(&mut self, command: Json) -> Json {
-        self.dispatch_with_totals(command, &[])
+        self.dispatch_with_unchecked_totals(command, &[])
     }
 
     fn advance_clock(&mut self, now: Timestamp) {
@@ -145,7 +145,7 @@ impl Persistent for Interpreted {
         installed().totals[command]
     }
 
-    fn dispatch_with_totals(&mut self, Json(command): Json, totals: &[Option<i64>]) -> Json {
+    fn dispatch_with_unchecked_totals(&mut self, Json(command): Json, totals: &[Option<i64>]) -> Json {
         if let Some(rows) = command[FIRST_ROWS].as_array() {
             for row in rows {
                 self.load(row[0].as_str().unwrap(), &row[1]).unwrap();
