@@ -419,7 +419,7 @@ mod __lifecycle {
     }
     /// The stored data of a `Parcel`.
     ///
-    /// Decoding a row is loading: it verifies the types of the fields and what the declaration implies for each single field in the state, but no declared rule.
+    /// Decoding a row is loading: it verifies the types of the fields, what the declaration implies for each single field in the state, and the rules about this row alone.
     #[derive(
         ::core::clone::Clone,
         ::core::fmt::Debug,
@@ -1463,7 +1463,7 @@ mod __lifecycle {
         }
         /// Inserts a row and returns the one that had the same key.
         ///
-        /// This is loading, not a command: it verifies no declared rule, and no check covers it.
+        /// This is loading, not a command: it can break a rule about several rows or about steps.
         pub fn insert(
             &mut self,
             any: impl ::core::convert::Into<AnyParcel>,
@@ -1474,7 +1474,7 @@ mod __lifecycle {
         }
         /// Removes the row with the key and returns it.
         ///
-        /// This is loading, not a command: it verifies no declared rule, and no check covers it.
+        /// This is loading, not a command: it can break a rule about several rows or about steps.
         pub fn remove(&mut self, key: &ParcelId) -> ::core::option::Option<AnyParcel> {
             self.rows.remove(key).map(AnyParcel::of)
         }
@@ -1571,6 +1571,26 @@ mod __lifecycle {
                         .insert(
                             ::selvedge::__private::Box::new(
                                 ::selvedge::wire::from_value::<ParcelRow>(row)?,
+                            ),
+                        );
+                    ::core::result::Result::Ok(())
+                }
+                _ => {
+                    ::core::result::Result::Err(::selvedge::__private::no_entity(entity))
+                }
+            }
+        }
+        fn load_unchecked(
+            &mut self,
+            entity: &::core::primitive::str,
+            row: &::selvedge::__private::Value,
+        ) -> ::core::result::Result<(), ::selvedge::wire::WireError> {
+            match entity {
+                "Parcel" => {
+                    self.rows
+                        .insert(
+                            ::selvedge::__private::Box::new(
+                                ::selvedge::wire::from_value_unchecked::<ParcelRow>(row)?,
                             ),
                         );
                     ::core::result::Result::Ok(())

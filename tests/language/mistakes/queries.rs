@@ -89,7 +89,6 @@ pub(super) const EDITS: &[(&str, &str, Option<Code>)] = &[
     ("show all", "show { id }", Some(BadQuery)),
     ("show all", "show { size }", Some(BadQuery)),
     ("of Order {", "of Order by nobody {", Some(Code::UnknownName)),
-    (VIEW, "actor a; actor b; view Orders(parent: Id, least: Int) of Order by a, b", None),
     (VIEW, "actor a; view Orders(parent: Id, least: Int) of Order by a, b", Some(Code::UnknownName)),
     (VIEW, "actor a; view Orders(parent: Id, least: Int) of Order by a, a", Some(Code::DuplicateName)),
     (VIEW, "actor a; view Orders(parent: Id, least: Int) of Order by a,", Some(Code::Syntax)),
@@ -162,6 +161,13 @@ fn one_mistake_with_a_query_or_a_caller_gives_one_message() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_query_can_have_several_actors() {
+    let text = edited(SOURCE, VIEW, "actor a; actor b; view Orders(parent: Id, least: Int) of Order by a, b");
+    let text = edited(&text, "context shop", r#"#[allow(command_without_actor, reason = "open")] context shop"#);
+    assert!(diagnosed(&text).is_empty(), "{}", diagnosed(&text)[0].message);
 }
 
 #[test]
