@@ -169,7 +169,7 @@ fn a_difference_in_an_unreachable_world_is_no_example() {
 fn worlds_that_only_an_added_command_reaches_count() {
     let slow = ("set { who, speed, to,", "set { who, speed = Slow, to,");
     let any_speed = ("&& self.speed == Fast", "");
-    let added = "command Rush(order: Int) on Order[order] { rushed when present => set { speed = Fast }; refused otherwise => reject Refused; }
+    let added = "command Rush(order: Int) on Order[order] by clerk { rushed when present => set { speed = Fast }; refused otherwise => reject Refused; }
         view Waiting";
     let new = [slow, ("self.speed == Fast", "self.speed == Slow"), ("view Waiting", added)];
     let report = text(&compared(&[slow, any_speed], &new, false, 100_000), "old", "new");

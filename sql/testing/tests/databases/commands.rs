@@ -157,8 +157,9 @@ mod bill {
 
 async fn a_row_from_before_a_rule_loads<B: Backend>(pool: Pool<B>) {
     use bill::{AnyBill, BillStore};
-    let without_rule = include_str!("bill.life").replace("always limit: all b in Bill: b.paid <= b.total;", "");
-    let database = open::<BillStore, B>(&pool, &without_rule).await;
+    let database = open::<BillStore, B>(&pool, include_str!("bill.life")).await;
+    let checks = if B::NAME == "SQLite" { "selvedge_checks" } else { "CONSTRAINT rule_limit" };
+    sql(&pool, &format!("ALTER TABLE bill DROP {checks}")).await;
     sql(&pool, r#"INSERT INTO bill (id, state, total, paid, address) VALUES (1, 'Settled', 5, 9, '{"city":"B"}')"#)
         .await;
 
