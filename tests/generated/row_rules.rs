@@ -18,10 +18,14 @@ mod bank {
             always within_limit: all card in Card: card.spent <= card.limit;
             never empty_hold: some card in Card: some hold in card.holds: hold == 0;
             always numbered: all branch in Branch: branch.id > 0;
+            always lucky: !(some card in Card: card.spent == 7);
+            always round: (all card in Card: card.spent != 8) && count(card in Card) > 1;
+            never odd: (some branch in Branch: branch.id == 9) || !(all card in Card: card.spent != 9);
 
             always has_branch: all card in Card: Branch[card.id] is some;
             always begun: all card in Card: card.until <= now;
             always modest within small: all card in Card: card.limit < 5;
+            always either: (all card in Card: card.spent == 0) || (all branch in Branch: branch.id == 0);
             reach unused: all card in Card: card.spent > 0;
         }
     }
@@ -48,9 +52,14 @@ fn errors<T: wire::Decode + serde::de::DeserializeOwned>(row: &Value) -> [Option
 
 #[test]
 fn every_decoder_tests_the_rules_about_one_row_and_no_others() {
-    for (row, rule) in
-        [(card(10, &[1]), None), (card(11, &[]), Some("within_limit")), (card(0, &[1, 0]), Some("empty_hold"))]
-    {
+    for (row, rule) in [
+        (card(10, &[1]), None),
+        (card(11, &[]), Some("within_limit")),
+        (card(0, &[1, 0]), Some("empty_hold")),
+        (card(7, &[]), Some("lucky")),
+        (card(8, &[]), Some("round")),
+        (card(9, &[]), Some("odd")),
+    ] {
         let expected = rule.map(|rule| format!("this row breaks the rule `{rule}`"));
         let decoded = [errors::<CardRow>(&row), errors::<AnyCard>(&row), errors::<Card<Open>>(&row)];
         assert!(decoded.iter().flatten().all(|error| *error == expected), "{row}: {decoded:?}");

@@ -328,3 +328,26 @@ fn a_bound_is_refused_by_the_number_of_its_commands_and_by_the_length_of_its_val
     let problem = declared(&lamps(&first_rows)).map(drop).unwrap_err();
     assert!(problem.contains("values in its commands and first worlds"), "{problem}");
 }
+
+#[test]
+fn many_parts_within_the_limits_are_refused_together() {
+    let each = |count, item: &dyn Fn(usize) -> String| (0..count).map(item).collect::<String>();
+    let command = |index| {
+        format!(
+            "command Add{index}(id: Int, l: List<Int>) on E[id] {{ made when absent => create; no when in A => move end; kept otherwise => keep; }}"
+        )
+    };
+    let bound = |index| format!("bound b{index} {{ E: 1; l: up to 1400 of {{1}}; }}");
+    let either_state = each(17, &|index| format!("E[{}] in {{A, B}};", index + 1));
+    let first_rows = format!("bound b {{ E: 1..=5000; l: {{[]}}; start {{ each E in A; {either_state} }} }}");
+
+    for (items, expected) in [
+        (each(150, &command) + &bound(0), "the bounds list over 10000000 values"),
+        (command(0) + &each(150, &bound), "the bounds list over 10000000 values"),
+        (command(0) + &first_rows, "values in its commands and first worlds"),
+    ] {
+        let entity = "entity E { key id: Int; states initial A, final B; move end: A -> B; }";
+        let problem = declared(&format!("context c {{ {entity} {items} }}")).map(drop).unwrap_err();
+        assert!(problem.starts_with("bad_bound") && problem.contains(expected), "{problem}");
+    }
+}

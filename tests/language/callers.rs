@@ -52,6 +52,7 @@ fn assert_valid(edits: Edits<'_>) {
 }
 
 const AS_ERROR: [(&str, &str); 2] = [("event Told", "error Told"), ("EFFECT", "reject Told")];
+const VISITS: &str = "view Visits of Visit { fresh eventual; show { id }; } view Wards";
 const OPEN: &str = r#"#[allow(command_without_actor, reason = "public")]"#;
 
 #[test]
@@ -75,7 +76,7 @@ fn every_way_of_a_hidden_field_into_a_reply_is_refused() {
     let cases: [(Edits<'_>, &str); 10] = [
         (&[("SENDER", "by doctor, nurse")], "`nurse`"),
         (&[("SENDER", ""), ("command Tell", &open_tell)], "every caller a value from `Patient.finding`, which no view"),
-        (&[("TOLD", "at: Timestamp"), ("EFFECT", each)], "`Visit.at`"),
+        (&[("TOLD", "at: Timestamp"), ("EFFECT", each), ("view Wards", VISITS)], "`Visit.at`"),
         (&[("TOLD", "all: List<String>"), ("EFFECT", "keep, emit Told { all = [self.finding] }")], "`Patient.finding`"),
         (&[("TOLD", "dose: Int"), ("EFFECT", "keep, emit Told { dose = Int(self.dose) }")], "`Patient.dose`"),
         (&[("TOLD", "left: Int"), ("EFFECT", "keep, emit Told { left = 9 - Int(self.dose) }")], "`Patient.dose`"),
@@ -86,6 +87,46 @@ fn every_way_of_a_hidden_field_into_a_reply_is_refused() {
     ];
     for (edits, words) in cases {
         assert_one(edits, Code::HiddenFieldInReply, words);
+    }
+}
+
+#[test]
+fn a_reply_names_no_row_that_its_caller_cannot_know() {
+    let lint = |shown: &str, fields: &str, effect: &str| {
+        let found = diagnosed(&format!(
+            "context desk {{
+                entity Person {{ key mail: String; nick: String; states initial Fine, final Banned; move ban: Fine -> Banned; }}
+                entity Report {{ key id: Int; author: ref Person; states initial final Filed; }}
+                event Told {{ {fields} }}
+                command Join(mail: String, nick: String) on Person[mail] {{
+                    joined when absent => create, set {{ nick }}; banned when in Fine => move ban; kept otherwise => keep;
+                }}
+                command File(id: Int, author: ref Person) on Report[id] {{
+                    filed when absent => create, set {{ author }};
+                    told when Person[self.author] is some => keep, {effect};
+                    kept otherwise => keep;
+                }}
+                view Nicks of Person {{ fresh eventual; show {{ nick }}; }}
+                view Reports of Report {{ fresh eventual; show {{ {shown} }}; }}
+            }}"
+        ));
+        found.into_iter().map(|problem| problem.message).collect::<Vec<_>>()
+    };
+
+    // Each case has the hidden field, and the one that remains when callers may know the author.
+    let author = "`Report.author`";
+    for (fields, effect, [hidden, remaining]) in [
+        ("", r#"also Person[self.author] { set { nick = "x" }, emit Told }"#, [author, ""]),
+        ("who: String", "emit Told { who = Person[self.author].mail }", [author, ""]),
+        ("who: String", "emit Told { who = Person[self.author].nick }", [author, ""]),
+        ("is_out: Bool", "emit Told { is_out = Person[self.author] in Banned }", ["`Person.state`"; 2]),
+        ("", r#"also each p in Person: p in Fine { set { nick = "x" }, emit Told }"#, ["`Person.mail`"; 2]),
+    ] {
+        for (shown, words) in [("id", hidden), ("id, author", remaining)] {
+            let found = lint(shown, fields, effect);
+            assert_eq!(found.len(), usize::from(!words.is_empty()), "{effect}: {found:?}");
+            assert!(found.iter().all(|message| message.contains(words)), "{effect}: {found:?}");
+        }
     }
 }
 

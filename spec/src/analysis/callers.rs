@@ -1,19 +1,20 @@
 //! Lints for what the callers of a service may send, and what its replies show them.
 //!
-//! A reply has the error of a rejection, and each event that is not `internal`. A field is *hidden* from a caller if no
-//! view that the caller may read shows it.
+//! A reply has the error of a rejection, and each event that is not `internal`, with the key of its row. A field, a key
+//! or a state is *hidden* from a caller if no view that the caller may read shows it. The caller has named the addressed
+//! row, and the outcome tells of its state, so only the fields of that row can be hidden.
 
 use super::scope::GlobalScope;
-use crate::ast::{Attributes, Context, PayloadDecl};
+use crate::ast::{Attributes, Context, FieldDecl, PayloadDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::interface::{Action, Operation, operations};
 use crate::internal::{declared_actors, permits};
 use crate::ir::{
-    ActorId, Command, Effect, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr,
+    ActorId, Command, Effect, EntityId, Expr, Lookup, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr,
 };
 
-type StoredField = (EntityId, FieldId);
+type StoredField = (EntityId, Slot);
 
 /// Requires a declaration without errors.
 pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>) {
@@ -60,31 +61,58 @@ fn missing_actor(context: &Context, roles: &[&str], command: &Command, scope: &G
     lint(scope, &[&decl.attributes, &context.attributes], problem);
 }
 
-/// Reports each field of an event or error once, with the first outcome that puts a hidden field there.
+/// Reports each part of an event or error once, with the first outcome that puts a hidden field there.
 fn hidden_fields(context: &Context, service: &System, command: &Command, outcome: &Outcome, scope: &GlobalScope<'_>) {
     for payload in replied_payloads(context, outcome) {
-        for (field, value) in payload.decl.fields.iter().zip(payload.values) {
-            let read = stored_fields(value, command.entity, payload.bound);
-            let Some(((entity, hidden), caller)) = find_hidden(service, command, &read) else { continue };
-            if !scope.is_first_report(format!("a reply has the field at {}", field.name.at.0)) {
-                continue;
+        let name = &payload.decl.name;
+        let report = |read: &[StoredField], field: Option<&FieldDecl>| {
+            let Some((hidden, caller)) = find_hidden(service, command, read) else { return };
+            let at = field.map_or(name.at, |field| field.name.at);
+            if !scope.is_first_report(format!("a reply has the field at {}", at.0)) {
+                return;
             }
 
-            let entity = service.entity(entity);
-            let hidden = format!("`{}.{}`", entity.name, entity.field(hidden).name);
+            let hidden = quoted_name(service, hidden);
             let (caller, views) = match caller {
                 None => ("every caller".to_owned(), "no view without `by`"),
                 Some(actor) => (format!("`{}`", service.actors[actor.0].name), "none of its views"),
             };
-            let name = &payload.decl.name;
-            let message = format!("`{name}` gives {caller} a value from {hidden}, which {views} shows");
-            let internal = if payload.is_event { format!(", declare `event {name} internal`") } else { String::new() };
-            let problem = Problem::new(Code::HiddenFieldInReply, field.name.at, message)
+            let part = if field.is_some() { "a value" } else { "the key of its row" };
+            let message = format!("`{name}` gives {caller} {part} from {hidden}, which {views} shows");
+
+            let mut remedies = Vec::from_iter(field.map(|field| format!("remove `{}`", field.name)));
+            if payload.is_event {
+                remedies.push(format!("declare `event {name} internal`"));
+            }
+            let problem = Problem::new(Code::HiddenFieldInReply, at, message)
                 .related(outcome.name.at, format!("in this reply of `{}`", command.name))
-                .help(format!("remove `{}`{internal}, show {hidden} in such a view", field.name));
-            lint(scope, &[&field.attributes, &payload.decl.attributes, &context.attributes], problem);
+                .help(format!("{}, show {hidden} in such a view", remedies.join(", ")));
+            let enclosing =
+                field.map(|it| &it.attributes).into_iter().chain([&payload.decl.attributes, &context.attributes]);
+            lint(scope, &Vec::from_iter(enclosing), problem);
+        };
+
+        let bound = if let Some(Target::Each { entity, .. }) = payload.row { Some(*entity) } else { None };
+        let sources = Sources { addressed: command.entity, bound };
+        for (field, value) in payload.decl.fields.iter().zip(payload.values) {
+            report(&sources.of_value(value), Some(field));
+        }
+        match payload.row {
+            Some(Target::One(lookup)) => report(&sources.of_path(&lookup.key), None),
+            Some(Target::Each { entity, .. }) => report(&[(*entity, Slot::Key)], None),
+            None => {}
         }
     }
+}
+
+fn quoted_name(service: &System, (entity, slot): StoredField) -> String {
+    let entity = service.entity(entity);
+    let name = match slot {
+        Slot::Key => entity.key.name.as_str(),
+        Slot::Field(field) => entity.field(field).name.as_str(),
+        Slot::State => "state",
+    };
+    format!("`{}.{name}`", entity.name)
 }
 
 /// An event or an error in the reply of an outcome.
@@ -93,68 +121,89 @@ struct RepliedPayload<'a> {
     is_event: bool,
     /// One value for each field.
     values: &'a [ValueExpr],
-    /// The entity of the row that an `also each` names.
-    bound: Option<EntityId>,
+    /// Its row, unless that is the addressed one.
+    row: Option<&'a Target>,
 }
 
 fn replied_payloads<'a>(context: &'a Context, outcome: &'a Outcome) -> Vec<RepliedPayload<'a>> {
     if let Effect::Reject { error, payload } = &outcome.effect {
-        return vec![RepliedPayload { decl: &context.errors[error.0], is_event: false, values: payload, bound: None }];
+        return vec![RepliedPayload { decl: &context.errors[error.0], is_event: false, values: payload, row: None }];
     }
 
     let mut emissions: Vec<_> = outcome.own_emissions().map(|emission| (emission, None)).collect();
     for also in &outcome.also {
-        let bound = if let Target::Each { entity, .. } = also.target { Some(entity) } else { None };
-        emissions.extend(also.emits.iter().map(|emission| (emission, bound)));
+        emissions.extend(also.emits.iter().map(|emission| (emission, Some(&also.target))));
     }
 
-    let events = emissions.into_iter().map(|(emission, bound)| RepliedPayload {
+    let events = emissions.into_iter().map(|(emission, row)| RepliedPayload {
         decl: &context.events[emission.event.0],
         is_event: true,
         values: &emission.payload,
-        bound,
+        row,
     });
     events.filter(|event| !event.decl.is_internal).collect()
 }
 
-/// The stored fields that a value copies, or is computed from. A reply names its rows anyway, so keys do not count.
-fn stored_fields(value: &ValueExpr, addressed: EntityId, bound: Option<EntityId>) -> Vec<StoredField> {
-    let field_at = |path: &Path| {
-        let Some(Step::Slot(Slot::Field(field))) = path.steps.first() else { return None };
-        match &path.root {
-            Root::Row => Some((addressed, *field)),
-            Root::Other(lookup) => Some((lookup.entity, *field)),
-            Root::Bound(_) => Some((bound?, *field)),
-            Root::Input | Root::Before | Root::After | Root::Basis | Root::Key(..) | Root::Element(_) => None,
-        }
-    };
-
-    match value {
-        ValueExpr::Path(path) => Vec::from_iter(field_at(path)),
-        ValueExpr::Number(number) => {
-            let mut fields = Vec::new();
-            visit_operands(number, &mut |path| fields.extend(field_at(path)));
-            fields
-        }
-        ValueExpr::Record(..) | ValueExpr::List(..) => {
-            value.parts().into_iter().flat_map(|part| stored_fields(part, addressed, bound)).collect()
-        }
-        ValueExpr::Literal(_) | ValueExpr::Absent => Vec::new(),
-    }
+/// Finds the stored fields that a value copies, or is computed from.
+struct Sources {
+    addressed: EntityId,
+    /// The entity of the row that an `also each` names.
+    bound: Option<EntityId>,
 }
 
-/// Visits the paths that a computation takes values from. A count or a sum over rows is no field of one row.
-fn visit_operands(number: &Expr, visit: &mut dyn FnMut(&Path)) {
-    match number {
-        Expr::Path(path) | Expr::Is(path, _) => return visit(path),
-        Expr::Elements(elements) => visit(&elements.list),
-        _ => {}
-    }
-    number.for_each_child(|child, role| {
-        if role.bound.is_none() {
-            visit_operands(child, visit);
+impl Sources {
+    fn of_value(&self, value: &ValueExpr) -> Vec<StoredField> {
+        match value {
+            ValueExpr::Path(path) => self.of_path(path),
+            ValueExpr::Number(number) => self.of_expr(number),
+            ValueExpr::Record(..) | ValueExpr::List(..) => {
+                value.parts().into_iter().flat_map(|part| self.of_value(part)).collect()
+            }
+            ValueExpr::Literal(_) | ValueExpr::Absent => Vec::new(),
         }
-    });
+    }
+
+    /// A count or a sum over rows is no field of one row.
+    fn of_expr(&self, expr: &Expr) -> Vec<StoredField> {
+        let mut fields = match expr {
+            Expr::Path(path) | Expr::Is(path, _) => return self.of_path(path),
+            Expr::In(root, _) => return self.of_slot(root, Slot::State),
+            Expr::Exists(Root::Other(lookup), _) => return self.of_path(&lookup.key),
+            Expr::Elements(elements) => self.of_path(&elements.list),
+            _ => Vec::new(),
+        };
+        expr.for_each_child(|child, role| {
+            if role.bound.is_none() {
+                fields.extend(self.of_expr(child));
+            }
+        });
+        fields
+    }
+
+    fn of_path(&self, path: &Path) -> Vec<StoredField> {
+        match (&path.root, path.steps.first()) {
+            (Root::Key(_, key), _) => self.of_expr(key),
+            (root, Some(Step::Slot(slot))) => self.of_slot(root, *slot),
+            _ => Vec::new(),
+        }
+    }
+
+    fn of_slot(&self, root: &Root, slot: Slot) -> Vec<StoredField> {
+        match (root, slot) {
+            (Root::Row, Slot::Field(_)) => vec![(self.addressed, slot)],
+            (Root::Bound(_), _) => Vec::from_iter(self.bound.map(|entity| (entity, slot))),
+            (Root::Other(lookup), _) => {
+                // Any value of that row also tells which row it is.
+                let Lookup { entity, key, .. } = &**lookup;
+                let mut fields = self.of_path(key);
+                if slot != Slot::Key {
+                    fields.insert(0, (*entity, slot));
+                }
+                fields
+            }
+            _ => Vec::new(),
+        }
+    }
 }
 
 /// Finds one of the fields that is hidden from a sender of the command. The sender `None` is a caller without a role.
@@ -163,9 +212,9 @@ fn find_hidden(service: &System, command: &Command, fields: &[StoredField]) -> O
         None => by.is_none(),
         Some(actor) => permits(service, by, actor),
     };
-    let is_shown = |(entity, field): StoredField, caller| {
+    let is_shown = |(entity, slot): StoredField, caller| {
         let views = service.views.iter().filter(|view| view.entity == entity && may_use(view.actor, caller));
-        views.flat_map(|view| &view.fields).any(|shown| shown.slot == Slot::Field(field))
+        views.flat_map(|view| &view.fields).any(|shown| shown.slot == slot)
     };
 
     let callers = std::iter::once(None).chain(declared_actors(service).map(|(id, _)| Some(id)));

@@ -125,17 +125,30 @@ fn assert_loading_tests_rules<S: Store>(system: &System, store: &S) {
         world.put(entity, decode_row(system, entity, &json).expect("a row"));
 
         let is_broken = |rule: &&Rule| {
-            let RuleBody::World(claim @ Expr::Quantified { all, body, .. }) = &rule.body else { return false };
-            let is_about_one_row = rule.kind == (if *all { RuleKind::Always } else { RuleKind::Never })
+            let RuleBody::World(claim) = &rule.body else { return false };
+            let holds = |part: &Expr| Scope::world(system, &world).holds(part).expect("it has a value");
+            matches!(rule.kind, RuleKind::Always | RuleKind::Never)
                 && rule.within.is_empty()
-                && !body.relates_rows()
-                && !body.reads_clock();
-            is_about_one_row && Scope::world(system, &world).holds(claim).expect("it has a value") != *all
+                && is_refuted_by_one_row(claim, rule.kind == RuleKind::Always, &holds)
         };
         let broken =
             system.rules.iter().find(is_broken).map(|rule| format!("this row breaks the rule `{}`", rule.name));
         assert_eq!(S::default().load(name, &json).err().map(|error| error.to_string()), broken, "{json}");
         assert_eq!(S::default().load_unchecked(name, &json), Ok(()));
+    }
+}
+
+/// Returns true if a part that speaks of single rows keeps a claim from having this truth value.
+fn is_refuted_by_one_row(claim: &Expr, truth: bool, holds: &dyn Fn(&Expr) -> bool) -> bool {
+    match (claim, truth) {
+        (Expr::Not(inner), _) => is_refuted_by_one_row(inner, !truth, holds),
+        (Expr::All(parts), true) | (Expr::Any(parts), false) => {
+            parts.iter().any(|part| is_refuted_by_one_row(part, truth, holds))
+        }
+        (Expr::Quantified { all, body, .. }, _) => {
+            *all == truth && !body.relates_rows() && !body.reads_clock() && holds(claim) != truth
+        }
+        _ => false,
     }
 }
 

@@ -166,8 +166,8 @@ impl Decode for Version {
         }
 
         let pass_env: Vec<String> = fields.optional("passEnv")?.unwrap_or_default();
-        if let Some(index) = pass_env.iter().position(|name| name.is_empty() || name.contains(['=', '\0'])) {
-            let message = "expected only the name of a variable: its value is that in the host's environment";
+        if let Some(index) = pass_env.iter().position(|name| name.is_empty() || name.contains(['=', '\0', '*'])) {
+            let message = "expected only the whole name of a variable: its value is that in the host's environment";
             return Err(WireError::new(message).at_index(index).under("passEnv"));
         }
         Ok(Self { uid, form, provides, program, cgi, pass_env, server })

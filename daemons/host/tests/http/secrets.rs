@@ -51,7 +51,7 @@ fn a_published_version_can_be_given_a_variable() {
     assert_eq!(output_of_program(&client), "url=passed\n");
 
     place.write_workers(&[version("v1", program, r#", "passEnv": ["A=b"]"#)], "");
-    assert!(place.refused(&["--check"]).contains("passEnv[0]`: expected only the name of a variable"));
+    assert!(place.refused(&["--check"]).contains("passEnv[0]`: expected only the whole name of a variable"));
 }
 
 #[test]

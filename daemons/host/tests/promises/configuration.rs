@@ -69,6 +69,7 @@ impl Configuration {
             "program" => json!(["/bin/true"]),
             "server" => json!({}),
             "cgi" => json!(true),
+            "passEnv" => json!(["REGION"]),
             _ => panic!("the histories have no value for the field `{field}`"),
         };
         let description = format!("set {path}/{field} to {value}");

@@ -16,9 +16,8 @@ pub(super) fn expand_ensure_rules<'a>(entity: &'a Entity, scope: &Scope<'a>) -> 
 
     let mut checks = TokenStream::new();
     for rule in &scope.system.rules {
-        if let Some((subject, demand)) = demand_on_one_row(rule)
-            && scope.system.entity(subject).name.text == entity.name.text
-        {
+        let demands = demands_on_one_row(rule).into_iter();
+        for (_, demand) in demands.filter(|(subject, _)| scope.system.entity(*subject).name.text == entity.name.text) {
             let holds = expand_condition(&demand, &roots, scope);
             let name = rule.name.as_str();
             checks.extend(quote!(#private::internal::ensure_rule(#holds, #name)?;));
@@ -40,16 +39,26 @@ pub(super) fn expand_ensure_rules<'a>(entity: &'a Entity, scope: &Scope<'a>) -> 
     })
 }
 
-/// Returns what a rule demands of each row of an entity, if that depends on no other row, no step, no bound and no clock.
-fn demand_on_one_row(rule: &Rule) -> Option<(EntityId, Expr)> {
-    let RuleBody::World(Expr::Quantified { all, entity, body: condition }) = &rule.body else { return None };
-    if condition.relates_rows() || condition.reads_clock() || !rule.within.is_empty() {
-        return None;
+/// Returns what a rule demands of each row of an entity, as far as that depends on no other row, step, bound or clock.
+fn demands_on_one_row(rule: &Rule) -> Vec<(EntityId, Expr)> {
+    match (&rule.body, rule.kind) {
+        _ if !rule.within.is_empty() => Vec::new(),
+        (RuleBody::World(claim), RuleKind::Always) => demands(claim, true),
+        (RuleBody::World(claim), RuleKind::Never) => demands(claim, false),
+        _ => Vec::new(),
     }
+}
 
-    match (rule.kind, all) {
-        (RuleKind::Always, true) => Some((*entity, (**condition).clone())),
-        (RuleKind::Never, false) => Some((*entity, Expr::Not(condition.clone()))),
-        _ => None,
+/// The same for a claim that must have this truth value.
+fn demands(claim: &Expr, truth: bool) -> Vec<(EntityId, Expr)> {
+    match (claim, truth) {
+        (Expr::Not(inner), _) => demands(inner, !truth),
+        (Expr::All(parts), true) | (Expr::Any(parts), false) => {
+            parts.iter().flat_map(|part| demands(part, truth)).collect()
+        }
+        (Expr::Quantified { all, entity, body }, _) if *all == truth && !body.relates_rows() && !body.reads_clock() => {
+            vec![(*entity, if truth { (**body).clone() } else { Expr::Not(body.clone()) })]
+        }
+        _ => Vec::new(),
     }
 }

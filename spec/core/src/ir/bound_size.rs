@@ -23,7 +23,7 @@ pub enum Oversize {
 
 impl Oversize {
     /// The remedy.
-    pub const HELP: &str = "give its inputs fewer or shorter values";
+    pub const HELP: &str = "give its inputs and its first rows fewer or shorter values";
 
     /// Returns `None` if the bound is small enough to be listed.
     #[must_use]
@@ -73,7 +73,9 @@ pub fn values_in(count: u128, domains: &[Vec<Option<Literal>>]) -> u128 {
 
 fn values_in_first_worlds(start: &Start) -> u128 {
     let worlds = start.count();
-    sum(start.rows.iter().map(|row| values_in(worlds, &row.fields)))
+    let of_rows =
+        start.rows.iter().map(|row| [worlds.saturating_mul(single_values(&row.key)), values_in(worlds, &row.fields)]);
+    sum(of_rows.flatten())
 }
 
 fn combinations(domains: &[Vec<Option<Literal>>]) -> u128 {

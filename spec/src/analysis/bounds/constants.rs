@@ -49,7 +49,9 @@ impl BoundResolver<'_> {
                 }
                 if !is_composite {
                     let constant = self.local.literal(operand, ty)?;
-                    self.earliest.set(self.earliest.get().into_iter().chain(constant.earliest_instant()).min());
+                    self.totals
+                        .earliest
+                        .set(self.totals.earliest.get().into_iter().chain(constant.earliest_instant()).min());
                     return Some(constant);
                 }
                 operand.location()

@@ -2,7 +2,7 @@
 
 use super::{BoundResolver, MAX_GENERATED, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
-use crate::internal::{made_up, single_values};
+use crate::internal::{Oversize, made_up, single_values};
 use crate::ir::{Command, Entity, Field, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
@@ -12,6 +12,9 @@ const MAX_VALUES: i64 = 10_000;
 
 /// An input with more lists is certainly a mistake, too.
 const MAX_LISTS: usize = 10_000;
+
+/// The most single values in the domains of all bounds together. Each input and field has a copy of its domain.
+const MAX_LISTED: u128 = 10_000_000;
 
 /// More commands in flight to one row do not reveal further behaviour.
 const MAX_LATE: i64 = 4;
@@ -117,12 +120,35 @@ impl BoundResolver<'_> {
     pub(super) fn values(&self, entry: &BoundEntry, field: &Field) -> Values {
         let optional = if field.optional { "?" } else { "" };
         let key = format!("{} {}{optional}", super::subject(entry), self.type_name(&field.ty));
-        if let Some(values) = self.read.borrow().get(&key) {
-            return values.clone();
+        let list = || {
+            if let Some(values) = self.read.borrow().get(&key) {
+                return values.clone();
+            }
+            let values = self.domain_values(&entry.domain, field);
+            self.read.borrow_mut().insert(key, values.clone());
+            values
+        };
+        self.listed(|| Some(list())).unwrap_or_default()
+    }
+
+    /// Lists a domain and counts its values. Beyond the limit, all domains are empty.
+    pub(super) fn listed(&self, list: impl FnOnce() -> Option<Values>) -> Option<Values> {
+        let listed = &self.totals.listed;
+        if listed.get() <= MAX_LISTED {
+            let values = list()?;
+            listed.set(listed.get() + values.iter().flatten().map(single_values).sum::<u128>());
+            if listed.get() <= MAX_LISTED {
+                return Some(values);
+            }
         }
-        let values = self.domain_values(&entry.domain, field);
-        self.read.borrow_mut().insert(key, values.clone());
-        values
+
+        if self.local.scope.is_first_report("too many values in bounds".to_owned()) {
+            let message =
+                format!("with `{}`, the bounds list over {MAX_LISTED} values for their inputs", self.decl.name);
+            self.report(self.decl.name.at, message, Oversize::HELP);
+        }
+        self.whole.set(false);
+        Some(Vec::new())
     }
 
     /// The values of a domain for a field, in order and without duplicates.

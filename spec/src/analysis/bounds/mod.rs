@@ -50,13 +50,13 @@ fn resolve(
     let resolved: NameSet = system.commands.iter().filter(|it| it.from.is_some()).map(|it| it.name.as_str()).collect();
     let declared = context.commands.iter().filter(|decl| decl.from.is_some()).map(|decl| decl.name.as_str());
     let bad_triggers = declared.filter(|name| !resolved.contains(name)).collect();
-    let earliest = Cell::new(None);
+    let totals = Totals::default();
     let bounds = context
         .bounds
         .iter()
-        .map(|decl| bound(decl, scope, system, members, &bad_triggers, &earliest, comparisons))
+        .map(|decl| bound(decl, scope, system, members, &bad_triggers, &totals, comparisons))
         .collect();
-    (bounds, earliest.get())
+    (bounds, totals.earliest.get())
 }
 
 /// Does what needs the rules and a system without errors: derives values from its comparisons, sets the start of
@@ -87,6 +87,15 @@ fn refuse_oversize(bound: &Bound, scope: &GlobalScope<'_>) {
     scope.report(Problem::new(Code::BadBound, bound.name.at, message).help(Oversize::HELP));
 }
 
+/// The findings about all bounds so far.
+#[derive(Default)]
+struct Totals {
+    /// The earliest instant that a bound has named without `now`.
+    earliest: Cell<Option<i64>>,
+    /// The single values in the domains.
+    listed: Cell<u128>,
+}
+
 /// Resolves one bound.
 struct BoundResolver<'a> {
     decl: &'a BoundDecl,
@@ -105,8 +114,7 @@ struct BoundResolver<'a> {
     named_values: RefCell<Vec<(&'a Field, Literal)>>,
     /// True if every entry could be parsed and has a known subject.
     whole: Cell<bool>,
-    /// The earliest instant that a bound has named without `now`.
-    earliest: &'a Cell<Option<i64>>,
+    totals: &'a Totals,
 }
 
 fn bound(
@@ -115,7 +123,7 @@ fn bound(
     system: &System,
     members: &Members,
     bad_triggers: &NameSet,
-    earliest: &Cell<Option<i64>>,
+    totals: &Totals,
     comparisons: &Comparisons,
 ) -> Bound {
     let subjects: Vec<Name> =
@@ -138,7 +146,7 @@ fn bound(
         key_parts: RefCell::default(),
         named_values: RefCell::default(),
         whole: Cell::new(decl.whole),
-        earliest,
+        totals,
     };
     resolver.check_subjects();
 
@@ -274,7 +282,7 @@ impl<'a> BoundResolver<'a> {
     fn values_of_type(&self, field: &Field, keys: &[Vec<Literal>]) -> Option<Values> {
         Some(match self.entry(&self.type_name(&field.ty)) {
             Some(entry) => with_absence(field, self.values(entry, field).into_iter().flatten()),
-            None => with_absence(field, self.every_value(&field.ty, keys)?),
+            None => self.listed(|| Some(with_absence(field, self.every_value(&field.ty, keys)?)))?,
         })
     }
 

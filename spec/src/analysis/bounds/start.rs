@@ -16,6 +16,7 @@ impl BoundResolver<'_> {
         let starts: Vec<Start> = self.decl.starts.iter().map(|decl| self.start(decl, keys)).collect();
         let count = starts.iter().fold(0, |sum: u128, start| sum.saturating_add(start.count()));
         if let Some(last) = starts.last().filter(|_| count > MAX_FIRST_WORLDS) {
+            let count = if count == u128::MAX { "countless".to_owned() } else { count.to_string() };
             let message = format!("{count} first worlds, more than the limit of {MAX_FIRST_WORLDS}");
             self.report(last.at, message, "give the first rows fewer states and values");
             return Vec::new();

@@ -118,7 +118,7 @@ async fn states_are_split_by_the_old_rows<B: Backend>(pool: Pool<B>) {
 }
 
 async fn inexact_numbers_change_nothing<B: Backend>(pool: Pool<B>) {
-    let default = "Reader.added=self.card.number * 4611686018427387904 / 2";
+    let default = "Reader.added=(self.card.number * 4611686018427387904).div_euclid(2)";
     let planned = plan(&with_field("Reader", "Int"), &[], &[default], dialect::<B>()).unwrap();
     assert_eq!(planned.problems[0].kind, ProblemKind::IllegalRow);
     reset(&pool).await;
