@@ -110,7 +110,8 @@ fn a_reply_names_no_row_that_its_caller_cannot_know() {
                 view Reports of Report {{ fresh eventual; show {{ {shown} }}; }}
             }}"
         ));
-        found.into_iter().map(|problem| problem.message).collect::<Vec<_>>()
+        let leaks = found.into_iter().filter(|problem| problem.code == Code::HiddenFieldInReply);
+        leaks.map(|problem| problem.message).collect::<Vec<_>>()
     };
 
     // Each case has the hidden field, and the one that remains when callers may know the author.
