@@ -20,7 +20,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 pub(crate) const NO_DATABASE: &str = "check `DATABASE_URL`. To begin with an empty database, run this program once with the \
     argument `create-database`, or use `connect_or_create` in the place of `connect`";
 
-/// What becomes of a database that lacks its file or its schema.
+/// The treatment of a database that lacks its file or its schema.
 #[derive(Clone, Copy)]
 pub(crate) enum IfMissing {
     Create,

@@ -32,7 +32,7 @@ type Stop = futures_util::future::Shared<BoxFuture<'static, ()>>;
 /// A worker for the outbox that has not started yet. It gets the longest pause between attempts, if one is set.
 type Worker = Box<dyn FnOnce(Option<Duration>, Stop) -> BoxFuture<'static, ()> + Send>;
 
-/// Who sends the messages of the outbox.
+/// The worker that sends the messages of the outbox.
 enum Sender {
     Nobody,
     Service(Worker),

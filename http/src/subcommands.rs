@@ -32,7 +32,7 @@ const PAGE: u32 = 1000;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
-/// What the program's arguments ask for, as far as that matters before the database is open.
+/// The request in the program's arguments, as far as that matters before the database is open.
 pub(crate) enum Invocation {
     Serve,
     Help,

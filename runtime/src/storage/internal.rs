@@ -1,5 +1,5 @@
-//! What a database knows beyond the layout: the commands that come from its events, and the aggregates that it computes
-//! in place of supplying rows. These items can change in any release.
+//! The facts for a database beyond the layout: the commands that come from its events, and the aggregates that it
+//! computes in place of supplying rows. These items can change in any release.
 
 use super::{Execution, Persistent, Selection, Term};
 use alloc::vec::Vec;
