@@ -89,7 +89,7 @@ fn hidden_fields(context: &Context, service: &System, command: &Command, outcome
                 .help(format!("{}, show {hidden} in such a view", remedies.join(", ")));
             let enclosing =
                 field.map(|it| &it.attributes).into_iter().chain([&payload.decl.attributes, &context.attributes]);
-            lint(scope, &Vec::from_iter(enclosing), problem);
+            lint(scope, &enclosing.collect::<Vec<_>>(), problem);
         };
 
         let bound = if let Some(Target::Each { entity, .. }) = payload.row { Some(*entity) } else { None };
