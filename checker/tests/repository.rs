@@ -159,11 +159,6 @@ const LICENCES: [&str; 13] = [
     "Zlib",
 ];
 
-/// Returns true if the crate is a user's program from the tests of a release, which must not change.
-fn is_released(package: &serde_json::Value) -> bool {
-    package["manifest_path"].as_str().unwrap_or_default().contains("/released/")
-}
-
 /// Returns true if the known licences satisfy a licence expression.
 fn is_allowed(expression: &str) -> bool {
     let is_known = |asked: &spdx::LicenseReq| LICENCES.contains(&asked.to_string().as_str());
@@ -179,7 +174,7 @@ fn every_licence_is_a_known_one_and_every_crate_comes_from_a_registry() {
     assert!(!refused.into_iter().any(is_allowed));
     let each = WORKSPACES.map(packages);
     assert!(each[0].len() > 100 && each.iter().all(|packages| packages.len() > 20), "all of them are looked at");
-    for package in each.into_iter().flatten().filter(|package| !is_released(package)) {
+    for package in each.into_iter().flatten() {
         let (name, source) = (&package["name"], package["source"].as_str());
         let expression = package["license"].as_str().unwrap_or("none");
         assert!(is_allowed(expression), "{name} is under {expression}: add it to the list, or do without the crate");
@@ -192,8 +187,7 @@ fn no_crate_of_ours_runs_code_while_it_is_built_or_is_unsafe() {
     let workspace = include_str!("../../Cargo.toml");
     assert!(workspace.contains("unsafe_code = \"forbid\""));
     let ours = packages(WORKSPACES[0]).into_iter().filter(|package| package["source"].is_null());
-    // Programs of users are left as they were written.
-    let ours: Vec<_> = ours.filter(|package| !is_released(package)).collect();
+    let ours: Vec<_> = ours.collect();
     assert!(ours.len() >= 6, "all of them are looked at");
     for package in ours {
         let manifest =
@@ -210,7 +204,7 @@ fn no_crate_of_ours_runs_code_while_it_is_built_or_is_unsafe() {
 fn no_test_or_assertion_is_turned_off() {
     let workspace = include_str!("../../Cargo.toml");
     let ours = packages(WORKSPACES[0]).into_iter().filter(|package| package["source"].is_null());
-    for package in ours.filter(|package| !is_released(package)) {
+    for package in ours {
         let name = package["name"].as_str().expect("a name");
         let targets = package["targets"].as_array().expect("targets");
         let is_library = |target: &&serde_json::Value| ["lib", "proc-macro"].iter().any(|it| target["kind"][0] == *it);

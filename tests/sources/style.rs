@@ -44,7 +44,7 @@ fn binds_a_tuple(text: &str) -> bool {
 
 /// Leaves out released programs, generated code, and the samples in this file.
 fn is_checked(file: &str) -> bool {
-    let is_exempt = file.starts_with("released/") || file.contains(".expanded.") || file == "tests/sources/style.rs";
+    let is_exempt = file.contains(".expanded.") || file == "tests/sources/style.rs";
     Path::new(file).extension().is_some_and(|extension| extension == "rs") && !is_exempt
 }
 

@@ -231,7 +231,7 @@ fn a_signal_names_no_line_as_checked_while_all_are_held_back() -> io::Result<()>
 #[test]
 fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()> {
     let scratch = Scratch::new("trace-agent-signal");
-    let life = include_str!("../../../released/format-2/reconcile-trace.jsonl");
+    let life = include_str!("../../../tests/stored/samples/format-2/reconcile-trace.jsonl");
     let mut command = selvedge(scratch.directory(), &["trace", "reconcile", "-", "--format", "json"]);
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
     let mut log = child.stdin.take().expect("a pipe");
@@ -248,7 +248,7 @@ fn a_signal_ends_the_check_of_an_agent_with_a_partial_report() -> io::Result<()>
 #[test]
 fn the_check_of_an_agent_refuses_the_options_of_other_logs() {
     let scratch = Scratch::new("trace-agent-options");
-    scratch.file("log", include_str!("../../../released/format-2/reconcile-trace.jsonl"));
+    scratch.file("log", include_str!("../../../tests/stored/samples/format-2/reconcile-trace.jsonl"));
     let trace = |options: &[&str]| run_in(scratch.directory(), &[&["trace", "reconcile", "log"], options].concat());
     let plain = trace(&[]);
     assert_eq!(plain.err, "");

@@ -29,7 +29,7 @@ mod nested_records;
 mod no_target;
 mod old_versions;
 mod outputs;
-mod released;
+mod stored_reports;
 mod rust_values;
 mod shell;
 pub(crate) mod support;

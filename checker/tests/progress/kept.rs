@@ -35,8 +35,8 @@ fn a_rank_is_kept_and_proved_again() {
 #[test]
 fn the_proof_file_of_release_0_1_2_is_read_whole() {
     need!(Z3);
-    let declaration = include_str!("../../../released/0.1.2/copy.life");
-    let file = include_str!("../../../released/0.1.2/copy.proof");
+    let declaration = include_str!("../../../tests/stored/samples/afe964bd/copy.life");
+    let file = include_str!("../../../tests/stored/samples/afe964bd/copy.proof");
     let report = with_file(declaration, file, &options());
     let notes = &report.unbounded.as_ref().expect("the declaration has no bound").notes;
     assert!(is_proved(&report, "ends") && notes.is_empty(), "{}", shown(&report));

@@ -28,7 +28,7 @@ fn trades() -> Vec<Trade> {
         let (name, broken) = title.split_once(": ").expect("the title names a rule");
         all.push(Trade { name: name.to_owned(), text, twin, broken: broken.to_owned() });
     }
-    let tickets = include_str!("../../../released/30538c1/tickets/src/lifecycle.life").split_inclusive('\n');
+    let tickets = include_str!("../../../tests/stored/samples/30538c1/tickets.life").split_inclusive('\n');
     let is_auxiliary = |line: &&str| line.contains("waits_in_tenant") || line.contains("kept_charge_is_paid");
     let tickets: String = tickets.filter(|line| !is_auxiliary(line)).collect();
     let example = |name: &str| {

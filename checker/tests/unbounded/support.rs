@@ -10,7 +10,7 @@ use std::io::Write;
 use std::process::Stdio;
 
 /// Items with reservations, of which `List` accepts a negative stock.
-pub(crate) const STOCK: &str = include_str!("../../../released/0068c49/payments/src/stock.life");
+pub(crate) const STOCK: &str = include_str!("stock.life");
 
 /// Expands a short form to a declaration with the entity `E`. A line `fields ...` gives its fields. A line
 /// `make(INPUTS) when GUARD => EFFECTS` is a command that creates a row, and `step(...)` one that changes it. Other

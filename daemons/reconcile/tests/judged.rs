@@ -7,10 +7,10 @@ use selvedge_reconcile::{Agent, Policy, Rule, Volume};
 use std::fmt::Write;
 
 /// A trace of release 0068c49, which contains no format version.
-const FORMAT_1: &str = include_str!("../../../released/0068c49/reconcile-trace.jsonl");
+const FORMAT_1: &str = include_str!("../../../tests/stored/samples/0068c49/reconcile-trace.jsonl");
 
 /// Traces of six agents: an unavailable image, a paused container, a published port, a crash and a volume.
-const FORMAT_2: &str = include_str!("../../../released/format-2/reconcile-trace.jsonl");
+const FORMAT_2: &str = include_str!("../../../tests/stored/samples/format-2/reconcile-trace.jsonl");
 
 #[test]
 fn a_trace_of_the_first_release_is_read() {
@@ -30,7 +30,7 @@ fn a_trace_of_format_2_is_read_whole() {
 
 #[test]
 fn a_trace_with_volumes_of_images_is_read_whole() {
-    let trace = include_str!("../../../released/e58821b2/reconcile-trace.jsonl");
+    let trace = include_str!("../../../tests/stored/samples/e58821b2/reconcile-trace.jsonl");
     let judged = judge(trace.as_bytes(), &[]).unwrap();
     assert_eq!((judged.agents, judged.rounds, judged.calls, judged.failed), (2, 13, 10, 0));
     assert_eq!((judged.undecided, judged.broken), (0, Vec::new()));

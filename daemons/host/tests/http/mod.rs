@@ -12,7 +12,7 @@ mod long;
 mod mishaps;
 pub(crate) mod place;
 mod refusals;
-mod released;
+mod stored;
 mod requests;
 mod secrets;
 mod server;

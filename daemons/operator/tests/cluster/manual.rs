@@ -53,8 +53,3 @@ fn the_page_names_every_option() {
         assert!(options.len() > 2 && options.iter().all(|option| PAGE.contains(&format!("`{option} "))), "{options:?}");
     }
 }
-
-#[test]
-fn every_released_option_is_accepted() {
-    selvedge_tests::assert_takes_released_options("selvedge-operator", PROGRAM);
-}

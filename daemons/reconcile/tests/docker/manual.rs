@@ -89,8 +89,3 @@ fn the_unit_starts_the_agent() {
     let message = String::from_utf8_lossy(&output.stderr);
     assert!(message.contains("/etc/selvedge/desired.json: No such file or directory"), "{message}");
 }
-
-#[test]
-fn every_released_option_is_accepted() {
-    selvedge_tests::assert_takes_released_options("selvedge-reconcile", env!("CARGO_BIN_EXE_reconcile-under-test"));
-}

@@ -315,7 +315,7 @@ fn recorded(recording: &str) -> RefCell<World> {
 /// The recording has an available server, a command and a scheduled run that are active, and runs that have ended.
 #[test]
 fn the_objects_of_release_30538c1_are_taken_over_unchanged() {
-    let world = recorded(include_str!("../../../../../released/30538c1/operator/objects.json"));
+    let world = recorded(include_str!("../../../../../tests/stored/samples/30538c1/operator/objects.json"));
     assert_eq!([LoomAgent, Deployment, Job, CronJob].map(|kind| world.borrow().store.all(kind).count()), [4, 1, 4, 1]);
     for agent in ["server", "command", "done", "schedule"] {
         assert_eq!(Operator::default().pass(&world, agent, None, false), Ok(true));
@@ -327,7 +327,7 @@ fn the_objects_of_release_30538c1_are_taken_over_unchanged() {
 /// paused schedule whose successor waits for an active run.
 #[test]
 fn the_objects_of_release_e58821b2_are_taken_over_with_no_change_but_the_strategy() {
-    let world = recorded(include_str!("../../../../../released/e58821b2/operator/objects.json"));
+    let world = recorded(include_str!("../../../../../tests/stored/samples/e58821b2/operator/objects.json"));
     let all = |kind| world.borrow().store.all(kind).cloned().collect::<Vec<_>>();
     let untouched = || [Job, CronJob, ConfigMap, Pod].map(all);
     let (before, deployments) = (untouched(), all(Deployment));

@@ -14,8 +14,8 @@ on_both!(workers_upgrade_the_outbox_together);
 async fn released<B: Backend>(pool: &Pool<B>) -> Stopped<B> {
     let stopped = Stopped::open(pool).await;
     let schema = match dialect::<B>() {
-        Dialect::Postgres => include_str!("../../../../../released/30538c1/tickets/schema/postgres.sql"),
-        Dialect::Sqlite => include_str!("../../../../../released/30538c1/tickets/schema/sqlite.sql"),
+        Dialect::Postgres => include_str!("../../../../../tests/stored/samples/30538c1/schema/postgres.sql"),
+        Dialect::Sqlite => include_str!("../../../../../tests/stored/samples/30538c1/schema/sqlite.sql"),
     };
     let create = schema.split(';').find(|it| it.contains("EXISTS selvedge_outbox")).unwrap();
     sql(
