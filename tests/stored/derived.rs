@@ -10,6 +10,7 @@
 //! | hash of the orders | refuse the cursors that clients hold |
 //! | hash of the printed conditions | detach the `rank` lines of proof files from their measures |
 
+use crate::ROOT;
 use selvedge_spec::ir::{Command, EntityId, Slot, System, View};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{self, ReadValue};
@@ -17,7 +18,6 @@ use selvedge_tests::assert_expected;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 const FOLDERS: [&str; 4] = ["checker/tests/corpus", "examples", "sql/testing", "tests/stored/samples"];
 
 #[test]
@@ -73,6 +73,7 @@ fn locks(system: &System, command: &Command) -> Vec<String> {
         let filter = match &read.filter {
             None => "all".to_owned(),
             Some((Slot::Key, selected)) => format!("key {}", value(system, selected)),
+            Some((Slot::State, selected)) => format!("state {}", value(system, selected)),
             Some((Slot::Field(field), selected)) => {
                 format!("{} {}", storage::column_name(entity.field(*field)), value(system, selected))
             }
@@ -100,7 +101,8 @@ fn value(system: &System, selected: &ReadValue) -> String {
 fn order(system: &System, view: &View) -> Option<String> {
     let stored = storage::query(system, view)?;
     let wire = |column| stored.values.iter().find(|value| value.path == column).unwrap().wire.join(".");
-    let keys: Vec<_> = stored.query.order.iter().map(|key| format!("{} {}", wire(&key.column), key.is_descending)).collect();
+    let keys: Vec<_> =
+        stored.query.order.iter().map(|key| format!("{} {}", wire(&key.column), key.is_descending)).collect();
     Some(format!("{} {}", view.name, keys.join(" ")))
 }
 

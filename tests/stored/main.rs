@@ -5,6 +5,8 @@ mod databases;
 mod derived;
 mod proof_files;
 
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
 /// Reads a file of the folder `samples`.
 fn sample(file: &str) -> String {
     let path = format!("{}/samples/{file}", env!("CARGO_MANIFEST_DIR"));

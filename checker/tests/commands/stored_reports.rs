@@ -1,4 +1,4 @@
-//! The reports of earlier releases can be replayed.
+//! The reports and the logs of earlier releases can be read.
 
 use crate::commands::support::{Ran, TESTS, run_in};
 use std::path::Path;
@@ -25,4 +25,11 @@ fn replayed(folder: &str, file: &str) -> usize {
         assert_eq!((exit, err.as_str()), (0, ""), "{rule}: {out}");
     }
     with_path.len()
+}
+
+#[test]
+fn the_log_of_a_service_is_explained() {
+    let folder = Path::new(TESTS).join("../../tests/stored/samples/afe964bd");
+    let Ran { exit, out, err } = run_in(&folder, &["trace", "doors.life", "service-log.jsonl"]);
+    assert!(exit == 0 && out.contains("7 lines, 7 valid"), "{out}{err}");
 }

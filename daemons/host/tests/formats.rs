@@ -19,7 +19,8 @@ const SNAPSHOTS: TableDefinition<'_, u64, &str> = TableDefinition::new("snapshot
 fn released(version: &str) -> (TempDir, PathBuf) {
     let directory = tempfile::tempdir().unwrap();
     let path = directory.path().join("store");
-    std::fs::copy(format!("{}/../../tests/stored/samples/{version}/host/store", env!("CARGO_MANIFEST_DIR")), &path).unwrap();
+    std::fs::copy(format!("{}/../../tests/stored/samples/{version}/host/store", env!("CARGO_MANIFEST_DIR")), &path)
+        .unwrap();
     (directory, path)
 }
 

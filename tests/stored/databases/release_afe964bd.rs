@@ -11,13 +11,13 @@ mod tickets {
     selvedge::lifecycle!(file = "samples/afe964bd/tickets.life");
 }
 
-/// 2027-02-01T00:00:00Z, when every pause of a failed message has ended.
-const LATER: Timestamp = Timestamp::from_millis(1_801_440_000_000);
+/// 2027-02-01T00:00:00Z in milliseconds, when every pause of a failed message has ended.
+const LATER: i64 = 1_801_440_000_000;
 
 on_both_engines!(the_dump_opens_whole);
 async fn the_dump_opens_whole(engine: Engine) {
     let stored = ScratchDatabase::restore(engine, "afe964bd").await;
-    let db = stored.open::<TicketsStore>().await.with_clock(|| LATER);
+    let db = stored.open::<TicketsStore>().await.with_clock(|| Timestamp::from_millis(LATER));
 
     let routes = Api::new(db.clone(), identify).router();
     assert_saved_answers(&routes, &stored.file("dumps", ".jsonl")).await;

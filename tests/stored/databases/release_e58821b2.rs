@@ -89,7 +89,10 @@ async fn identify(head: Parts) -> Result<Identity<TicketsStore>, Problem> {
     Ok(Identity::new(user, Caller { tenant, user: user.to_owned() }).acting_as(actor))
 }
 
-async fn webhook(db: State<AnyDatabase<TicketsStore>>, body: String) -> Result<(StatusCode, axum::Json<Reply>), Problem> {
+async fn webhook(
+    db: State<AnyDatabase<TicketsStore>>,
+    body: String,
+) -> Result<(StatusCode, axum::Json<Reply>), Problem> {
     let reply = db.run(wire::from_str::<Command>(&body)?).await?;
     Ok((if reply.error.is_some() { StatusCode::CONFLICT } else { StatusCode::OK }, axum::Json(reply)))
 }

@@ -1,8 +1,8 @@
 //! A database that lasts for one test.
 
 use crate::sample;
+use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_sql::Persistent;
 use selvedge_http::{AnyDatabase, Schemas};
 use selvedge_sql_testing::Server;
 use selvedge_tests::{OptionalProgram, Ran, Scratch, command};
