@@ -27,7 +27,6 @@
 //! | [`mutants`] | `selvedge mutants`: faults planted in a system, which the rules must find |
 //! | [`explorer`] | `selvedge explore`: interactive exploration in a browser |
 
-mod aliases;
 pub mod cli;
 pub mod conform;
 pub mod diff;
@@ -39,8 +38,6 @@ pub mod migrate;
 pub mod mutants;
 mod sync;
 
-#[doc(hidden)]
-pub use aliases::*;
 pub use selvedge_engine as engine;
 #[doc(inline)]
 pub use selvedge_systems::{check, controller, replay, systems};

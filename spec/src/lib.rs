@@ -28,7 +28,6 @@ pub mod code;
 pub mod diagnostics;
 #[cfg(feature = "checks")]
 pub mod docgen;
-mod earlier_names;
 mod examine;
 #[cfg(feature = "tools")]
 pub mod export;
@@ -63,8 +62,6 @@ pub use code::Code;
 pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_error};
 #[cfg(feature = "render")]
 pub use diagnostics::{render, render_lex_error};
-#[doc(hidden)]
-pub use earlier_names::*;
 #[doc(hidden)]
 pub use name_map::NameSet;
 pub use references::References;

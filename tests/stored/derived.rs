@@ -48,6 +48,7 @@ fn line(file: &Path) -> String {
     let text = fs::read_to_string(Path::new(ROOT).join(file)).unwrap();
     let analysis = selvedge_spec::declare_model(selvedge_spec::source::tokens(&text).unwrap());
     let (system, _) = analysis.into_valid().unwrap_or_else(|_| panic!("{} is not valid", file.display()));
+    let system = system.service();
 
     let fingerprints: Vec<_> =
         (0..system.entities.len()).map(|index| storage::fingerprint(&system, EntityId(index))).collect();

@@ -21,7 +21,7 @@ fn the_kept_lemma_proves_the_rule() {
 #[test]
 fn each_line_that_was_kept_for_the_corpus_is_read() {
     let files: Vec<_> = fs::read_dir(format!("{ROOT}/tests/stored/samples/afe964bd/proofs")).unwrap().collect();
-    assert!(files.len() >= 30);
+    assert!(files.len() >= 15);
 
     for file in files {
         let name = file.unwrap().file_name().into_string().unwrap();

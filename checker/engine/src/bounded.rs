@@ -12,7 +12,6 @@ use crate::subject::Opaque;
 use crate::support::Instant;
 use crate::task::Task;
 use crate::verdict::{Exit, Verdict};
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::internal::Oversize;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, Command, CommandId, System};
@@ -74,7 +73,6 @@ pub(crate) fn check_with_engine(
         late: bound.late.clone().into(),
         symmetry: options.symmetry,
         no_symmetry: options.no_symmetry,
-        slicing: Slicing::default(),
         threads: options.threads.unwrap_or_else(all_threads),
         started,
         watch: Arc::clone(&options.watch),

@@ -8,7 +8,6 @@ use crate::liveness;
 use crate::rules::{Builtin, RuleId, Ruling};
 use crate::state_graph::{Cell, StateGraph, Witness};
 use crate::task::Task;
-use selvedge_report::slicing::Sliced;
 use selvedge_spec::ir::{EntityId, MoveId, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,9 +39,6 @@ pub struct Explored {
     pub contents: Vec<(EntityId, usize)>,
     /// What kept symmetry reduction from swapping all keys, or any, in words. Empty if the search did not try.
     pub symmetry_obstacles: Vec<String>,
-    /// Always `None`.
-    #[doc(hidden)]
-    pub sliced: Option<Sliced>,
 }
 
 /// The method by which a search covered all worlds. The report names it with its assumption.
@@ -171,16 +167,6 @@ impl Explored {
             method,
             contents: if matches!(stop, Some(Stop::Memory | Stop::Time)) { graph.contents() } else { Vec::new() },
             symmetry_obstacles: Vec::new(),
-            sliced: None,
         })
-    }
-
-    /// The name of [`Explored::from_graph`] in earlier releases.
-    ///
-    /// # Errors
-    /// As [`Explored::from_graph`].
-    #[doc(hidden)]
-    pub fn of(task: &Task, graph: &StateGraph, stop: Option<Stop>, method: Method) -> Result<Self, String> {
-        Self::from_graph(task, graph, stop, method)
     }
 }

@@ -239,15 +239,6 @@ impl GeneratedSystem {
     pub fn start_session(&self, input: &SessionInput) -> Result<Box<dyn DynSession>, String> {
         (self.start_session)(input)
     }
-
-    /// The earlier name of [`GeneratedSystem::start_session`].
-    ///
-    /// # Errors
-    /// As [`GeneratedSystem::start_session`].
-    #[doc(hidden)]
-    pub fn steer(&self, input: &SessionInput) -> Result<Box<dyn DynSession>, String> {
-        self.start_session(input)
-    }
 }
 
 #[track_caller]

@@ -5,7 +5,6 @@ use crate::progress::Watch;
 use crate::state_graph::SystemState;
 use crate::subject::{Opaque, OpaqueWorld};
 use crate::support::Instant;
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
@@ -35,9 +34,6 @@ pub struct Task {
     pub symmetry: bool,
     /// Keeps a large search from using symmetry reduction by itself.
     pub no_symmetry: bool,
-    /// Has no effect.
-    #[doc(hidden)]
-    pub slicing: Slicing,
     /// The number of threads, at least one.
     pub threads: usize,
     /// The start of the search, for the time limit.

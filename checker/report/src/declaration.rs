@@ -162,22 +162,6 @@ impl Declaration {
         Err(CommandError::usage(format!("{}:{line}: `{item}` computes with time, which {tool} cannot do", self.path)))
     }
 
-    /// Refuses a declaration with `outside`, `from` or `reads` for a tool that sends every command with every input.
-    ///
-    /// # Errors
-    /// If a command has one of these.
-    pub fn refuse_senders(&self, tool: &str) -> Result<(), CommandError> {
-        let Some(command) = self.system.command_with_sender() else { return Ok(()) };
-        let name = &command.name;
-        let (line, _) = self.line(name.at);
-        let what = match &command.from {
-            Some(from) => format!("comes from the event `{}`", from.name),
-            None if command.reads.is_empty() => "is outside the service".to_owned(),
-            None => "reads inputs from its row".to_owned(),
-        };
-        Err(CommandError::usage(format!("{}:{line}: `{name}` {what}, which {tool} cannot follow", self.path)))
-    }
-
     /// The service alone, without outside items.
     #[must_use]
     pub fn service(&self) -> Self {

@@ -11,8 +11,6 @@ mod engine_choice;
 pub mod numbers;
 pub mod report;
 pub mod rules;
-#[doc(hidden)]
-pub mod slicing;
 pub mod steps;
 pub mod verdict;
 

@@ -4,7 +4,7 @@ use super::ExploreArgs;
 use super::output;
 use super::target::{CliTarget, Targets};
 use crate::check::CheckOptions;
-use crate::explorer::{Guide, Server};
+use crate::explorer::{Server, WebSession};
 use crate::sync::{mpsc, thread};
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::limits::Limits;
@@ -25,7 +25,7 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
     target.derive_missing_bound(args.bound.as_deref());
     let declaration = target.declaration.clone();
     let system = declaration.system.name.text.clone();
-    let session = Guide::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
+    let session = WebSession::new(declaration, args.bound.as_deref(), |input| target.start_session(input))?;
     let server = Server::listen(args.port)?;
     let session = Arc::new(session);
 
@@ -40,7 +40,7 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
 }
 
 /// Starts a check that hands its report to the session. Returns when it ends, but after [`PATIENCE`] at the latest.
-fn check_in_background(target: CliTarget, bound: Option<String>, session: Arc<Guide>) {
+fn check_in_background(target: CliTarget, bound: Option<String>, session: Arc<WebSession>) {
     let options = CheckOptions { bound, limits: LIMITS, threads: Some(1), ..Default::default() };
     let (end, ended) = mpsc::channel::<()>();
     thread::spawn(move || {

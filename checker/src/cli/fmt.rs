@@ -92,7 +92,7 @@ fn format_text(path: &str, text: &str, output: &Output) -> Result<String, Comman
     let is_rust = Path::new(path).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("rs"));
     // Formatting would hide a slip: it would move a trailing `///` to the next item, or make `1, 000` of `1,000`.
     let without_slips = source::declarations(text, is_rust).map_err(FormatError::Lex);
-    let formatted = without_slips.and_then(|_| format::internal::format_file(text, is_rust));
+    let formatted = without_slips.and_then(|_| format::file(text, is_rust));
     formatted.map_err(|error| {
         let colour = output.stderr_colour;
         let (message, exit) = match error {

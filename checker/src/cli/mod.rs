@@ -200,9 +200,6 @@ struct ExactArgs {
     /// No symmetry reduction, which a search of more than 100,000 worlds otherwise uses if it saves time
     #[arg(long, conflicts_with = "symmetry")]
     no_symmetry: bool,
-    /// Has no effect: every step is evaluated
-    #[arg(long, hide = true)]
-    full: bool,
     /// Stop the exploration when its worlds take this many mebibytes
     #[arg(long, value_name = "MIB")]
     memory: Option<u64>,

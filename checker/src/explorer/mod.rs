@@ -20,4 +20,4 @@ mod session;
 mod violations;
 
 pub use server::Server;
-pub use session::WebSession as Guide;
+pub use session::WebSession;

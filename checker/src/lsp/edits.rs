@@ -32,7 +32,7 @@ pub(super) fn formatting(document: &Document) -> Option<TextEdit> {
     if document.is_rust {
         return None;
     }
-    let formatted = format::internal::format_file(text, document.is_rust).ok().filter(|formatted| formatted != text)?;
+    let formatted = format::file(text, document.is_rust).ok().filter(|formatted| formatted != text)?;
     Some(replacement(document, 0..text.len(), &formatted))
 }
 

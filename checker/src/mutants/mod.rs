@@ -45,10 +45,6 @@ pub use render::{json, text};
 pub(crate) use render::{json_with, text_with};
 pub(crate) use run::run_unbounded;
 pub use run::{SurveyWatch, run, run_watched};
-// Earlier releases define the module by this import, so their lists of public names have it.
-#[doc(hidden)]
-#[allow(unused_imports, unreachable_pub)]
-pub use crate::seeded_faults::{MutantResult as Fate, *};
 pub use survey::{Case, MutantResult, Proof, Survey};
 
 use fault::InterpreterFault;

@@ -6,15 +6,12 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
 use selvedge_engine::report::Report;
-use selvedge_engine::search::Slicing;
 use selvedge_engine::subject::Subject;
 use selvedge_engine::unbounded::UnboundedOptions;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use CheckOptions as Options;
 pub use selvedge_engine::check::EngineChoice;
 
 /// Options of a check.
@@ -33,9 +30,6 @@ pub struct CheckOptions {
     pub symmetry: bool,
     /// Keeps a large search from using symmetry reduction by itself.
     pub no_symmetry: bool,
-    /// Has no effect: every step is checked.
-    #[doc(hidden)]
-    pub slicing: Slicing,
     /// The number of threads; by default one for each processor.
     pub threads: Option<usize>,
     /// Reports progress, and ends the search early on request.

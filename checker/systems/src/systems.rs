@@ -27,10 +27,6 @@ pub struct NamedSystem {
     pub(crate) main_bounds: &'static [&'static str],
 }
 
-// Released programs use these names.
-#[doc(hidden)]
-pub use {NamedSystem as Compiled, start_interpreted_session as steer_interpreted};
-
 /// The systems that come with the checker, in the order in which they are checked.
 pub const SYSTEMS: &[NamedSystem] = &EXAMPLES;
 

@@ -105,13 +105,17 @@ fn formatting_hides_no_slip() {
 }
 
 #[test]
-fn long_outcomes_are_broken_unless_an_earlier_release_has_formatted_the_file() {
+fn long_outcomes_are_broken() {
     let longest = |text: &str| text.lines().filter(|line| line.contains("=>")).map(str::len).max();
-    let released = selvedge_spec::format::life(include_str!("../corpus/right/rentals.life")).expect("it is valid");
-    assert!(longest(&released) > Some(190));
-    assert_eq!(run_with(&["fmt", "--check", "-"], &released).exit, 0);
+    let one_line_each = include_str!("../corpus/right/rentals.life").replace(
+        "
+            => ",
+        " => ",
+    );
+    assert!(longest(one_line_each) > Some(140));
+    assert_eq!(run_with(&["fmt", "--check", "-"], one_line_each).exit, 1);
 
-    let formatted = run_with(&["fmt", "-"], &released.replace("  ", " ")).out;
+    let formatted = run_with(&["fmt", "-"], one_line_each).out;
     assert!(longest(&formatted).is_some_and(|length| length <= 140), "{formatted}");
     assert_eq!(run_with(&["fmt", "--check", "-"], &formatted).exit, 0);
 }

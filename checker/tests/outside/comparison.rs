@@ -4,7 +4,7 @@ use super::queues::{self, Reached, TICKS};
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::Report;
-use selvedge_engine::search::{Lockstep, Slicing};
+use selvedge_engine::search::Lockstep;
 use selvedge_engine::state_graph::{Action, Clock, Delivery, SystemState};
 use selvedge_engine::subject::{Interpreted, Opaque};
 use selvedge_engine::task::Task;
@@ -106,7 +106,6 @@ fn task(system: &Arc<System>) -> Task {
         late: bound.late.clone().into(),
         symmetry: false,
         no_symmetry: true,
-        slicing: Slicing::default(),
         threads: 1,
         started: Instant::now(),
         watch: Arc::default(),

@@ -4,7 +4,6 @@
 
 #[cfg(feature = "interpreter")]
 mod deliveries;
-mod earlier_names;
 #[cfg(feature = "interpreter")]
 pub mod interpret;
 pub mod ir;

@@ -36,12 +36,6 @@ impl Diagram {
     pub fn svg(&self) -> String {
         svg::render(self)
     }
-
-    /// Renders the diagram as SVG for embedding in a page. Its styles and markers apply only inside the element `id`.
-    #[must_use]
-    pub fn svg_within(&self, id: &str) -> String {
-        svg::render_within(self, id)
-    }
 }
 
 /// Renders the documentation of a system as GitHub Flavored Markdown.

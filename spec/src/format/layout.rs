@@ -2,7 +2,7 @@
 
 use super::inline::{Spaces, inline};
 use super::node::{SyntaxKind, SyntaxNode};
-use super::outcome::{self, RowStyle};
+use super::outcome;
 use super::statement::{Ends, Statement, statements};
 
 /// Maximum line length. Outcomes have a limit of their own.
@@ -14,9 +14,9 @@ const STEP: usize = 4;
 const TALL: [&str; 6] = ["context", "machine", "outside", "entity", "table", "command"];
 
 /// Formats a sequence of statements on indented lines. Every line ends with a line break.
-pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends, style: RowStyle) -> String {
+pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends) -> String {
     let statements = statements(nodes, ends);
-    let aligned = outcome::Alignment::new(&statements, indent, style);
+    let aligned = outcome::Alignment::new(&statements, indent);
     let mut out = String::new();
     for (index, statement) in statements.iter().enumerate() {
         if index > 0 && statement.lines() > 1 {
@@ -27,7 +27,7 @@ pub(super) fn block(nodes: &[SyntaxNode], indent: usize, ends: Ends, style: RowS
             continue;
         }
         let body = match ends {
-            Ends::Items => item(statement.body, indent, style),
+            Ends::Items => item(statement.body, indent),
             Ends::Members => aligned.outcome(statement.body).unwrap_or_else(|| member(statement.body, indent)),
             Ends::Elements => inline(statement.body).unwrap_or_else(|| with_comments(statement.body, indent)),
         };
@@ -56,7 +56,7 @@ fn lead(out: &mut String, statement: &Statement, indent: usize) {
 }
 
 /// Formats an item of a context, or a context.
-fn item(nodes: &[SyntaxNode], indent: usize, style: RowStyle) -> String {
+fn item(nodes: &[SyntaxNode], indent: usize) -> String {
     let closed = nodes.last().filter(|last| last.is_operator(";")).map_or(nodes.len(), |_| nodes.len() - 1);
     let Some((last, header)) = nodes[..closed].split_last() else { return with_comments(nodes, indent) };
     let is_member = nodes[0].is_word("states") || header.iter().any(|node| node.is_operator(":"));
@@ -78,14 +78,14 @@ fn item(nodes: &[SyntaxNode], indent: usize, style: RowStyle) -> String {
         Some(last) if last.ends_line() => format!("\n{}", " ".repeat(indent)),
         _ => " ".to_owned(),
     };
-    format!("{}{gap}{}{behind}", signature(header, indent), opened(last, indent, ends, style))
+    format!("{}{gap}{}{behind}", signature(header, indent), opened(last, indent, ends))
 }
 
 /// Formats a bracket over several lines.
-fn opened(group: &SyntaxNode, indent: usize, ends: Ends, style: RowStyle) -> String {
+fn opened(group: &SyntaxNode, indent: usize, ends: Ends) -> String {
     match &group.kind {
         SyntaxKind::Group(open, inner, close) => {
-            format!("{open}\n{}{}{close}", block(inner, indent + STEP, ends, style), " ".repeat(indent))
+            format!("{open}\n{}{}{close}", block(inner, indent + STEP, ends), " ".repeat(indent))
         }
         _ => with_comments(std::slice::from_ref(group), indent),
     }
@@ -109,7 +109,7 @@ fn signature(nodes: &[SyntaxNode], indent: usize) -> String {
     let cut = inputs.and_then(|at| Some((inline(&nodes[..at])?, &nodes[at], inline(&nodes[at + 1..])?)));
     match cut {
         Some((before, inputs, behind)) => {
-            format!("{before}{} {behind}", opened(inputs, indent, Ends::Elements, RowStyle::Narrow))
+            format!("{before}{} {behind}", opened(inputs, indent, Ends::Elements))
         }
         None => inline(nodes).unwrap_or_else(|| with_comments(nodes, indent)),
     }
@@ -140,8 +140,7 @@ fn member(nodes: &[SyntaxNode], indent: usize) -> String {
     if line.is_some() { wrapped(nodes, indent) } else { with_comments(nodes, indent) }
 }
 
-/// Formats a long transition with its effects on a line of their own. One that only writes fields is wrapped like a
-/// rule, because files that a release has formatted should stay formatted.
+/// Formats a long transition with its effects on a line of their own. One that only writes fields is wrapped like a rule.
 fn transition(nodes: &[SyntaxNode], indent: usize) -> Option<String> {
     let (head, effects) = nodes.split_at(nodes.iter().position(|node| node.is_operator("=>"))?);
     if head.is_empty() || !effects.iter().any(|node| node.is_word("emit") || node.is_word("reject")) {
@@ -161,7 +160,7 @@ fn spellings(nodes: &[SyntaxNode], indent: usize) -> Option<String> {
         && elements.next()?.is_operator("=");
     let is_column = !head.iter().any(|node| node.is_operator("=>")) && semicolon.is_operator(";");
     let head = inline(head).filter(|head| is_spelling && is_column && !head.is_empty())?;
-    Some(format!("{head} {};", opened(list, indent, Ends::Elements, RowStyle::Narrow)))
+    Some(format!("{head} {};", opened(list, indent, Ends::Elements)))
 }
 
 /// Formats a keyword and its list, with one line for each element.
@@ -170,7 +169,7 @@ fn listed(nodes: &[SyntaxNode], indent: usize) -> Option<String> {
     let (semicolon, elements) = rest.split_last()?;
     let is_whole = semicolon.is_operator(";") && !elements.last()?.leads();
     is_whole.then(|| {
-        let lines = block(elements, indent + STEP, Ends::Elements, RowStyle::Narrow);
+        let lines = block(elements, indent + STEP, Ends::Elements);
         format!("{}\n{};", with_comments(std::slice::from_ref(word), indent), lines.trim_end())
     })
 }

@@ -19,13 +19,9 @@ use crate::parse::parse;
 use crate::source::{self, LexError};
 use crate::{Analysis, Diagnostic, Sink, Spans, declare};
 use node::{SyntaxKind, SyntaxNode, nodes};
-use outcome::RowStyle;
 use proc_macro2::TokenStream;
 use statement::Ends;
 use std::ops::Range;
-
-#[doc(hidden)]
-pub use FormatError as Unset;
 
 /// The reason why a text cannot be formatted.
 #[derive(Debug)]
@@ -38,19 +34,23 @@ pub enum FormatError {
     Changed,
 }
 
+/// Formats a file with [`rust`] or with [`life`].
+///
+/// # Errors
+/// As those functions.
+pub fn file(text: &str, is_rust: bool) -> Result<String, FormatError> {
+    if is_rust { rust(text) } else { life(text) }
+}
+
 /// Formats a `.life` file.
 ///
 /// # Errors
 /// Returns an error if the text cannot be parsed.
 pub fn life(text: &str) -> Result<String, FormatError> {
-    life_in(text, RowStyle::Wide)
-}
-
-fn life_in(text: &str, style: RowStyle) -> Result<String, FormatError> {
     let (mark, bare) = text.strip_prefix('\u{feff}').map_or(("", text), |bare| ("\u{feff}", bare));
     let tokens = source::tokens(bare).map_err(FormatError::Lex)?;
     check_syntax(&tokens)?;
-    let set = with_line_endings_of(text, &layout::block(&nodes(bare, &tokens, 0..bare.len()), 0, Ends::Items, style));
+    let set = with_line_endings_of(text, &layout::block(&nodes(bare, &tokens, 0..bare.len()), 0, Ends::Items));
     let again = source::tokens(&set).map_err(|_| FormatError::Changed)?;
     check_unchanged(&nodes(bare, &tokens, 0..bare.len()), &nodes(&set, &again, 0..set.len()))?;
     Ok(format!("{mark}{set}"))
@@ -61,10 +61,6 @@ fn life_in(text: &str, style: RowStyle) -> Result<String, FormatError> {
 /// # Errors
 /// Returns an error if the file does not consist of Rust tokens, or if a declaration cannot be parsed.
 pub fn rust(text: &str) -> Result<String, FormatError> {
-    rust_in(text, RowStyle::Wide)
-}
-
-fn rust_in(text: &str, style: RowStyle) -> Result<String, FormatError> {
     let (mark, bare) = text.strip_prefix('\u{feff}').map_or(("", text), |bare| ("\u{feff}", bare));
     let mut set = bare.to_owned();
     for group in source::blocks(bare).map_err(FormatError::Lex)?.iter().rev() {
@@ -72,30 +68,13 @@ fn rust_in(text: &str, style: RowStyle) -> Result<String, FormatError> {
         let inside = group.span_open().byte_range().end..group.span_close().byte_range().start;
         let inner = nodes(bare, &group.stream(), inside.clone());
         let indent = indent(bare, &inside);
-        let lines = layout::block(&inner, indent + 4, Ends::Items, style);
+        let lines = layout::block(&inner, indent + 4, Ends::Items);
         set.replace_range(inside, &with_line_endings_of(text, &format!("\n{lines}{}", " ".repeat(indent))));
     }
     let (before, after) = (source::tokens(bare).map_err(FormatError::Lex)?, source::tokens(&set));
     let after = after.map_err(|_| FormatError::Changed)?;
     check_unchanged(&nodes(bare, &before, 0..bare.len()), &nodes(&set, &after, 0..set.len()))?;
     Ok(format!("{mark}{set}"))
-}
-
-/// The formatter of the command and the editor.
-#[doc(hidden)]
-pub mod internal {
-    use super::{FormatError, RowStyle, life_in, rust_in};
-
-    /// Formats a file, and also breaks the long outcomes that [`life`](super::life) and [`rust`](super::rust) leave on one
-    /// line. A file that these have formatted stays as it is, so that `fmt --check` goes on accepting it.
-    ///
-    /// # Errors
-    /// As those functions.
-    pub fn format_file(text: &str, is_rust: bool) -> Result<String, FormatError> {
-        let format = if is_rust { rust_in } else { life_in };
-        let wide = format(text, RowStyle::Wide)?;
-        if wide == text { Ok(wide) } else { format(text, RowStyle::Narrow) }
-    }
 }
 
 /// Returns an error if the declaration has syntax errors. Other errors do not prevent formatting.

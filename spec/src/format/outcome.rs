@@ -9,21 +9,8 @@ use super::statement::Statement;
 /// Maximum length of a line with the effects of an outcome.
 const LONGEST: usize = 140;
 
-/// Maximum length of the effects in a [wide](RowStyle::Wide) row.
-const LONGEST_EFFECTS: usize = 150;
-
-/// The treatment of a long outcome without `also`.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum RowStyle {
-    /// It stays on one line, as in the files that earlier releases have formatted.
-    Wide,
-    /// It is broken like any other.
-    Narrow,
-}
-
 /// The column widths of a command's outcomes.
 pub(super) struct Alignment {
-    style: RowStyle,
     indent: usize,
     /// The width of the longest name.
     name: usize,
@@ -44,11 +31,11 @@ struct OutcomeParts<'n, 't> {
 
 impl Alignment {
     /// Measures the outcomes among these statements.
-    pub(super) fn new(statements: &[Statement], indent: usize, style: RowStyle) -> Self {
+    pub(super) fn new(statements: &[Statement], indent: usize) -> Self {
         let outcomes: Vec<OutcomeParts> =
             statements.iter().filter_map(|statement| OutcomeParts::split(statement.body)).collect();
         let name = outcomes.iter().map(|outcome| width(&outcome.name)).max().unwrap_or_default();
-        let mut columns = Self { style, indent, name, guard: 0 };
+        let mut columns = Self { indent, name, guard: 0 };
         let rows = outcomes.iter().filter(|outcome| columns.is_row(outcome));
         let short = rows.map(|outcome| width(&outcome.guard_text)).filter(|guard| columns.takes(*guard));
         columns.guard = short.max().unwrap_or_default();
@@ -67,7 +54,7 @@ impl Alignment {
         let name = format!("{:name$}", outcome.name, name = self.name);
         if is_row {
             let room = LONGEST.saturating_sub(self.indent + self.name + 2 + width(&outcome.effects_text));
-            let column = if self.style == RowStyle::Wide { self.guard } else { self.guard.min(room) };
+            let column = self.guard.min(room);
             return Some(format!("{name} {guard:column$} {}", outcome.effects_text));
         }
         let mut out = format!("{name} {guard}");
@@ -81,8 +68,7 @@ impl Alignment {
     fn is_row(&self, outcome: &OutcomeParts) -> bool {
         let guard = width(&outcome.guard_text);
         let effects = width(&outcome.effects_text);
-        let is_short = self.indent + self.name + 1 + guard + 1 + effects <= LONGEST;
-        is_short || self.style == RowStyle::Wide && outcome.effects.len() == 1 && effects <= LONGEST_EFFECTS
+        self.indent + self.name + 1 + guard + 1 + effects <= LONGEST
     }
 
     /// Returns true if a guard of this width fits on its line.

@@ -10,7 +10,6 @@ use crate::state_graph::SystemState;
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
@@ -49,7 +48,6 @@ impl Evidence<'_> {
             // Symmetry reduction is neither requested, nor may a large search turn it on by itself.
             symmetry: false,
             no_symmetry: true,
-            slicing: Slicing::default(),
             threads: 1,
             started: self.setting.started,
             // The caller reports its own progress, so this execution gets a watch that nobody reads.

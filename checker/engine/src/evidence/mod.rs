@@ -216,6 +216,5 @@ fn nothing_explored(rules: usize) -> Explored {
         method: Method::OneByOne,
         contents: Vec::new(),
         symmetry_obstacles: Vec::new(),
-        sliced: None,
     }
 }

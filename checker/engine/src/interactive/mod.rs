@@ -21,7 +21,6 @@ use crate::support::Instant;
 use crate::task::Task;
 use rule_status::rule_statuses;
 use search::ReachableWorlds;
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, Expr, System};
@@ -163,7 +162,6 @@ impl Session {
             // Symmetry reduction is not requested, and a large search may not choose it by itself either.
             symmetry: false,
             no_symmetry: true,
-            slicing: Slicing::Never,
             threads: 1,
             started: Instant::now(),
             watch: Arc::default(),

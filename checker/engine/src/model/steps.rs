@@ -14,7 +14,6 @@ use crate::step::Lockstep;
 use crate::subject::Opaque;
 use crate::support::Instant;
 use crate::task::Task;
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeMap;
@@ -77,7 +76,6 @@ impl ModelSteps {
             // Symmetry reduction is neither asked for, nor may a search turn to it by itself.
             symmetry: false,
             no_symmetry: true,
-            slicing: Slicing::default(),
             threads: 1,
             started: Instant::now(),
             watch: Arc::default(),

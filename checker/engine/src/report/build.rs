@@ -80,7 +80,6 @@ impl CheckRun<'_> {
             verdict: Verdict::Incomplete,
             incomplete: self.why_incomplete(explored, overflow),
             method: method_text(&explored.method) + &SymmetryUse::of(explored, self.symmetry).remark(),
-            sliced: None,
             orbits: match *explored.method.of_counts() {
                 Method::Symmetry { orbits, .. } | Method::Classes { classes: orbits, .. } => Some(orbits),
                 _ => None,

@@ -30,7 +30,6 @@ pub use independent_rows::{Exact, product};
 pub(crate) use observation::Observation;
 pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, have_same_symmetries, nearest};
 pub use related_rows::{ReachableRows, StepAt};
-pub use selvedge_report::slicing::{Sliced, Slicing};
 #[cfg(feature = "stateright")]
 pub use stateright::Stateright;
 

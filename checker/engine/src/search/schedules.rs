@@ -11,7 +11,6 @@ use crate::support::Instant;
 use crate::support::sync::thread;
 use crate::task::Task;
 use selvedge_model::loom_agent::{LoomAgents, SOURCE};
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{CommandId, System};
 use selvedge_tests::schedules::on_many;
@@ -54,7 +53,6 @@ impl SearchFixture {
             late: vec![0; self.system.entities.len()].into(),
             symmetry: self.symmetry,
             no_symmetry: false,
-            slicing: Slicing::default(),
             threads,
             started: Instant::now(),
             watch: Arc::clone(watch),

@@ -5,7 +5,6 @@
 
 mod action;
 mod path;
-mod released_names;
 mod rule_set;
 mod system_state;
 

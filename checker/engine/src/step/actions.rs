@@ -45,13 +45,6 @@ impl Lockstep {
         interpret::Scope::world(&self.system, rows).holds(end).is_ok_and(|holds| holds)
     }
 
-    /// The name of [`Lockstep::actions`] in earlier releases.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn acts(&self, world: &SystemState, commands: &[usize]) -> Vec<Action> {
-        self.actions(world, commands)
-    }
-
     /// Lists those of the [`Lockstep::actions`] that issue or execute a command. The rows matter only for `reads`.
     pub(crate) fn command_actions(
         &self,

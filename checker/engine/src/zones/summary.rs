@@ -116,7 +116,6 @@ impl ZoneCheck<'_> {
             method: Method::Zones(Box::new(self.summary)),
             contents: self.contents,
             symmetry_obstacles: Vec::from_iter(self.symmetry_obstacle),
-            sliced: None,
         }
     }
 

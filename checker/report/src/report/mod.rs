@@ -48,10 +48,6 @@ pub use scope::{Extent, UnboundedReport, VerdictScope};
 pub use text::{Style, overview, text};
 pub use time::{instant_text, skew_text};
 
-/// The name of [`FoundHazard`] in earlier releases.
-#[doc(hidden)]
-pub use FoundHazard as Finding;
-
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
@@ -80,7 +76,6 @@ pub mod internal {
 use crate::EngineChoice;
 use crate::declaration::Declaration;
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
-use crate::slicing::Sliced;
 use crate::verdict::Verdict;
 use checklist::judged;
 use selvedge_spec::ir::Bound;
@@ -110,9 +105,6 @@ pub struct Report {
     pub incomplete: Option<String>,
     /// The method of the exploration and its assumption, in a sentence.
     pub method: String,
-    /// Always `None`.
-    #[doc(hidden)]
-    pub sliced: Option<Sliced>,
     /// The number of representatives that symmetry reduction explored. Each stands for all worlds that differ from it
     /// only by swapped identities.
     pub orbits: Option<u64>,
@@ -296,7 +288,6 @@ impl Report {
             verdict: Verdict::Incomplete,
             incomplete: Some(reason),
             method: "none".to_owned(),
-            sliced: None,
             orbits: None,
             factors: Vec::new(),
             commands: 0,

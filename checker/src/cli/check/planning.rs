@@ -13,7 +13,6 @@ use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::progress::Watch;
-use selvedge_engine::search::Slicing;
 use selvedge_engine::unbounded::UnboundedOptions;
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,8 +27,7 @@ pub(super) struct PlannedCheck<'a> {
 
 /// The options that all checks have in common.
 pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions {
-    // `--full` is accepted, and has no effect.
-    let ExactArgs { symmetry, no_symmetry, memory, full: _ } = args.exact;
+    let ExactArgs { symmetry, no_symmetry, memory } = args.exact;
     CheckOptions {
         bound: args.bound.clone(),
         policy: args.policy.unwrap_or_default(),
@@ -43,7 +41,6 @@ pub(super) fn check_options(args: &CheckArgs, watch: Arc<Watch>) -> CheckOptions
         },
         symmetry,
         no_symmetry,
-        slicing: Slicing::default(),
         threads: args.threads.map(std::num::NonZero::get),
         watch,
         unbounded: UnboundedOptions {

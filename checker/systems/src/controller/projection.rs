@@ -7,7 +7,7 @@
 use super::explore::Explorer;
 use super::world::{ABSENT, MAX_ROWS, World};
 use super::{Controller, Loop};
-use crate::check::Options;
+use crate::check::CheckOptions;
 use selvedge::Store;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::interpret::wire;
@@ -27,7 +27,7 @@ impl<C: Controller> Loop<C> {
         remembered: impl Fn(&C::Memory) -> String,
     ) -> Result<BTreeSet<String>, String> {
         let mut explorer = Explorer::new(self, &declaration.system)?;
-        explorer.explore(&Options::default())?;
+        explorer.explore(&CheckOptions::default())?;
         let of_world = |entry: &super::explore::Entry| explorer.project(&entry.world, rows, &remembered);
         explorer.entries.iter().map(of_world).collect()
     }

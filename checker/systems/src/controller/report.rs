@@ -10,7 +10,7 @@
 use super::explore::Explorer;
 use super::rules::{Common, RuleDefinition};
 use super::{Controller, Loop};
-use crate::check::Options;
+use crate::check::CheckOptions;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::memory::peak_bytes;
 use selvedge_engine::report::coverage;
@@ -27,7 +27,7 @@ impl<C: Controller> Loop<C> {
     ///
     /// # Errors
     /// If the loop does not fit the declaration: a command is undeclared or belongs to another actor.
-    pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+    pub fn check(&self, declaration: &Declaration, options: &CheckOptions) -> Result<Report, CommandError> {
         let started = Instant::now();
         let report = || {
             let mut explorer = Explorer::new(self, &declaration.system)?;
@@ -84,7 +84,6 @@ impl<C: Controller> Explorer<'_, C> {
             verdict: worst.max(unfinished),
             incomplete: self.stop.map(|stop| stop.reason().to_owned()),
             method,
-            sliced: None,
             unbounded: None,
             orbits: None,
             factors: self.factors(),

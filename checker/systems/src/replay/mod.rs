@@ -15,8 +15,6 @@ mod render;
 mod saved;
 
 pub use promote::promoted;
-#[doc(hidden)]
-pub use render::render as told;
 pub use render::render;
 pub use saved::{SavedPath, SavedStep, saved, saved_from};
 

@@ -3,7 +3,7 @@
 use super::{checked, declaration, rule};
 use selvedge_engine::verdict::Verdict;
 use selvedge_model::reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
-use selvedge_systems::check::Options;
+use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
 /// Seeds a fault into a correct plan.
@@ -146,7 +146,8 @@ fn accumulated_containers_are_detected() {
     };
     let mut it = reconcile_loop(Planner { policy, plan: Box::new(plan) }, Policy::Steady, "small");
     it.controller.ids = &[("w", &["a", "b", "c"])];
-    let report = it.check(&declaration(), &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
+    let report =
+        it.check(&declaration(), &CheckOptions::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
     assert_eq!(rule(&report, "stacks_the_old").verdict, Verdict::Violated);
 }
 

@@ -5,7 +5,7 @@ use super::{declaration, rule};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::verdict::Verdict;
 use selvedge_model::reconcile::{Action, Container, DesiredState, Memory, Plan};
-use selvedge_systems::check::Options;
+use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_alone, reconcile_loop};
 use std::collections::BTreeSet;
@@ -71,7 +71,8 @@ const FAULTS: [(&str, Spoil); 4] = [
 
 #[test]
 fn a_plan_that_depends_on_another_workload_is_found() {
-    let options = Options { limits: Limits { worlds: Some(4_000), ..Limits::default() }, ..Options::default() };
+    let options =
+        CheckOptions { limits: Limits { worlds: Some(4_000), ..Limits::default() }, ..CheckOptions::default() };
     for (what, spoil) in FAULTS {
         let policy = Policy::Steady;
         let plan = move |desired: &DesiredState, actual: &[Container], memory: &Memory| {

@@ -58,10 +58,6 @@ pub use time::{CLOCK_START, Due, Time};
 pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
 pub use walk::ChildRole;
 
-/// Names of earlier releases, which stay valid.
-#[doc(hidden)]
-pub use {RelatedChange as Also, SpanId as At, ValueExpr as Source};
-
 use crate::internal::inserted;
 use binders::Binder;
 use std::collections::BTreeSet;

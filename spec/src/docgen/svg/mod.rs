@@ -106,25 +106,6 @@ fn layered(diagram: &Diagram, labels: &[Label], current: &BTreeSet<usize>, margi
     Drawing { body, width, height }
 }
 
-/// Renders a diagram for embedding. Its styles apply only inside the element `id`.
-pub(super) fn render_within(diagram: &Diagram, id: &str) -> String {
-    let own: String = STYLE.lines().map(|line| rule_within(line, id) + "\n").collect();
-    let tip = format!("{id}-tip");
-    let page = render(diagram).replace(STYLE, &own).replacen("<svg ", &format!("<svg id=\"{id}\" "), 1);
-    page.replace("id=\"tip\"", &format!("id=\"{tip}\"")).replace("url(#tip)", &format!("url(#{tip})"))
-}
-
-/// Adds `id` to each selector in a line of the styles.
-fn rule_within(line: &str, id: &str) -> String {
-    match line.split_once(" {") {
-        Some((selectors, rest)) if !line.starts_with('@') => {
-            let selectors: Vec<_> = selectors.split(", ").map(|selector| format!("#{id} {selector}")).collect();
-            format!("{} {{{rest}", selectors.join(", "))
-        }
-        _ => line.to_owned(),
-    }
-}
-
 fn head(diagram: &Diagram, width: f64, height: f64) -> String {
     let [width, height] = [width, height].map(number);
     let title = xml(&diagram.title);
@@ -146,20 +127,4 @@ fn marker(id: &str) -> String {
         "<defs><marker id=\"{id}\" viewBox=\"0 0 10 8\" refX=\"9.5\" refY=\"4\" markerWidth=\"9\" markerHeight=\"7.2\" \
          markerUnits=\"userSpaceOnUse\" orient=\"auto\"><path class=\"tip\" d=\"M0 0L10 4L0 8L2.4 4z\"/></marker></defs>\n",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_style_within_a_page_reaches_no_other_element() {
-        assert_eq!(rule_within(".dot, .tip { fill: #32383f; }", "a"), "#a .dot, #a .tip { fill: #32383f; }");
-        for line in STYLE.lines().map(|line| rule_within(line, "a")) {
-            let is_selector = line.contains('{') && !line.starts_with("@media");
-            assert!(!is_selector || line.starts_with("#a "), "{line}");
-        }
-        let dark = "@media (prefers-color-scheme: dark) {";
-        assert_eq!(rule_within(dark, "a"), dark);
-    }
 }

@@ -15,7 +15,7 @@
 //! | left open | `declined`, `open`, `open_coverage`, `stop` | open if a responsible part has left it open |
 //! | complete | `settled` | the rules of each group that its own part has left nothing open about |
 //! | counted | `worlds`, `steps`, `depth`, `exercised` | computed from the parts, by `Sizes` |
-//! | described | `method`, `contents`, `symmetry_obstacles`, `sliced` | they explain the search to the user |
+//! | described | `method`, `contents`, `symmetry_obstacles` | they explain the search to the user |
 //!
 //! The open questions of the joint search are dropped, as the parts search its worlds again. `Explored`, `Ruling` and
 //! `ZoneSummary` are built without `..`, so a new field does not compile until it has a rule here.
@@ -40,7 +40,6 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
         mut event_faults,
         mut rulings,
         mut contents,
-        sliced,
         // These describe a search that was cut short on purpose.
         worlds: _,
         steps: _,
@@ -89,7 +88,6 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
         contents,
         // The report names no obstacles for groups.
         symmetry_obstacles: Vec::new(),
-        sliced,
     }
 }
 

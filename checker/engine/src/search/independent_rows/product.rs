@@ -35,9 +35,6 @@ pub struct SweepResult {
     pub stop: Option<Stop>,
 }
 
-#[doc(hidden)]
-pub use SweepResult as Swept;
-
 impl SweepResult {
     /// Returns the number of combinations found.
     #[must_use]
@@ -95,13 +92,6 @@ impl Product {
     #[must_use]
     pub fn local_worlds(&self, combination: u64) -> Vec<u32> {
         self.factors.iter().map(|factor| factor.digit(combination)).collect()
-    }
-
-    /// The name of [`Product::local_worlds`] in earlier releases.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn digits(&self, world: u64) -> Vec<u32> {
-        self.local_worlds(world)
     }
 
     /// Enumerates the reachable combinations breadth first. Calls `visit` for each with its depth, its number and its

@@ -73,7 +73,6 @@ impl ProductSearch<'_> {
             method,
             contents: self.rows.iter().filter_map(|row| Some((self.entity_of(row)?, row.len()))).collect(),
             symmetry_obstacles: self.symmetry_obstacles(),
-            sliced: None,
         }
     }
 

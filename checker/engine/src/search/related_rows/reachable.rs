@@ -23,7 +23,6 @@ use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque, Subject};
 use crate::support::Instant;
 use crate::task::Task;
-use selvedge_report::slicing::Slicing;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::BTreeSet;
@@ -89,7 +88,6 @@ impl ReachableRows {
             // Symmetry reduction is not asked for, and a large search may not turn it on by itself.
             symmetry: false,
             no_symmetry: true,
-            slicing: Slicing::default(),
             threads,
             started: Instant::now(),
             watch: Arc::clone(watch),

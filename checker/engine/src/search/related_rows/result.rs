@@ -55,7 +55,6 @@ impl RelatedRows<'_> {
             method,
             symmetry_obstacles,
             contents,
-            sliced: None,
         })
     }
 

@@ -10,7 +10,7 @@ use super::shared_rows::{Polarity, SharedRows, rows_of};
 use crate::guesses::clauses::ClauseSpace;
 use crate::guesses::substitution::{Substitution, renamed, roots_in, with_roots};
 use crate::guesses::terms::{column, lookup};
-use selvedge_spec::ir::{Also, Command, Expr, OutcomeId, Path, Root, Slot, Step, Target, ValueExpr};
+use selvedge_spec::ir::{Command, Expr, OutcomeId, Path, RelatedChange, Root, Slot, Step, Target, ValueExpr};
 
 /// The guards and the changes of an outcome.
 pub(super) struct StepAtoms {
@@ -93,7 +93,7 @@ fn atoms_of_guards(rows: &mut SharedRows, command: &Command, id: OutcomeId) -> V
 
 /// Returns the change that an `also` makes, and the atoms of the condition that selects its rows. One new shared row
 /// stands for all rows of an `also each`, and its condition is a premise like a guard.
-fn change_of_also(rows: &mut SharedRows, also: &Also) -> (RowChange, Vec<Expr>) {
+fn change_of_also(rows: &mut SharedRows, also: &RelatedChange) -> (RowChange, Vec<Expr>) {
     match &also.target {
         Target::One(row) => (RowChange::of_one_row(&also.change(), row.key.clone()), Vec::new()),
         Target::Each { entity, condition } => {

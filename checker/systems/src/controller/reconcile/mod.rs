@@ -19,7 +19,7 @@ pub use bounds::{BOUNDS, reconcile_alone, reconcile_loop};
 pub use trace::{AgentTrace, trace};
 
 use super::{Loop, Permits};
-use crate::check::Options;
+use crate::check::CheckOptions;
 use crate::replay::{Replayed, SavedPath};
 use clap::ValueEnum;
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -88,7 +88,7 @@ impl Policy {
 ///
 /// # Errors
 /// If the bound is unknown.
-pub fn check(declaration: &Declaration, policy: Policy, options: &Options) -> Result<Report, CommandError> {
+pub fn check(declaration: &Declaration, policy: Policy, options: &CheckOptions) -> Result<Report, CommandError> {
     let bound = options.bound.as_deref().unwrap_or(BOUNDS[0]);
     let report = agent_loop(policy, bound)?.check(declaration, options)?;
     Ok(Report { system: format!("reconcile, policy {}", policy.word()), policy: Some(policy.word()), ..report })

@@ -70,9 +70,6 @@ impl Inbox {
     pub const STRAY: StateId = StateId(2);
     /// The state of the keys after a rejection that undoes other commands, and that was not certain before them.
     pub const ROLLED_BACK: StateId = StateId(3);
-    /// The name of the third of [`Inbox::LOST`] in earlier releases.
-    #[doc(hidden)]
-    pub const UNCOUNTED: StateId = Self::ROLLED_BACK;
     /// The states of the keys after a message did not fit.
     pub const LOST: [StateId; 3] = [Self::FULL, Self::STRAY, Self::ROLLED_BACK];
     /// The state of the keys after a message has found no free slot, but an equal one in the queue of its row. That one
