@@ -107,11 +107,7 @@ fn formatting_hides_no_slip() {
 #[test]
 fn long_outcomes_are_broken() {
     let longest = |text: &str| text.lines().filter(|line| line.contains("=>")).map(str::len).max();
-    let one_line_each = include_str!("../corpus/right/rentals.life").replace(
-        "
-            => ",
-        " => ",
-    );
+    let one_line_each = include_str!("../corpus/right/rentals.life");
     assert!(longest(one_line_each) > Some(140));
     assert_eq!(run_with(&["fmt", "--check", "-"], one_line_each).exit, 1);
 
