@@ -38,6 +38,7 @@ pub mod migrate;
 pub mod mutants;
 mod sync;
 
+#[doc(hidden)]
 pub use selvedge_engine as engine;
 #[doc(inline)]
 pub use selvedge_systems::{check, controller, replay, systems};

@@ -1,6 +1,6 @@
 //! The functions that the worker supplies, in `page/worker.ts`.
 
-use selvedge_engine::internal::{EvaluateSmt, supply_solver};
+use selvedge_engine::__private::unbounded::{EvaluateSmt, supply_solver};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 #[wasm_bindgen]

@@ -1,10 +1,10 @@
 //! The check of a declaration, with the drawings for stepping through its paths.
 
 use crate::PATH;
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
+use selvedge_engine::__private::check::PlanProgress;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::report::internal::{Outline, has_final_violation};
-use selvedge_engine::report::{self, Report, Style};
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::report::{self, Outline, Report, Style, has_final_violation};
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks};
 use selvedge_spec::ir::{EntityId, System};
 use serde::Serialize;

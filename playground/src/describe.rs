@@ -2,8 +2,8 @@
 
 use crate::PATH;
 use crate::api::macro_errors;
-use selvedge_engine::declaration::{Declaration, DeclarationError};
-use selvedge_engine::report::internal::examine_text;
+use selvedge_engine::declaration::Declaration;
+use selvedge_report::declaration::{DeclarationError, examine_text};
 use selvedge_spec::docgen;
 use selvedge_spec::ir::EntityId;
 use serde::Serialize;

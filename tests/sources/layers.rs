@@ -31,8 +31,8 @@ const ENGINE: Layers = Layers {
         // The methods without a bound.
         "simulation", "evidence", "runs", "cutoff", "induction", "derived_bounds",
         // The plan, and the ways to call it.
-        "plan", "check", "unbounded", "comparison", "interactive", "model", "random_testing", "generated_system",
-        "internal",
+        "plan", "check", "comparison", "interactive", "model", "random_testing", "generated_system",
+        "__private",
     ],
 };
 

@@ -1,10 +1,10 @@
 //! Proof files that `selvedge check --keep-proofs` has written.
 
 use crate::{ROOT, sample};
+use selvedge_engine::__private::unbounded::proof_file_problems;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::internal::proof_file_problems;
-use selvedge_engine::report::internal::with_proof_text;
 use selvedge_engine::system;
+use selvedge_report::declaration::with_proof_text;
 use selvedge_tests::need;
 use std::fs;
 

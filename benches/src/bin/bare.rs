@@ -5,7 +5,7 @@ use selvedge::Store;
 use selvedge_benches::bare::Bare;
 use selvedge_benches::known_answers::{acp_sb::AcpSbStore, rw::ReadersWritersStore, tokenring::NodeStore};
 use selvedge_benches::two_phase::TwoPhaseStore;
-use selvedge_checker::engine::declaration::Declaration;
+use selvedge_engine::declaration::Declaration;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_model::worker_deployment::WorkerDeploymentStore;
 

@@ -4,11 +4,11 @@
 use selvedge::Store;
 use selvedge_benches::two_phase::TwoPhaseStore;
 use selvedge_checker::check::{CheckOptions, check_subject};
-use selvedge_checker::engine::declaration::Declaration;
-use selvedge_checker::engine::report::{Report, json};
-use selvedge_checker::engine::subject::Generated;
+use selvedge_engine::__private::subject::Generated;
+use selvedge_engine::declaration::Declaration;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_model::worker_deployment::WorkerDeploymentStore;
+use selvedge_report::report::{Report, json};
 use std::sync::Arc;
 
 /// The same allocator as in `selvedge`, so that timings are comparable.

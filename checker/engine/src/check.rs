@@ -1,12 +1,15 @@
-//! Runs a check: with every method by a [`CheckPlan`], or within one bound.
+//! Checks within one bound, for the command and for tests.
 
-pub use crate::options::{EngineChoice, Options, all_threads};
-pub use crate::plan::{CheckPlan, PlanProgress};
-
-use crate::bounded::check_within_bound;
+use crate::bounded::{check_with_engine, check_within_bound};
 use crate::declaration::{CommandError, Declaration};
+use crate::explored::Explored;
+use crate::options::Options;
+use crate::plan::CheckPlan;
 use crate::report::Report;
-use crate::subject::{Opaque, Subject};
+use crate::search::Engine;
+use crate::subject::{Interpreted, Opaque, Subject};
+use crate::task::Task;
+use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
@@ -32,4 +35,28 @@ pub fn check_subject<S: Subject>(
         return Err(CommandError::usage("`check_subject` needs a bound: call `check_unbounded`"));
     }
     check_within_bound(declaration, options, Box::new(|system, commands| make(system, commands).map(Opaque::new)))
+}
+
+/// Checks a declaration with time by the method for large systems, however small it is: a search that ignores clocks,
+/// and zones only for the rules that this leaves open. Tests compare that with slower methods. The system under check
+/// is the interpreter of `executed`.
+///
+/// # Errors
+/// If the bound is unknown or too large, or the search contradicts itself.
+pub fn check_with_clocks_last(
+    declaration: &Declaration,
+    executed: &Arc<System>,
+    options: &Options,
+) -> Result<Report, CommandError> {
+    struct ClocksLast;
+
+    impl Engine for ClocksLast {
+        fn explore(&self, task: &Task) -> Result<Explored, String> {
+            zones::explore(task, Shortcuts::ClocksLast)
+        }
+    }
+
+    let make =
+        |_: &Arc<System>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())));
+    check_with_engine(&ClocksLast, declaration, options, Box::new(make))
 }

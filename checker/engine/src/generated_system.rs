@@ -1,15 +1,16 @@
 //! A system with the code that was generated from its declaration, ready to be checked.
 
-use crate::check::{CheckPlan, Options};
 use crate::comparison::{Comparison, compare};
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::proof_file_problems;
 use crate::interactive::{DynSession, Session, SessionInput};
-use crate::report::internal::{with_proof_file, with_proof_text};
+use crate::options::Options;
+use crate::plan::CheckPlan;
 use crate::report::{Report, Style, text};
 use crate::subject::{Generated, Opaque, Surrounded};
 use crate::verdict::Verdict;
 use selvedge::Store;
+use selvedge_report::declaration::{with_proof_file, with_proof_text};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::io::Write;

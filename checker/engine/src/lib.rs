@@ -27,28 +27,17 @@
 //! interpreter of the declaration, reports any difference, and evaluates the built-in rules and the declared ones.
 //! Reports call a system state a *world*, because *state* means the lifecycle state of one row.
 //!
-//! The modules form layers, and each imports only those above it in this table.
-//!
-//! | layer | modules | content |
-//! |---|---|---|
-//! | steps | [`subject`] | the system under check: generated code, or the interpreter alone |
-//! | | [`state_graph`] | the worlds found, with their shortest paths |
-//! | | [`rules`], `step` | the built-in rules; one step in lock-step, and the evaluation of every rule on it |
-//! | | `liveness` | rules over infinite runs: fair cycles, lasso counterexamples |
-//! | | [`checklist`], [`verdict`], [`report`] | the result, and its formats |
-//! | within a bound | [`search`] | breadth-first search, and two faster searches that use how rows depend on each other |
-//! | | `zones` | the search for declarations with time |
-//! | without a bound | `simulation`, `evidence` | runs on the interpreter; the record that the next three share |
-//! | | `runs`, `cutoff`, `induction` | random runs; proofs by a few rows; proofs by a solver |
-//! | | `derived_bounds` | bounds that the user has not declared |
-//! | plan | [`check`], [`unbounded`] | the order of the methods, and the verdict from their evidence |
-//! | other uses | `comparison` | the test that generated code does what its declaration says |
-//! | | [`interactive`] | a session in which a person chooses the steps |
-//! | | `model` | a generated store as a model of stateright (feature `stateright`) |
-//! | | [`random_testing`] | generated code driven by random commands, beyond every bound |
+//! | item | use |
+//! |---|---|
+//! | [`system!`], [`GeneratedSystem`] | the checks of a generated store, as assertions |
+//! | [`CheckPlan`], [`Options`], [`Report`] | the same checks, with the result as a value |
+//! | `model` | a generated store as a model of stateright |
+//! | [`random_testing`] | generated code driven by random commands, beyond every bound |
 
+#[doc(hidden)]
+pub mod __private;
 mod bounded;
-pub mod check;
+mod check;
 mod comparison;
 mod cutoff;
 mod derived_bounds;
@@ -59,35 +48,41 @@ mod explored;
 mod generated_system;
 #[cfg(feature = "solver")]
 mod induction;
-pub mod interactive;
-#[doc(hidden)]
-pub mod internal;
-pub mod limits;
+mod interactive;
+mod limits;
 mod liveness;
-pub mod memory;
+mod memory;
 #[cfg(feature = "stateright")]
 pub mod model;
 mod options;
 mod plan;
-pub mod progress;
+mod progress;
 pub mod random_testing;
 mod random_values;
-pub mod report;
-pub mod rules;
+mod report;
+mod rules;
 mod runs;
-pub mod search;
+mod search;
 mod simulation;
-pub mod state_graph;
+mod state_graph;
 mod step;
-pub mod subject;
-#[doc(hidden)]
-pub mod support;
-pub mod task;
-pub mod unbounded;
+mod subject;
+mod support;
+mod task;
 mod zones;
 
 pub use generated_system::GeneratedSystem;
+pub use options::Options;
+pub use plan::CheckPlan;
 #[doc(inline)]
-pub use selvedge_report::{checklist, declaration, verdict};
+pub use selvedge_report::{report::Report, verdict::Verdict};
 #[cfg(feature = "stateright")]
 pub use stateright;
+
+use selvedge_report::{checklist, verdict};
+
+/// A declaration with the text that it was read from.
+pub mod declaration {
+    #[doc(inline)]
+    pub use selvedge_report::declaration::{CommandError, Declaration};
+}

@@ -103,7 +103,7 @@ impl Watch {
     }
 
     /// Starts a phase and resets the counters; `total` is an upper bound for the worlds to be found.
-    pub(crate) fn begin(&self, stage: Stage, total: Option<u64>) {
+    pub fn begin(&self, stage: Stage, total: Option<u64>) {
         for counter in [&self.found, &self.expanded] {
             counter.store(0, Ordering::Relaxed);
         }

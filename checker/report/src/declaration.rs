@@ -6,10 +6,12 @@ pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
 
-pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
+pub use derived::{with_bound, with_rules, with_system, without_text};
+pub use omissions::{NextStep, Omissions};
+pub use proof_file::{lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text};
+pub use refusal::{DeclarationError, RefusedDeclaration, examine_text, utf8_text};
 
 use crate::verdict::Exit;
-use omissions::Omissions;
 use selvedge_spec::export::Unexportable;
 use selvedge_spec::internal::{Examined, Problem, examine, examine_without_lints, render_problems};
 use selvedge_spec::ir::{Bound, SpanId, System};

@@ -3,7 +3,7 @@
 //! This code runs once for a check, so a release build of the command does not optimise it. Only the few functions that
 //! searches call in every step are `#[inline]`, so that they are compiled with the engine.
 //!
-//! Use these modules through `selvedge-engine`. Only its paths are stable.
+//! It is a part of `selvedge-engine`, and its own paths may change in any release.
 
 pub mod checklist;
 pub mod declaration;

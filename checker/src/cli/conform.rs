@@ -5,7 +5,7 @@ use super::target::Targets;
 use crate::conform;
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::time::Duration;
 
 #[derive(Debug, Args)]

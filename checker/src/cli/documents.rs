@@ -4,7 +4,7 @@ use super::destination::ResultDestination;
 use super::target::Targets;
 use super::{DocArgs, GraphArgs, GraphFormat};
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::docgen::{self, AnyState, Diagram};
 
 /// Prints a system's reference page.

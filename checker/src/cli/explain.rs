@@ -5,14 +5,13 @@ use super::output::{self, Output};
 use super::target::Targets;
 use crate::check::CheckOptions;
 use crate::systems::NamedSystem;
+use selvedge_engine::__private::rules::{Builtin, TimerRule};
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::report::Style;
-use selvedge_engine::report::internal::{Caption, hazard_text};
-use selvedge_engine::rules::{Builtin, TimerRule};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::report::{Caption, Style, hazard_text};
+use selvedge_report::verdict::Exit;
 use selvedge_spec::internal::ProblemCode;
 use selvedge_spec::spelling::nearest;
-use selvedge_systems::internal::{caption_of, hazards, main_bounds};
+use selvedge_systems::examples::{caption_of, hazards, main_bounds};
 use std::fmt::Write as _;
 
 /// The depth of the first search for a hazard. It finds most hazards, and a whole bound can take seconds.

@@ -6,9 +6,9 @@ use super::target::{CliTarget, Targets};
 use crate::check::CheckOptions;
 use crate::explorer::{Server, WebSession};
 use crate::sync::{mpsc, thread};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::sync::Arc;
 use std::time::Duration;
 

@@ -7,7 +7,7 @@ use super::target::{CliTarget, Targets};
 use crate::conform;
 use clap::{Args, ValueEnum};
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
 use selvedge_spec::internal::{filter_notes, loading_notes, summing_notes};
 use selvedge_spec::ir::System;

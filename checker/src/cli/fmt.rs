@@ -2,8 +2,9 @@
 
 use super::output::{self, Output};
 use clap::Args;
-use selvedge_engine::declaration::{CommandError, WIDTH, render_diagnostics, utf8_text};
-use selvedge_engine::verdict::Exit;
+use selvedge_engine::declaration::CommandError;
+use selvedge_report::declaration::{WIDTH, render_diagnostics, utf8_text};
+use selvedge_report::verdict::Exit;
 use selvedge_spec::format::{self, FormatError};
 use selvedge_spec::{render_lex_error, source};
 use std::io::Read;

@@ -5,7 +5,7 @@ use super::output;
 use crate::init::{Source, TEMPLATES, Template, crate_name};
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::fs;
 use std::path::{Path, PathBuf};
 

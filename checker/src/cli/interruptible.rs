@@ -1,8 +1,8 @@
 //! Reads a file or a pipe until it ends or the user interrupts, and reports progress.
 
 use super::output;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::support::numbers::grouped;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::support::numbers::grouped;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};

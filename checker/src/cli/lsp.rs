@@ -2,7 +2,7 @@
 
 use crate::lsp::{self, SessionEnd};
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 
 /// Runs the language server over stdin and stdout.
 pub(super) fn serve() -> Result<Exit, CommandError> {

@@ -1,8 +1,8 @@
 //! The output of `--trace-methods`, from which `benches/methods.sh` learns which methods add to a report.
 
-use selvedge_engine::check::PlanProgress;
-use selvedge_engine::report::{Extent, Report};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::PlanProgress;
+use selvedge_report::report::{Extent, Report};
+use selvedge_report::verdict::Verdict;
 
 pub(super) fn line_for(state: &PlanProgress<'_>) -> String {
     format!("method: {}\tresults so far: {}", state.method, state.report.map_or(0, results_in))

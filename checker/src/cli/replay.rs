@@ -7,7 +7,7 @@ use super::target::Targets;
 use crate::controller;
 use crate::replay::{SavedPath, promoted, render, replay as replay_path};
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::path::Path;
 
 /// Replays a path; with `--promote`, also writes a test.

@@ -6,7 +6,7 @@ use clap::{Args, CommandFactory};
 use clap_complete::Shell;
 use clap_mangen::Man;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, Args)]

@@ -1,8 +1,8 @@
 //! Ctrl-C and SIGTERM end a search early, so that it still reports its results.
 
+use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
 use std::sync::Arc;

@@ -3,15 +3,15 @@
 use super::output;
 use crate::check::{CheckOptions, EngineChoice, check_interpreted};
 use crate::systems::{NamedSystem, start_interpreted_session};
-use selvedge_engine::check::CheckPlan;
-use selvedge_engine::declaration::{CommandError, Declaration, Lints, RefusedDeclaration};
-use selvedge_engine::interactive::{DynSession, SessionInput};
-use selvedge_engine::internal::with_derived_bound;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::proof_path;
+use selvedge_engine::__private::interactive::{DynSession, SessionInput};
+use selvedge_engine::__private::unbounded::with_derived_bound;
+use selvedge_engine::CheckPlan;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_report::declaration::{Lints, RefusedDeclaration, proof_path};
+use selvedge_report::report::Report;
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::spelling::nearest;
-use selvedge_systems::internal::{is_default, main_bounds, main_engine};
+use selvedge_systems::examples::{is_default, main_bounds, main_engine};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 

@@ -3,9 +3,9 @@
 use super::output::{self, Output};
 use super::target::Targets;
 use super::{CheckArgs, check};
-use selvedge_engine::declaration::{CommandError, Declaration, Lints};
-use selvedge_engine::report::internal::proof_path;
-use selvedge_engine::verdict::Exit;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_report::declaration::{Lints, proof_path};
+use selvedge_report::verdict::Exit;
 use std::path::PathBuf;
 use std::time::Duration;
 

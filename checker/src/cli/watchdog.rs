@@ -5,9 +5,9 @@
 
 use crate::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use crate::sync::thread;
-use selvedge_engine::limits::{Limits, Stop};
-use selvedge_engine::memory::{addressable_bytes, bytes_in_use};
-use selvedge_engine::progress::Watch;
+use selvedge_engine::__private::limits::{Limits, Stop};
+use selvedge_engine::__private::memory::{addressable_bytes, bytes_in_use};
+use selvedge_engine::__private::progress::Watch;
 use std::time::{Duration, Instant};
 
 /// The time between two looks at the check.

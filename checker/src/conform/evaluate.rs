@@ -5,7 +5,7 @@
 
 use super::process::{NoAnswer, Process};
 use super::vectors::{Vector, Vectors};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::{World, wire};
 use selvedge_spec::ir::{Entity, EntityId, System};
 use serde::Serialize;

@@ -11,7 +11,7 @@ use super::guard_trace::evaluation;
 use super::instants::{shape, steps};
 use super::vectors::VectorSet;
 use selvedge_core::internal::deliveries;
-use selvedge_engine::unbounded::internal::example_steps;
+use selvedge_engine::__private::unbounded::example_steps;
 use selvedge_spec::interpret::{self, Input, RowChange, StepResult, World};
 use selvedge_spec::ir::{Bound, CommandId, Literal, System, Type};
 use std::collections::{BTreeSet, VecDeque};

@@ -8,7 +8,7 @@
 use super::instants::TimedStep;
 use super::related_rows;
 use super::single_row::SingleRowSearch;
-use selvedge_engine::report::instant_text;
+use selvedge_report::report::instant_text;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Input, Row, StepResult, World};
 use selvedge_spec::ir::{CommandId, OutcomeId, StateId, System};

@@ -9,8 +9,8 @@
 use super::Versions;
 use crate::inputs::CandidateValues;
 use fastrand::Rng;
-use selvedge_engine::internal::{DrawValues, share_tenant};
-use selvedge_engine::unbounded::internal::TimedCommand;
+use selvedge_engine::__private::random_testing::{DrawValues, share_tenant};
+use selvedge_engine::__private::unbounded::TimedCommand;
 use selvedge_spec::internal::places::{ValueSort, sort_of};
 use selvedge_spec::internal::values::{doubts, nth};
 use selvedge_spec::internal::{constants_in, outcome_conditions, range};

@@ -8,7 +8,7 @@ use super::logic::any;
 use super::outcomes::Differences;
 use super::proof::{ConditionProver, ProofResult, ScopedCondition};
 use super::{DiffDeadline, Versions};
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_spec::ir::{Command, Expr, System};
 use std::time::Instant;
 

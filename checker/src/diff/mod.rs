@@ -59,12 +59,12 @@ pub(crate) use paths::KnownPaths;
 pub use render::{json, text};
 
 use proof::ConditionProver;
-use selvedge_engine::check::Options;
-use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::__private::limits::Stop;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Stop;
-use selvedge_engine::report::internal::without_text;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::checklist::{Checklist, Finding};
+use selvedge_report::declaration::without_text;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::ir::System;
 use serde::Serialize;
 use std::time::Instant;

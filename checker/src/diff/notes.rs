@@ -2,7 +2,7 @@
 
 use super::proof::ProofMeans;
 use super::{Change, Concern};
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 
 /// The results of examining one claim.
 pub(super) struct Notes {

@@ -5,10 +5,10 @@
 //! of 1, both versions pay 0. So `Settle` gets a further outcome, whose guard is the condition for a difference, and
 //! the guided search seeks that outcome like any other.
 
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::unbounded::{TimedRun, runs_to_outcomes};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::internal::with_system;
-use selvedge_engine::unbounded::internal::{TimedRun, runs_to_outcomes};
+use selvedge_report::declaration::with_system;
 use selvedge_spec::ir::{CommandId, ExemptPart, Expr, System};
 use std::cell::OnceCell;
 

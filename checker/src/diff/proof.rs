@@ -10,7 +10,7 @@
 use super::logic::{FALSE, in_state};
 use super::restated_facts::with_new_facts;
 use super::{DiffDeadline, Versions};
-use selvedge_engine::unbounded::{ConditionSolver, Satisfiability};
+use selvedge_engine::__private::unbounded::{ConditionSolver, Satisfiability};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, System};
 use selvedge_spec::{guard_may_hold, ir};

@@ -1,9 +1,9 @@
 //! The result of a comparison as text and as JSON.
 
 use super::{Change, Compared, Concern};
-use selvedge_engine::checklist::{Checklist, Finding};
-use selvedge_engine::support::numbers::plural;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::support::numbers::plural;
+use selvedge_report::checklist::{Checklist, Finding};
+use selvedge_report::verdict::Verdict;
 use serde::Serialize;
 use std::fmt::Write as _;
 

@@ -1,7 +1,6 @@
 //! Builds HTML: markup is written in the source, and everything else is escaped.
 
-use selvedge_engine::report::internal::sequence_diagram;
-use selvedge_engine::report::{StepReport, code_spans};
+use selvedge_report::report::{StepReport, code_spans, sequence_diagram};
 use selvedge_spec::docgen::{Diagram, DiagramMarks};
 
 /// A piece of HTML.

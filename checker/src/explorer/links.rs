@@ -3,8 +3,8 @@
 //! A link such as `/w/FINGERPRINT/3.7` names a whole path, here the commands 3 and 7 of the bound.
 
 use super::session::WebSession;
+use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::state_graph::{Action, Delivery};
 use selvedge_spec::source;
 
 /// The greatest length of a path.

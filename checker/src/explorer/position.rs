@@ -2,9 +2,9 @@
 
 use super::links::{LinkError, MAX_STEPS};
 use super::session::WebSession;
-use selvedge_engine::interactive::{StateView, StepPreview};
-use selvedge_engine::report::{FirstRowReport, StepReport, describe_path_from};
-use selvedge_engine::state_graph::{Action, Delivery, PathStep};
+use selvedge_engine::__private::interactive::{StateView, StepPreview};
+use selvedge_engine::__private::state_graph::{Action, Delivery, PathStep};
+use selvedge_report::report::{FirstRowReport, StepReport, describe_path_from};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::System;
 use std::sync::Arc;

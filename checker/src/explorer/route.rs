@@ -8,8 +8,8 @@ use super::request::{PageRequest, Refusal, field};
 use super::response::Response;
 use super::session::WebSession;
 use crate::replay::saved_from;
-use selvedge_engine::report::THEME;
-use selvedge_engine::state_graph::Action;
+use selvedge_engine::__private::state_graph::Action;
+use selvedge_report::report::THEME;
 use selvedge_spec::ir::RuleKind;
 
 /// Answers a request.

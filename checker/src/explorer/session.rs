@@ -3,11 +3,11 @@
 //! It keeps no current world. Each request names a whole path (`links`), which is executed from the start (`position`).
 
 use super::links::fingerprint;
+use selvedge_engine::__private::interactive::{DynSession, SearchResult, SessionInput};
+use selvedge_engine::__private::rules::{RuleInfo, rules_of};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::interactive::{DynSession, SearchResult, SessionInput};
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::{RuleInfo, rules_of};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::ir::{Bound, System};
 use selvedge_spec::{Diagnostic, interpret, source};
 use std::sync::{Arc, OnceLock};

@@ -1,9 +1,9 @@
 //! The rules that a check of the explored bound finds violated, and the paths that show it.
 
 use super::session::WebSession;
-use selvedge_engine::report::{FirstRowReport, Report, RuleReport, StepReport};
-use selvedge_engine::state_graph::{Action, Delivery};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::state_graph::{Action, Delivery};
+use selvedge_report::report::{FirstRowReport, Report, RuleReport, StepReport};
+use selvedge_report::verdict::Verdict;
 
 impl WebSession {
     /// Hands over the report of a check within the session's bound. The pages then name its violations. A

@@ -3,8 +3,8 @@
 //! They establish the claim only if the user has limited it to some bounds, and each of those was searched to its end.
 
 use super::bounds::BoundChoice;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::System;
 use std::collections::BTreeMap;
 

@@ -13,9 +13,9 @@ use super::bound_results::BoundResults;
 use super::evidence::{Conclusion, Inheritance};
 use super::influence::Cone;
 use super::phases::{Phases, Purpose};
-use selvedge_engine::checklist::EntryId;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::EntryId;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{Rule, RuleKind, System};
 
 /// The built-in rule for entities that are `resettable`.

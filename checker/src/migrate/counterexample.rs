@@ -11,8 +11,7 @@ use super::backfill::ROW_COMMAND;
 use super::evidence::{Conclusion, RefutingRun};
 use super::phases::MIGRATION;
 use super::union::Union;
-use selvedge_engine::report::internal::{PathPart, folded};
-use selvedge_engine::report::{ChangedRow, RuleReport, StepReport, first_rows_text, skew_text};
+use selvedge_report::report::{ChangedRow, PathPart, RuleReport, StepReport, first_rows_text, folded, skew_text};
 use selvedge_spec::ir::EntityId;
 
 /// The conclusion from a counterexample of a phased system. Its text begins with `words`.

@@ -13,13 +13,14 @@ use super::phases::Phases;
 use super::union::{CodeVersion, Union};
 use super::version_check::keep_resettable_within;
 use crate::diff::KnownPaths;
-use selvedge_engine::check::{Options, check_interpreted};
+use selvedge_engine::__private::check::check_interpreted;
+use selvedge_engine::__private::limits::{Limits, Stop};
+use selvedge_engine::__private::progress::Stage;
+use selvedge_engine::__private::unbounded::{ProofTask, Proofs, prove_with_invariants};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::internal::reset_progress;
-use selvedge_engine::limits::{Limits, Stop};
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::{proof_text, with_proof_text, with_system};
-use selvedge_engine::unbounded::internal::{ProofTask, Proofs, prove_with_invariants};
+use selvedge_report::declaration::{proof_text, with_proof_text, with_system};
+use selvedge_report::report::Report;
 use selvedge_spec::ir::{Rule, System};
 use std::time::Instant;
 
@@ -93,7 +94,7 @@ impl<'a> MigrationEngine<'a> {
     }
 
     pub(super) fn announce<'r>(&self, method: &str, rules: impl Iterator<Item = &'r str>) {
-        reset_progress(&self.options.watch);
+        self.options.watch.begin(Stage::Worlds, None);
         (self.observer)(method, &rules.collect::<Vec<_>>());
     }
 

@@ -8,8 +8,8 @@ use super::bound_results::BoundResults;
 use super::bounds::BoundChoice;
 use super::union::Union;
 use super::version_check::VersionCheck;
-use selvedge_engine::checklist::Finding;
-use selvedge_engine::unbounded::Induction;
+use selvedge_engine::__private::unbounded::Induction;
+use selvedge_report::checklist::Finding;
 use selvedge_spec::ir::System;
 use selvedge_sql_schema::{Migration, ProblemKind};
 

@@ -20,9 +20,10 @@ use super::phases::Phases;
 use super::premises::needs_test;
 use super::senders::with_any_inputs;
 use super::union::CodeVersion;
+use selvedge_engine::__private::unbounded::{
+    Induction, Inference, ProofTask, Proofs, all_invariants, prove_with_invariants,
+};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs, all_invariants, prove_with_invariants};
 use selvedge_spec::ir::{Bound, Expr, Rule, RuleKind};
 use std::collections::BTreeSet;
 

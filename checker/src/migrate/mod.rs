@@ -71,10 +71,10 @@ mod with_messages;
 use engine::MethodObserver;
 use premises::RowPremises;
 use rules::{RuleClaims, RuleFindings};
-use selvedge_engine::check::Options;
-use selvedge_engine::checklist::{Checklist, Finding};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::{Checklist, Finding};
+use selvedge_report::verdict::Verdict;
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions, MigrationRequest, plan_migration};
 use step_findings::{StepEntries, StepFindings};
 

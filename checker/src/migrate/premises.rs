@@ -25,7 +25,7 @@ use super::legal::condition_of_rule;
 use super::old_rows::{OldRows, TRUE};
 use super::renumber::Renumber;
 use super::union::Union;
-use selvedge_engine::unbounded::internal::Proofs;
+use selvedge_engine::__private::unbounded::Proofs;
 use selvedge_spec::ir::{EntityId, Expr, Rule, System};
 use selvedge_spec::print::Printer;
 use selvedge_sql_schema::{Premise, is_constraint};

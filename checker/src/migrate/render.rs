@@ -6,8 +6,8 @@
 
 use super::evidence::REFUSED_ALREADY;
 use super::{DATA, JudgedMigration, MESSAGES, OVERLAP, PREMISES, ROWS, SETTLED, TENANTS, VALUES, WRITES};
-use selvedge_engine::checklist::Finding;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::Finding;
+use selvedge_report::verdict::Verdict;
 
 /// The claims that are printed only if they are not established. One that is refuted ends the work.
 const PREREQUISITES: [&str; 7] = [DATA, ROWS, OVERLAP, TENANTS, MESSAGES, WRITES, PREMISES];

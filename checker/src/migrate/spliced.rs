@@ -8,7 +8,7 @@ use super::influence::changed_commands;
 use super::phases::{PHASE_KEY, RunSystem};
 use super::union::{CodeVersion, Union};
 use crate::diff::convert_input;
-use selvedge_engine::unbounded::internal::{TimedCommand, TimedRun};
+use selvedge_engine::__private::unbounded::{TimedCommand, TimedRun};
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;

@@ -7,12 +7,11 @@ use super::evidence::{ClaimEvidence, Conclusion};
 use super::rules::RuleClaims;
 use super::{DATA, MEANING, MESSAGES, MigrateOptions, OVERLAP, ROWS, TENANTS, VALUES, WRITES, incomplete};
 use crate::diff::{meaning_mismatch, owner_in};
-use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::{Checklist, EntryId, Finding};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{Entity, Field, System};
-use selvedge_sql_schema::internal::unknown_values;
-use selvedge_sql_schema::{Migration, Problem, ProblemKind};
+use selvedge_sql_schema::{Migration, Problem, ProblemKind, unknown_values};
 
 /// The entries with which each checklist begins.
 #[derive(Clone, Copy)]

@@ -2,13 +2,14 @@
 
 use super::engine::{MigrationEngine, reason};
 use super::union::CodeVersion;
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
-use selvedge_engine::checklist::Finding;
+use selvedge_engine::__private::check::PlanProgress;
+use selvedge_engine::__private::rules::{Builtin, TimerRule};
+use selvedge_engine::__private::unbounded::with_kept_paths_only;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::internal::with_kept_paths_only;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::with_rules;
-use selvedge_engine::rules::{Builtin, TimerRule};
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::checklist::Finding;
+use selvedge_report::declaration::with_rules;
+use selvedge_report::report::Report;
 use selvedge_spec::ir::System;
 use std::cell::OnceCell;
 

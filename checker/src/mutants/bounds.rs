@@ -4,11 +4,10 @@
 
 use super::Mutant;
 use super::derived_bounds::{sharpened, widened};
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::search::{ReachableRows, list_commands};
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::internal::list_commands;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::search::ReachableRows;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Bound, CommandId, Inbox, System};
 use std::sync::Arc;

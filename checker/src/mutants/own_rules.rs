@@ -8,10 +8,10 @@
 
 use super::threads::for_each_mutant;
 use super::{FaultKind, Mutant, MutantResult, Survey, SurveyWatch, mutants_of};
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::check::RefutationPlan;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::internal::RefutationPlan;
-use selvedge_engine::report::internal::with_system;
+use selvedge_report::declaration::with_system;
 use serde::Serialize;
 
 /// The killed mutants that change the declaration, by whether a declared rule objects to them.

@@ -12,10 +12,10 @@
 use super::runner::MutantRunner;
 use super::subject::MutatedSystem;
 use super::{Mutant, MutantResult};
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::unbounded::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::CommandError;
-use selvedge_engine::report::Report;
-use selvedge_engine::unbounded::internal::{ChangedCommands, RunEffort, seek_violation, seek_violations_together};
+use selvedge_report::report::Report;
 use std::sync::Arc;
 
 /// The name of the bound in a result that comes from random runs.

@@ -9,10 +9,10 @@ use super::subject::MutatedSystem;
 use super::threads::for_each_mutant;
 use super::{Case, Mutant, MutantResult, Survey, mutants_of};
 use crate::check::{CheckOptions, check_subject};
+use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::progress::Watch;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Exit;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

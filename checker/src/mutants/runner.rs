@@ -17,12 +17,12 @@ use super::subject::MutatedSystem;
 use super::{FaultKind, Mutant, MutantResult, Proof};
 use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
 use crate::diff::{CommandLikeness, command_likenesses};
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -9,7 +9,7 @@
 use super::bounds::SurveyBound;
 use super::fault::{FaultMemory, FaultlessStep, InterpreterFault};
 use super::{FaultKind, Mutant};
-use selvedge_engine::subject::{Fault, Observed, Opaque, Subject, ViewRows};
+use selvedge_engine::__private::subject::{Fault, Observed, Opaque, Subject, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, System};

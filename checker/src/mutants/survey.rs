@@ -3,7 +3,7 @@
 //! A *mutant* is the system with one seeded fault, which some rule should find. It is *equivalent* if it behaves like
 //! the system nevertheless.
 
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 
 /// The result for one mutant.
 #[derive(Clone, Debug, PartialEq, Eq)]

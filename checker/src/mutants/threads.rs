@@ -4,7 +4,7 @@ use super::{Mutant, SurveyWatch};
 use crate::sync::atomic::{AtomicUsize, Ordering};
 use crate::sync::thread;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 
 /// The result of each mutant, in order, for any number of threads; `None` after an interruption.
 pub(super) fn for_each_mutant<T: Send>(

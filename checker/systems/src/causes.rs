@@ -7,7 +7,7 @@
 //! `names` lists the hazards that have the cause. Without `has_paths`, it names a defect of the document instead, which
 //! only reading finds.
 
-use selvedge_engine::report::internal::{Blame, Cause};
+use selvedge_report::report::{Blame, Cause};
 
 pub(crate) const LOOM_AGENT: &[Cause] = &[
     Cause {

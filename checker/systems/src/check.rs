@@ -1,18 +1,18 @@
 //! Options of a check on the command line: those of the engine, and the policy of an example system's controller.
 
 use crate::controller::reconcile::Policy;
-use selvedge_engine::check as engine;
+use selvedge_engine::__private::check as engine;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::subject::Subject;
+use selvedge_engine::__private::unbounded::UnboundedOptions;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::report::Report;
-use selvedge_engine::subject::Subject;
-use selvedge_engine::unbounded::UnboundedOptions;
+use selvedge_report::report::Report;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 
-pub use selvedge_engine::check::EngineChoice;
+pub use selvedge_engine::__private::check::EngineChoice;
 
 /// Options of a check.
 #[derive(Clone, Debug, Default)]
@@ -41,8 +41,8 @@ pub struct CheckOptions {
 impl CheckOptions {
     /// The options for [`selvedge_engine`].
     #[must_use]
-    pub fn for_engine(&self) -> engine::Options {
-        engine::Options {
+    pub fn for_engine(&self) -> selvedge_engine::Options {
+        selvedge_engine::Options {
             bound: self.bound.clone(),
             engine: self.engine,
             limits: self.limits,

@@ -5,7 +5,6 @@
 mod causes;
 pub mod check;
 pub mod controller;
-#[doc(hidden)]
-pub mod internal;
+pub mod examples;
 pub mod replay;
 pub mod systems;

@@ -4,12 +4,12 @@
 use crate::check::CheckOptions;
 use crate::controller;
 use selvedge::Store;
+use selvedge_engine::__private::interactive::{DynSession, Session, SessionInput};
+use selvedge_engine::__private::subject::Interpreted;
 use selvedge_engine::GeneratedSystem;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::interactive::{DynSession, Session, SessionInput};
-use selvedge_engine::report::Report;
-use selvedge_engine::subject::Interpreted;
 use selvedge_model::{container, loom_agent, worker_deployment};
+use selvedge_report::report::Report;
 use std::ops::Deref;
 use std::sync::Arc;
 

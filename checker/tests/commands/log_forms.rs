@@ -6,7 +6,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use serde_json::{Value, json};
 use std::io::Write;

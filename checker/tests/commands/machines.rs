@@ -1,8 +1,8 @@
 //! The short form and Rust types in the commands, and in checks of generated code.
 
 use super::support::{ROOT, Scratch, run_in};
-use selvedge_engine::check::Options;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 mod radio {

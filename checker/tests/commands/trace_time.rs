@@ -1,9 +1,9 @@
 //! `selvedge trace` with declarations that read the clock.
 
 use selvedge::{Store, Timestamp, wire};
-use selvedge_checker::engine::declaration::Declaration;
-use selvedge_checker::engine::verdict::Verdict;
 use selvedge_checker::logs::{self, TraceOptions};
+use selvedge_engine::declaration::Declaration;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::systems::plans::{PlansStore, SOURCE};
 use serde_json::{Value, json};
 

@@ -5,11 +5,12 @@ use super::{decided_text, designs_in};
 use crate::plan::laws::{assert_nothing_lost, refuted, with_kept_proofs};
 use crate::plan::planned;
 use crate::unbounded::support::{declared, shown};
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
+use selvedge_engine::__private::check::PlanProgress;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::with_proof_text;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::declaration::with_proof_text;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::{first_seed, need, scaled};
 
 /// The designs whose rule is false with wider types, since their counter saturates at a constant. The path has 2^32 steps.

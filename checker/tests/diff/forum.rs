@@ -1,7 +1,7 @@
 //! Changes of initial states, of the limits of texts, of a built key, and of a condition on other rows.
 
 use super::{compare, parse};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::systems::forum::SOURCE;
 
 #[test]

@@ -11,7 +11,7 @@ mod random;
 mod time;
 
 use selvedge_checker::diff::{Compared, compare_with};
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::ir::System;
 use std::sync::Arc;

@@ -2,8 +2,8 @@
 
 use super::{compare, parse};
 use selvedge_checker::diff::{Compared, compare_with, json, text};
-use selvedge_engine::check::Options;
-use selvedge_engine::verdict::Exit::{self, Holds, Inconclusive, Violated};
+use selvedge_engine::Options;
+use selvedge_report::verdict::Exit::{self, Holds, Inconclusive, Violated};
 use selvedge_tests::need;
 use serde_json::Value as Json;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Changes of the parameters, the order and the actor of a view, and of supplied values.
 
 use super::{compare, parse};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 
 const SOURCE: &str = "context shop.carts {
     actor till;

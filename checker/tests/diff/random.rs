@@ -4,7 +4,7 @@ use super::brute_force::{Difference, difference, replay};
 use super::{compare, edits, parse};
 use fastrand::Rng;
 use selvedge_checker::diff::{Concern, text};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::ir::System;
 use selvedge_tests::generator::{Drawn, Generator};
 use selvedge_tests::{need, scaled};

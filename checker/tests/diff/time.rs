@@ -1,7 +1,7 @@
 //! Changes of deadlines, timers and the assumptions about them.
 
 use super::{compare, parse};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::systems::plans::SOURCE;
 
 #[test]

@@ -2,8 +2,8 @@
 
 use super::support::{DOOR, ENGINES, assert_violated, changed, declared, door_with, ended, interpreted, rule, within};
 use selvedge_checker::check::EngineChoice;
-use selvedge_engine::rules::Builtin;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::rules::Builtin;
+use selvedge_report::verdict::Verdict;
 
 /// Rules named `r` that the door violates, with the length of the path.
 const BROKEN: &[(&str, usize)] = &[

@@ -1,6 +1,6 @@
 //! A system under check with one seeded fault: doors that otherwise behave like the interpreter.
 
-use selvedge_engine::subject::{Fault, Interpreted, Observed, Subject, ViewRows};
+use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject, ViewRows};
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, ErrorId, EventId, OutcomeId, Payload, StateId, System};

@@ -3,9 +3,9 @@
 use super::cli::run;
 use super::support::{ENGINES, assert_violated, declared, ended, interpreted, within};
 use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::Scratch;
 
 /// Two counters up to 30. The guard can relate the rows, or read the clock.

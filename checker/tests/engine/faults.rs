@@ -2,9 +2,9 @@
 
 use super::support::{ENGINES, LOOM_AGENT, assert_violated, changed, generated, loom_agent, within};
 use selvedge_checker::check::EngineChoice;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
 use selvedge_model::loom_agent::LoomAgents;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use std::collections::BTreeSet;
 
 /// A change of the declaration, the rule that detects it, and the length of the path.

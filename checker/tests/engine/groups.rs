@@ -2,10 +2,10 @@
 
 use super::support::{declared, interpreted, rule};
 use selvedge_checker::check::CheckOptions;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 /// A counter that reports its end. `#` stands for the name of the group.
 const GROUP: &str = "

@@ -4,7 +4,7 @@
 use super::support::{DOOR, ENGINES, changed, declared, interpreted, rule, within};
 use selvedge_checker::check::{CheckOptions, EngineChoice};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// The text of a file in the folder `language`.
 macro_rules! text {

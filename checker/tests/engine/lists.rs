@@ -3,11 +3,11 @@
 use crate::commands::support::run;
 use selvedge::{Store, wire};
 use selvedge_checker::check::{CheckOptions, check_interpreted};
-use selvedge_checker::engine::check as engine;
-use selvedge_checker::engine::subject::Generated;
 use selvedge_checker::logs::{TraceOptions, trace};
+use selvedge_engine::__private::check as engine;
+use selvedge_engine::__private::subject::Generated;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::wire::decode_reply;
 use selvedge_tests::Scratch;
 use serde_json::json;
@@ -28,7 +28,7 @@ fn declared(text: &str) -> Declaration {
 }
 
 fn assert_holds<S: Store + 'static>(text: &str) {
-    let report = engine::check_subject(&declared(text), &engine::Options::default(), |system, commands| {
+    let report = engine::check_subject(&declared(text), &selvedge_engine::Options::default(), |system, commands| {
         Generated::<S>::new(system.clone(), commands)
     })
     .expect("a bound");

@@ -1,12 +1,12 @@
 //! The public model of stateright has the worlds and the violations of a check, or refuses the declaration.
 
 use super::support::{LOOM_AGENT, generated, loom_agent, within};
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::GeneratedSystem;
-use selvedge_engine::check::EngineChoice;
 use selvedge_engine::model::{ModelAction, StoreModel};
 use selvedge_engine::stateright::{Checker, Model};
-use selvedge_engine::verdict::Verdict;
 use selvedge_model::loom_agent::{LoomAgentState, LoomAgents};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::systems::{deliveries, plans};
 use std::collections::BTreeSet;
 

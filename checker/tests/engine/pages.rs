@@ -2,7 +2,7 @@
 
 use super::support::{changed, declared, generated, interpreted, rule, within};
 use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 mod shelves {
     selvedge::lifecycle!(file = "tests/engine/shelves.life");

@@ -3,11 +3,11 @@
 use super::doors::{Planted, Taken};
 use super::support::{DOOR, ENGINES, assert_violated, declared, subject, within};
 use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::rules::Builtin;
+use selvedge_engine::__private::subject::Fault;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Builtin;
-use selvedge_engine::subject::Fault;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

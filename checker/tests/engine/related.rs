@@ -3,8 +3,8 @@
 use super::support::{ENGINES, declared, interpreted, rule, within};
 use crate::commands::support::run;
 use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::Scratch;
 
 /// A queue of tickets, which are drawn in the order of their numbers and carry one of some marks.

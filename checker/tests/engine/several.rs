@@ -4,7 +4,7 @@ use super::support::{ENGINES, assert_violated, changed, declared, declared_rust,
 use selvedge::Store;
 use selvedge_checker::check::EngineChoice;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// Two-phase commit, generated from the text that the tests of the interpreter use.
 #[allow(unreachable_pub, missing_docs, clippy::pedantic, reason = "written for a crate of its own")]

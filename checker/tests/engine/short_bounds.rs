@@ -3,8 +3,8 @@
 use super::support::{changed, declared, ended, interpreted};
 use selvedge_checker::check::CheckOptions;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::{Drawn, Generator};
 
 const LOANS: &str = r#"context library.loans {

@@ -3,8 +3,8 @@
 
 use super::support::{assert_violated, declared, subject, within};
 use selvedge_checker::check::EngineChoice;
-use selvedge_engine::report::Report;
-use selvedge_engine::subject::{Fault, Interpreted, Observed, Subject};
+use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
+use selvedge_report::report::Report;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System};

@@ -2,11 +2,11 @@
 
 use selvedge::Store;
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
+use selvedge_engine::__private::subject::{Generated, Subject};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::subject::{Generated, Subject};
-use selvedge_engine::verdict::Verdict;
 use selvedge_model::loom_agent;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;

@@ -5,8 +5,8 @@ use super::support::{
 };
 use selvedge_checker::check::{CheckOptions, EngineChoice};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 /// Rules over several doors: they hold, are violated at different depths, are reached, or are vacuous.
 const RULES: &[&str] = &[

@@ -2,9 +2,9 @@
 
 use super::support::{ENGINES, LOOM_AGENT, declared, ended, generated, interpreted, loom_agent, rule, within};
 use selvedge_checker::check::EngineChoice;
-use selvedge_checker::engine::report::{Change, Late, Report, Share, StepReport};
-use selvedge_checker::engine::verdict::Verdict;
 use selvedge_model::loom_agent::LoomAgents;
+use selvedge_report::report::{Change, Late, Report, Share, StepReport};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::RuleKind;
 
 struct Size {

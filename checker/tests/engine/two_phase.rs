@@ -2,7 +2,7 @@
 
 use super::support::{ENGINES, assert_violated, changed, declared, ended, interpreted, within};
 use selvedge_checker::check::EngineChoice;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 const TWO_PHASE: &str = include_str!("two_phase.life");
 

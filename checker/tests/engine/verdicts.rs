@@ -2,10 +2,10 @@
 
 use super::support::{DOOR, ENGINES, assert_violated, changed, declared, door_with, ended, interpreted, rule, within};
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::{Exit, Verdict};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::ir::{
     Comparison, Expr, Facts, FieldId, Literal, Path, Presence, Root, RuleBody, Slot, Step, System,
 };

@@ -3,10 +3,10 @@
 use crate::engine::cli::{WHOLE_CHECK, assert_refused, run};
 use crate::unbounded::support::{checked, rule, shown};
 use selvedge_checker::systems::NamedSystem;
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::RuleReport;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::RuleReport;
+use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

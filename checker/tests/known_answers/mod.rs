@@ -7,8 +7,8 @@ mod paths;
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use std::path::Path;
 
 /// A specification and its result.

@@ -2,14 +2,13 @@
 //! compiled, so that its rows are loaded as a service loads stored ones.
 
 use super::ENGINES;
-use selvedge_checker::engine::GeneratedSystem;
-use selvedge_checker::engine::check::Options;
-use selvedge_checker::engine::interactive::SessionInput;
-use selvedge_checker::engine::state_graph::{Action, Delivery};
 use selvedge_checker::replay::{SavedPath, promoted, replay};
+use selvedge_engine::__private::interactive::SessionInput;
+use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::random_testing::{Drive, drive};
-use selvedge_engine::report::{Report, RuleReport, json};
+use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_report::report::{Report, RuleReport, json};
 use selvedge_spec::interpret::{commands, first_worlds};
 use selvedge_spec::{parse_search_condition, source};
 

@@ -3,7 +3,7 @@
 use super::edits::{first_version, next_versions};
 use super::{json, run, seeds};
 use fastrand::Rng;
-use selvedge_engine::rules::rules_of;
+use selvedge_engine::__private::rules::rules_of;
 use selvedge_tests::generator::Drawn;
 use selvedge_tests::{Scratch, need};
 

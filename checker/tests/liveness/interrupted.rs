@@ -2,10 +2,10 @@
 
 use super::support::{ENGINES, declared, tickets, within};
 use selvedge_checker::check::{CheckOptions, check_subject};
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::subject::{Fault, Interpreted, Observed, Subject};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
 use std::sync::Arc;

@@ -5,12 +5,12 @@ use super::support::{ENGINES, within};
 use selvedge::Store;
 use selvedge::wire::WireError;
 use selvedge_checker::check::{EngineChoice, check_subject};
+use selvedge_engine::__private::subject::Generated;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::model::StoreModel;
-use selvedge_engine::report::Report;
 use selvedge_engine::stateright::{Checker, Model};
-use selvedge_engine::subject::Generated;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 use std::sync::Arc;
 

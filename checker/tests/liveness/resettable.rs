@@ -1,7 +1,7 @@
 //! Entities declared `resettable`.
 
 use super::support::{ENGINES, checked, declared, rule, within};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// A machine that can restart while its counter is below the limit. From `Worn` it can return if the guard `MENDED`
 /// allows it.

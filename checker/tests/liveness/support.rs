@@ -2,8 +2,8 @@
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 
 pub(crate) const ENGINES: [EngineChoice; 3] = [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright];
 

@@ -4,7 +4,7 @@ use crate::commands::support::SELVEDGE;
 use crate::manual::page::{Page, root};
 use clap::{Arg, Command};
 use selvedge_checker::cli;
-use selvedge_engine::rules::Builtin;
+use selvedge_engine::__private::rules::Builtin;
 use std::fmt::Write as _;
 
 /// The marks around the generated part.

@@ -2,7 +2,7 @@
 
 use super::{judge, options, printed};
 use selvedge_checker::migrate::MigrateOptions;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 use std::time::Duration;
 

@@ -3,7 +3,7 @@
 use super::cases::without_solver;
 use super::{expect_of, versions};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_sql_schema::{Dialect, MigrationOptions, migration};
 
 /// A new rule relates a new field to `amount`, which `EDIT` changes. Only a paid claim that is locked is repaid.

@@ -3,9 +3,9 @@
 use super::cases::{expect, next, without_solver};
 use super::{declare, expect_of, judge, options, printed, versions};
 use selvedge_checker::migrate::MigrateOptions;
-use selvedge_engine::check::CheckPlan;
-use selvedge_engine::checklist::Finding;
-use selvedge_engine::verdict::Exit;
+use selvedge_engine::CheckPlan;
+use selvedge_report::checklist::Finding;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::generator::Generator;
 use selvedge_tests::{first_seed, need, scaled};
 

@@ -2,7 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{expect_of, versions};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 
 #[test]
 fn a_hang_beyond_the_first_bound_does_not_pass() {

@@ -2,7 +2,7 @@
 
 use super::cases::without_solver;
 use super::{expect_of, judge, options, versions};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 
 /// The old guard is off by one.

@@ -13,9 +13,9 @@ mod time;
 mod unproved;
 
 use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_sql_schema::{Dialect, MigrationOptions};
 
 fn declare(text: &str) -> Declaration {

@@ -4,7 +4,7 @@ use super::brute_force::{Migration, TRIGGERS};
 use super::{judge, options, printed};
 use fastrand::Rng;
 use selvedge_checker::migrate::MigrateOptions;
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 use selvedge_spec::ir::RuleBody;
 use selvedge_sql_schema::{MigrationRequest, plan_migration};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Version};

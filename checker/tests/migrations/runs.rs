@@ -3,7 +3,7 @@
 use super::cases::{expect, next, without_solver};
 use super::options;
 use selvedge_checker::migrate::MigrateOptions;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 
 const SHOP: &str = r#"#[allow(events_rebuild_rows, reason = "the events only notify")]

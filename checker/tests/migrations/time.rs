@@ -2,7 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{judge, options, printed};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 
 const LOANS: &str = r#"context test.loans @ "1" {

@@ -2,7 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{declare, judge_migration, options};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 
 const NO_OPTIONS: &[&str] = &[];

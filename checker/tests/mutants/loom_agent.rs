@@ -1,10 +1,10 @@
 //! The mutants of `LoomAgent`: their number, the rules that kill them, and why the survivors are equivalent.
 
 use crate::mutants::{assert_killed, case, survey, those};
-use selvedge_checker::engine::declaration::Declaration;
 use selvedge_checker::mutants::{MutantResult, Survey, mutants_of};
 use selvedge_checker::systems::NamedSystem;
-use selvedge_engine::verdict::Exit;
+use selvedge_engine::declaration::Declaration;
+use selvedge_report::verdict::Exit;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 

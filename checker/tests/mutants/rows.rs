@@ -3,7 +3,7 @@
 use crate::mutants::{assert_killed, survey, those};
 use selvedge_checker::mutants::{MutantResult, Survey, mutants_of};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use std::collections::BTreeMap;
 
 const HALL: &str = include_str!("../engine/hall.life");

@@ -2,13 +2,13 @@
 
 use super::queues::{self, Reached, TICKS};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::search::Lockstep;
-use selvedge_engine::state_graph::{Action, Clock, Delivery, SystemState};
-use selvedge_engine::subject::{Interpreted, Opaque};
-use selvedge_engine::task::Task;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::search::Lockstep;
+use selvedge_engine::__private::state_graph::{Action, Clock, Delivery, SystemState};
+use selvedge_engine::__private::subject::{Interpreted, Opaque};
+use selvedge_engine::__private::task::Task;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::internal::{has_uncounted_copies, is_in_transaction};
 use selvedge_spec::interpret::{self, Scope, is_repeat};
 use selvedge_spec::ir::{Inbox, RuleBody, RuleKind, System};

@@ -3,9 +3,9 @@
 use super::report;
 use crate::time::edited;
 use crate::unbounded::support::{checked, rule, shown};
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_spec::ir::{Expr, RuleBody};
 use std::sync::Arc;
 

@@ -4,8 +4,8 @@ use super::{example, report};
 use crate::time::edited;
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown};
 use crate::witnesses::small::agree;
-use selvedge_engine::check::Options;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// An example, a part of it, the faulty form of that part, and the rule that finds the fault.

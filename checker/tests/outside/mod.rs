@@ -10,9 +10,9 @@ mod replay;
 mod tools;
 
 use crate::unbounded::support::checked;
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 
 fn example_path(name: &str) -> String {
     format!("{}/../examples/outside/{name}.life", env!("CARGO_MANIFEST_DIR"))

@@ -5,8 +5,8 @@ use super::report;
 use crate::plan::{planned, without_solver};
 use crate::time::edited;
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
 
 /// Asserts the verdicts of some rules. A complete check must also agree with the explicit queues.
 #[track_caller]

@@ -4,10 +4,11 @@ use super::comparison::agrees_with_queues;
 use crate::random::programs::{checking, programs};
 use crate::random::{count, found};
 use crate::unbounded::support::checked;
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
 use selvedge_tests::scaled;
 

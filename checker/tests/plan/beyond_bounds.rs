@@ -2,8 +2,9 @@
 
 use super::{ALARM, HOTEL, PRIVATE, assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
-use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
+use selvedge_engine::__private::check::PlanProgress;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
 use selvedge_tests::need;
 use std::cell::RefCell;
 

@@ -2,10 +2,10 @@
 
 use super::{planned, with_items, without_solver};
 use crate::unbounded::support::{declared, rule, shown};
-use selvedge_engine::check::CheckPlan;
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::CheckPlan;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 /// Checks a text by runs alone. A search of arrangements would count too, for seconds.
 pub(super) fn searched(text: &str) -> Report {

@@ -2,7 +2,7 @@
 
 use super::{assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::shown;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// `Jammed` needs a level that no transition sets. The static analysis cannot tell, because it relates two fields.
 const VALVE: &str = "ON_MACHINE machine Valve {

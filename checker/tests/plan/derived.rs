@@ -2,8 +2,8 @@
 
 use super::{ALARM, assert_holds_only_within_bound, assert_rule, planned, with_items};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::need;
 
 /// Parcels that `Send` ships under a guard.

@@ -3,9 +3,10 @@
 use super::{planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict::{self, Holds, Violated};
+use selvedge_report::verdict::Verdict::{self, Holds, Violated};
 use selvedge_tests::need;
 
 const YARD: &str = r#"context yard @ "1" {

@@ -2,9 +2,9 @@
 
 use super::{assert_rule, planned, with_items};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::report::Extent;
-use selvedge_engine::verdict::Verdict::{Holds, Violated};
+use selvedge_engine::Options;
+use selvedge_report::report::Extent;
+use selvedge_report::verdict::Verdict::{Holds, Violated};
 use selvedge_tests::need;
 
 const LIBRARY: &str = "context library {

@@ -2,11 +2,11 @@
 
 use super::planned;
 use crate::unbounded::support::{declared, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::report::internal::with_proof_text;
-use selvedge_engine::report::{Extent, Report};
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::declaration::with_proof_text;
+use selvedge_report::report::{Extent, Report};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::outline::{Command, Sender};
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};

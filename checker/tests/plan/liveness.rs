@@ -2,9 +2,9 @@
 
 use super::{assert_holds_only_within_bound, assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::report::internal::Omissions;
-use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_engine::Options;
+use selvedge_report::declaration::Omissions;
+use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::need;
 
 /// Clients can raise `polls` for ever, so no bound with all their commands has an end.

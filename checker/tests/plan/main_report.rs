@@ -2,9 +2,9 @@
 
 use super::{planned, with_items, without_solver};
 use crate::unbounded::support::{declared, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_tests::need;
 
 /// A sender has two different messages, so a capacity of one is too small.

@@ -17,10 +17,10 @@ mod until;
 pub(crate) mod within;
 
 use crate::unbounded::support::{declared, rule, shown, with_rules};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::Omissions;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::declaration::Omissions;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 /// Nothing keeps two guests from taking one room.
 const HOTEL: &str = "context hotel {

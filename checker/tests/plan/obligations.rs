@@ -3,9 +3,9 @@
 use super::{ALARM, HOTEL, PRIVATE, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, is_proved, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options, PlanProgress};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::{PlanProgress, without_methods};
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use std::sync::atomic::{AtomicUsize, Ordering};
 

@@ -3,7 +3,7 @@
 use super::counters::{assert_missing, assert_refuted, searched};
 use super::{planned, without_solver};
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// Each refill echoes a nonce, and has to wait until the credit is used up.
 const METER: &str =

@@ -3,9 +3,9 @@
 use super::{ALARM, assert_rule, planned, with_items, without_solver};
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{declared, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::verdict::Verdict::{Holds, Incomplete, Vacuous, Violated};
 
 /// A timer numbers rows that have timers.
 const PRESS: &str = "context press {

@@ -3,11 +3,11 @@
 use super::laws::{options, refuted};
 use super::{planned, without_solver};
 use crate::unbounded::support::{is_proved, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::checklist::Finding;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
+use selvedge_report::checklist::Finding;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::generator::{Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};
 

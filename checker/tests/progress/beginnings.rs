@@ -3,8 +3,8 @@
 use super::options;
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{is_proved, rule, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// A job that runs once, and is then idle for good. `FIELD` remembers that.

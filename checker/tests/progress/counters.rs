@@ -2,9 +2,9 @@
 
 use super::options;
 use crate::unbounded::support::{declared, is_proved, rule, shown};
-use selvedge_engine::check::CheckPlan;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::CheckPlan;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::RuleKind;
 use selvedge_tests::{need, scaled};
 use std::path::Path;

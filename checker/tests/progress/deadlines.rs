@@ -3,9 +3,9 @@
 use super::options;
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{declared, is_proved, pairs, rule, shown};
-use selvedge_engine::check::Options;
-use selvedge_engine::internal::check_with_clocks_last;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::check_with_clocks_last;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// Keys that expire by a timer. `ISSUE` stands for the first outcomes of the command that creates them.

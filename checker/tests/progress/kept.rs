@@ -4,10 +4,10 @@ use super::{COPY, options};
 use crate::plan::laws::with_kept_proofs;
 use crate::plan::without_solver;
 use crate::unbounded::support::{declared, is_proved, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::with_proof_text;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::declaration::with_proof_text;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use std::cell::RefCell;
 

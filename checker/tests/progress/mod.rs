@@ -8,11 +8,11 @@ mod random;
 
 use crate::plan::{planned, without_solver};
 use crate::unbounded::support::{certificate, confirm, declared, is_proved, pairs, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// The right design and the faulty one with a name in the corpus.

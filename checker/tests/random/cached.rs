@@ -3,9 +3,9 @@
 use super::{MAX_WORLDS, checked, count, parsed, untimed};
 use selvedge_checker::check::{CheckOptions, EngineChoice};
 use selvedge_checker::mutants::{Mutant, mutants_of};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::Construct;
 
 /// Returns true if a check finds that a mutant differs from its declaration.

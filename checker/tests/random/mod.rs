@@ -15,11 +15,11 @@ mod records;
 mod typed;
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::{Construct, Drawn, Generator};
 use selvedge_tests::scaled;
 use std::collections::BTreeMap;

@@ -2,10 +2,10 @@
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_checker::controller::{self, reconcile::Policy};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 const DESK: &str = include_str!("desk.life");
 

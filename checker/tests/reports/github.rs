@@ -1,7 +1,7 @@
 //! The report as workflow commands of GitHub Actions.
 
 use crate::reports::examples;
-use selvedge_engine::report::{Report, github};
+use selvedge_report::report::{Report, github};
 
 fn commands(report: Report) -> Vec<String> {
     github(&[report]).lines().map(str::to_owned).collect()

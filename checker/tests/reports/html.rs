@@ -3,8 +3,8 @@
 use crate::commands::support::run;
 use crate::reports::examples;
 use roxmltree::{Document, Node, ParsingOptions};
-use selvedge_engine::report::{CellStatus, Report, html};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{CellStatus, Report, html};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use std::collections::BTreeSet;
 

@@ -2,8 +2,8 @@
 
 use crate::reports::examples;
 use roxmltree::{Document, Node};
-use selvedge_engine::report::{Report, junit};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Report, junit};
+use selvedge_report::verdict::Verdict;
 
 fn named<'a>(document: &'a Document<'_>, tag: &str) -> Vec<Node<'a, 'a>> {
     // The document lives as long as its nodes in every test.

@@ -1,8 +1,8 @@
 //! The report as Markdown.
 
 use crate::reports::examples;
-use selvedge_engine::report::markdown;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::markdown;
+use selvedge_report::verdict::Verdict;
 
 #[test]
 fn a_violation_is_expanded_and_shows_its_path() {

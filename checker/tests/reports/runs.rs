@@ -1,8 +1,8 @@
 //! Infinite runs in each format.
 
 use crate::reports::examples;
-use selvedge_engine::report::{Report, Style, github, html, json, junit, markdown, text};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Report, Style, github, html, json, junit, markdown, text};
+use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 
 const RESTS: &str = "This fair run never satisfies the rule: from the initial world on, nothing changes any more.";

@@ -1,8 +1,8 @@
 //! The report as SARIF.
 
 use crate::reports::examples;
-use selvedge_engine::report::sarif;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::sarif;
+use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 use std::collections::BTreeSet;
 

@@ -4,10 +4,11 @@
 use crate::random::{count, found, parsed, untimed};
 use crate::time::paths::replay_all;
 use crate::unbounded::support::{checked, shown};
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 use selvedge_tests::generator::outline::Sender;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use std::collections::BTreeSet;

@@ -3,8 +3,8 @@
 use super::reduced;
 use crate::random::{count, parsed, untimed};
 use crate::unbounded::support::checked;
-use selvedge_engine::check::Options;
-use selvedge_engine::limits::Limits;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_tests::generator::Construct;
 
 /// Larger declarations are left out.

@@ -10,11 +10,12 @@ mod scopes;
 
 use crate::random::found;
 use crate::unbounded::support::{checked, expanded, pairs, rule, shown};
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use std::path::Path;
 
 const PAIRS: &str = include_str!("pairs.txt");

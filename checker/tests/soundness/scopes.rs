@@ -1,12 +1,12 @@
 //! A report claims only what was examined, in its verdict, its headline and every format.
 
 use crate::unbounded::support::{checked, declared, expanded, is_proved, rule, shown, unbounded};
-use selvedge_engine::check::Options;
-use selvedge_engine::checklist::Finding;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::{Format, Report, Style};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::Finding;
+use selvedge_report::report::{Format, Report, Style};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::TypeKind;
 use selvedge_tests::need;
 use std::sync::Arc;

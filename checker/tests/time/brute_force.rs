@@ -4,9 +4,9 @@
 //! notices. That is exact for generated declarations: they compare nothing over more than 4 ms, and set no instant more
 //! than 2 ms into the past.
 
-use selvedge_engine::rules::premise;
-use selvedge_engine::state_graph::Cell;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::rules::premise;
+use selvedge_engine::__private::state_graph::Cell;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, Due, Expr, Inbox, Literal, RuleBody, RuleKind, RunBody, StepBody, System};

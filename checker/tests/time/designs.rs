@@ -2,9 +2,9 @@
 
 use super::{edited, example, parsed, report};
 use crate::unbounded::support::{checked, rule, shown};
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// An example, a part of it, the faulty form of that part, and the rule or the lint that finds the fault.
 pub(super) const FAULTS: [[&str; 4]; 14] = [

@@ -4,7 +4,7 @@ use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, plain_zones, report};
 use crate::random::parsed;
 use crate::unbounded::support::{rule, shown};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 

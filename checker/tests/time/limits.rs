@@ -2,7 +2,7 @@
 
 use super::{edited, example, report};
 use crate::unbounded::support::{expanded, rule, shown};
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 /// A declaration with one row. `TIMER`, `BOUND` and `RULE` are replaced.
 const ALARM: &str = "context small.alarm {

@@ -2,7 +2,7 @@
 
 use selvedge_checker::logs::{self, TraceOptions};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::Type;

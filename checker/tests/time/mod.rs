@@ -15,11 +15,12 @@ mod tools;
 mod without_clocks;
 
 use crate::unbounded::support::{checked, shown};
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::rules::Kind;
+use selvedge_report::report::{Report, RuleReport};
 use std::fmt::Display;
 
 /// Reads a file of `examples/time`.

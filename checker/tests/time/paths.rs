@@ -5,11 +5,11 @@ use super::{edited, example, parsed, report};
 use crate::unbounded::support::{checked, shown};
 use selvedge_checker::replay::{SavedPath, replay};
 use selvedge_checker::systems::start_interpreted_session;
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::interactive::SessionInput;
+use selvedge_engine::__private::state_graph::{Action, Delivery};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::interactive::SessionInput;
-use selvedge_engine::report::{Report, github, html, json, junit, markdown, sarif};
-use selvedge_engine::state_graph::{Action, Delivery};
+use selvedge_report::report::{Report, github, html, json, junit, markdown, sarif};
 use selvedge_spec::interpret;
 use std::sync::Arc;
 

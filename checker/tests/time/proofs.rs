@@ -4,8 +4,8 @@ use super::{edited, example, parsed};
 use crate::unbounded::support::{
     certificate, checked, confirm, declared, expanded, invariants, is_proved, pairs, rule, shown, unbounded, with_rules,
 };
-use selvedge_engine::unbounded::{Induction, prove_by_induction};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::unbounded::{Induction, prove_by_induction};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// The rule `r` of the first declaration of each pair is false, and that of the second is proved.
@@ -94,7 +94,7 @@ fn zones_find_the_paths_that_need_a_skew() {
     need!(Z3);
     let report = crate::plan::planned(
         &edited(&example("skew"), "LOCKED = 10s", "LOCKED = 2s"),
-        &selvedge_engine::check::Options::default(),
+        &selvedge_engine::Options::default(),
     );
     assert!(report.verdict == Verdict::Violated && rule(&report, "twice").path.is_some(), "{}", shown(&report));
     let in_flight = edited(BADGES, "Badge: 1;", "Badge: 1; Badge.late: 1;");

@@ -3,7 +3,7 @@
 use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, example, parsed, plain_zones};
 use crate::unbounded::support::checked;
-use selvedge_engine::check::Options;
+use selvedge_engine::Options;
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 

@@ -2,7 +2,7 @@
 
 use super::parsed;
 use selvedge_checker::mutants::{MutantResult, run};
-use selvedge_engine::verdict::Exit;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::docgen::{AnyState, Diagram, markdown};
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeSet;

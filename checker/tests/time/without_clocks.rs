@@ -3,12 +3,12 @@
 use super::paths::replay_all;
 use super::{assert_same_verdicts, edited, parsed, plain_zones};
 use crate::unbounded::support::{checked, expanded, pairs, rule, shown};
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::check::check_with_clocks_last;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::internal::check_with_clocks_last;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 

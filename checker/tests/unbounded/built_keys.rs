@@ -1,8 +1,8 @@
 //! Proofs about rows that commands name by built keys, and about the values that they take from them.
 
 use super::support::{checked, declared, shown, unbounded};
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use selvedge_tests::systems::expenses::SOURCE;
 use selvedge_tests::systems::forum;

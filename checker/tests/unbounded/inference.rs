@@ -6,10 +6,10 @@
 use crate::unbounded::support::{
     certificate, checked, confirm, declared, expanded, invariants, is_proved, pairs, rule, shown, unbounded, with_rules,
 };
-use selvedge_engine::check::Options;
-use selvedge_engine::report::{Extent, Report};
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
+use selvedge_report::report::{Extent, Report};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::{is_long_run, need, scaled};
 
 /// A declaration with its twin, and a rule that the twin breaks.
@@ -139,7 +139,7 @@ fn every_format_for_people_or_programs_names_the_invariants() {
     let report = checked(&declared(&expanded(short)), &unbounded());
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
     let reports = std::slice::from_ref(&report);
-    let formats = [selvedge_engine::report::json, selvedge_engine::report::markdown, selvedge_engine::report::html];
+    let formats = [selvedge_report::report::json, selvedge_report::report::markdown, selvedge_report::report::html];
     for format in formats {
         assert!(format(report.verdict, reports).contains("always inferred_2: all a in E: "));
     }

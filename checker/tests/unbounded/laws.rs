@@ -3,9 +3,8 @@
 //! In `laws.txt`, `«false¦true»` marks the detail on which the rule `r` depends.
 
 use crate::unbounded::support::{declared, expanded, pairs, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::{Inference, ProofTask, prove_with_invariants};
+use selvedge_engine::__private::unbounded::{Induction, Inference, ProofTask, prove_with_invariants};
+use selvedge_engine::{CheckPlan, Options};
 use selvedge_spec::interpret::{Scope, Value, World};
 use selvedge_spec::ir::{Expr, Literal, Time};
 use selvedge_tests::need;

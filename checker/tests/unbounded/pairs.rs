@@ -4,8 +4,8 @@
 
 use crate::unbounded::support::{certificate, checked, confirm, expanded, is_proved, pairs, rule, shown, unbounded};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// Checks one side of each pair. `is_right` gets the title, the report and the name of the rule.

@@ -2,12 +2,13 @@
 
 use crate::random::parsed;
 use crate::unbounded::support::{certificate, checked, confirm, invariants, shown, unbounded};
-use selvedge_engine::check::{EngineChoice, Options};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::{Extent, Report};
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Extent, Report};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::outline::Bound;
 use selvedge_tests::generator::{Construct, Drawn, Generator, Outline};
 use selvedge_tests::{need, scaled};

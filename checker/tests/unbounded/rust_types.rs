@@ -2,8 +2,8 @@
 
 use crate::commands::support::{Scratch, run_in};
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded};
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 const TWO_EXAMPLES: &str = "type Tag = radio::Tag like [1], [2];";

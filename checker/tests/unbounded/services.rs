@@ -2,10 +2,10 @@
 
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded, with_rules};
 use selvedge_checker::mutants::{self, Case, MutantResult};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::{Format, Report, Style};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::report::{Format, Report, Style};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::{need, scaled};
 use std::collections::BTreeSet;
 

@@ -2,9 +2,9 @@
 
 use crate::plan::laws::with_kept_proofs;
 use crate::unbounded::support::{declared, is_proved, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::internal::with_proof_text;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::declaration::with_proof_text;
 use selvedge_tests::need;
 
 /// Asserts that the rule `r` is proved with an invariant that contains some words.

@@ -1,10 +1,10 @@
 //! After an error from Z3, no verdict is wrong, and the report names the error.
 
 use super::support::{declared, invariants, is_proved, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::OptionalProgram::Z3;
 use selvedge_tests::{Scratch, need};
 use std::os::unix::fs::PermissionsExt;

@@ -1,10 +1,10 @@
 //! The paths that Z3 finds without the help of a search.
 
 use crate::unbounded::support::{declared, expanded, rule, shown};
-use selvedge_engine::check::{CheckPlan, Options};
-use selvedge_engine::internal::without_methods;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::check::without_methods;
+use selvedge_engine::{CheckPlan, Options};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 fn checked_by_solver(text: &str) -> Report {

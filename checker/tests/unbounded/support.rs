@@ -1,10 +1,11 @@
 //! Helpers: short declarations, checks of them, and Z3.
 
-use selvedge_engine::check::{Options, check_interpreted};
+use selvedge_engine::__private::check::check_interpreted;
+use selvedge_engine::__private::unbounded::UnboundedOptions;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Extent, Report, RuleReport, Style, text};
-use selvedge_engine::unbounded::UnboundedOptions;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::{Extent, Report, RuleReport, Style, text};
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::OptionalProgram;
 use std::io::Write;
 use std::process::Stdio;

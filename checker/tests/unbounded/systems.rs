@@ -4,13 +4,12 @@ use crate::unbounded::support::{
     STOCK, certificate, checked, confirm, declared, expanded, is_proved, rule, shown, unbounded,
 };
 use selvedge_checker::systems::NamedSystem;
-use selvedge_engine::GeneratedSystem;
-use selvedge_engine::check::Options;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 fn example(name: &str) -> &'static GeneratedSystem {

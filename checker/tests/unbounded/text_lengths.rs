@@ -1,8 +1,8 @@
 //! Random runs draw texts whose lengths are near the constants that `len` is compared with.
 
 use super::support::{checked, declared, expanded, rule, shown, unbounded};
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 /// Checks a claim about each row `x`, whose field `t` is a copy of an input.

@@ -1,10 +1,10 @@
 //! Faulty subjects: they panic, answer differently when a step is repeated, or compare different worlds as equal.
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_subject};
+use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::subject::{Fault, Interpreted, Observed, Subject};
-use selvedge_engine::verdict::{Exit, Verdict};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
 use std::hash::{Hash, Hasher};

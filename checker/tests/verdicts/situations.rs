@@ -1,10 +1,10 @@
 //! A table of checks: declaration, engine, limit and expected verdict.
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::{Exit, Verdict};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::{Exit, Verdict};
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -2,7 +2,7 @@
 
 use super::small::{agree, agree_within, declared};
 use super::tools::checked;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 const CELLS: &str = r"context small.cells {
     newtype Level(Int in -4..=9);

@@ -2,7 +2,7 @@
 
 use super::tools::{Witnesses, checked};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 
 pub(crate) fn declared(text: &str) -> Declaration {
     declared_in("small.life", text)

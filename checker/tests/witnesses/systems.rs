@@ -1,8 +1,8 @@
 //! The example systems: every bound that can be exported, in three checkers.
 
 use super::tools::{Found, Witnesses, checked, index};
-use selvedge_checker::engine::declaration::Declaration;
 use selvedge_checker::systems::{NamedSystem, SYSTEMS};
+use selvedge_engine::declaration::Declaration;
 use selvedge_spec::export;
 
 /// The bounds of each system that the other checkers explore. The rest is too large for a test.

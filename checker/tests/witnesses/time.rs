@@ -4,7 +4,7 @@ use super::small::declared;
 use super::tools::Witnesses;
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 use selvedge_spec::internal::WithoutClocks;
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;

@@ -2,7 +2,7 @@
 
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 use selvedge_spec::export;
 use selvedge_spec::interpret::first_worlds;
 use selvedge_tests::{OptionalProgram, Scratch, ask_for};

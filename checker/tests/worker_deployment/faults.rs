@@ -1,11 +1,11 @@
 //! Faults seeded into the declaration, each with the rule that detects it and the length of the path.
 
 use selvedge_checker::check::{CheckOptions, check_interpreted};
+use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::report::{Report, RuleReport};
-use selvedge_engine::verdict::Verdict;
 use selvedge_model::worker_deployment::SOURCE;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 use std::collections::BTreeSet;
 
 /// Changes of the declaration, the violated rule, and the length of the path.

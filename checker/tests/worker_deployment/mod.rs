@@ -4,8 +4,8 @@ mod faults;
 
 use selvedge_checker::check::CheckOptions;
 use selvedge_checker::systems::NamedSystem;
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 /// The report on the generated code.
 fn report(bound: &str) -> Report {

@@ -33,12 +33,8 @@ mod read;
 mod reader;
 mod render;
 
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::findings::summary::LogSummary;
-    pub use crate::read::mapping::{Mapping, Ties};
-    pub use crate::read::tail::Follower;
-    pub use crate::reader::{TraceRequest, trace_stream};
-    pub use crate::render::{csv, html};
-}
+pub use findings::summary::LogSummary;
+pub use read::mapping::{Mapping, Ties};
+pub use read::tail::Follower;
+pub use reader::{TraceRequest, trace_stream};
+pub use render::{csv, html};

@@ -12,8 +12,8 @@ mod window;
 
 pub(crate) use window::Window;
 
-use selvedge_engine::rules::facts::contradiction;
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::rules::facts::contradiction;
+use selvedge_engine::__private::support::fast_map::Map;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{Command, CommandId, Due, Effect, EntityId, ErrorId, OutcomeId, StateId, System};

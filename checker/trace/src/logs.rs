@@ -11,7 +11,7 @@ pub use crate::render::{json, text};
 
 use crate::read::mapping::Mapping;
 use crate::reader::{TraceRequest, trace_live};
-use selvedge_engine::progress::Watch;
+use selvedge_engine::__private::progress::Watch;
 use selvedge_spec::ir::System;
 use std::io::{self, BufRead};
 

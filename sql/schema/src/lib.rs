@@ -25,15 +25,7 @@ pub use adoption::adoption;
 pub use audit::{Script, audit};
 pub use ddl::schema;
 pub use dialect::Dialect;
-#[doc(hidden)]
-pub use migration::Premise;
 pub use migration::{
-    DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Problem, ProblemKind, RowConversion,
-    StateSplit, is_constraint, migration, plan_migration,
+    DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Premise, Problem, ProblemKind,
+    RowConversion, StateSplit, is_constraint, migration, plan_migration, unknown_values,
 };
-
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::migration::unknown_values;
-}

@@ -7,9 +7,9 @@
 use super::Evidence;
 use super::goals::PathGoal;
 use super::proof_file::{Numbered, ProofFile};
-use crate::report::internal::lemma_parser;
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};
+use selvedge_report::declaration::lemma_parser;
 use selvedge_spec::internal::not;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Expr, Rule, RuleKind};

@@ -6,8 +6,8 @@ use super::kept::KeptInvariant;
 use super::{Evidence, Purpose, interpreter, with_evidence};
 use crate::declaration::Declaration;
 use crate::options::Options;
-use crate::report::internal::proof_path;
 use crate::rules::RuleId;
+use selvedge_report::declaration::proof_path;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::Expr;
 

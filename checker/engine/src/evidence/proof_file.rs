@@ -14,7 +14,7 @@
 //! A stored file can also have lines such as `proved: NAME;`, which demand a proof. Every check does that anyway.
 
 use crate::declaration::Declaration;
-use crate::report::internal::{proof_text, with_proof_text};
+use selvedge_report::declaration::{proof_text, with_proof_text};
 
 const HEADER: [&str; 2] = [
     "// Each check proves the entries of this file again. Add your own lemmas as `always name: condition;`.",

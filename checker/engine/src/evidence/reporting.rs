@@ -10,11 +10,11 @@
 use super::summary::summary_of_liveness;
 use super::{DerivedResult, Evidence, NO_BOUND, RuleEvidence};
 use crate::entity_reads::fixed_entity;
-use crate::report::internal::{Omissions, judged};
-use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope};
+use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope, judged};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
+use selvedge_report::declaration::Omissions;
 use selvedge_spec::ir::{Bound, Name, RuleBody};
 
 const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \

@@ -10,12 +10,13 @@
 
 use crate::declaration::{CommandError, Declaration};
 use crate::options::Options;
-use crate::report::internal::{Demands, with_system};
+use crate::report::Demands;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleRef};
 use crate::simulation::{MessageLogs, Run, Simulation, is_isolated};
 use crate::subject::{Interpreted, Opaque};
 use crate::support::Instant;
+use selvedge_report::declaration::with_system;
 use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces};
 use selvedge_spec::internal::{has_list_operations, rule_conditions};
 use selvedge_spec::interpret::Scope;

@@ -5,8 +5,7 @@
 
 use super::goals::EarlierBounds;
 use super::{Evidence, NO_BOUND, is_about_coverage};
-use crate::report::internal::{has_final_violation, lacks_example};
-use crate::report::{Extent, Report, RuleReport};
+use crate::report::{Extent, Report, RuleReport, has_final_violation, lacks_example};
 use crate::rules::{Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
 

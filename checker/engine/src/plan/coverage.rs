@@ -7,8 +7,7 @@ use super::mode::Mode;
 use super::run::PlanRun;
 use super::sources::{OtherBound, find};
 use crate::evidence::is_about_coverage;
-use crate::report::internal::{add_coverage, has_final_violation};
-use crate::report::{Extent, Report, RuleReport};
+use crate::report::{Extent, Report, RuleReport, add_coverage, has_final_violation};
 use crate::support::numbers::grouped;
 use crate::verdict::Verdict;
 

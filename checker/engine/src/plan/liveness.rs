@@ -12,12 +12,12 @@ use crate::derived_bounds::{
 };
 use crate::evidence::{DerivedResult, Evidence};
 use crate::limits::Stop;
-use crate::report::internal::with_rules;
 use crate::report::{Report, RuleReport};
 use crate::rules::{Kind, RuleId};
 use crate::runs::RandomRuns;
 use crate::verdict::Verdict;
 use crate::zones::ENDLESS_RUN;
+use selvedge_report::declaration::with_rules;
 use selvedge_spec::ir::{Rule, RuleBody};
 
 /// The factor by which second rows are assumed to multiply the worlds. They are tried only if the budget allows that.

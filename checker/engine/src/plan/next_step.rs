@@ -12,11 +12,11 @@ use super::run::PlanRun;
 use super::within_edits::unproved_rules;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
-use crate::report::internal::{NextStep, Omissions, open_rules, proof_path, written_part};
-use crate::report::{Extent, Report, RuleReport};
+use crate::report::{Extent, Report, RuleReport, open_rules, written_part};
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleInfo, TimerRule};
 use crate::verdict::Verdict;
+use selvedge_report::declaration::{NextStep, Omissions, proof_path};
 use selvedge_spec::ir::Rule;
 
 /// The unit of `--memory`, in bytes.

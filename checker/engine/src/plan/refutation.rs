@@ -10,10 +10,10 @@ use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
 use crate::evidence::{Purpose, interpreter, with_evidence};
 use crate::options::{EngineChoice, Options};
 use crate::report::Report;
-use crate::report::internal::with_system;
 use crate::runs::with_runs;
 use crate::support::numbers::{grouped, plural};
 use crate::verdict::Verdict;
+use selvedge_report::declaration::with_system;
 use selvedge_spec::interpret::command_count;
 use selvedge_spec::ir::{Bound, Rule, RuleBody, RuleKind, System};
 

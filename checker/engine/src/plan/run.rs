@@ -15,10 +15,10 @@ use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, PlanKind, ProofFile};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::Report;
-use crate::report::internal::{has_final_violation, with_rules};
+use crate::report::{Report, has_final_violation};
 use crate::support::Instant;
 use crate::verdict::{Exit, Verdict};
+use selvedge_report::declaration::with_rules;
 
 /// A plan in progress.
 pub(super) struct PlanRun<'a> {

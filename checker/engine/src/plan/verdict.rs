@@ -19,10 +19,10 @@ use super::obligations::Source;
 use super::run::PlanRun;
 use super::sources::{ProofStatus, find};
 use crate::memory::peak_bytes;
-use crate::report::internal::{Omissions, judged, lacks_example};
-use crate::report::{Extent, Report, RuleReport, VerdictScope};
+use crate::report::{Extent, Report, RuleReport, VerdictScope, judged, lacks_example};
 use crate::rules::{RuleInfo, rules_of};
 use crate::verdict::Verdict;
+use selvedge_report::declaration::Omissions;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.

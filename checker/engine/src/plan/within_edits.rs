@@ -6,9 +6,9 @@ use super::run::PlanRun;
 use super::sources::find;
 use crate::derived_bounds::bound_text;
 use crate::report::Report;
-use crate::report::internal::Omissions;
 use crate::rules::{Builtin, RuleInfo, rules_of};
 use crate::verdict::Verdict;
+use selvedge_report::declaration::Omissions;
 use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::ir::{SpanId, System};
 

@@ -8,4 +8,4 @@ mod verdicts;
 
 pub(crate) use build::CheckRun;
 pub(crate) use messages::{is_merged, is_overflow};
-pub use selvedge_report::report::*;
+pub(crate) use selvedge_report::report::*;

@@ -9,8 +9,8 @@ use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, Purpose, interpreter};
 use crate::options::Options;
 use crate::report::Report;
-use crate::report::internal::without_text;
 use crate::simulation::{Run, RunStep};
+use selvedge_report::declaration::without_text;
 use selvedge_spec::internal::inserted;
 use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
@@ -52,7 +52,7 @@ pub struct ChangedCommands<'a> {
 /// the report have a meaning.
 ///
 /// # Errors
-/// As [`check_unbounded`](crate::unbounded::check_unbounded).
+/// As a check without a bound.
 pub fn seek_violation(
     declaration: &Declaration,
     options: &Options,

@@ -33,51 +33,39 @@ mod text;
 mod time;
 
 pub use cells::{CellReport, CellStatus};
+pub use checklist::{has_final_violation, judged, lacks_example, open_rules};
 pub use coverage::coverage;
+pub use coverage::coverage_within;
+pub use demands::Demands;
 pub use first_row::{FirstRowReport, first_rows_text};
+pub use flights::messages_in_flight;
+pub use flow::StepFlow;
 pub use format::Format;
 pub use github::github;
+pub use html::sequence_diagram;
 pub use html::{THEME, html};
 pub use json::json;
 pub use junit::junit;
 pub use markdown::markdown;
+pub use messages::siblings;
+pub use other_bounds::{add_coverage, excuse_missing_way_back};
+pub use path::command_text;
 pub use path::{Change, ChangedRow, Late, StepReport, describe_path, describe_path_from};
+pub use permanent_rows::PermanentRows;
 pub use phrases::code_spans;
+pub use repeats::{PathPart, folded};
 pub use sarif::sarif;
 pub use scope::{Extent, UnboundedReport, VerdictScope};
+pub use text::claims::written_part;
+pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
+pub use text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
 pub use text::{Style, overview, text};
 pub use time::{instant_text, skew_text};
-
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::checklist::{has_final_violation, judged, lacks_example, open_rules};
-    pub use super::coverage::coverage_within;
-    pub use super::demands::Demands;
-    pub use super::flights::messages_in_flight;
-    pub use super::flow::StepFlow;
-    pub use super::html::sequence_diagram;
-    pub use super::messages::siblings;
-    pub use super::other_bounds::{add_coverage, excuse_missing_way_back};
-    pub use super::path::command_text;
-    pub use super::permanent_rows::PermanentRows;
-    pub use super::repeats::{PathPart, folded};
-    pub use super::text::claims::written_part;
-    pub use super::text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
-    pub use super::text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
-    pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
-    pub use crate::declaration::omissions::{NextStep, Omissions};
-    pub use crate::declaration::proof_file::{
-        lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text,
-    };
-    pub use crate::declaration::refusal::examine_text;
-}
 
 use crate::EngineChoice;
 use crate::declaration::Declaration;
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
-use checklist::judged;
 use selvedge_spec::ir::Bound;
 
 /// The result of one check.

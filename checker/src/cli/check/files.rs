@@ -4,9 +4,9 @@ use super::publish::claim_job_summary;
 use crate::cli::CheckArgs;
 use crate::cli::destination::UsedFiles;
 use crate::cli::target::CliTarget;
-use selvedge_engine::declaration::{CommandError, RefusedDeclaration};
-use selvedge_engine::report::Format;
-use selvedge_engine::report::internal::proof_path;
+use selvedge_engine::declaration::CommandError;
+use selvedge_report::declaration::{RefusedDeclaration, proof_path};
+use selvedge_report::report::Format;
 use std::path::PathBuf;
 
 /// Claims every file that the check writes, and returns those of `--report`.

@@ -5,8 +5,8 @@ use super::publish::ReportDestination;
 use crate::check::CheckOptions;
 use crate::cli::output;
 use crate::cli::target::CliTarget;
-use selvedge_engine::limits::Stop;
-use selvedge_engine::report::Report;
+use selvedge_engine::__private::limits::Stop;
+use selvedge_report::report::Report;
 
 /// Ends the process, because the first of the unfinished checks does not stop. It and all later ones are reported as
 /// given up, except for the results that it has `so_far`.

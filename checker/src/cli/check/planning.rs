@@ -11,9 +11,9 @@ use crate::cli::target::CliTarget;
 use crate::cli::{CheckArgs, ExactArgs};
 use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
-use selvedge_engine::limits::Limits;
-use selvedge_engine::progress::Watch;
-use selvedge_engine::unbounded::UnboundedOptions;
+use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::unbounded::UnboundedOptions;
 use std::sync::Arc;
 use std::time::Duration;
 

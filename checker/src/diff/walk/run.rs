@@ -3,7 +3,7 @@
 use crate::diff::Versions;
 use crate::diff::convert::{convert_row, convert_value, entity_named};
 use crate::diff::observe::Worlds;
-use selvedge_engine::unbounded::internal::TimedCommand;
+use selvedge_engine::__private::unbounded::TimedCommand;
 use selvedge_spec::interpret::{self, Input, RowChange, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, System};
 

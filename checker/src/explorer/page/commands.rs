@@ -8,9 +8,9 @@ use super::super::position::{OfferedStep, PathPosition};
 use super::super::session::WebSession;
 use super::path::{changes, message, state_change};
 use super::rules::verdicts;
-use selvedge_engine::report::{instant_text, skew_text};
-use selvedge_engine::state_graph::Delivery;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::state_graph::Delivery;
+use selvedge_engine::__private::support::numbers::plural;
+use selvedge_report::report::{instant_text, skew_text};
 use selvedge_spec::ir::{Command, Effect, Outcome};
 use std::collections::BTreeMap;
 

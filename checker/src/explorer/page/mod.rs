@@ -13,8 +13,8 @@ pub(super) use plain::{SearchTarget, found, no_path, nowhere, reported, search_h
 use super::html::Html;
 use super::position::PathPosition;
 use super::session::WebSession;
-use selvedge_engine::state_graph::Action;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::state_graph::Action;
+use selvedge_engine::__private::support::numbers::plural;
 
 /// The page of a world. After a search, it has the condition and a notice.
 pub(super) fn world(session: &WebSession, position: &PathPosition, sought: &str, notice: &Html) -> Html {

@@ -3,8 +3,8 @@
 use super::super::html::Html;
 use super::super::position::{OfferedStep, PathPosition};
 use super::super::session::WebSession;
-use selvedge_engine::state_graph::Delivery;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::state_graph::Delivery;
+use selvedge_engine::__private::support::numbers::plural;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
 use selvedge_spec::internal::{is_machine, transition_label};
 use selvedge_spec::interpret::{self, RowChange, StepResult, Value, World};

@@ -4,8 +4,7 @@ use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
 use super::rows::side;
-use selvedge_engine::report::internal::messages_in_flight;
-use selvedge_engine::report::{Change, Late, StepReport, skew_text};
+use selvedge_report::report::{Change, Late, StepReport, messages_in_flight, skew_text};
 
 /// The sequence diagram and the messages that wait; empty in the initial world.
 pub(super) fn sequence(position: &PathPosition) -> Html {

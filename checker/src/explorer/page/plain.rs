@@ -4,11 +4,11 @@ use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
 use super::{document, example, find, world};
-use selvedge_engine::interactive::SearchResult;
-use selvedge_engine::report::RuleReport;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::state_graph::Action;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::interactive::SearchResult;
+use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::__private::state_graph::Action;
+use selvedge_engine::__private::support::numbers::plural;
+use selvedge_report::report::RuleReport;
 use selvedge_spec::Diagnostic;
 use selvedge_spec::ir::Rule;
 

@@ -3,7 +3,7 @@
 use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
-use selvedge_engine::state_graph::InFlightCommand;
+use selvedge_engine::__private::state_graph::InFlightCommand;
 use selvedge_spec::interpret::{Row, World, wire};
 use selvedge_spec::ir::{Entity, EntityId, Field, System};
 

@@ -7,10 +7,10 @@ use super::super::html::Html;
 use super::super::position::PathPosition;
 use super::super::session::WebSession;
 use super::find;
-use selvedge_engine::interactive::{RuleStatus, StepPreview};
-use selvedge_engine::report::RuleReport;
-use selvedge_engine::rules::{Kind, RuleInfo};
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::interactive::{RuleStatus, StepPreview};
+use selvedge_engine::__private::rules::{Kind, RuleInfo};
+use selvedge_engine::__private::support::numbers::plural;
+use selvedge_report::report::RuleReport;
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut builtin = Vec::new();

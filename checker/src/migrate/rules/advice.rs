@@ -3,7 +3,7 @@
 use super::RuleClaims;
 use crate::migrate::bounds::BoundChoice;
 use crate::migrate::claim::{ClaimSubject, RuleClaim};
-use selvedge_engine::report::internal::with_bound;
+use selvedge_report::declaration::with_bound;
 use std::collections::BTreeMap;
 
 /// The most rows of each entity in a proposed bound. Its inputs can have more values than those of a small bound.

@@ -6,7 +6,7 @@
 use super::RuleClaims;
 use crate::migrate::claim::{ClaimSubject, MessageNeed, RuleClaim};
 use crate::migrate::evidence::{ClaimEvidence, Conclusion, REFUSED_ALREADY, RefutingRun};
-use selvedge_engine::checklist::Checklist;
+use selvedge_report::checklist::Checklist;
 use selvedge_spec::ir::System;
 
 impl RuleClaims<'_> {

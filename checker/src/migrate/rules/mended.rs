@@ -15,7 +15,7 @@ use crate::migrate::influence::Cone;
 use crate::migrate::premises::converted_premise;
 use crate::migrate::union::Union;
 use crate::migrate::untouched::{is_untouched, old_rule};
-use selvedge_engine::unbounded::internal::Proofs;
+use selvedge_engine::__private::unbounded::Proofs;
 use selvedge_spec::ir::{Rule, RuleBody};
 use selvedge_sql_schema::Premise;
 

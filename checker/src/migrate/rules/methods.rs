@@ -30,7 +30,7 @@ use crate::migrate::namesakes::namesake;
 use crate::migrate::senders::sender_in;
 use crate::migrate::union::Union;
 use crate::migrate::with_messages::MessageJudge;
-use selvedge_engine::unbounded::internal::Inference;
+use selvedge_engine::__private::unbounded::Inference;
 use selvedge_spec::ir::Rule;
 
 impl RuleClaims<'_> {

@@ -11,12 +11,12 @@ use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::{ClaimEvidence, Conclusion};
 use crate::migrate::union::Union;
 use crate::migrate::version_check::VersionCheck;
-use selvedge_engine::internal::is_about_coverage;
-use selvedge_engine::limits::Stop;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::{NextStep, Omissions};
-use selvedge_engine::rules::{Kind, TimerRule, rules_of};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Stop;
+use selvedge_engine::__private::rules::{Kind, TimerRule, rules_of};
+use selvedge_engine::__private::unbounded::is_about_coverage;
+use selvedge_report::declaration::{NextStep, Omissions};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 
 impl RuleClaims<'_> {
     /// Refutes the rules that the new version breaks without any old row, and decides the inherited ones. Returns the

@@ -12,7 +12,7 @@ use crate::migrate::engine::MigrationEngine;
 use crate::migrate::evidence::{ClaimEvidence, Conclusion};
 use crate::migrate::induction::PhasedInduction;
 use crate::migrate::phases::{Phases, Purpose};
-use selvedge_engine::unbounded::Induction;
+use selvedge_engine::__private::unbounded::Induction;
 use std::ops::RangeInclusive;
 
 /// The words by which the engine's reason for a failed induction names a construct that it cannot encode.

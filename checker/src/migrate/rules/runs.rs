@@ -21,8 +21,8 @@ use crate::migrate::renumber::Renumber;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::spliced::spliced_runs;
 use crate::migrate::union::Union;
-use selvedge_engine::report::Report;
-use selvedge_engine::unbounded::internal::{RunEffort, TimedRun, seek_violation_from};
+use selvedge_engine::__private::unbounded::{RunEffort, TimedRun, seek_violation_from};
+use selvedge_report::report::Report;
 use selvedge_spec::ir::{Rule, System};
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use super::cone_of;
 use crate::migrate::claim::RuleClaim;
 use crate::migrate::engine::{MigrationEngine, SearchExtent};
 use crate::migrate::phases::{Phases, Purpose};
-use selvedge_engine::report::Report;
+use selvedge_report::report::Report;
 
 const NEEDS_DELAY: &str = "it breaks if a timer is late, and no `delay` is assumed across a migration";
 

@@ -11,7 +11,7 @@ use crate::migrate::counterexample::refuted;
 use crate::migrate::evidence::Conclusion;
 use crate::migrate::phases::MIGRATION;
 use crate::migrate::union::Union;
-use selvedge_engine::report::{Report, RuleReport};
+use selvedge_report::report::{Report, RuleReport};
 
 pub(super) enum SearchResult {
     Refuted(Conclusion),

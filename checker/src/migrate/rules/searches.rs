@@ -24,7 +24,7 @@ use crate::migrate::engine::{MigrationEngine, SearchExtent};
 use crate::migrate::phases::Purpose;
 use crate::migrate::senders::limits_delays;
 use crate::migrate::union::Union;
-use selvedge_engine::checklist::EntryId;
+use selvedge_report::checklist::EntryId;
 use selvedge_spec::ir::{Rule, RuleBody};
 
 /// The maximum number of worlds in the first search, which only looks for short paths.

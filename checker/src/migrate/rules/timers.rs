@@ -15,10 +15,9 @@ use crate::migrate::induction::PhasedInduction;
 use crate::migrate::phases::{Phases, Purpose};
 use crate::migrate::time::of_row;
 use crate::migrate::untouched::is_untouched;
-use selvedge_engine::rules::TimerRule;
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::RunEffort;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::rules::TimerRule;
+use selvedge_engine::__private::unbounded::{Induction, RunEffort};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::internal::{compare, implies};
 use selvedge_spec::ir::{
     CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, Sides, StepBody, System,

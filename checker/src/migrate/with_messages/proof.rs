@@ -11,8 +11,7 @@ use crate::migrate::influence::Cone;
 use crate::migrate::mixed::MixedSystem;
 use crate::migrate::premises::{RowPremises, is_obstacle};
 use crate::migrate::union::Union;
-use selvedge_engine::unbounded::Induction;
-use selvedge_engine::unbounded::internal::{Inference, ProofTask, Proofs};
+use selvedge_engine::__private::unbounded::{Induction, Inference, ProofTask, Proofs};
 use selvedge_spec::ir::{Expr, Rule, RuleKind};
 
 /// The part that a claim has in an induction.

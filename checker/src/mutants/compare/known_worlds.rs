@@ -11,9 +11,9 @@
 use super::{ComparisonResult, DifferingPlaces, SystemPair, WorldPair};
 use crate::mutants::bounds::SurveyBound;
 use crate::mutants::subject::{MutatedSystem, Suspects};
-use selvedge_engine::progress::Watch;
-use selvedge_engine::search::{ReachableRows, StepAt};
-use selvedge_engine::state_graph::WorldId;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::search::{ReachableRows, StepAt};
+use selvedge_engine::__private::state_graph::WorldId;
 use std::collections::BTreeSet;
 use std::iter::Peekable;
 use std::ops::Range;

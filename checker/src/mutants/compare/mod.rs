@@ -14,11 +14,11 @@ mod known_worlds;
 
 use super::bounds::SurveyBound;
 use super::subject::{MutantWorld, MutatedSystem};
-use selvedge_engine::progress::Watch;
-use selvedge_engine::search::StepAt;
-use selvedge_engine::state_graph::WorldId;
-use selvedge_engine::subject::Subject;
-use selvedge_engine::support::fast_map::Set;
+use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::__private::search::StepAt;
+use selvedge_engine::__private::state_graph::WorldId;
+use selvedge_engine::__private::subject::Subject;
+use selvedge_engine::__private::support::fast_map::Set;
 use selvedge_spec::interpret::{World, can_be_sent};
 
 /// The result of a comparison.

@@ -8,7 +8,7 @@
 use super::super::{Case, MutantResult, OwnRules, Proof, Survey};
 use super::{OperatorEntry, ResultCounts, by_operator, why};
 use crate::mutants::random_runs::NO_BOUND;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::support::numbers::plural;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 

@@ -14,7 +14,7 @@
 use super::Controller;
 use super::explore::Explorer;
 use super::world::{Codes, CommandNumber, IdleState, LoopStep, MAX_ROWS};
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 
 /// The number of commands beyond which pending work is taken not to terminate.
 const MAX_PENDING_COMMANDS: usize = 1_000;

@@ -5,7 +5,7 @@
 
 use super::world::{ABSENT, Code, CommandNumber};
 use selvedge::Store;
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 use selvedge_spec::ir::{EntityId, OutcomeId, StateId};
 
 /// The kind of a row that is absent or not listed. The kinds of contents count from 1.

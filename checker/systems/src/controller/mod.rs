@@ -15,7 +15,7 @@
 //! use selvedge_systems::check::Options;
 //! use selvedge_systems::controller::{Bound, Controller, Decision, Loop, Permits, Step};
 //! use selvedge_engine::declaration::Declaration;
-//! use selvedge_engine::verdict::Verdict;
+//! use selvedge_report::verdict::Verdict;
 //! use selvedge_model::container::*;
 //!
 //! /// Keeps one container called "c" running.

@@ -10,10 +10,10 @@ use super::Controller;
 use super::explore::Explorer;
 use super::plans::DecisionInput;
 use super::world::{LoopStep, World};
+use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::RuleReport;
-use selvedge_engine::rules::Kind;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::RuleReport;
+use selvedge_report::verdict::Verdict;
 use std::ops::Range;
 
 /// Parts of a loop that are explored one by one. No two parts share a row, and the controller's decision for one part

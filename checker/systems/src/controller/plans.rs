@@ -9,7 +9,7 @@
 use super::rows::Rows;
 use super::world::{Codes, CommandNumber, EMPTY_MEMORY, Position};
 use super::{Controller, Loop};
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 
 /// A plan whose commands are numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

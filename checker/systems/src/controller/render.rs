@@ -7,9 +7,9 @@
 use super::Controller;
 use super::explore::Explorer;
 use super::world::{CommandNumber, LoopStep, World};
+use selvedge_engine::__private::state_graph::{self, Delivery, PathStep};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{StepReport, describe_path};
-use selvedge_engine::state_graph::{self, Delivery, PathStep};
+use selvedge_report::report::{StepReport, describe_path};
 use serde_json::json;
 use std::sync::Arc;
 

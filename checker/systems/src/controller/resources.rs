@@ -7,7 +7,7 @@
 use super::Controller;
 use super::explore::Explorer;
 use super::world::{Code, Codes, CommandNumber};
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 
 /// The cached answers of [`Controller::holds`] and [`Controller::is_sure`].
 #[derive(Default)]

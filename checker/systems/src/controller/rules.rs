@@ -6,7 +6,7 @@
 
 use super::{CommandOf, Controller};
 use selvedge_core::internal::sort_by_key;
-use selvedge_engine::rules::Kind;
+use selvedge_engine::__private::rules::Kind;
 
 /// A rule for one loop.
 pub struct Claim<C: Controller> {

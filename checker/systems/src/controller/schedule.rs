@@ -15,7 +15,7 @@
 use super::Controller;
 use super::explore::Explorer;
 use super::world::{IdleState, LoopStep, World};
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 
 /// The result of all schedules from a world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

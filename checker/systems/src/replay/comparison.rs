@@ -3,9 +3,9 @@
 //! A *preview* is the engine's result for one step, and a *departure* is a sentence about one difference.
 
 use super::{ReplayedStep, SavedStep};
-use selvedge_engine::interactive::{RuleStatus, StepPreview};
-use selvedge_engine::report::StepReport;
-use selvedge_engine::rules::rules_of;
+use selvedge_engine::__private::interactive::{RuleStatus, StepPreview};
+use selvedge_engine::__private::rules::rules_of;
+use selvedge_report::report::StepReport;
 use selvedge_spec::ir::System;
 
 /// Lists the departures of a step. `current` is the step as the declaration defines it, and `preview` as it was executed.

@@ -4,8 +4,8 @@
 //! executed.
 
 use super::SavedPath;
-use selvedge_engine::interactive::{StateView, StepPreview};
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::interactive::{StateView, StepPreview};
+use selvedge_engine::__private::support::numbers::plural;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::System;
 

@@ -2,7 +2,7 @@
 
 use super::{Replayed, SavedPath};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Late, StepReport, instant_text};
+use selvedge_report::report::{Late, StepReport, instant_text};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::System;
 

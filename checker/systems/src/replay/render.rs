@@ -3,7 +3,7 @@
 use super::comparison::state_change;
 use super::{Replayed, ReplayedStep, SavedPath};
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Late, skew_text};
+use selvedge_report::report::{Late, skew_text};
 use std::fmt::Write as _;
 
 /// Each step with its current result and its differences from the saved one.

@@ -3,7 +3,7 @@
 use crate::controller::reconcile::Policy;
 use clap::ValueEnum;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{FirstRowReport, Late, StepReport};
+use selvedge_report::report::{FirstRowReport, Late, StepReport};
 use selvedge_spec::ir::CLOCK_START;
 use selvedge_spec::spelling::nearest;
 use serde::{Deserialize, Serialize};
@@ -168,7 +168,7 @@ impl SavedPath {
     /// If the file has another format, or if `rule` does not select exactly one path.
     pub fn read(bytes: &[u8], rule: Option<&str>) -> Result<Self, String> {
         let text =
-            selvedge_engine::declaration::utf8_text(bytes.to_vec()).map_err(|problem| format!("it {problem}"))?;
+            selvedge_report::declaration::utf8_text(bytes.to_vec()).map_err(|problem| format!("it {problem}"))?;
         let json = serde_json::from_str(text.trim_start_matches('\u{feff}'));
         let json: Json = json.map_err(|error| format!("it is not JSON: {error}"))?;
 

@@ -1,8 +1,8 @@
 //! Known sizes of the agent's loop, the shortest path to each defect, and the number of rounds until convergence.
 
 use super::{checked, declaration, rule};
-use selvedge_engine::report::Report;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 

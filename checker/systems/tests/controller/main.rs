@@ -8,8 +8,8 @@ mod refused;
 mod together;
 
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::{Report, RuleReport};
 use selvedge_model::container::SOURCE;
+use selvedge_report::report::{Report, RuleReport};
 use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 

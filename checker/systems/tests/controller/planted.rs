@@ -1,8 +1,8 @@
 //! Faults seeded into the agent's plans. Each has a rule that detects it.
 
 use super::{checked, declaration, rule};
-use selvedge_engine::verdict::Verdict;
 use selvedge_model::reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
+use selvedge_report::verdict::Verdict;
 use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 

@@ -1,8 +1,8 @@
 //! Loops that do not fit their declaration. The check rejects each with a reason.
 
 use super::declaration;
+use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::rules::Kind;
 use selvedge_model::container::{Command, ContainerId, SOURCE, StopContainer};
 use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_loop};

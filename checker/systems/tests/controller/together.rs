@@ -2,9 +2,9 @@
 //! true.
 
 use super::{declaration, rule};
-use selvedge_engine::limits::Limits;
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::limits::Limits;
 use selvedge_model::reconcile::{Action, Container, DesiredState, Memory, Plan};
+use selvedge_report::verdict::Verdict;
 use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_alone, reconcile_loop};

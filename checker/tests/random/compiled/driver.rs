@@ -6,7 +6,7 @@
 
 use selvedge::storage::{Execution, Persistent, RowChange, Selection, StorageLayout};
 use selvedge::{Store, Timestamp, wire};
-use selvedge_engine::internal::{ExecutedStore, drive_store};
+use selvedge_engine::__private::random_testing::{ExecutedStore, drive_store};
 use selvedge_engine::random_testing::Drive;
 use selvedge_spec::interpret::{Scope, World, wire::decode_row};
 use selvedge_spec::ir::{EntityId, Expr, Rule, RuleBody, RuleKind, System};

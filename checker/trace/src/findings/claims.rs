@@ -17,8 +17,8 @@ use crate::follow::messages::{Messages, has_own_event};
 use crate::follow::standing::{Standing, Standings};
 use crate::follow::timeline::{Timeline, Tolerance};
 use crate::options::TraceOptions;
-use selvedge_engine::checklist::{Checklist, EntryId, Finding};
-use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_engine::__private::support::numbers::{grouped, plural};
+use selvedge_report::checklist::{Checklist, EntryId, Finding};
 use selvedge_spec::ir::{CommandId, EntityId, Rule, RuleKind, System};
 
 /// `Ok` if the whole log was checked, so that an entry without a violation holds. Otherwise such an entry gets the

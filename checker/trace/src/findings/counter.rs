@@ -9,7 +9,7 @@ use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
 use crate::read::flaw::Flaw;
 use selvedge_core::internal::sort_by_key;
-use selvedge_engine::support::fast_map::{Map, Set};
+use selvedge_engine::__private::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Entity, EntityId, System};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use crate::follow::track::assumptions::Assumptions;
 use crate::line::RowId;
 use crate::read::ignored_times::IgnoredTimes;
-use selvedge_engine::support::numbers::plural;
+use selvedge_engine::__private::support::numbers::plural;
 use selvedge_spec::ir::System;
 
 /// The facts about a log that limit what it can show.

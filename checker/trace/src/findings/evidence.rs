@@ -2,7 +2,7 @@
 
 use super::Traced;
 use super::coverage::LogCoverage;
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 
 /// A token that permits [`Finding::Established`]. Finding no fault means something only if the check has seen the whole
 /// log, has read it as it is meant, and could have found one. So the token exists only if:

@@ -5,7 +5,7 @@ use super::advice::LogFormat;
 use super::coverage::LogCoverage;
 use super::evidence::WholeLog;
 use crate::read::flaw::Cause;
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 
 /// The finding for the entry about the lines.
 ///

@@ -11,7 +11,7 @@ use crate::follow::judge::RuleSubject;
 use crate::follow::knowledge::has_first_rows;
 use crate::follow::standing::Standing;
 use crate::options::TraceOptions;
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 use selvedge_spec::ir::{EntityId, System};
 
 /// The finding for a rule that no line breaks, if it has a gap. It is `LeftOut` if the user's options or the form of

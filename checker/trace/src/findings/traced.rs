@@ -4,8 +4,8 @@ use super::summary::{FindingClass, LogSummary};
 use crate::follow::why::Why;
 use crate::follow::{Broken, LogFinding};
 use crate::read::passed_over::PassedOver;
-use selvedge_engine::checklist::Checklist;
-use selvedge_engine::verdict::Verdict;
+use selvedge_report::checklist::Checklist;
+use selvedge_report::verdict::Verdict;
 
 /// The number of problems reported in full; further ones are counted.
 const MAX_PROBLEMS: usize = 20;

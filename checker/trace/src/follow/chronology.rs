@@ -9,7 +9,7 @@
 
 use crate::line::{LogLine, RowId, RowScope};
 use jiff::Timestamp;
-use selvedge_engine::support::fast_map::{Map, Set};
+use selvedge_engine::__private::support::fast_map::{Map, Set};
 use selvedge_spec::ir::System;
 use std::collections::VecDeque;
 

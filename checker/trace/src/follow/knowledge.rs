@@ -17,7 +17,7 @@
 use super::index::{IndexPlans, Indexes};
 use super::moves::{Moves, StateChange};
 use super::symbolic::{Possibility, RowRef, Variables};
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, System};
 use std::collections::{BTreeMap, BTreeSet};

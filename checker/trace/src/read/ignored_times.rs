@@ -11,7 +11,7 @@ use super::spelling::{is_same_name, words};
 use super::times::WrittenTime;
 use crate::line::{LogLine, RowId};
 use jiff::Timestamp;
-use selvedge_engine::support::fast_map::Map;
+use selvedge_engine::__private::support::fast_map::Map;
 
 /// The number of lines in which columns with times are sought. The time of a line is in every line.
 const FIRST_LINES: u64 = 1_000;

@@ -3,7 +3,7 @@
 //! A rotation renames `app.log.1` to `app.log.2` and `app.log` to `app.log.1`, and starts a new `app.log`. The *age* of
 //! a file is the number at the end of its name, or 0 without one.
 
-use selvedge_engine::progress::Watch;
+use selvedge_engine::__private::progress::Watch;
 use std::fs::{self, File, Metadata};
 use std::io::{self, Read, Seek};
 use std::path::PathBuf;

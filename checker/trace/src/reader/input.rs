@@ -17,7 +17,7 @@ use crate::follow::LogFinding;
 use crate::read::csv::Header;
 use crate::read::reading::Reading;
 use crate::read::records::{self, RecordEnd};
-use selvedge_engine::progress::Watch;
+use selvedge_engine::__private::progress::Watch;
 use std::io::{self, BufRead, ErrorKind};
 
 /// A record of a log whose newest line comes first. It waits until the older ones are read.

@@ -2,7 +2,7 @@
 
 use crate::line::RowId;
 use crate::read::quoting::quoted_value;
-use selvedge_engine::support::fast_map::{Map, Set};
+use selvedge_engine::__private::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::Value;
 
 /// The spellings of the keys of a log.

@@ -46,7 +46,7 @@ use crate::read::mapping::Mapping;
 use crate::read::reading::Reading;
 use counting::Absence;
 use keys::KeySpellings;
-use selvedge_engine::progress::Watch;
+use selvedge_engine::__private::progress::Watch;
 use selvedge_spec::ir::System;
 use setups::{Setups, Tools};
 use sorting::Sorting;

@@ -3,7 +3,7 @@
 use super::key_text;
 use crate::findings::Traced;
 use crate::findings::summary::FindingClass;
-use selvedge_engine::checklist::Finding;
+use selvedge_report::checklist::Finding;
 
 /// The findings of the lines, and then the checks that are not established.
 #[must_use]

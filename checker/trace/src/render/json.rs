@@ -6,7 +6,7 @@ use crate::findings::summary::{FindingReport, LogSummary};
 use crate::follow::Broken;
 use crate::follow::why::Why;
 use crate::read::passed_over::PassedOver;
-use selvedge_engine::checklist::Checklist;
+use selvedge_report::checklist::Checklist;
 use serde::Serialize;
 
 /// Increased when a field changes its meaning or is removed.

@@ -4,7 +4,7 @@
 //! `Paid · 80` if 80 rows end there.
 
 use crate::findings::summary::{EntityTotals, LogSummary};
-use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_engine::__private::support::numbers::{grouped, plural};
 use selvedge_spec::docgen::escape::xml;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, Node, NodeKind};
 use selvedge_spec::ir::{EntityId, StateId, System};

@@ -14,9 +14,9 @@ pub use text::text;
 
 use crate::findings::Traced;
 use crate::findings::summary::LogSummary;
-use selvedge_engine::checklist::Finding;
-use selvedge_engine::support::numbers::{grouped, plural};
-use selvedge_engine::verdict::Verdict;
+use selvedge_engine::__private::support::numbers::{grouped, plural};
+use selvedge_report::checklist::Finding;
+use selvedge_report::verdict::Verdict;
 
 /// The first sentence of a report. It is based on the first entry of the checklist, which claims that every line is
 /// explained. The verdict also depends on the other entries, such as rules and delays.

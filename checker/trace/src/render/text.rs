@@ -13,8 +13,8 @@ use crate::follow::{Broken, LogFinding};
 use crate::read::passed_over::{MAX_NAMED, PassedOver, first_of, unknown_keys};
 use crate::read::quoting::abridged;
 use selvedge_core::internal::sort_by_key;
-use selvedge_engine::checklist::{Checklist, Finding};
-use selvedge_engine::support::numbers::{grouped, plural};
+use selvedge_engine::__private::support::numbers::{grouped, plural};
+use selvedge_report::checklist::{Checklist, Finding};
 use std::fmt::Write as _;
 
 /// The greatest numbers of kinds that the text lists: of deviations, and of lines that were not checked.

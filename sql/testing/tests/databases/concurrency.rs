@@ -2,8 +2,8 @@
 
 use crate::commands::{listed, reserve};
 use crate::support::{STOCK, declare, fails, outbox, schema, sql};
-use selvedge_checker::engine::verdict::Verdict;
 use selvedge_checker::logs::{TraceOptions, trace};
+use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Error};
 use selvedge_sql_schema::Dialect;
 use selvedge_sql_testing::stock::{List, Outcome, Release, Restock};

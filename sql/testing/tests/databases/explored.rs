@@ -2,9 +2,9 @@
 
 use crate::support::{STOCK, declare, schema};
 use selvedge::Store;
-use selvedge_checker::engine::GeneratedSystem;
-use selvedge_checker::engine::check::{EngineChoice, Options};
-use selvedge_checker::engine::verdict::Verdict;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_report::verdict::Verdict;
 use selvedge_sql::check::{InSqlite, Schema};
 use selvedge_sql_schema::Dialect;
 use selvedge_sql_testing::stock::StockStore;

@@ -1,10 +1,10 @@
 //! The first step of a migration tests what the verdict assumes of the stored data, and changes nothing if that is false.
 
 use crate::support::{declare, dialect, fails, holds, on_both, schema, sql};
-use selvedge_checker::engine::check::Options;
-use selvedge_checker::engine::unbounded::internal::all_invariants;
-use selvedge_checker::engine::verdict::Exit;
 use selvedge_checker::migrate::{MigrateOptions, judge_migration};
+use selvedge_engine::__private::unbounded::all_invariants;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Exit;
 use selvedge_spec::print::Printer;
 use selvedge_sql::{Backend, migrate};
 use selvedge_sql_schema::{Dialect, Migration, MigrationOptions};

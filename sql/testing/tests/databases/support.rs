@@ -2,7 +2,7 @@
 
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_checker::engine::declaration::Declaration;
+use selvedge_engine::declaration::Declaration;
 use selvedge_sql::{Backend, Database, Error, Message};
 use selvedge_sql_schema::Dialect;
 use sqlx::sqlite::SqlitePoolOptions;

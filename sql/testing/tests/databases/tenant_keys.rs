@@ -3,8 +3,9 @@
 use crate::support::{declare, on_both, open, sql};
 use selvedge::storage::{Isolation, Persistent};
 use selvedge::wire;
-use selvedge_checker::engine::check::{Options, check_interpreted};
-use selvedge_checker::engine::verdict::Verdict;
+use selvedge_engine::__private::check::check_interpreted;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Database};
 use selvedge_sql_testing::Server;
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! Names the messages that wait at the end of a path, because their commands reject them.
 
 use super::{listed, time_after};
-use crate::report::internal::{command_text, siblings};
+use crate::report::{command_text, siblings};
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{CommandId, System};

@@ -1,7 +1,7 @@
 //! Recognises a path that ends within a transaction which is then rolled back.
 
 use super::{listed, time_after};
-use crate::report::internal::siblings;
+use crate::report::siblings;
 use crate::rules::Ruling;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, World};

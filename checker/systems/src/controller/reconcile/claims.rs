@@ -19,7 +19,7 @@ use super::conditions::{
 };
 use super::failed_end::{starts_beside_the_current, starts_beside_the_unended};
 use super::listing::containers;
-use selvedge_engine::rules::Kind;
+use selvedge_engine::__private::rules::Kind;
 use selvedge_model::container::Containers;
 use selvedge_model::reconcile::{self, Container, DesiredState};
 

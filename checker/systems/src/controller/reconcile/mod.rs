@@ -22,10 +22,10 @@ use super::{Loop, Permits};
 use crate::check::CheckOptions;
 use crate::replay::{Replayed, SavedPath};
 use clap::ValueEnum;
+use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::report::Report;
-use selvedge_engine::rules::Kind;
 use selvedge_model::reconcile;
+use selvedge_report::report::Report;
 use selvedge_spec::spelling::nearest;
 
 /// The rules by which the agent decides.

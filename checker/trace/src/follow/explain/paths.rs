@@ -7,7 +7,7 @@
 use super::{ChangeCause, Explainer};
 use crate::follow::symbolic::{Possibility, Satisfiable, Selection, Solver, Term, TermEvaluator, Variables};
 use crate::line::{ObservedRow, Window};
-use selvedge_engine::support::fast_map::Set;
+use selvedge_engine::__private::support::fast_map::Set;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, RelatedChange, System};
 

@@ -4,7 +4,7 @@ use selvedge::query::{Page, PageRequest};
 use selvedge::storage::Persistent;
 use selvedge::wire::{self, Decode, WireError};
 use selvedge::{Store, Timestamp};
-use selvedge_engine::internal::{DrivenStore, StoreContents, drive_store};
+use selvedge_engine::__private::random_testing::{DrivenStore, StoreContents, drive_store};
 use selvedge_engine::random_testing::Drive;
 use selvedge_sql::{Backend, Database};
 use serde_json::Value;

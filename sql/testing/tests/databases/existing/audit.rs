@@ -3,7 +3,7 @@
 use super::{Readable, rows};
 use crate::support::{declare, dialect, on_both, schema, sql};
 use fastrand::Rng;
-use selvedge_checker::engine::rules::facts::contradiction;
+use selvedge_engine::__private::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::decode_row;
 use selvedge_spec::interpret::{Scope, World};
 use selvedge_spec::ir::{EntityId, Expr, Field, RuleBody, RuleKind, SqlType, System, Type, TypeKind};

@@ -3,9 +3,9 @@
 use super::rules::is_broken_by;
 use super::run::Run;
 use super::{Counts, holds};
-use selvedge_checker::engine::report::Report;
-use selvedge_checker::engine::verdict::Verdict;
 use selvedge_checker::logs::{self, TraceOptions, Traced};
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret;
 use selvedge_spec::interpret::wire::{Reply, decode_reply, encode_reply};
 use selvedge_spec::ir::{EntityId, EventId, OutcomeId, Rule, RuleBody, System};

@@ -4,7 +4,7 @@ use super::run::{Moment, Run};
 use super::{Counts, verdict};
 use crate::support::declare;
 use fastrand::Rng;
-use selvedge_checker::engine::verdict::Verdict;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::internal::RustType;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};

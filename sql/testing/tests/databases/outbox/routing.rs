@@ -3,8 +3,9 @@
 use super::{Answer, Receiver, answer, assert_nothing_is_left, number};
 use crate::support::{declare, fails, on_both, open, schema, sql};
 use relay::{Count, Event, Link, Pass, RelayStore};
-use selvedge_checker::engine::check::{Options, check_interpreted};
-use selvedge_checker::engine::verdict::Verdict;
+use selvedge_engine::__private::check::check_interpreted;
+use selvedge_engine::Options;
+use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Database, Message, Outbox, OutboxRound};
 use selvedge_sql_schema::Dialect;
 use selvedge_sql_testing::{Server, charges};

@@ -2,9 +2,9 @@
 
 use crate::support::{declare, in_memory, on_both, open, schema, sql};
 use selvedge::{Store, serve};
-use selvedge_checker::engine::GeneratedSystem;
-use selvedge_checker::engine::check::{EngineChoice, Options};
-use selvedge_checker::engine::verdict::Verdict;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_report::verdict::Verdict;
 use selvedge_sql::Backend;
 use selvedge_sql::check::{InSqlite, Schema};
 use selvedge_sql_schema::Dialect;

@@ -1,12 +1,11 @@
-//! Items for the other crates of Selvedge. They may change in any release.
+//! The treatment of the example systems in a check without a target: their bounds, engines, captions and hazards.
 
 use crate::causes;
 use crate::controller::reconcile::{Policy, hazards_in};
 use crate::systems::NamedSystem;
-use selvedge_engine::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::report::Report;
-use selvedge_engine::report::internal::Caption;
+use selvedge_report::report::{Caption, Report};
 use selvedge_spec::ir::RuleKind;
 use std::path::Path;
 
