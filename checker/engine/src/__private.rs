@@ -39,7 +39,8 @@ pub mod rules {
 
 pub mod search {
     pub use crate::bounded::list_commands;
-    pub use crate::search::{Lockstep, ReachableRows, StepAt};
+    pub use crate::search::{ReachableRows, StepAt};
+    pub use crate::step::Lockstep;
 }
 
 pub mod state_graph {

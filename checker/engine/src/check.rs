@@ -32,7 +32,7 @@ pub fn check_subject<S: Subject>(
     make: impl FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<S, String>,
 ) -> Result<Report, CommandError> {
     if options.unbounded.enabled {
-        return Err(CommandError::usage("`check_subject` needs a bound: call `check_unbounded`"));
+        return Err(CommandError::usage("`check_subject` needs a bound"));
     }
     check_within_bound(declaration, options, Box::new(|system, commands| make(system, commands).map(Opaque::new)))
 }

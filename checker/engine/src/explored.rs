@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The result of a search.
 #[derive(Clone, Debug)]
-pub struct Explored {
+pub(crate) struct Explored {
     /// The number of distinct worlds, including the initial one.
     pub worlds: u64,
     /// The number of steps executed, including those that changed nothing.
@@ -43,7 +43,7 @@ pub struct Explored {
 
 /// The method by which a search covered all worlds. The report names it with its assumption.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Method {
+pub(crate) enum Method {
     /// Built each world and executed each command in it. Assumes nothing.
     OneByOne,
     /// Explored each row alone and enumerated the product of these state spaces, whose sizes are given. Assumes that
@@ -87,7 +87,7 @@ pub enum Method {
 /// A large system is also searched *without clocks*: that search ignores instants, so it has every real run and some
 /// more. It can *settle* a rule, which then needs no zones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ZoneSummary {
+pub(crate) struct ZoneSummary {
     /// The number of rows that were explored one at a time; at most 1 if all were explored together.
     pub separate_rows: usize,
     /// The reason why some steps were not explored, if any were not. No rule is then proved.
@@ -110,7 +110,7 @@ pub struct ZoneSummary {
 impl ZoneSummary {
     /// Lists the reasons for everything that is not decided, each once.
     #[must_use]
-    pub fn reasons(&self) -> Vec<&str> {
+    pub(crate) fn reasons(&self) -> Vec<&str> {
         let mut seen = BTreeSet::new();
         let all = self.declined.iter().chain(self.open.values()).chain(&self.open_coverage);
         all.map(String::as_str).filter(|reason| seen.insert(*reason)).collect()
@@ -129,7 +129,7 @@ impl Explored {
     ///
     /// # Errors
     /// If the liveness check finds an invalid counterexample.
-    pub fn from_graph(task: &Task, graph: &StateGraph, stop: Option<Stop>, method: Method) -> Result<Self, String> {
+    pub(crate) fn from_graph(task: &Task, graph: &StateGraph, stop: Option<Stop>, method: Method) -> Result<Self, String> {
         let mut liveness_result = liveness::check(task, &[graph])?;
         let mut ruling = |rule| {
             if rule == Builtin::RowsComeBack.into() {

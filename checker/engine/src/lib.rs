@@ -79,7 +79,7 @@ pub use selvedge_report::{report::Report, verdict::Verdict};
 #[cfg(feature = "stateright")]
 pub use stateright;
 
-use selvedge_report::{checklist, verdict};
+use selvedge_report::verdict;
 
 /// A declaration with the text that it was read from.
 pub mod declaration {

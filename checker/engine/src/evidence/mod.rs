@@ -58,7 +58,8 @@ pub(crate) use purpose::Purpose;
 pub use purpose::is_about_coverage;
 pub(crate) use rule::{DerivedResult, RuleEvidence};
 pub(crate) use setting::Setting;
-pub use setting::{MakeSubject, interpreter};
+pub(crate) use setting::MakeSubject;
+pub use setting::interpreter;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::explored::{Explored, Method};

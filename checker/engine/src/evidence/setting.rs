@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
-pub type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
+pub(crate) type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 
 /// The [`MakeSubject`] for a check without generated code.
 ///

@@ -11,7 +11,7 @@ mod search;
 mod time;
 
 pub use crate::search::related_rows::SearchResult;
-pub use rule_status::{RuleScope, RuleStatus, scope_of_rule};
+pub use rule_status::{RuleScope, RuleStatus};
 
 use crate::search::Goal;
 use crate::state_graph::{Action, ActionExt, Delivery, InFlightCommand, SystemState, world_id};

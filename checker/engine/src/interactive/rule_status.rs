@@ -21,7 +21,7 @@ pub enum RuleStatus {
 
 /// The part of the state space on which a rule is evaluated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RuleScope {
+pub(crate) enum RuleScope {
     /// One world.
     World,
     /// One step.
@@ -32,7 +32,7 @@ pub enum RuleScope {
 
 /// The scope of the rule with this index, in the order of [`rules_of`](crate::rules::rules_of).
 #[must_use]
-pub fn scope_of_rule(system: &System, rule: usize) -> RuleScope {
+fn scope_of_rule(system: &System, rule: usize) -> RuleScope {
     match TimerRule::of(system, RuleId(rule)) {
         Some(TimerRule::TimersAdvance) => return RuleScope::Step,
         Some(TimerRule::TimePasses) => return RuleScope::Whole,

@@ -196,20 +196,6 @@ pub fn trying_proofs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
     CheckPlan { tries_proofs: true, ..plan }
 }
 
-/// Checks a subject for every value and any number of rows.
-///
-/// # Errors
-/// If the options name an unknown bound, or the declaration is too large.
-pub fn check_unbounded(
-    declaration: &Declaration,
-    options: &Options,
-    make: MakeSubject<'_>,
-) -> Result<Report, CommandError> {
-    let mut options = options.clone();
-    options.unbounded.enabled = true;
-    CheckPlan::restricted().check(declaration, &options, make)
-}
-
 /// Makes sure that each name is that of a declared or a built-in rule.
 ///
 /// # Errors

@@ -19,7 +19,7 @@ use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, Sides, StepBod
 
 /// The result of a declared rule on one world or one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Evaluation {
+pub(crate) enum Evaluation {
     /// The condition cannot be evaluated, for this reason. The rule then counts as violated.
     Meaningless(String),
     /// The condition was evaluated.
@@ -32,7 +32,7 @@ pub enum Evaluation {
 }
 
 /// Derives the result of a rule from the values of its body and its premise.
-pub fn evaluate(
+pub(crate) fn evaluate(
     kind: RuleKind,
     body: Result<bool, EvalError>,
     premise: impl FnOnce() -> Result<bool, EvalError>,

@@ -11,7 +11,8 @@ mod ruling;
 mod step_rules;
 pub(crate) mod time_assumptions;
 
-pub use evaluate::{Evaluation, evaluate};
+pub(crate) use evaluate::{Evaluation, evaluate};
 pub use premise::premise;
-pub use ruling::Ruling;
-pub use selvedge_report::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, TimerRule, rules_of};
+pub(crate) use ruling::Ruling;
+pub use selvedge_report::rules::{Builtin, Kind, RuleInfo, TimerRule, rules_of};
+pub(crate) use selvedge_report::rules::{RuleId, RuleRef};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 /// The result of a search for one rule.
 #[derive(Clone, Debug, Default)]
-pub struct Ruling {
+pub(crate) struct Ruling {
     /// The number of worlds that exercised the rule.
     pub exercised: u64,
     /// The shortest path to a witness that decides the rule; for a liveness rule, a lasso: the stem, then the cycle.

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// The engine `walk`: breadth-first search over worlds.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct BreadthFirst;
+pub(crate) struct BreadthFirst;
 
 /// The worlds that a breadth-first search found.
 pub(super) struct VisitedStates {

@@ -21,23 +21,21 @@ mod schedules;
 #[cfg(feature = "stateright")]
 mod stateright;
 
-pub use crate::explored::{Explored, Method, ZoneSummary};
-pub use crate::step::{Lockstep, Successor};
-pub use bfs::BreadthFirst;
+pub(crate) use bfs::BreadthFirst;
 pub(crate) use groups::InGroups;
-pub(crate) use independent_rows::is_decided_by_single_rows;
-pub use independent_rows::{Exact, product};
+pub(crate) use independent_rows::{Exact, is_decided_by_single_rows};
 pub(crate) use observation::Observation;
 pub(crate) use related_rows::{ExampleSearch, ExampleWorld, Examples, Goal, RowSorter, have_same_symmetries, nearest};
 pub use related_rows::{ReachableRows, StepAt};
 #[cfg(feature = "stateright")]
-pub use stateright::Stateright;
+pub(crate) use stateright::Stateright;
 
+use crate::explored::Explored;
 use crate::task::Task;
 
 /// A search. It decides the order in which worlds are expanded, and executes every command in every world that the
 /// limits allow. [`Lockstep`] evaluates the steps.
-pub trait Engine {
+pub(crate) trait Engine {
     /// Searches from the initial world until no new world is found or a limit is reached.
     ///
     /// # Errors

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 /// The engine `stateright`.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Stateright;
+pub(crate) struct Stateright;
 
 /// Presents a [`Lockstep`] as a model of stateright.
 struct Adapter {

@@ -7,4 +7,5 @@ mod asynchronous;
 pub(crate) mod clock;
 mod lockstep;
 
-pub use lockstep::{Lockstep, Successor};
+pub use lockstep::Lockstep;
+pub(crate) use lockstep::Successor;

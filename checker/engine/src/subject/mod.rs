@@ -12,7 +12,8 @@ mod surrounded;
 
 pub use generated::Generated;
 pub use interpreted::Interpreted;
-pub use opaque::{Opaque, OpaqueWorld};
+pub use opaque::Opaque;
+pub(crate) use opaque::OpaqueWorld;
 pub(crate) use settled::eventual_views;
 pub(crate) use surrounded::Surrounded;
 

@@ -55,7 +55,7 @@ impl ProductSearch<'_> {
         let visit = |depth, number, local_worlds: &[u32]| {
             self.evaluate_rules(CombinationRank { depth, number }, 1, local_worlds);
         };
-        let swept = self.product.sweep_until(self.task.threads, &self.limits(), &|| self.must_fail_fast(), &visit);
+        let swept = self.product.sweep(self.task.threads, &self.limits(), &|| self.must_fail_fast(), &visit);
         Enumeration { swept, method }
     }
 

@@ -13,7 +13,7 @@ mod cross_row_rule;
 mod enumeration;
 mod isolation;
 mod key_uses;
-pub mod product;
+pub(crate) mod product;
 mod result;
 mod row_state_space;
 mod symmetry;
@@ -33,7 +33,7 @@ use row_state_space::{RowStateSpace, explore_rows};
 
 /// The engine `exact`.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Exact;
+pub(crate) struct Exact;
 
 impl Exact {
     /// Searches a system without time, whose runs have no end.

@@ -19,14 +19,14 @@ use std::sync::Arc;
 
 /// The state space of one row, without its content.
 #[derive(Clone, Debug, Default)]
-pub struct Component {
+pub(crate) struct Component {
     /// For each local world, the distinct local worlds after one step, without itself.
     pub successors: Vec<Vec<u32>>,
 }
 
 /// The result of [`Product::sweep`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SweepResult {
+pub(crate) struct SweepResult {
     /// The number of combinations at each depth.
     pub levels: Vec<u64>,
     /// The number of combinations expanded.
@@ -38,14 +38,14 @@ pub struct SweepResult {
 impl SweepResult {
     /// Returns the number of combinations found.
     #[must_use]
-    pub fn worlds(&self) -> u64 {
+    pub(crate) fn worlds(&self) -> u64 {
         self.levels.iter().sum()
     }
 }
 
 /// Limits that end [`Product::sweep`] before it is complete.
 #[derive(Clone, Debug, Default)]
-pub struct SweepLimits {
+pub(crate) struct SweepLimits {
     /// Combinations at this depth are not expanded.
     pub depth: Option<u32>,
     /// Once this many combinations are found, no further level is expanded.
@@ -58,7 +58,7 @@ pub struct SweepLimits {
 
 /// The product of some components.
 #[derive(Debug)]
-pub struct Product {
+pub(crate) struct Product {
     factors: Vec<Factor>,
     size: u128,
 }
@@ -66,7 +66,7 @@ pub struct Product {
 impl Product {
     /// Creates the product. The first component is the lowest digit.
     #[must_use]
-    pub fn new(components: &[Component]) -> Self {
+    pub(crate) fn new(components: &[Component]) -> Self {
         let mut factors = Vec::new();
         let mut size: u128 = 1;
         for component in components {
@@ -78,38 +78,29 @@ impl Product {
 
     /// Returns the number of combinations, reachable or not.
     #[must_use]
-    pub fn size(&self) -> u128 {
+    pub(crate) fn size(&self) -> u128 {
         self.size
     }
 
     /// Returns the memory that [`Product::sweep`] needs: three bits for each combination.
     #[must_use]
-    pub fn bytes(&self) -> u128 {
+    pub(crate) fn bytes(&self) -> u128 {
         self.size.div_ceil(64).saturating_mul(3 * 8)
     }
 
     /// Returns the local world of each component in a combination.
     #[must_use]
-    pub fn local_worlds(&self, combination: u64) -> Vec<u32> {
+    pub(crate) fn local_worlds(&self, combination: u64) -> Vec<u32> {
         self.factors.iter().map(|factor| factor.digit(combination)).collect()
     }
 
     /// Enumerates the reachable combinations breadth first. Calls `visit` for each with its depth, its number and its
     /// local worlds. The result does not depend on the number of threads; the order of the calls within a level does.
+    /// Once a rule is violated, no further level is expanded.
     ///
     /// # Panics
     /// If the bitmaps exceed the address space; check [`Product::bytes`] first.
-    pub fn sweep(
-        &self,
-        threads: usize,
-        limits: &SweepLimits,
-        visit: &(impl Fn(u32, u64, &[u32]) + Sync),
-    ) -> SweepResult {
-        self.sweep_until(threads, limits, &|| false, visit)
-    }
-
-    /// Enumerates the combinations like [`Product::sweep`], but expands no further level once a rule is violated.
-    pub(super) fn sweep_until(
+    pub(super) fn sweep(
         &self,
         threads: usize,
         limits: &SweepLimits,

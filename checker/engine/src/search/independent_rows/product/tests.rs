@@ -53,7 +53,7 @@ fn finds_the_same_combinations_at_the_same_depth_as_a_plain_search() {
 /// Runs a sweep and collects the depth of each combination that it visits; it must visit none twice.
 fn sweep(product: &Product, threads: usize, limits: &SweepLimits) -> (SweepResult, BTreeMap<Vec<u32>, u32>) {
     let visited = Mutex::new(BTreeMap::new());
-    let result = product.sweep(threads, limits, &|depth, combination, local_worlds| {
+    let result = product.sweep(threads, limits, &|| false, &|depth, combination, local_worlds| {
         assert_eq!(local_worlds, product.local_worlds(combination));
         assert_eq!(visited.lock().unwrap().insert(local_worlds.to_vec(), depth), None, "visited once");
     });
@@ -102,22 +102,22 @@ fn limits_end_the_search() {
 
 fn assert_limits_end_the_search() {
     let product = Product::new(&components());
-    let complete = product.sweep(2, &SweepLimits::default(), &|_, _, _| {});
+    let complete = product.sweep(2, &SweepLimits::default(), &|| false, &|_, _, _| {});
     let depth = SweepLimits { depth: Some(3), ..SweepLimits::default() };
-    let cut = product.sweep(2, &depth, &|_, _, _| {});
+    let cut = product.sweep(2, &depth, &|| false, &|_, _, _| {});
     assert_eq!((cut.stop, cut.expanded), (Some(Stop::Depth), complete.levels[..3].iter().sum()));
     assert_eq!(cut.levels, complete.levels[..4]);
     let few = SweepLimits { worlds: Some(10), ..SweepLimits::default() };
-    assert_eq!(product.sweep(1, &few, &|_, _, _| {}).stop, Some(Stop::Worlds));
+    assert_eq!(product.sweep(1, &few, &|| false, &|_, _, _| {}).stop, Some(Stop::Worlds));
     let over = SweepLimits { until: Some(Instant::now()), ..SweepLimits::default() };
-    assert_eq!(product.sweep(2, &over, &|_, _, _| {}).stop, Some(Stop::Time));
+    assert_eq!(product.sweep(2, &over, &|| false, &|_, _, _| {}).stop, Some(Stop::Time));
     let interrupted = SweepLimits::default();
     interrupted.watch.interrupt();
-    let result = product.sweep(2, &interrupted, &|_, _, _| {});
+    let result = product.sweep(2, &interrupted, &|| false, &|_, _, _| {});
     assert_eq!((result.stop, result.levels, result.expanded), (Some(Stop::Interrupted), vec![1], 0));
 }
 
 #[test]
 fn the_empty_product_has_one_combination() {
-    on_all(|| assert_eq!(Product::new(&[]).sweep(2, &SweepLimits::default(), &|_, _, _| {}).levels, [1]));
+    on_all(|| assert_eq!(Product::new(&[]).sweep(2, &SweepLimits::default(), &|| false, &|_, _, _| {}).levels, [1]));
 }
