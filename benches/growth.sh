@@ -13,7 +13,7 @@ source benches/measure.sh
 row() {
     local threads=$1 entry changes=
     shift
-    cp daemons/host/src/worker_deployment.rs "$place/changed.rs"
+    cp model/src/worker_deployment.rs "$place/changed.rs"
     for entry in "$@"; do
         sed -i "/bound wide/,/^        }/s/ ${entry%%:*}: .*;/ $entry;/" "$place/changed.rs"
         changes+="${changes:+, }\`$entry\`"

@@ -8,7 +8,7 @@ for tool in nginx wrk curl jq; do
     command -v "$tool" >/dev/null || { echo "error: \`$tool\` is not installed (Debian: nginx-light wrk curl jq)" >&2; exit 2; }
 done
 
-cargo build --quiet --release --package selvedge-model --features http --bin selvedge-host
+cargo build --quiet --release --package selvedge-host --features http
 results=$(daemons/host/throughput.sh "${CARGO_TARGET_DIR:-target}/release/selvedge-host" 9)
 awk -v nginx="nginx $(nginx -v 2>&1 | sed 's|.*/||')" '
     $3 == "requests/s" { rounds[$1]++; rate[$1] += $2; cpu[$1] += $4 }

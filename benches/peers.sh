@@ -149,8 +149,8 @@ interpreted() { race "$1, interpreted" "$2" model "$release/selvedge" check "$2"
     interpreted "readers and writers" checker/tests/known_answers/created/rw.life
     interpreted "atomic commitment" checker/tests/known_answers/created/acp_sb.life
     interpreted "token ring" checker/tests/known_answers/created/tokenring.life
-    generated WorkerDeployment daemons/host/src/worker_deployment.rs ci
-    generated WorkerDeployment daemons/host/src/worker_deployment.rs wide
+    generated WorkerDeployment model/src/worker_deployment.rs ci
+    generated WorkerDeployment model/src/worker_deployment.rs wide
     pairs=1 generated "two-phase commit" checker/tests/engine/two_phase.life eight
     pairs=1 generated LoomAgent model/src/loom_agent.rs peers
     { sed '$d' examples/tickets/src/lifecycle.life; cat benches/tickets.bound; echo '}'; } >"$place/tickets.life"

@@ -11,7 +11,7 @@
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use selvedge_benches::host::host;
-use selvedge_model::reconcile::{Memory, Policy};
+use selvedge_reconcile::{Memory, Policy};
 use std::hint::black_box;
 
 fn reconcile(criterion: &mut Criterion) {

@@ -2,7 +2,7 @@
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use fastrand::Rng;
-use selvedge_model::host::Selection;
+use selvedge_host::Selection;
 use selvedge_model::worker_deployment::{Uid, Weight};
 use std::hint::black_box;
 

@@ -1,6 +1,6 @@
 //! A host with many workloads of ten containers each, as input for the container agent.
 
-use selvedge_model::reconcile::{Container, ContainerState, DesiredState, Policy, WorkloadSpec};
+use selvedge_reconcile::{Container, ContainerState, DesiredState, Policy, WorkloadSpec};
 
 /// The number of containers of each workload.
 pub const REPLICAS: i32 = 10;

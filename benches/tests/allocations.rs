@@ -3,7 +3,7 @@
 
 use allocation_counter::{AllocationInfo, measure};
 use selvedge_benches::host::host;
-use selvedge_model::reconcile::{Container, DesiredState, Memory, Policy};
+use selvedge_reconcile::{Container, DesiredState, Memory, Policy};
 use std::hint::black_box;
 
 fn allocated(policy: Policy, (desired, actual): &(DesiredState, Vec<Container>)) -> AllocationInfo {

@@ -5,7 +5,7 @@ use selvedge_benches::by_hand::Store;
 use selvedge_benches::crowd::Crowd;
 use selvedge_benches::host::host;
 use selvedge_model::loom_agent::{self, LoomAgents};
-use selvedge_model::reconcile::{Action, Memory, Policy};
+use selvedge_reconcile::{Action, Memory, Policy};
 use selvedge_spec::{declare, source};
 use std::hash::RandomState;
 

@@ -53,8 +53,8 @@ fn runtime_and_model_know_no_checker() {
 }
 
 #[test]
-fn loom_agent_needs_only_the_runtime() {
-    let mut needed = tree("selvedge-lifecycles", "normal");
+fn the_model_needs_only_the_runtime() {
+    let mut needed = tree("selvedge-model", "normal");
     needed.remove("selvedge");
     assert_eq!(needed, tree("selvedge", "normal"));
 }
@@ -101,7 +101,7 @@ fn the_test_of_a_user_compiles_no_exports_and_no_formatter() {
 
 #[test]
 fn model_reaches_spec_only_through_the_macro() {
-    let manifest = include_str!("../../model/src/Cargo.toml");
+    let manifest = include_str!("../../model/Cargo.toml");
     let (normal, _) = manifest.split_once("[dev-dependencies]").unwrap_or((manifest, ""));
     assert!(!normal.contains("selvedge-spec"), "model must not name spec");
 }

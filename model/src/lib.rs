@@ -1,5 +1,5 @@
-//! The lifecycles of a `LoomAgent` and of a container, without the daemons that `selvedge-model` adds.
+//! Three systems that are declared with Selvedge: a `LoomAgent`, a container, and a `WorkerDeployment`.
 
-// `worker_deployment.rs` in this folder is not compiled. Saved reports and command lines name that path.
 pub mod container;
 pub mod loom_agent;
+pub mod worker_deployment;

@@ -1,8 +1,8 @@
 //! `WorkerDeployment`: weighted rollout of the Versions of a Worker, with the operations that can interfere with it.
 //!
-//! The codes WD-01 to WD-73 and HA-01 to HA-16 name rules that `host/RULES.md` states in full. This declaration covers
-//! the rules about the lifecycle. The module `host` covers the form of requests, the selection of a Version and the
-//! stored data; it changes rows only by these commands.
+//! The codes WD-01 to WD-73 and HA-01 to HA-16 name rules that `daemons/host/RULES.md` states in full. This declaration
+//! covers the rules about the lifecycle. The crate `selvedge-host` covers the form of requests, the selection of a
+//! Version and the stored data; it changes rows only by these commands.
 //!
 //! An allocation is a set of rows: one `Share` for each Version in it. A request proposes the rows, one step accepts
 //! all of them, and one step deletes all of them when the next allocation replaces them. A `Demand` is anything that

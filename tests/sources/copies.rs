@@ -23,7 +23,6 @@ const COPIES: &[(&str, &str)] = &[
     ("checker/templates/service/receivers.rs", "examples/tickets/src/receivers.rs"),
     ("checker/templates/service/tokens.rs", "examples/tickets/src/tokens.rs"),
     ("checker/templates/service/webhooks.rs", "examples/tickets/src/webhooks.rs"),
-    ("model/src/worker_deployment.rs", "daemons/host/src/worker_deployment.rs"),
 ];
 
 #[test]

@@ -98,7 +98,7 @@ impl Targets<'_> {
 
     /// The declaration at this path, of a compiled system or in a file.
     pub(super) fn declared_at(&self, path: &str) -> Result<CliTarget, CommandError> {
-        match self.systems.iter().find(|system| system.path() == path) {
+        match self.systems.iter().find(|system| system.is_declared_at(path)) {
             Some(system) => self.target(system),
             None => self.find(path),
         }

@@ -25,6 +25,8 @@ pub struct NamedSystem {
     pub(crate) is_example: bool,
     /// The bounds in which an example is checked if the user names no target. Together they leave out no rule.
     pub(crate) main_bounds: &'static [&'static str],
+    /// Another path by which stored reports name the declaring file.
+    stored_path: Option<&'static str>,
 }
 
 // Released programs use these names.
@@ -50,9 +52,10 @@ static EXAMPLES: [NamedSystem; 4] = [
     NamedSystem { is_loop: true, main_bounds: &["small", "replicas"], ..container("reconcile") },
     NamedSystem {
         main_bounds: &["ci", "canary"],
+        stored_path: Some("daemons/host/src/worker_deployment.rs"),
         ..example::<worker_deployment::WorkerDeploymentStore>(
             "worker_deployment",
-            "daemons/host/src/worker_deployment.rs",
+            "model/src/worker_deployment.rs",
             worker_deployment::SOURCE,
             "selvedge_model::worker_deployment::WorkerDeploymentStore",
         )
@@ -78,7 +81,7 @@ impl NamedSystem {
     /// The system with this generated code, without a controller or an API group.
     #[must_use]
     pub const fn new(system: GeneratedSystem) -> Self {
-        Self { system, is_loop: false, group: None, is_example: false, main_bounds: &[] }
+        Self { system, is_loop: false, group: None, is_example: false, main_bounds: &[], stored_path: None }
     }
 
     /// The system of a generated store; `system!` fills in the arguments. These are the name on the command line, the
@@ -101,6 +104,12 @@ impl NamedSystem {
 
     const fn with_proofs(self, proofs: &'static str) -> Self {
         Self { system: self.system.with_proofs(proofs), ..self }
+    }
+
+    /// Returns true if a report or a saved path that names this file is about the system.
+    #[must_use]
+    pub fn is_declared_at(&self, path: &str) -> bool {
+        self.path() == path || self.stored_path == Some(path)
     }
 
     /// The example system of this name.

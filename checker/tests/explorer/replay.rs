@@ -239,3 +239,12 @@ fn no_test_is_written_for_an_impossible_or_different_path() {
     ends(&["replay", &report, "--rule", "job_of_a_server", "--promote", "jOb.rs"], 2, "snake case");
     assert!(!Path::new(&written).exists());
 }
+
+#[test]
+fn both_stored_paths_of_worker_deployment_are_found() {
+    let scratch = Scratch::new("explorer");
+    for path in ["model/src/worker_deployment.rs", "daemons/host/src/worker_deployment.rs"] {
+        let saved = serde_json::json!({ "schema_version": 1, "declaration": path, "steps": [] });
+        ends(&["replay", &scratch.file("saved.json", saved.to_string())], 0, "are as saved (0)");
+    }
+}

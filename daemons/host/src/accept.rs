@@ -8,10 +8,10 @@ use super::records::DeploymentRecord;
 use super::refusal::{Code, Refusal};
 use super::request::{Envelope, Method, Request};
 use super::spec::Spec;
-use crate::worker_deployment::{
+use selvedge::wire;
+use selvedge_model::worker_deployment::{
     Command, CreateDeployment, DeleteDeployment, DeploymentState, Outcome, Uid, UpdateDeployment,
 };
-use selvedge::wire;
 use serde_json::Value;
 
 /// An accepted request.

@@ -4,7 +4,7 @@ use super::clock::Clock;
 use super::core::Host;
 use super::journal::{Journal, Unwritten};
 use super::refusal::{Code, Refusal};
-use crate::worker_deployment::{DemandKind, DemandRow, Uid};
+use selvedge_model::worker_deployment::{DemandKind, DemandRow, Uid};
 
 /// A source of work for a Worker, which therefore needs a handler of each Version with weight.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The backend, which carries out accepted requests.
 
-use crate::worker_deployment::{Action, Uid, VersionState, Weight};
+use selvedge_model::worker_deployment::{Action, Uid, VersionState, Weight};
 use serde_json::Value;
 
 /// An accepted request for the backend.

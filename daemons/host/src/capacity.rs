@@ -5,7 +5,7 @@ use super::core::Host;
 use super::journal::Journal;
 use super::principal::Principal;
 use super::refusal::{Code, Refusal};
-use crate::worker_deployment::{DeploymentState, ShareState, Uid};
+use selvedge_model::worker_deployment::{DeploymentState, ShareState, Uid};
 use std::collections::BTreeMap;
 
 /// The number of contexts that may run at once. Half of them are reserved for Versions with weight, and half are shared.

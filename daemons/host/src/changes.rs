@@ -3,9 +3,9 @@
 
 use super::journal::{Entry, Unwritten};
 use super::records::{Record, Records, number_of};
-use crate::worker_deployment::{Command, ContextRow, ContextState, Reply, Uid, WorkerDeploymentStore};
 use selvedge::Store;
 use selvedge::wire::WireError;
+use selvedge_model::worker_deployment::{Command, ContextRow, ContextState, Reply, Uid, WorkerDeploymentStore};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

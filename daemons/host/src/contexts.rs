@@ -7,7 +7,7 @@ use super::journal::{Journal, Unwritten};
 use super::records::Record;
 use super::refusal::{Code, Refusal};
 use super::runtime::{NotStarted, Presence, Runtime};
-use crate::worker_deployment::{
+use selvedge_model::worker_deployment::{
     AcceptContext, CancelContext, ContextKind, ContextState, DeploymentState, OfferContext, Outcome, RetireContext, Uid,
 };
 

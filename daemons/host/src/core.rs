@@ -8,9 +8,11 @@ use super::records::{Record, Records};
 use super::refusal::{Code, Refusal};
 use super::selection::Selection;
 use super::strays::Stray;
-use crate::worker_deployment::{Command, LoseReply, OperationState, Reply, ShareState, Uid, WorkerDeploymentStore};
 use fastrand::Rng;
 use selvedge::Store;
+use selvedge_model::worker_deployment::{
+    Command, LoseReply, OperationState, Reply, ShareState, Uid, WorkerDeploymentStore,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The minimum number of entries between two snapshots.

@@ -7,11 +7,11 @@ use super::journal::Journal;
 use super::records::Record;
 use super::refusal::{Code, Refusal};
 use super::runtime::{NotStarted, Runtime};
-use crate::worker_deployment::{
+use selvedge::Store;
+use selvedge_model::worker_deployment::{
     Command, CreateDemand, CreateWorker, DeleteVersion, DeleteWorker, DemandKind, LoseReadiness, Need, PublishVersion,
     RemoveDemand, SettleDemand, StateProvision, Uid, VerifyVersion, VersionForm, VersionRow, VersionState,
 };
-use selvedge::Store;
 use serde_json::{Value, json};
 
 impl<J: Journal, C: Clock> Host<J, C> {
@@ -190,7 +190,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// Creates a deleted Worker or Version again as it was, so that an earlier file with Workers stays valid.
     #[cfg(feature = "http")]
     pub(super) fn undelete(&mut self, uid: &Uid) -> Result<(), Refusal> {
-        use crate::worker_deployment::WorkerState;
+        use selvedge_model::worker_deployment::WorkerState;
 
         if self.store.get_worker(uid).is_some_and(|row| row.state() == WorkerState::WorkerDeleted) {
             self.store.remove_worker(uid);

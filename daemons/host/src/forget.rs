@@ -7,8 +7,8 @@ use super::core::Host;
 use super::journal::{Journal, Unwritten};
 use super::operations::is_final;
 use super::records::Record;
-use crate::worker_deployment::{DeploymentState, OperationRow, Uid};
 use selvedge::Store;
+use selvedge_model::worker_deployment::{DeploymentState, OperationRow, Uid};
 use serde_json::json;
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! The Forms (resource types) that this host supports. Each is identified by its exact URL, and the host converts none
 //! to another one (WD-01, WD-12, WD-16).
 
-use crate::worker_deployment::{DeploymentForm, VersionForm};
+use selvedge_model::worker_deployment::{DeploymentForm, VersionForm};
 
 /// The only Form of a Worker (WD-02).
 pub const WORKER_FORM: &str = "https://edge.forms.takoform.com/forms/ModuleWorker/0.3.0/";

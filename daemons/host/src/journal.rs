@@ -1,9 +1,9 @@
 //! The journal, to which the host writes each step before it acts or answers.
 
 use super::records::Record;
-use crate::worker_deployment::{Command, Uid};
 use selvedge::Json;
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge_model::worker_deployment::{Command, Uid};
 use serde_json::{Value, json};
 use std::fmt;
 

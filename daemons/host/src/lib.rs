@@ -1,7 +1,7 @@
 //! The host of `WorkerDeployment`: it accepts requests, selects Versions, tracks running contexts, and survives
 //! crashes.
 //!
-//! The declaration ([`crate::worker_deployment`]) decides all transitions: the host changes rows only by its commands,
+//! The declaration ([`selvedge_model::worker_deployment`]) decides all transitions: the host changes rows only by its commands,
 //! and rejects what they reject. The host adds everything else: the form of requests ([`Spec`], [`Request`],
 //! [`Refusal`]), authorisation ([`Principal`]), the selection of Versions ([`Selection`]), time ([`Clock`]), the
 //! execution of requests ([`Backend`]) and of Versions ([`Runtime`]), and durable storage ([`Journal`]).
@@ -45,7 +45,6 @@ mod server;
 mod spec;
 mod status;
 mod strays;
-pub mod worker_deployment;
 
 pub use self::core::Host;
 pub use accept::Accepted;

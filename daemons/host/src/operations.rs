@@ -8,7 +8,7 @@ use super::journal::{Journal, Unwritten};
 use super::propose::WINDOW;
 use super::records::Record;
 use super::refusal::Refusal;
-use crate::worker_deployment::{
+use selvedge_model::worker_deployment::{
     Action, AskForInput, ConfirmOperation, ContextState, DispatchOperation, Effect, FailOperation, LoseReply,
     OperationState, Outcome, ResumeOperation, ShareState, StartOperation, SupplyInput, Uid, VersionRow, VersionState,
 };

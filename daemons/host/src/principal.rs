@@ -4,7 +4,7 @@ use super::clock::Clock;
 use super::core::Host;
 use super::journal::Journal;
 use super::refusal::{Code, Refusal};
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeSet;
 
 /// An authenticated client.

@@ -8,7 +8,9 @@ use super::records::{DeploymentRecord, OperationRecord, Record};
 use super::refusal::{Code, Refusal};
 use super::request::Request;
 use super::spec::Spec;
-use crate::worker_deployment::{Command, DeploymentRow, DeploymentState, Outcome, ProposeShare, Uid, WithdrawShare};
+use selvedge_model::worker_deployment::{
+    Command, DeploymentRow, DeploymentState, Outcome, ProposeShare, Uid, WithdrawShare,
+};
 
 /// The minimum time for which a key is remembered, in milliseconds: a day (HA-10).
 pub(super) const WINDOW: i64 = 24 * 60 * 60 * 1000;

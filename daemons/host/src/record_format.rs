@@ -2,9 +2,9 @@
 
 use super::clock::Moment;
 use super::records::{DeploymentRecord, OperationRecord, Record};
-use crate::worker_deployment::Uid;
 use selvedge::Json;
 use selvedge::wire::{Decode, Doc, Fields, WireError};
+use selvedge_model::worker_deployment::Uid;
 use serde_json::{Value, json};
 
 /// The fields of all kinds of records.

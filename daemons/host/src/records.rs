@@ -1,7 +1,7 @@
 //! The data that the host stores in addition to the rows of the declaration: names, keys, times, and requested specs.
 
 use super::clock::Moment;
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 use serde_json::Value;
 use std::collections::BTreeMap;
 

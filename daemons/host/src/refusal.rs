@@ -1,8 +1,8 @@
 //! Errors of requests: a code of the Host API, a description, and the position of the error (HA-01, HA-13).
 
 use super::request::Request;
-use crate::worker_deployment::Error;
 use selvedge::wire::WireError;
+use selvedge_model::worker_deployment::Error;
 use std::fmt;
 
 /// The code of an error.

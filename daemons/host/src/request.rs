@@ -4,9 +4,9 @@ use super::canonical::canonical;
 use super::principal::Principal;
 use super::refusal::{Code, Refusal};
 use super::spec::is_id;
-use crate::worker_deployment::Digest;
 use selvedge::Json;
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge_model::worker_deployment::Digest;
 use serde_json::{Value, json};
 
 /// The HTTP method of a request that changes something.

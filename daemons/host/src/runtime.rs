@@ -1,6 +1,6 @@
 //! The interface to the runtime, which executes Versions.
 
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 
 /// The state of a context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

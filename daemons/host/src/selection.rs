@@ -1,8 +1,8 @@
 //! Selects Versions at random by weight (WD-17, WD-19).
 
 use super::spec::WHOLE;
-use crate::worker_deployment::{Uid, Weight};
 use fastrand::Rng;
+use selvedge_model::worker_deployment::{Uid, Weight};
 
 /// The selection table of one complete allocation.
 ///

@@ -1,7 +1,7 @@
 //! The specs of Deployments: a Worker and the weights of its Versions, parsed strictly (WD-03 to WD-10).
 
-use crate::worker_deployment::{Uid, Weight};
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge_model::worker_deployment::{Uid, Weight};
 use std::collections::BTreeMap;
 
 /// The sum of the weights of an allocation, in basis points (WD-06).

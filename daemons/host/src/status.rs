@@ -5,7 +5,7 @@ use super::core::Host;
 use super::forms::DEPLOYMENT_FORMS;
 use super::journal::{Journal, Unwritten};
 use super::refusal::{Code, Refusal};
-use crate::worker_deployment::{
+use selvedge_model::worker_deployment::{
     Action, DeploymentRow, DeploymentState, Effect, OperationRow, OperationState, ShareState, Uid, VersionState, Weight,
 };
 use serde_json::{Value, json};

@@ -5,7 +5,7 @@ use super::contexts::{GRACE, RETIREMENT};
 use super::core::Host;
 use super::journal::{Journal, Unwritten};
 use super::records::{Record, number_of};
-use crate::worker_deployment::{DeploymentRow, DeploymentState, Uid, VersionRow};
+use selvedge_model::worker_deployment::{DeploymentRow, DeploymentState, Uid, VersionRow};
 
 /// The prefixes of the UIDs that clients keep.
 const ISSUED: [&str; 2] = ["op-", "wd-"];

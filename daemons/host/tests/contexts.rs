@@ -2,8 +2,8 @@
 
 use crate::support::{InMemory, Machine, Script, delete, deployed, host, uid, update};
 use fastrand::Rng;
-use selvedge_host::worker_deployment::{ContextKind, ContextState, OperationState, Uid};
 use selvedge_host::{Answer, Code, RETIREMENT};
+use selvedge_model::worker_deployment::{ContextKind, ContextState, OperationState, Uid};
 use std::collections::BTreeMap;
 
 const KINDS: [ContextKind; 5] =

@@ -3,8 +3,8 @@
 use crate::support::{Hands, create, create_body, delete, spec, uid, update_body};
 use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition};
 use selvedge::Store;
-use selvedge_host::worker_deployment::{Command, VerifyVersion};
 use selvedge_host::{Accepted, Answer, Code, Entry, Host, InPlace, Journal, Principal, Redb, Request, Snapshot};
+use selvedge_model::worker_deployment::{Command, VerifyVersion};
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt;
 use std::path::PathBuf;

@@ -2,8 +2,8 @@
 
 use crate::support::{Hands, Machine, Script, create, create_body, delete, deployed, furnish, spec, uid, update};
 use redb::backends::InMemoryBackend;
-use selvedge_host::worker_deployment::ContextKind;
 use selvedge_host::{Answer, Code, Host, Journal, Phase, Redb};
+use selvedge_model::worker_deployment::ContextKind;
 
 const DAY: i64 = 24 * 60 * 60 * 1000;
 

@@ -44,7 +44,7 @@ fn the_commands_of_the_manual_answer_what_it_says() {
         .unwrap();
     let programs = directory.path("bin");
     fs::create_dir(&programs).unwrap();
-    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_host-under-test"), programs.join("selvedge-host")).unwrap();
+    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_selvedge-host"), programs.join("selvedge-host")).unwrap();
     let path = format!("{}:{}", programs.display(), std::env::var("PATH").unwrap());
     // A server that is left running would keep a pipe open.
     let log = fs::File::create(directory.path("log")).unwrap();

@@ -4,8 +4,8 @@ use crate::support::{
     Hands, InMemory, Script, create, create_body, delete, deployed, host, principal, request, spec, uid, update,
     update_body,
 };
-use selvedge_host::worker_deployment::{Action, DemandKind, OperationState, Uid, VersionForm};
 use selvedge_host::{Accepted, Answer, Code, DEPLOYMENT_FORMS, Host, Phase, Refusal, Request, VERSION_FORMS};
+use selvedge_model::worker_deployment::{Action, DemandKind, OperationState, Uid, VersionForm};
 
 /// Sends a request that must be rejected, without any change of rows or of the journal.
 fn refused(host: &mut InMemory, ask: impl FnOnce(&mut InMemory) -> Result<Accepted, Refusal>) -> (Code, String) {

@@ -3,8 +3,8 @@
 use crate::support::{
     Hands, InMemory, Machine, Script, create, create_body, delete, deployed, host, spec, uid, update,
 };
-use selvedge_host::worker_deployment::{ContextKind, ContextState, OperationState};
 use selvedge_host::{Answer, Entry, Host, Journal, MemoryJournal, RETIREMENT, Snapshot, Unwritten};
+use selvedge_model::worker_deployment::{ContextKind, ContextState, OperationState};
 
 /// Ends a host, and opens it again with its journal.
 fn restarted(host: InMemory, hands: &Hands) -> InMemory {

@@ -1,6 +1,6 @@
 //! Checks the table of rules: it is complete, and every test and rule that it names exists.
 
-use selvedge_host::worker_deployment::SOURCE;
+use selvedge_model::worker_deployment::SOURCE;
 
 const TABLE: &str = include_str!("../RULES.md");
 

@@ -3,7 +3,7 @@
 use crate::support::uid;
 use fastrand::Rng;
 use selvedge_host::Selection;
-use selvedge_host::worker_deployment::{Uid, Weight};
+use selvedge_model::worker_deployment::{Uid, Weight};
 use std::collections::BTreeMap;
 
 /// Weights of every magnitude, from the minimum to a half.

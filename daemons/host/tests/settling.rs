@@ -1,8 +1,8 @@
 //! The results of accepted requests (HA-02 to HA-06), and their status (WD-37 to WD-49).
 
 use crate::support::{Script, create, create_body, delete, deployed, host, spec, uid, update};
-use selvedge_host::worker_deployment::{Effect, OperationState, Weight};
 use selvedge_host::{Answer, Backend, Host, InPlace, Observed, Phase, Work};
+use selvedge_model::worker_deployment::{Effect, OperationState, Weight};
 use serde_json::{Value, json};
 
 #[test]

@@ -1,8 +1,8 @@
 //! Valid and invalid specs (WD-03 to WD-10), and Forms by their URLs.
 
 use crate::support::{spec, versions};
-use selvedge_host::worker_deployment::{DeploymentForm, VersionForm};
 use selvedge_host::{Spec, VERSION_FORMS, deployment_form, version_form};
+use selvedge_model::worker_deployment::{DeploymentForm, VersionForm};
 
 fn refused(text: &str) -> (String, String) {
     let error = Spec::from_json(text).expect_err(text);

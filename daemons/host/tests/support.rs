@@ -1,10 +1,10 @@
 //! A host in memory with one Worker and three Versions, and what carries out and executes as the test says.
 
-use selvedge_host::worker_deployment::{Uid, VersionForm};
 use selvedge_host::{
     Accepted, Answer, Backend, Clock, Host, Journal, MemoryJournal, Moment, NotStarted, Presence, Principal, Refusal,
     Request, Runtime, Work,
 };
+use selvedge_model::worker_deployment::{Uid, VersionForm};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::DirEntry;
 use std::path::Path;

@@ -3,7 +3,7 @@
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::model::StoreModel;
 use selvedge_engine::stateright::Model;
-use selvedge_lifecycles::loom_agent::{LoomAgents, SOURCE};
+use selvedge_model::loom_agent::{LoomAgents, SOURCE};
 
 fn main() -> Result<(), CommandError> {
     let address = std::env::args().nth(1).unwrap_or_else(|| "127.0.0.1:3000".to_owned());

@@ -1,6 +1,6 @@
 //! Functions on the typed states of a `LoomAgent`, which another crate declares.
 
-use selvedge_lifecycles::loom_agent::{
+use selvedge_model::loom_agent::{
     AgentVariant, ApplyLoomAgent, Completed, LoomAgent, ResourceName, RunPhase, absent, pending, running,
 };
 
@@ -9,7 +9,7 @@ use selvedge_lifecycles::loom_agent::{
 /// Without the check, the run cannot end:
 ///
 /// ```compile_fail,E0277
-/// # use selvedge_lifecycles::loom_agent::{LoomAgent, ObserveRun, Pending};
+/// # use selvedge_model::loom_agent::{LoomAgent, ObserveRun, Pending};
 /// fn skip_check(agent: LoomAgent<Pending>, end: ObserveRun) {
 ///     let _ = agent.observe_run(end);
 /// }

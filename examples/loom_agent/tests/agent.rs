@@ -3,7 +3,7 @@
 use selvedge_engine::stateright::{Checker, Model};
 use selvedge_engine::{declaration::Declaration, model::StoreModel};
 use selvedge_example_loom_agent::run_once;
-use selvedge_lifecycles::loom_agent::{LoomAgents, ResourceName, SOURCE};
+use selvedge_model::loom_agent::{LoomAgents, ResourceName, SOURCE};
 
 #[test]
 fn only_a_checked_agent_completes() {

@@ -15,7 +15,7 @@ use tree_sitter::{Node, Parser, Tree};
 
 const LOOM_AGENT: &str = include_str!("../../../model/src/loom_agent.rs");
 const CONTAINER: &str = include_str!("../../../model/src/container.rs");
-const WORKER_DEPLOYMENT: &str = include_str!("../../../daemons/host/src/worker_deployment.rs");
+const WORKER_DEPLOYMENT: &str = include_str!("../../../model/src/worker_deployment.rs");
 
 fn inline(text: &str) -> System {
     let tokens = source::lifecycles(text).expect("it is Rust").remove(0);

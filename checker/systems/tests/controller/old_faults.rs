@@ -2,7 +2,7 @@
 
 use super::{checked, rule};
 use selvedge_engine::verdict::Verdict;
-use selvedge_model::reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
+use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
 use selvedge_systems::controller::reconcile::{Planner, Policy};
 
 /// Makes the plan that the fault would make.

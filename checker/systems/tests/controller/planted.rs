@@ -2,7 +2,7 @@
 
 use super::{checked, declaration, rule};
 use selvedge_engine::verdict::Verdict;
-use selvedge_model::reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
+use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
 use selvedge_systems::check::Options;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
@@ -165,7 +165,7 @@ fn an_agent_that_forgets_is_found() {
 /// If a declared hazard no longer occurs, the check fails.
 #[test]
 fn a_defect_that_is_gone_fails_the_run() {
-    let steady = selvedge_model::reconcile::Policy::Steady;
+    let steady = selvedge_reconcile::Policy::Steady;
     let report = checked(Planner::of(steady), Policy::Published, "small");
     assert_eq!(report.verdict, Verdict::Violated);
     for name in ["wedged", "removes_the_only_healthy"] {

@@ -4,7 +4,7 @@
 use super::{declaration, rule};
 use selvedge_engine::limits::Limits;
 use selvedge_engine::verdict::Verdict;
-use selvedge_model::reconcile::{Action, Container, DesiredState, Memory, Plan};
+use selvedge_reconcile::{Action, Container, DesiredState, Memory, Plan};
 use selvedge_systems::check::Options;
 use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_alone, reconcile_loop};

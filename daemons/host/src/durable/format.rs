@@ -8,11 +8,11 @@
 use super::super::journal::{Entry, Unwritten};
 use super::super::records::Record;
 use super::unwritten;
-use crate::worker_deployment::Uid;
 use redb::{
     MultimapTableHandle, ReadTransaction, ReadableTable, TableDefinition, TableError, TableHandle, WriteTransaction,
 };
 use selvedge::wire::{self, WireError};
+use selvedge_model::worker_deployment::Uid;
 use serde_json::Value;
 use serde_json::value::RawValue;
 use std::collections::{BTreeMap, BTreeSet};

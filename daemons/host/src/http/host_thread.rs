@@ -14,7 +14,7 @@ use super::read::MOST_BYTES;
 use crate::Attachment;
 use crate::process::fingerprints::{Fingerprints, OVERWRITTEN};
 use crate::server::{Servers, Table};
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync_channel};

@@ -3,7 +3,6 @@
 use super::headers::Peer;
 use super::host_thread::{MOST_WAITING, Served};
 use super::{PATIENCE, work};
-use crate::worker_deployment::Uid;
 use axum::Router;
 use axum::body::Body;
 use axum::response::Response;
@@ -14,6 +13,7 @@ use hyper::service::{Service, service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::graceful::GracefulShutdown;
 use hyper_util::service::TowerToHyperService;
+use selvedge_model::worker_deployment::Uid;
 use std::convert::Infallible;
 use std::io::{self, ErrorKind};
 use std::net::{IpAddr, SocketAddr};

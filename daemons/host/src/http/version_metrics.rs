@@ -1,7 +1,6 @@
 //! The metrics by which a Version is judged.
 
 use super::metrics::{BOUNDS, MetricLabels};
-use crate::worker_deployment::Uid;
 use axum::http::StatusCode;
 use prometheus_client::encoding::{EncodeMetric, MetricEncoder};
 use prometheus_client::metrics::MetricType;
@@ -9,6 +8,7 @@ use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::{Registry, Unit};
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -10,8 +10,8 @@
 //! | `probe` | exists only during a health check |
 
 use super::members::Group;
-use crate::worker_deployment::Uid;
 use rustix::fs::{CWD, FileType, Mode, OFlags, fcntl_setfl, mknodat, open};
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};

@@ -4,9 +4,9 @@
 //! Worker down.
 
 use super::program::{FileState, Program};
-use crate::worker_deployment::Uid;
 use crate::{Clock, Host, Journal, Record, Unwritten};
 use rustc_stable_hash::StableSipHasher128;
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::hash::Hasher;

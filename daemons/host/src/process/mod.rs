@@ -19,7 +19,6 @@ mod server_log;
 mod servers;
 
 use super::runtime::{NotStarted, Presence, Runtime};
-use crate::worker_deployment::Uid;
 use members::{EVENT, Group};
 pub(crate) use output::Client;
 pub use output::{Output, Process};
@@ -27,6 +26,7 @@ pub use program::Program;
 use program::{FileState, is_its_fault};
 use rustix::io::Errno;
 use rustix::process::{Pid, Signal, getpgid, kill_process, kill_process_group, test_kill_process_group};
+use selvedge_model::worker_deployment::Uid;
 pub(crate) use server_log::ServerLog;
 use servers::ServerStart;
 use std::collections::BTreeMap;

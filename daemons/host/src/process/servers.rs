@@ -2,7 +2,7 @@
 
 use super::{Process, Processes, ServerLog, directory, members};
 use crate::server::port_of;
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 use std::io;
 use std::os::fd::{AsFd, OwnedFd};
 

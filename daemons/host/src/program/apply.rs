@@ -2,8 +2,8 @@
 
 use super::workers::{Version, Worker, Workers, is_handler};
 use crate::http::HostThread;
-use crate::worker_deployment::{DemandKind, Uid, VersionState, WorkerState};
 use crate::{Attachment, Clock, Code, Host, Journal, Refusal, Selection};
+use selvedge_model::worker_deployment::{DemandKind, Uid, VersionState, WorkerState};
 use std::collections::BTreeSet;
 use tracing::{info, warn};
 

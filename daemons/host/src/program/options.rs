@@ -2,8 +2,8 @@
 
 use super::Workers;
 use crate::http::ROOT;
-use crate::worker_deployment::Uid;
 use clap::{Parser, ValueEnum};
+use selvedge_model::worker_deployment::Uid;
 use std::io;
 use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};

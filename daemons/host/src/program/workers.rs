@@ -1,10 +1,10 @@
 //! Parses the file with Workers, their Versions with programs, and their attachments.
 
 use crate::server::Settings;
-use crate::worker_deployment::{DemandKind, Uid, VersionForm};
 use crate::{GRACE, Program, VERSION_FORMS, is_id, version_form};
 use axum::http::uri::PathAndQuery;
 use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge_model::worker_deployment::{DemandKind, Uid, VersionForm};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

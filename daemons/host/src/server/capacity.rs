@@ -1,7 +1,7 @@
 //! Divides the host's open files among the servers, so that no rollout lowers the capacity of a server that runs.
 
-use crate::worker_deployment::Uid;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+use selvedge_model::worker_deployment::Uid;
 use std::collections::{BTreeMap, BTreeSet};
 use tracing::warn;
 

@@ -16,7 +16,7 @@ pub(crate) use supervisor::Servers;
 pub(crate) use table::{Table, Target};
 pub(crate) use upstream::{Lease, SendError};
 
-use crate::worker_deployment::Uid;
+use selvedge_model::worker_deployment::Uid;
 
 /// The settings of a Version that is a server.
 #[derive(Clone, Debug)]

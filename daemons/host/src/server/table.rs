@@ -1,8 +1,8 @@
 //! The allocations with servers, in a form from which any thread can draw.
 
 use super::upstream::{Lease, Upstream};
-use crate::worker_deployment::Uid;
 use crate::{Code, Principal, Refusal, Selection};
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 

@@ -2,7 +2,6 @@
 
 use super::socket::Socket;
 use crate::http::VersionMetrics;
-use crate::worker_deployment::Uid;
 use axum::body::{Body, HttpBody};
 use hyper::body::Incoming;
 use hyper::client::conn::http1::{SendRequest, handshake};
@@ -10,6 +9,7 @@ use hyper::header::HeaderValue;
 use hyper::http::request::Parts;
 use hyper::{Request, Response};
 use hyper_util::rt::TokioIo;
+use selvedge_model::worker_deployment::Uid;
 use std::io::{self, ErrorKind};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};

@@ -2,8 +2,8 @@
 
 use crate::support::{Hands, Machine, Script, create, create_body, delete, spec, uid, update};
 use selvedge::Store;
-use selvedge_host::worker_deployment::{ContextKind, DemandKind, Uid, VersionForm};
 use selvedge_host::{Accepted, Answer, Code, Host, Journal, RETIREMENT, Refusal};
+use selvedge_model::worker_deployment::{ContextKind, DemandKind, Uid, VersionForm};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

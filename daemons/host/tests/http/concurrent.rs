@@ -3,8 +3,8 @@
 use super::server::Server;
 use crate::support::{create_body, spec, uid, update_body};
 use redb::backends::InMemoryBackend;
-use selvedge_host::worker_deployment::{Action, VersionForm};
 use selvedge_host::{InPlace, Redb};
+use selvedge_model::worker_deployment::{Action, VersionForm};
 use std::collections::BTreeMap;
 use std::sync::Barrier;
 use std::thread;

@@ -2,7 +2,7 @@
 
 use super::server::Server;
 use crate::support::{create_body, spec, uid};
-use selvedge_host::worker_deployment::VersionForm;
+use selvedge_model::worker_deployment::VersionForm;
 use serde_json::Value;
 
 /// A server with twelve Deployments in the Space `s`, each with its own Worker.

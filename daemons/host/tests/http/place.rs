@@ -40,7 +40,7 @@ impl Place {
     }
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_host-under-test"));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge-host"));
         command.args(["--listen", "127.0.0.1:0", "--store", "store", "--token-file", "tokens", "--workers", "workers"]);
         command.args(arguments).current_dir(self.0.path());
         command

@@ -75,5 +75,5 @@ fn the_store_of_the_second_release_gives_its_saved_answers() {
 
 #[test]
 fn every_released_option_is_accepted() {
-    selvedge_tests::assert_takes_released_options("selvedge-host", env!("CARGO_BIN_EXE_host-under-test"));
+    selvedge_tests::assert_takes_released_options("selvedge-host", env!("CARGO_BIN_EXE_selvedge-host"));
 }

@@ -3,8 +3,8 @@
 use super::client::{Client, tokens};
 use crate::support::{Hands, create_body, furnish, spec, uid};
 use selvedge_host::http::{HostThread, PATIENCE, Served, SharedHost, Tokens, listen, router, serve};
-use selvedge_host::worker_deployment::Uid;
 use selvedge_host::{Backend, Host, InPlace, Journal, MemoryJournal, Processes, Refusal};
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::future::pending;
 use tempfile::TempDir;

@@ -3,8 +3,8 @@
 use super::command::created;
 use super::place::{FORM, Place, version};
 use crate::support::{create_body, spec, uid};
-use selvedge_host::worker_deployment::{VersionState, WorkerState};
 use selvedge_host::{Host, Redb, WallClock};
+use selvedge_model::worker_deployment::{VersionState, WorkerState};
 use serde_json::json;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

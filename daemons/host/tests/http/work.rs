@@ -3,8 +3,8 @@
 use super::client::until;
 use super::server::Server;
 use crate::support::{alive, update_body};
-use selvedge_host::worker_deployment::{ContextRow, ContextState};
 use selvedge_host::{GRACE, RETIREMENT};
+use selvedge_model::worker_deployment::{ContextRow, ContextState};
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
 

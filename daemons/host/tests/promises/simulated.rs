@@ -3,10 +3,10 @@
 use super::{Change, Machine, history};
 use crate::support::{Hands, InMemory};
 use selvedge_host::program::{Workers, internal};
-use selvedge_host::worker_deployment::{ContextKind, Uid};
 use selvedge_host::{
     GRACE, Host, InPlace, MemoryJournal, NotStarted, Presence, Principal, Query, Refusal, Request, Runtime,
 };
+use selvedge_model::worker_deployment::{ContextKind, Uid};
 use selvedge_tests::{first_seed, scaled};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

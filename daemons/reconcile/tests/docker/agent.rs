@@ -130,7 +130,7 @@ impl Scenario {
     }
 
     pub(crate) fn command(&self) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test"));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile"));
         command
             .args(["--prefix", &self.name, "--policy", self.policy.name(), "--network", "none", "--poll", "0.3"])
             .args(["--log-format", "json"])

@@ -85,7 +85,7 @@ fn a_new_agent_without_a_valid_file_restarts_containers_unless_the_file_is_for_a
 fn a_log_that_cannot_be_written_does_not_change_the_exit_code() {
     let folder = tempfile::tempdir().expect("a folder can be made");
     for format in ["text", "json"] {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test"));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile"));
         command.args(["--once", "--desired", "missing", "--socket", "missing", "--log-format", format]);
         command.current_dir(folder.path()).stderr(File::options().write(true).open("/dev/full").expect("Linux has it"));
         assert_eq!(command.status().expect("the agent runs").code(), Some(1));

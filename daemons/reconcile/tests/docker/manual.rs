@@ -26,7 +26,7 @@ fn each_file_of_the_manual_is_a_desired_state() {
 
 #[test]
 fn the_manual_names_every_option_and_field() {
-    let help = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).arg("--help").output().expect("it runs").stdout;
+    let help = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).arg("--help").output().expect("it runs").stdout;
     let help = String::from_utf8(help).expect("it is UTF-8");
     let options = help.split_whitespace().filter(|word| word.starts_with("--") && word.len() > 2);
     for option in options.filter(|option| !["--help", "--version"].contains(option)) {
@@ -44,7 +44,7 @@ fn the_manual_names_every_option_and_field() {
 
 #[test]
 fn the_default_policy_keeps_a_workload_available() {
-    let help = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).arg("--help").output().expect("it runs").stdout;
+    let help = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).arg("--help").output().expect("it runs").stdout;
     assert!(String::from_utf8_lossy(&help).contains("[default: steady]"));
 }
 
@@ -58,7 +58,7 @@ fn the_commands_of_the_manual_run() {
     let program = folder.join("selvedge-reconcile");
     let wrapper = format!(
         "#!/bin/sh\nexec {} \"$@\" --socket {} --prefix {} --network none\n",
-        env!("CARGO_BIN_EXE_reconcile-under-test"),
+        env!("CARGO_BIN_EXE_selvedge-reconcile"),
         scenario.socket().display(),
         scenario.label("").trim_end_matches('.'),
     );
@@ -85,12 +85,12 @@ fn the_unit_starts_the_agent() {
     let command = UNIT.lines().find_map(|line| line.strip_prefix("ExecStart=")).expect("it starts something");
     let arguments = command.split(' ').skip(1);
     let output =
-        Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).args(arguments).arg("--dry-run").output().unwrap();
+        Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).args(arguments).arg("--dry-run").output().unwrap();
     let message = String::from_utf8_lossy(&output.stderr);
     assert!(message.contains("/etc/selvedge/desired.json: No such file or directory"), "{message}");
 }
 
 #[test]
 fn every_released_option_is_accepted() {
-    selvedge_tests::assert_takes_released_options("selvedge-reconcile", env!("CARGO_BIN_EXE_reconcile-under-test"));
+    selvedge_tests::assert_takes_released_options("selvedge-reconcile", env!("CARGO_BIN_EXE_selvedge-reconcile"));
 }

@@ -1,7 +1,7 @@
 //! Adapts the container agent to the controller check.
 //!
 //! The check knows the rows and commands of the *declaration* `selvedge_model::container`. The agent, in
-//! `selvedge_model::reconcile`, has types of its own. So `listing` converts rows to the agent's containers, the agent's
+//! `selvedge_reconcile`, has types of its own. So `listing` converts rows to the agent's containers, the agent's
 //! own code makes a plan and carries it out, and `recorder` converts its calls of the engine back to commands.
 //!
 //! A *workload* has one *slot* for each desired replica. The *engine* is the container engine, such as Docker.
@@ -10,7 +10,7 @@ use super::super::{Controller, Decision, Step};
 use super::listing::containers;
 use super::recorder::{FreeId, Recorder};
 use selvedge_model::container::{Command, ContainerState as DeclaredState, Containers, ContainersRow};
-use selvedge_model::reconcile::{
+use selvedge_reconcile::{
     Container, ContainerState, DesiredState, Memory, Plan, Policy, Step as AgentStep, WorkloadSpec,
 };
 

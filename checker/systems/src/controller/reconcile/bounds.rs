@@ -11,7 +11,7 @@ use selvedge_model::container::{
     BecomeHealthy, BecomeUnhealthy, Command, ContainerId, Crash, Exit, FinishBuild, Pause, PlaceByHand, RemoveByHand,
     Resume, WorkloadId,
 };
-use selvedge_model::reconcile::DesiredState;
+use selvedge_reconcile::DesiredState;
 
 /// The bounds, the default first.
 pub const BOUNDS: [&str; 7] = ["small", "stale", "joint", "full", "exclusive", "replicas", "outage"];

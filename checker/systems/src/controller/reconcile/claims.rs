@@ -21,7 +21,7 @@ use super::failed_end::{starts_beside_the_current, starts_beside_the_unended};
 use super::listing::containers;
 use selvedge_engine::rules::Kind;
 use selvedge_model::container::Containers;
-use selvedge_model::reconcile::{self, Container, DesiredState};
+use selvedge_reconcile::{self as reconcile, Container, DesiredState};
 
 /// The claims about a policy that a bound can exercise. `bound` is one of the names in `bounds.rs`.
 pub(super) fn claims(policy: Policy, bound: &str) -> Vec<Claim<Agent>> {

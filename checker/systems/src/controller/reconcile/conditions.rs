@@ -13,7 +13,7 @@ use super::super::rules::SeenStep;
 use super::agent::Agent;
 use super::listing::containers;
 use selvedge_model::container::Containers;
-use selvedge_model::reconcile::{self, Container, ContainerState, DesiredState, WorkloadId, WorkloadSpec};
+use selvedge_reconcile::{self as reconcile, Container, ContainerState, DesiredState, WorkloadId, WorkloadSpec};
 
 /// Returns whether no workload has two specs.
 pub(super) fn is_well_formed(desired: &DesiredState) -> bool {

@@ -12,7 +12,7 @@ use super::agent::Agent;
 use super::conditions::{plans_to_end, runs};
 use super::listing::containers;
 use selvedge_model::container::Command;
-use selvedge_model::reconcile::{Action, Container, Step};
+use selvedge_reconcile::{Action, Container, Step};
 
 /// Returns whether a container joins an unended one in its slot. This is the condition for the policy `Published`.
 pub(super) fn starts_beside_the_unended(seen: &Seen<'_, Agent>) -> Option<bool> {

@@ -4,7 +4,7 @@
 //! for one replica of the workload `w` with the image `a`. The functions `small`, `stale`, `joint`, `exclusive`,
 //! `replicas`, `outage` and `full` list the hosts for the bound of their name, each with its name for reports.
 
-use selvedge_model::reconcile::{DesiredState, Volume, WorkloadSpec};
+use selvedge_reconcile::{DesiredState, Volume, WorkloadSpec};
 
 /// A workload: name, image, number of replicas.
 type Workload = (&'static str, &'static str, i32);

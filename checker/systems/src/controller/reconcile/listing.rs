@@ -1,7 +1,7 @@
 //! Converts the rows of the declaration to the containers that the agent would get from a real engine.
 
 use selvedge_model::container::{ContainerState as Declared, Containers, ContainersRow};
-use selvedge_model::reconcile::{Container, ContainerState};
+use selvedge_reconcile::{Container, ContainerState};
 
 /// Converts the listed rows to the agent's containers.
 pub(super) fn containers(listed: &Containers) -> Vec<Container> {

@@ -25,7 +25,7 @@ use clap::ValueEnum;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_engine::report::Report;
 use selvedge_engine::rules::Kind;
-use selvedge_model::reconcile;
+use selvedge_reconcile as reconcile;
 use selvedge_spec::spelling::nearest;
 
 /// The rules by which the agent decides.

@@ -6,7 +6,7 @@
 use selvedge_model::container::{
     self as declared, Command, CreateContainer, DrainContainer, RestartContainer, StartContainer, StopContainer,
 };
-use selvedge_model::reconcile::{Container, ContainerId, Engine, ImageRef, Order};
+use selvedge_reconcile::{Container, ContainerId, Engine, ImageRef, Order};
 use std::fmt;
 
 /// The image that the engine has to build before a container starts. All others are ready.

@@ -11,7 +11,7 @@ use super::super::{AllMet, Met, Parts, Tried};
 use super::agent::{Agent, Planner};
 use super::hosts;
 use super::listing::containers;
-use selvedge_model::reconcile::{Container, ContainerId, DesiredState, Memory, Plan, Step, WorkloadId};
+use selvedge_reconcile::{Container, ContainerId, DesiredState, Memory, Plan, Step, WorkloadId};
 use std::collections::BTreeMap;
 
 /// Lets the search explore each workload of a host by itself.

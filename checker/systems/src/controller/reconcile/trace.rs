@@ -2,8 +2,8 @@
 
 use selvedge_engine::declaration::CommandError;
 use selvedge_engine::verdict::Verdict;
-use selvedge_model::reconcile::DesiredState;
-use selvedge_model::reconcile::trace::{Judged, judge};
+use selvedge_reconcile::DesiredState;
+use selvedge_reconcile::trace::{Judged, judge};
 use serde_json::json;
 use std::fmt::Write;
 use std::io::BufRead;

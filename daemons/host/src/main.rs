@@ -1,4 +1,4 @@
-//! The program `selvedge-host`. Its source is in `daemons/host`.
+//! The program `selvedge-host`.
 
 fn main() -> std::process::ExitCode {
     selvedge_host::program::main()

@@ -1,4 +1,4 @@
-//! The program `selvedge-reconcile`. Its source is in `daemons/reconcile`.
+//! The program `selvedge-reconcile`.
 
 fn main() -> std::process::ExitCode {
     selvedge_reconcile::program::main()
