@@ -15,7 +15,7 @@ use hyper::body::{Frame, Incoming, SizeHint};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use selvedge_sql::internal::spawned;
+use selvedge_sql::__private::spawned;
 use std::error::Error;
 use std::io::ErrorKind;
 use std::net::SocketAddr;

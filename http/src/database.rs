@@ -127,7 +127,7 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
             Some("postgres" | "postgresql") => {
                 let pool = pools::postgres(url, settings).await.map_err(unreachable)?;
                 let database = open_schema(pool, schemas.postgres, if_missing).await?;
-                selvedge_sql::internal::with_connection_wait(database, settings.wait).into()
+                selvedge_sql::__private::with_connection_wait(database, settings.wait).into()
             }
             #[cfg(feature = "sqlite")]
             Some("sqlite") => {
@@ -291,14 +291,6 @@ impl<S: Persistent<Reply: Decode>> AnyDatabase<S> {
         with_database!(self, database => database.erase(entity, key).await)
     }
 
-    /// Calls [`Database::erase_callers`].
-    ///
-    /// # Errors
-    /// As that method.
-    pub async fn erase_callers(&self) -> Result<usize, Error> {
-        with_database!(self, database => database.erase_callers().await)
-    }
-
     /// Calls [`Database::check_ready`].
     ///
     /// # Errors
@@ -354,7 +346,7 @@ async fn open_schema<S: Persistent<Reply: Decode>, B: Backend>(
 
     let opened = match if_missing {
         IfMissing::Create => Database::open_or_create(pool, script).await,
-        IfMissing::Refuse => selvedge_sql::internal::open_own(pool).await,
+        IfMissing::Refuse => selvedge_sql::__private::open_own(pool).await,
     };
     opened.map_err(|error| match error {
         Error::Version { system, schema, .. } if schema.is_empty() => {

@@ -5,7 +5,7 @@ use crate::workers::{SLOW_ROUND, SendError};
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use selvedge_sql::Message;
-use selvedge_sql::internal::Busy;
+use selvedge_sql::__private::Busy;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};

@@ -11,7 +11,7 @@ use futures_util::future::BoxFuture;
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::Message;
-use selvedge_sql::internal::spawned;
+use selvedge_sql::__private::spawned;
 use std::fmt;
 use std::io::{self, Write};
 use std::net::SocketAddr;

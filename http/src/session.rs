@@ -8,7 +8,7 @@ use futures_util::future::BoxFuture;
 use selvedge::serve::{self, Action, Operation, Served};
 use selvedge::wire::{self, Decode};
 use selvedge::{Json, Store};
-use selvedge_sql::internal::run_once_with_alias;
+use selvedge_sql::__private::run_once_with_alias;
 use serde_json::{Value, json};
 
 /// The JSON of a response, or the reason why there is none.

@@ -6,7 +6,7 @@ use crate::{AnyDatabase, StartError};
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_sql::Erasure;
-use selvedge_sql::internal::{self, ErasureMode, Mention, Person, Remedy};
+use selvedge_sql::__private::{self, ErasureMode, Mention, Person, Remedy};
 use serde_json::{Map, Value, json};
 use std::fmt;
 use std::io::{self, Write};
@@ -22,10 +22,9 @@ const USAGE: &str = "Without arguments, the program serves. Its subcommands use 
   history ENTITY KEY  lists the recorded commands of a row; KEY is JSON
   index-history       gives the history an index for that, and adds the commands that are not in it
   erase ENTITY KEY    erases the commands of a row from the history and the idempotency keys
-  erase-callers       hides the erased keys and their callers too; no process of a release before 0.1.1 may run
   erase-person FIELD=VALUE... [--confirm]
                       lists what mentions a person, such as `user=ann tenant=acme`; with `--confirm`, it does what
-                      `erase` and `erase-callers` do to the commands that have all these values";
+                      `erase` does to the commands that have all these values";
 
 /// The number of messages that one query returns.
 const PAGE: u32 = 1000;
@@ -91,7 +90,6 @@ pub(crate) async fn run<S: Persistent<Reply: Decode>>(
         ["history", entity, key] => history(database, entity, key).await,
         ["index-history"] => index_history(database).await,
         ["erase", entity, key] => erase(database, entity, key).await,
-        ["erase-callers"] => erase_callers(database).await,
         ["erase-person", ref words @ ..] => erase_person(database, words).await,
         _ => Err(format!("no subcommand has this form\n\n{USAGE}").into()),
     };
@@ -133,7 +131,7 @@ async fn messages<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Re
     let as_json = |text: String| text.parse().unwrap_or(Value::String(text));
     let mut after = 0;
     loop {
-        let page = with_database!(database, database => internal::list_failed(database, after, PAGE).await)?;
+        let page = with_database!(database, database => __private::list_failed(database, after, PAGE).await)?;
         if page.is_empty() {
             return Ok(());
         }
@@ -159,7 +157,7 @@ async fn resume<S: Persistent<Reply: Decode>>(
     remedy: Remedy,
 ) -> Result<(), Failure> {
     let seq = seq.parse().map_err(|_| "SEQ is a number: `messages` lists them")?;
-    if with_database!(database, database => internal::resume_failed(database, seq, remedy).await)? {
+    if with_database!(database, database => __private::resume_failed(database, seq, remedy).await)? {
         Ok(())
     } else {
         Err("no message with this number has failed, or a worker is sending it just now: `messages` lists them".into())
@@ -171,13 +169,13 @@ async fn send_all_again<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>,
         Err("no message with this cause has failed, or workers are sending them: `messages` lists them".into());
     let mut after = 0;
     loop {
-        let page = with_database!(database, database => internal::list_failed(database, after, PAGE).await)?;
+        let page = with_database!(database, database => __private::list_failed(database, after, PAGE).await)?;
         let Some((last, _)) = page.last() else { return result };
         after = last.seq;
 
         for (message, _) in page {
             if message.cause.contains(cause)
-                && with_database!(database, it => internal::resume_failed(it, message.seq, Remedy::SendAgain).await)?
+                && with_database!(database, it => __private::resume_failed(it, message.seq, Remedy::SendAgain).await)?
             {
                 print(&json!({ "seq": message.seq }))?;
                 result = Ok(());
@@ -251,10 +249,6 @@ async fn erase<S: Persistent<Reply: Decode>>(
     Ok(())
 }
 
-async fn erase_callers<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>) -> Result<(), Failure> {
-    print(&json!({ "requests": database.erase_callers().await? }))
-}
-
 async fn erase_person<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>, words: &[&str]) -> Result<(), Failure> {
     let mode = if words.contains(&"--confirm") { ErasureMode::Confirmed } else { ErasureMode::Preview };
     let pairs: Option<Vec<_>> = words.iter().copied().filter(|word| *word != "--confirm").map(parse_field).collect();
@@ -265,7 +259,7 @@ async fn erase_person<S: Persistent<Reply: Decode>>(database: &AnyDatabase<S>, w
     };
 
     let person = Person { field, value, scope };
-    let mentions = with_database!(database, database => internal::erase_person(database, &person, mode).await)?;
+    let mentions = with_database!(database, database => __private::erase_person(database, &person, mode).await)?;
     report_erasure(&mentions, mode)
 }
 

@@ -1,11 +1,11 @@
-//! The functions and macros that generated code calls. They are not meant for other code, but the released ones stay.
+//! The items that generated code and the other crates of Selvedge use. They can change in any release.
 
 #[cfg(not(selvedge_no_alloc))]
 mod allocating;
 #[cfg(not(selvedge_no_alloc))]
 pub mod elements;
 mod integer;
-pub mod internal;
+mod machine;
 #[cfg(not(selvedge_no_alloc))]
 pub mod rust_value;
 pub mod time;
@@ -21,13 +21,9 @@ pub use crate::{
     __selvedge_typed_row as typed_row, __selvedge_unit_enum as unit_enum,
 };
 #[cfg(not(selvedge_no_alloc))]
-pub use allocating::{
-    BTreeSet, Box, Deserialize, Deserializer, RowVisitor, Rows, Serialize, Serializer, Shape, Shapes, String,
-    StructEncoder, TypedRow, Value, Vec, all_events, begin_struct, collect, collect_sorted, count, encode, encode_all,
-    encode_variant, every, find, join, list, no_entity, no_outcome, no_variant, normalize, some, sum, text, total,
-    unique, unlike,
-};
+pub use allocating::*;
 pub use integer::Integer;
+pub use machine::{DefaultHolder, Events, assert_fits, earliest, events, u64_fits, usize_fits};
 pub use selvedge_macros::lifecycle_impl;
 
 use crate::hold::Hold;
@@ -78,6 +74,11 @@ pub fn present<T>(value: Option<T>) -> T {
 #[must_use]
 pub fn integer(number: i128) -> i64 {
     i64::try_from(number).unwrap_or(if number < 0 { i64::MIN } else { i64::MAX })
+}
+
+/// The length of a list or a set, in constant time also without optimisation.
+pub fn length(list: impl IntoIterator<IntoIter: ExactSizeIterator>) -> i64 {
+    i64::try_from(list.into_iter().len()).unwrap_or(i64::MAX)
 }
 
 /// Converts a constant timestamp of the declaration.

@@ -170,6 +170,5 @@ macro_rules! lifecycle {
     };
 }
 
-/// The functions that generated code calls. Other code must not use them.
 #[doc(hidden)]
 pub mod __private;

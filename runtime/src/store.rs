@@ -1,7 +1,8 @@
 //! The trait of all generated stores, for code that works with any system.
 
-use crate::query::internal::Subquery;
-use crate::query::{Page, PageRequest, QueryLayout};
+use crate::query::layout::QueryLayout;
+use crate::query::subquery::Subquery;
+use crate::query::{Page, PageRequest};
 use crate::wire::{Decode, WireError};
 use crate::{Timer, Timestamp};
 use alloc::vec::Vec;
@@ -108,12 +109,13 @@ pub trait Store: Clone + Default + Eq + Hash + Debug + Send + Sync {
     fn views(&self) -> Vec<(&'static str, Vec<Value>)>;
 
     /// The views that are read in pages, in declared order.
+    #[doc(hidden)]
     const QUERIES: &'static [QueryLayout] = &[];
 
     /// The `some` and `all` of those views, for a database. A store that wraps another passes both constants on.
     const SUBQUERIES: &'static [Subquery] = &[];
 
-    /// Returns a page of one of the [`QUERIES`](Store::QUERIES), with its rows as JSON.
+    /// Returns a page of a view, with its rows as JSON.
     fn read_page(&self, request: &PageRequest) -> Page<Value> {
         request.select(Vec::new())
     }

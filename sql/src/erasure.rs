@@ -1,7 +1,7 @@
 //! Erases the copies of a row's commands from the history and the idempotency keys.
 //!
-//! A key stays, without its command and reply. No command equals that, so every release refuses a repeat. The key and
-//! its caller can be personal too. Hiding them is a step of its own, because releases before 0.1.1 would not find it.
+//! A key stays, without its command and reply, so that a repeat is refused. The key and its caller can be personal too,
+//! so a hash replaces them.
 
 pub(crate) mod by_person;
 
@@ -24,7 +24,7 @@ const IS_KEY: &str = "system = $1 AND key = $2";
 pub struct Erasure {
     /// The number of commands that were deleted from the history.
     pub history: usize,
-    /// The number of idempotency keys that have lost their command and reply.
+    /// The number of idempotency keys that have lost their command and reply, and have become a hash.
     pub requests: usize,
     /// The `seq` of each message of the row. It keeps its data until it is accepted or discarded.
     pub waiting: Vec<i64>,
@@ -40,16 +40,13 @@ fn json(cells: &Cells, index: usize) -> Value {
     text(cells, index).parse().unwrap_or_default()
 }
 
-/// The statement that takes the command and the reply from an idempotency key.
-fn erase_request() -> String {
-    format!("UPDATE selvedge_requests SET command = '{ERASED}', reply = '{ERASED}' WHERE {IS_KEY}")
-}
-
-/// The statements that replace an idempotency key and its caller by a hash, which `owner` then owns.
-fn hide_request(owner: &str, cells: &Cells) -> Vec<String> {
+/// The statements that take the command and the reply from an idempotency key, and replace it and its caller by a hash,
+/// which `owner` then owns.
+fn erase_request(owner: &str, cells: &Cells) -> Vec<String> {
     let insert = format!(
         "INSERT INTO selvedge_requests (system, key, command, reply, created_at)
-         SELECT '{owner}', '{}', command, reply, created_at FROM selvedge_requests WHERE {IS_KEY} ON CONFLICT DO NOTHING",
+         SELECT '{owner}', '{}', '{ERASED}', '{ERASED}', created_at FROM selvedge_requests WHERE {IS_KEY}
+         ON CONFLICT DO NOTHING",
         hidden_key(text(cells, 0), text(cells, 1))
     );
     vec![insert, format!("DELETE FROM selvedge_requests WHERE {IS_KEY}")]
@@ -57,8 +54,8 @@ fn hide_request(owner: &str, cells: &Cells) -> Vec<String> {
 
 impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
     /// Erases the stored commands and replies that address a row or have an event of it, and those that the index of the
-    /// history lists for it. `key` is in its wire format. The row and its waiting messages stay. A command that is
-    /// repeated with an erased idempotency key gets [`Error::Erased`].
+    /// history lists for it. `key` is in its wire format. The row and its waiting messages stay. A hash replaces
+    /// each erased idempotency key and its caller, and a command that is repeated with it gets [`Error::Erased`].
     ///
     /// # Errors
     /// If the entity is unknown, or the database fails. Call it again then.
@@ -72,54 +69,44 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
         let mut undecoded = self.search_history(entity, key, &mut found).await?.undecoded;
 
         let row = row_hash((entity, key));
+        let hidden = hidden_owner(S::SYSTEM);
+        let mut requests = 0;
         let mut erase = |cells: &Cells| {
-            if text(cells, 2) == ERASED {
+            if text(cells, 0) == hidden {
                 return Vec::new();
+            }
+            // Releases up to 0.1.2 stored erased keys without hiding them.
+            if text(cells, 2) == ERASED {
+                return erase_request(&hidden, cells);
             }
             let addressed = addressed_row::<S>(&json(cells, 2));
             if recorded.contains(text(cells, 2)) || emitting_rows(&json(cells, 3)).chain(addressed).any(|it| it == row)
             {
-                return vec![erase_request()];
+                requests += 1;
+                return erase_request(&hidden, cells);
             }
             undecoded += usize::from(addressed.is_none());
             Vec::new()
         };
-        let requests = self.change_requests(&mut erase).await?;
+        self.change_requests(&mut erase).await?;
 
         // The history goes last, because a second call needs it to find the same keys.
         self.delete_history(&seqs).await?;
         Ok(Erasure { history: seqs.len(), requests, waiting: self.messages_of(row).await?, undecoded })
     }
 
-    /// Replaces each [erased](Self::erase) idempotency key and its caller by a hash, and returns their number. No process
-    /// of a release before 0.1.1 may run any more: it would execute a repeat.
-    ///
-    /// # Errors
-    /// If the database fails. Call it again then.
-    pub async fn erase_callers(&self) -> Result<usize, Error> {
-        let owner = hidden_owner(S::SYSTEM);
-        let mut hide = |cells: &Cells| {
-            if text(cells, 2) != ERASED || text(cells, 0) == owner {
-                return Vec::new();
-            }
-            hide_request(&owner, cells)
-        };
-        self.change_requests(&mut hide).await
-    }
-
     /// Passes the owner, key, command and reply of each idempotency key of the system to `change`. Runs the statements
-    /// that it returns, with the first two as parameters. Returns the number of keys that had some.
-    async fn change_requests(&self, change: &mut (dyn FnMut(&Cells) -> Vec<String> + Send)) -> Result<usize, Error> {
+    /// that it returns, with the first two as parameters.
+    async fn change_requests(&self, change: &mut (dyn FnMut(&Cells) -> Vec<String> + Send)) -> Result<(), Error> {
         let select = format!(
             "SELECT system, key, command, reply FROM selvedge_requests WHERE (system, key) > ($1, $2)
              ORDER BY system, key LIMIT {PAGE}"
         );
         let mut after = vec![Some(String::new()); 2];
-        let mut changed = 0;
 
         loop {
             let page = self.pool.read(select.clone(), after).await?;
-            let Some(last) = page.last() else { return Ok(changed) };
+            let Some(last) = page.last() else { return Ok(()) };
             after = last[..2].to_vec();
 
             for cells in &page {
@@ -127,7 +114,6 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
                 let statements = if is_own { change(cells) } else { Vec::new() };
                 if !statements.is_empty() {
                     self.pool.write(statements.into_iter().map(|it| (it, cells[..2].to_vec())).collect()).await?;
-                    changed += 1;
                 }
             }
         }

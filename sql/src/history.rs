@@ -37,8 +37,7 @@ const POSTGRES_INDEX: &str = "DROP INDEX CONCURRENTLY IF EXISTS selvedge_history
     CREATE INDEX CONCURRENTLY selvedge_history_by_row ON selvedge_history USING gin (string_to_array(row_hashes, ','));
     ANALYZE selvedge_history;";
 
-/// What a search of the history has met.
-#[doc(hidden)]
+/// The commands that a search of the history has met.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct HistorySearch {
     /// True if the history has no command of this system.

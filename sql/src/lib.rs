@@ -34,6 +34,8 @@
 //! | `check` | the module `check`: the SQL store for the model checker |
 #![cfg_attr(not(all(feature = "postgres", feature = "sqlite")), allow(dead_code, reason = "only one backend uses it"))]
 
+#[doc(hidden)]
+pub mod __private;
 mod acquire;
 mod attempt;
 mod backend;
@@ -50,8 +52,6 @@ mod error;
 mod expiry;
 mod filter;
 mod history;
-#[doc(hidden)]
-pub mod internal;
 mod locks;
 mod long_work;
 mod mapping;
@@ -82,8 +82,6 @@ pub use cell::now;
 pub use database::Database;
 pub use erasure::Erasure;
 pub use error::Error;
-#[doc(hidden)]
-pub use history::HistorySearch;
 pub use outbox::{Message, Outbox, OutboxFailure, OutboxRound, SetAsideMessage};
 pub use schema::{backfill, build_indexes, migrate};
 pub use sqlx;

@@ -2,8 +2,8 @@
 //!
 //! A command numbers its events while it holds the locks of their rows, so the events of a row commit in the order of their
 //! numbers. A message stays in `selvedge_outbox` until it is accepted or discarded, and every sender starts with the
-//! earliest message of a row. So the order holds for any mix of senders, those of earlier releases included. Nobody
-//! keeps a cursor, which would skip an event that commits late.
+//! earliest message of a row. So the order holds for any mix of senders. Nobody keeps a cursor, which would skip an
+//! event that commits late.
 //!
 //! A message of an `unordered` event counts as the only one of a row of its own.
 
@@ -123,7 +123,7 @@ fn is_one_of(dialect: Dialect, numbers: impl IntoIterator<Item = i64>) -> String
     }
 }
 
-/// The number of the lock that `deliver` of the first release holds, exclusively.
+/// The number of the lock that senders share, and that an [upgrade] of the outbox holds exclusively.
 fn delivery_lock(system: &str) -> i64 {
     lock_number(&["outbox", system])
 }
@@ -131,7 +131,7 @@ fn delivery_lock(system: &str) -> i64 {
 /// The statement that returns a row if no call of `deliver` is running on this outbox, and keeps such calls out.
 ///
 /// Advisory locks belong to the whole database, so the exclusive one contains the identity of the table: outboxes in
-/// other schemas stay free. The shared one excludes the first release.
+/// other schemas stay free. The shared one makes an upgrade wait.
 fn exclude_deliver(system: &str) -> String {
     let number = delivery_lock(system);
     format!(

@@ -6,7 +6,7 @@ use crate::filter::Filter;
 use crate::read::{self, Query};
 use crate::statement::Statement;
 use crate::{Error, cell, mapping};
-use selvedge::storage::internal::{RowTest, Total, TotalKind};
+use selvedge::__private::{RowTest, Total, TotalKind};
 use selvedge::storage::{Column, ColumnType, Selection, SqlType, Table, Term};
 use serde_json::Value;
 
@@ -17,7 +17,7 @@ const TAG: &str = "total ";
 pub(crate) struct Totals<'a> {
     pub(crate) table: &'a Table,
     pub(crate) selection: &'a Selection,
-    /// See [`values_of`](selvedge::storage::internal::values_of).
+    /// See [`values_of`](selvedge::__private::values_of).
     pub(crate) values_of: &'a dyn Fn(&Term) -> Option<Vec<Value>>,
 }
 

@@ -1,6 +1,7 @@
 //! Strict decoding: each leniency of serde's derive is an error, and the error names the path.
 
-use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge::__private::{Doc, Fields, TaggedEnum, VariantData, decode_tagged_enum, decode_unit_enum};
+use selvedge::wire::{self, Decode, WireError};
 use selvedge::{Json, Timestamp};
 
 #[derive(Debug, PartialEq)]
@@ -31,7 +32,7 @@ enum Phase {
 
 impl Decode for Phase {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        wire::decode_unit_enum(doc, &[("Active", Self::Active), ("Failed", Self::Failed)])
+        decode_unit_enum(doc, &[("Active", Self::Active), ("Failed", Self::Failed)])
     }
 }
 
@@ -43,13 +44,15 @@ enum Command {
 
 impl Decode for Command {
     fn decode(doc: Doc) -> Result<Self, WireError> {
-        wire::decode_one_of(
-            doc,
-            &[
-                ("Observe", |doc| Decode::decode(doc).map(Self::Observe)),
-                ("Report", |doc| Decode::decode(doc).map(Self::Report)),
-            ],
-        )
+        decode_tagged_enum(doc)
+    }
+}
+
+impl TaggedEnum for Command {
+    const NAMES: &'static [&'static str] = &["Observe", "Report"];
+
+    fn from_variant<D: VariantData>(index: usize, data: D) -> Result<Self, D::Error> {
+        if index == 0 { data.decode().map(Self::Observe) } else { data.decode().map(Self::Report) }
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::support::{ENGINES, LOOM_AGENT, assert_violated, generated, loom_agent, within};
 use selvedge::Store;
-use selvedge::wire::{self, Decode, Doc, WireError};
+use selvedge::__private::{Doc};
+use selvedge::wire::{self, Decode, WireError};
 use selvedge_checker::check::EngineChoice;
 use selvedge_checker::systems::NamedSystem;
 use selvedge_engine::verdict::Verdict;

@@ -1,7 +1,8 @@
 //! Random testing detects code with wrong replies, rows or views, and reports the commands that lead to the difference.
 
 use selvedge::Store;
-use selvedge::wire::{self, Decode, Doc, WireError};
+use selvedge::__private::{Doc};
+use selvedge::wire::{self, Decode, WireError};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::random_testing::{Difference, Drive, drive, drive_by};
 use selvedge_model::loom_agent::{self, Command, LoomAgents, Reply};

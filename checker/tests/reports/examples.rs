@@ -69,7 +69,7 @@ pub(crate) fn loom_agent() -> Report {
 pub(crate) fn reconcile() -> Report {
     let text = selvedge_model::container::SOURCE;
     let declaration = Declaration::parse("model/src/container.rs", text, false).expect("it is sound");
-    let report = controller::reconcile::check(&declaration, Policy::Seed, &CheckOptions::default());
+    let report = controller::reconcile::check(&declaration, Policy::Published, &CheckOptions::default());
     expecting(Verdict::Holds, report.unwrap_or_else(|refused| panic!("{}", refused.message)))
 }
 

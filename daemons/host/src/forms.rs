@@ -3,9 +3,6 @@
 
 use selvedge_model::worker_deployment::{DeploymentForm, VersionForm};
 
-/// The only Form of a Worker (WD-02).
-pub const WORKER_FORM: &str = "https://edge.forms.takoform.com/forms/ModuleWorker/0.3.0/";
-
 /// The Forms of Versions that can get weight (WD-12).
 pub const VERSION_FORMS: [(&str, VersionForm); 2] = [
     ("https://edge.forms.takoform.com/forms/WorkerVersion/0.5.0/", VersionForm::V0_5),

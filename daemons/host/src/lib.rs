@@ -55,9 +55,7 @@ pub use clock::{Clock, Moment, WallClock};
 pub use contexts::{GRACE, RETIREMENT, Started};
 #[cfg(feature = "durable")]
 pub use durable::Redb;
-pub use forms::{DEPLOYMENT_FORMS, VERSION_FORMS, WORKER_FORM, deployment_form, version_form};
-#[doc(hidden)]
-pub use journal::MemoryJournal as Memory;
+pub use forms::{DEPLOYMENT_FORMS, VERSION_FORMS, deployment_form, version_form};
 pub use journal::{Entry, Journal, MemoryJournal, Snapshot, Unwritten};
 pub use list::{MOST_ITEMS, Page, Query};
 pub use principal::Principal;

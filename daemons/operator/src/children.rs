@@ -21,7 +21,6 @@ pub const RECORDED: &str = "loom.beyond10x.dev/recorded";
 /// The annotation on a workload that an operator has stopped.
 pub(crate) const STOPPED: &str = "loom.beyond10x.dev/stopped";
 /// The annotation on an idle `CronJob` with the times that a later spec asks for; empty if that asks for no runs.
-#[doc(hidden)]
 pub const WANTED_TIMES: &str = "loom.beyond10x.dev/wanted-times";
 /// The annotation with the time at which an operator first saw a spec ask for those times.
 pub(crate) const WANTED_SINCE: &str = "loom.beyond10x.dev/wanted-since";

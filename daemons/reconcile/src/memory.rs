@@ -45,12 +45,6 @@ impl Memory {
         self.notes.iter().filter(|(_, note)| note.restarts >= Self::RESTARTS).map(|(id, _)| id)
     }
 
-    /// The former name of [`failing`](Self::failing).
-    #[doc(hidden)]
-    pub fn given_up(&self) -> impl Iterator<Item = &ContainerId> {
-        self.failing()
-    }
-
     /// The number of recent restarts of a container, and the number of rounds until the next one is possible.
     #[must_use]
     pub fn restarts(&self, container: &ContainerId) -> (u8, u8) {

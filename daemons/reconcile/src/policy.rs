@@ -21,11 +21,6 @@ impl Policy {
     /// Both policies.
     pub const ALL: [Self; 2] = [Self::Published, Self::Steady];
 
-    /// The former name of [`Published`](Self::Published).
-    #[doc(hidden)]
-    #[allow(non_upper_case_globals, reason = "programs name it as the variant that it was")]
-    pub const Seed: Self = Self::Published;
-
     /// The name on the command line and in traces.
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -35,10 +30,9 @@ impl Policy {
         }
     }
 
-    /// The policy with this name. `seed` is the former name of `published`.
+    /// The policy with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        let name = if name == "seed" { "published" } else { name };
         Self::ALL.into_iter().find(|policy| policy.name() == name)
     }
 

@@ -32,11 +32,8 @@ fn an_erased_text_leaves_the_database_and_its_command_does_not_run_again(program
         assert!(!erased.status.success() && String::from_utf8_lossy(&erased.stderr).contains("no stored command"));
     }
 
-    for hidden in [1, 0] {
-        for key in ["forgotten", "\"forgotten\""] {
-            book("forgotten", key).post("/commands/Book", &one_seat("b")).assert_problem(422, "erased");
-        }
-        assert_eq!(program.listed(&["erase-callers"]), [json!({ "requests": hidden })]);
+    for key in ["forgotten", "\"forgotten\""] {
+        book("forgotten", key).post("/commands/Book", &one_seat("b")).assert_problem(422, "erased");
     }
 
     let dump = program.dump();

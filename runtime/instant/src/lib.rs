@@ -62,6 +62,13 @@ impl Instant {
         (self.millis.div_euclid(1_000), millis * MILLISECOND + self.nanos)
     }
 
+    /// Rounds down to whole milliseconds.
+    #[must_use]
+    #[inline]
+    pub fn rounded_down(self) -> Self {
+        Self { nanos: 0, ..self }
+    }
+
     /// Formats the instant in UTC: `2026-01-01T00:00:00Z`, with a fraction only if it is not zero.
     #[must_use]
     pub fn text(self) -> Text {
@@ -91,17 +98,5 @@ impl fmt::Debug for Instant {
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(self.text().as_str())
-    }
-}
-
-#[doc(hidden)]
-pub mod internal {
-    use super::Instant;
-
-    /// Rounds down to whole milliseconds.
-    #[must_use]
-    #[inline]
-    pub fn rounded_down(instant: Instant) -> Instant {
-        Instant { nanos: 0, ..instant }
     }
 }

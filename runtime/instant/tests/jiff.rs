@@ -28,7 +28,7 @@ fn every_instant_has_the_same_text() {
         let millis = nanoseconds.div_euclid(1_000_000);
         assert_eq!(i128::from(instant.millis_rounded_down()), millis);
         assert_eq!(instant.millis_rounded_up(), clamped((nanoseconds + 999_999).div_euclid(1_000_000)));
-        assert_eq!(selvedge_instant::internal::rounded_down(instant), Instant::from_millis(millis));
+        assert_eq!(instant.rounded_down(), Instant::from_millis(millis));
         assert_eq!(instant.cmp(&Instant::EPOCH), nanoseconds.cmp(&0));
     }
 }

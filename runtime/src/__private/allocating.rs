@@ -3,7 +3,22 @@
 pub use crate::rows::{Rows, collect, collect_sorted, count, every, some, sum, total, unique, unlike};
 pub use crate::store::{RowVisitor, TypedRow};
 pub use crate::wire::shape::{Shape, Shapes};
-pub use crate::wire::{StructEncoder, encode_variant};
+pub use crate::query::layout::{
+    Comparison, QueryLayout, QueryParameter, RelatedTest, Selector, SortKind, SortValue, SortedValue,
+};
+pub use crate::query::request::Condition;
+pub use crate::query::subquery::{Correlation, Subquery};
+pub use crate::storage::totals::{RowTest, Total, TotalKind, supply_total, totals_of, values_of};
+pub use crate::storage::consumer::Consumer;
+pub use crate::wire::canonical_reader::{NotCanonical, Reader};
+pub use crate::wire::doc::Doc;
+pub use crate::wire::fields::{Fields, unknown_name};
+pub use crate::wire::forms::{
+    FieldSource, Record, TaggedEnum, VariantData, decode_tagged_enum, decode_unit_enum, read_tagged_enum,
+    read_unit_enum,
+};
+pub use crate::wire::shape::deserialize;
+pub use crate::wire::struct_encoder::{StructEncoder, encode_variant};
 pub use alloc::boxed::Box;
 pub use alloc::collections::BTreeSet;
 pub use alloc::string::String;
@@ -11,7 +26,7 @@ pub use alloc::vec::Vec;
 pub use serde_core::{Deserialize, Deserializer, Serialize, Serializer};
 pub use serde_json::Value;
 
-use super::internal::DefaultHolder;
+use super::DefaultHolder;
 use crate::RowEvent;
 use crate::wire::WireError;
 use alloc::format;

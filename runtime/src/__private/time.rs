@@ -49,3 +49,10 @@ pub fn sorted<C>(mut timers: Vec<Timer<C>>) -> Vec<Timer<C>> {
     timers.sort_by_key(|timer| timer.at);
     timers
 }
+
+/// The reading of a clock as it is stored: rounded down.
+#[must_use]
+#[inline]
+pub fn stored_now(now: Timestamp) -> Timestamp {
+    Timestamp(now.0.rounded_down())
+}

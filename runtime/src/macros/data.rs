@@ -27,11 +27,11 @@ macro_rules! __selvedge_record {
         }
 
         #[automatically_derived]
-        impl $crate::wire::Record for $name {
+        impl $crate::__private::Record for $name {
             const KEYS: &'static [&'static ::core::primitive::str] = &[$($key),*];
             const SHAPES: $crate::__private::Shapes = &[$(<$ty as $crate::wire::Decode>::shape),*];
 
-            fn from_fields_unchecked<Source: $crate::wire::FieldSource>(
+            fn from_fields_unchecked<Source: $crate::__private::FieldSource>(
                 fields: &mut Source,
             ) -> ::core::result::Result<Self, Source::Error> {
                 let record = Self { $($field: fields.$method($key)?,)* };
@@ -87,12 +87,12 @@ macro_rules! __selvedge_unit_enum {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $ident {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
-                $crate::wire::decode_unit_enum(doc, Self::__NAMES)
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                $crate::__private::decode_unit_enum(doc, Self::__NAMES)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                $crate::wire::read_unit_enum(from, Self::__NAMES)
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+                $crate::__private::read_unit_enum(from, Self::__NAMES)
             }
 
             #[inline]
@@ -190,12 +190,12 @@ macro_rules! __selvedge_tagged_enum_form {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $ident {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
-                $crate::wire::decode_tagged_enum(doc)
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+                $crate::__private::decode_tagged_enum(doc)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                $crate::wire::read_tagged_enum(from)
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+                $crate::__private::read_tagged_enum(from)
             }
 
             #[inline]
@@ -205,10 +205,10 @@ macro_rules! __selvedge_tagged_enum_form {
         }
 
         #[automatically_derived]
-        impl $crate::wire::TaggedEnum for $ident {
+        impl $crate::__private::TaggedEnum for $ident {
             const NAMES: &'static [&'static ::core::primitive::str] = &[$($name),*];
 
-            fn from_variant<Data: $crate::wire::VariantData>(
+            fn from_variant<Data: $crate::__private::VariantData>(
                 $index: ::core::primitive::usize,
                 $data: Data,
             ) -> ::core::result::Result<Self, Data::Error> {
@@ -230,7 +230,7 @@ macro_rules! __selvedge_deserialize {
             fn deserialize<Decoder: $crate::__private::Deserializer<'de>>(
                 deserializer: Decoder,
             ) -> ::core::result::Result<Self, Decoder::Error> {
-                $crate::wire::deserialize(deserializer)
+                $crate::__private::deserialize(deserializer)
             }
         }
     };

@@ -7,11 +7,11 @@ macro_rules! __selvedge_newtype {
     ($name:ident($base:ty)) => {
         #[automatically_derived]
         impl $crate::wire::Decode for $name {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 $crate::wire::Decode::decode(doc).map(Self)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 $crate::wire::Decode::read(from).map(Self)
             }
 
@@ -51,13 +51,13 @@ macro_rules! __selvedge_ranged_int {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $name {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 let value = $crate::wire::Decode::decode(doc)?;
                 ::core::result::Result::Ok(Self::new(value)?)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                Self::new(from.int()?).map_err(|_| $crate::wire::NotCanonical)
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+                Self::new(from.int()?).map_err(|_| $crate::__private::NotCanonical)
             }
 
             #[inline]
@@ -111,12 +111,12 @@ macro_rules! __selvedge_ranged_duration {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $name {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 ::core::result::Result::Ok(Self::new($crate::wire::Decode::decode(doc)?)?)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                Self::new($crate::wire::Decode::read(from)?).map_err(|_| $crate::wire::NotCanonical)
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+                Self::new($crate::wire::Decode::read(from)?).map_err(|_| $crate::__private::NotCanonical)
             }
 
             #[inline]
@@ -169,12 +169,12 @@ macro_rules! __selvedge_limited_text {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $name {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 ::core::result::Result::Ok(Self::new(<$string as $crate::wire::Decode>::decode(doc)?)?)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
-                Self::new(<$string as $crate::wire::Decode>::read(from)?).map_err(|_| $crate::wire::NotCanonical)
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+                Self::new(<$string as $crate::wire::Decode>::read(from)?).map_err(|_| $crate::__private::NotCanonical)
             }
 
             #[inline]

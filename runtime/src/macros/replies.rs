@@ -112,7 +112,7 @@ macro_rules! __selvedge_reply {
         }
 
         #[automatically_derived]
-        impl $crate::wire::Record for $reply {
+        impl $crate::__private::Record for $reply {
             const KEYS: &'static [&'static ::core::primitive::str] =
                 &["command", "outcome", "event", "error", $(::core::stringify!($more))?];
             const SHAPES: $crate::__private::Shapes = &[
@@ -123,7 +123,7 @@ macro_rules! __selvedge_reply {
                 $(<$crate::__private::Vec<$crate::RowEvent<$key, $events>> as $crate::wire::Decode>::shape)?
             ];
 
-            fn from_fields_unchecked<Source: $crate::wire::FieldSource>(
+            fn from_fields_unchecked<Source: $crate::__private::FieldSource>(
                 fields: &mut Source,
             ) -> ::core::result::Result<Self, Source::Error> {
                 let command: $crate::__private::String = fields.required("command")?;

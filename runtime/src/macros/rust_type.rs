@@ -77,7 +77,7 @@ macro_rules! __selvedge_rust_type {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $name {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 Self::FUNCTIONS.decode(doc, $is_text).map(Self)
             }
 

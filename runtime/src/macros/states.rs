@@ -84,7 +84,7 @@ macro_rules! __selvedge_carrier {
         impl<$($state)?> $name<$($state)?> {
             /// Adds a value that moves with the row through every transition. No check and no wire form sees it.
             $vis fn $carry<R>($this, value: R) -> $name<$($state,)? $crate::With<$row, R>> {
-                $name::of($crate::__private::typed::with($crate::__private::internal::DefaultHolder::release($owned), value))
+                $name::of($crate::__private::typed::with($crate::__private::DefaultHolder::release($owned), value))
             }
         }
 
@@ -107,7 +107,7 @@ macro_rules! __selvedge_carrier {
             /// Separates the row and the carried value.
             $vis fn $into_parts($this) -> ($name<$($state)?>, R) {
                 let (row, value) = $crate::__private::typed::into_parts($owned);
-                ($name::of($crate::__private::internal::DefaultHolder::hold(row)), value)
+                ($name::of($crate::__private::DefaultHolder::hold(row)), value)
             }
         }
     };

@@ -79,15 +79,15 @@ macro_rules! __selvedge_typed_row {
 
         #[automatically_derived]
         impl $crate::wire::Decode for $any {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 $crate::wire::Decode::decode(doc).map(|row: $row| Self::of($crate::__private::Box::new(row)))
             }
 
-            fn decode_unchecked(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode_unchecked(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 <$row as $crate::wire::Decode>::decode_unchecked(doc).map(::core::convert::From::from)
             }
 
-            fn read(from: &mut $crate::wire::Reader<'_>) -> ::core::result::Result<Self, $crate::wire::NotCanonical> {
+            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 $crate::wire::Decode::read(from).map(|row: $row| Self::of($crate::__private::Box::new(row)))
             }
 
@@ -100,7 +100,7 @@ macro_rules! __selvedge_typed_row {
     (@sealed $row:ident, $any:ident) => {
         #[automatically_derived]
         impl $crate::wire::Decode for $any {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 $crate::wire::Decode::decode(doc).map(|row: $row| Self::of($crate::__private::typed::with(row, ())))
             }
 
@@ -112,13 +112,13 @@ macro_rules! __selvedge_typed_row {
     (@wire $name:ident<$row:ident, $any:ident, $state:path>) => {
         #[automatically_derived]
         impl<S: $state> $crate::wire::Decode for $name<S> {
-            fn decode(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 let any: $any = $crate::wire::Decode::decode(doc)?;
                 <Self as ::core::convert::TryFrom<$any>>::try_from(any)
                     .map_err(|other| ::core::convert::From::from(other.error))
             }
 
-            fn decode_unchecked(doc: $crate::wire::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
+            fn decode_unchecked(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {
                 let any: $any = $crate::wire::Decode::decode_unchecked(doc)?;
                 <Self as ::core::convert::TryFrom<$any>>::try_from(any)
                     .map_err(|other| ::core::convert::From::from(other.error))
@@ -134,7 +134,7 @@ macro_rules! __selvedge_typed_row {
             fn deserialize<Decoder: $crate::__private::Deserializer<'de>>(
                 deserializer: Decoder,
             ) -> ::core::result::Result<Self, Decoder::Error> {
-                $crate::wire::deserialize(deserializer)
+                $crate::__private::deserialize(deserializer)
             }
         }
 

@@ -5,13 +5,11 @@
 //! unchanged, whatever happens to other rows meanwhile.
 
 mod cursor;
-#[doc(hidden)]
-pub mod internal;
-mod layout;
-mod request;
+pub(crate) mod layout;
+pub(crate) mod request;
+pub(crate) mod subquery;
 
-pub use layout::{Comparison, QueryLayout, QueryParameter, RelatedTest, Selector, SortKind, SortValue, SortedValue};
-pub use request::{Condition, PageRequest};
+pub use request::PageRequest;
 
 use crate::Store;
 use crate::wire::{self, Decode, WireError};

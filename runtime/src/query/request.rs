@@ -3,7 +3,8 @@
 //! A page is the union of one range for each sorted column. For `order by a, b desc` after the row `(x, y)`, they are
 //! `a = x AND b < y`, then `a > x`. A comparison of tuples could not mix directions.
 
-use super::{Comparison, MOST_ROWS, Page, QueryLayout, RequestError, Selector, SortValue, cursor};
+use super::layout::{Comparison, QueryLayout, Selector, SortValue};
+use super::{MOST_ROWS, Page, RequestError, cursor};
 use crate::Store;
 use crate::wire::{self, Decode};
 use alloc::string::{String, ToString};
@@ -117,6 +118,7 @@ impl PageRequest {
     }
 
     /// The view.
+    #[doc(hidden)]
     #[must_use]
     pub fn layout(&self) -> &'static QueryLayout {
         self.layout
@@ -130,6 +132,7 @@ impl PageRequest {
     }
 
     /// The condition of a selector; `None` if its parameter is absent.
+    #[doc(hidden)]
     #[doc(hidden)]
     #[must_use]
     pub fn condition(&self, selector: &Selector) -> Option<Condition> {
@@ -159,6 +162,7 @@ impl PageRequest {
     ///
     /// A row is after a position if it equals that in some first values, and is beyond it in the next one. A database
     /// can seek to the start of each such range, whichever values descend.
+    #[doc(hidden)]
     #[must_use]
     pub fn ranges(&self) -> Vec<Vec<Condition>> {
         let Some(after) = &self.after else { return Vec::from([self.conditions.clone()]) };

@@ -1,6 +1,6 @@
 //! Executes a command on rows that a database supplies.
 
-use super::internal::{RowTest, Total};
+use super::totals::{RowTest, Total};
 use super::{Footprint, Persistent, RowFilter, StorageLayout, TableRead, Term};
 use crate::__private::{encode, integer};
 use crate::wire::WireError;

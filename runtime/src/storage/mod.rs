@@ -3,9 +3,9 @@
 //! [`Persistent::LAYOUT`] describes the tables and the reads of each command. An [`Execution`] asks for these rows,
 //! calls the dispatcher, and returns the changes. The crate `selvedge-sql` does that for `PostgreSQL` and `SQLite`.
 
+pub(crate) mod consumer;
 mod execution;
-#[doc(hidden)]
-pub mod internal;
+pub(crate) mod totals;
 
 pub use execution::{Execution, RowChange, Selection};
 
@@ -45,12 +45,12 @@ pub trait Persistent: Store {
 
     /// The commands that come `from` an event of the service.
     #[doc(hidden)]
-    const CONSUMERS: &'static [internal::Consumer] = &[];
+    const CONSUMERS: &'static [consumer::Consumer] = &[];
 
     /// The aggregates that a database can compute for the command with this index.
     #[doc(hidden)]
     #[must_use]
-    fn totals(_command: usize) -> &'static [internal::Total] {
+    fn totals(_command: usize) -> &'static [totals::Total] {
         &[]
     }
 

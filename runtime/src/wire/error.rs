@@ -27,6 +27,7 @@ impl WireError {
     }
 
     /// Creates the error "expected {what}, found ...".
+    #[doc(hidden)]
     #[must_use]
     pub fn expected(what: &str, found: &Doc) -> Self {
         Self::new(format!("expected {what}, found {}", found.kind()))

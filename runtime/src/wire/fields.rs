@@ -5,7 +5,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The fields of a map with known keys. Hand-written implementations of [`Decode`] use it, too.
+/// The fields of a map with known keys.
 #[derive(Debug)]
 pub struct Fields {
     known: &'static [&'static str],
@@ -75,7 +75,8 @@ impl FieldSource for Fields {
 }
 
 /// Describes an unknown name. Suggests the most similar known name, or lists all if none is similar.
-pub(super) fn unknown_name(what: &str, name: &str, known: &[&str]) -> String {
+#[must_use]
+pub fn unknown_name(what: &str, name: &str, known: &[&str]) -> String {
     let nearest = known.iter().map(|candidate| (distance(name, candidate), candidate)).min();
     match nearest {
         Some((distance, candidate)) if distance <= 1 + candidate.len() / 4 => {

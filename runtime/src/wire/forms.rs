@@ -116,37 +116,16 @@ pub trait TaggedEnum: Sized {
 /// # Errors
 /// If the document is not a map with the name of one variant, or if the data is wrong.
 pub fn decode_tagged_enum<T: TaggedEnum>(doc: Doc) -> Result<T, WireError> {
-    decode_variant(doc, T::NAMES, T::from_variant)
-}
-
-/// The name of a variant, and the function that decodes its data.
-pub type Variant<T> = (&'static str, fn(Doc) -> Result<T, WireError>);
-
-/// Decodes an enum with data from a list of its variants. Hand-written implementations of [`Decode`] call it.
-///
-/// # Errors
-/// As [`decode_tagged_enum`].
-pub fn decode_one_of<T>(doc: Doc, variants: &[Variant<T>]) -> Result<T, WireError> {
-    let names: Vec<_> = variants.iter().map(|(name, _)| *name).collect();
-    decode_variant(doc, &names, |index, data| variants[index].1(data))
-}
-
-/// Decodes a map with one key. `decode` gets the index of the key among the names, and the value.
-fn decode_variant<T>(
-    doc: Doc,
-    names: &[&str],
-    decode: impl FnOnce(usize, Doc) -> Result<T, WireError>,
-) -> Result<T, WireError> {
     let Doc::Map(entries) = doc else { return Err(WireError::expected("a map with one key", &doc)) };
     let count = entries.len();
     let mut entries = entries.into_iter();
     let (Some((key, data)), None) = (entries.next(), entries.next()) else {
         return Err(WireError::new(format!("expected a map with one key, found one with {count}")));
     };
-    let Some(index) = names.iter().position(|name| *name == key) else {
-        return Err(WireError::new(unknown_name("name", &key, names)));
+    let Some(index) = T::NAMES.iter().position(|name| *name == key) else {
+        return Err(WireError::new(unknown_name("name", &key, T::NAMES)));
     };
-    decode(index, data).map_err(|error| error.under(&key))
+    T::from_variant(index, data).map_err(|error| error.under(&key))
 }
 
 /// Reads an enum with data from canonical text.

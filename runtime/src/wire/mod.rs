@@ -15,55 +15,51 @@
 //! ```
 
 mod base;
-mod canonical_reader;
-mod doc;
+pub(crate) mod canonical_reader;
+pub(crate) mod doc;
 mod error;
 mod fast_writer;
-mod fields;
-mod forms;
+pub(crate) mod fields;
+pub(crate) mod forms;
 mod integers;
 pub(crate) mod lossless;
 pub(crate) mod probe;
 mod scan;
 pub(crate) mod shape;
-mod struct_encoder;
+pub(crate) mod struct_encoder;
 #[cfg(test)]
 mod tests;
 mod time;
 
-#[doc(hidden)]
-pub use canonical_reader::NotCanonical as GiveUp;
-pub use canonical_reader::{NotCanonical, Reader};
-pub use doc::Doc;
 pub use error::WireError;
-pub use fields::Fields;
-#[doc(hidden)]
-pub use forms::{
-    FieldSource, Record, TaggedEnum, Variant, VariantData, decode_one_of, decode_tagged_enum, decode_unit_enum,
-    read_tagged_enum, read_unit_enum,
-};
-#[doc(hidden)]
-pub use forms::{Variant as Form, decode_one_of as tagged, decode_unit_enum as unit};
-#[doc(hidden)]
-pub use struct_encoder::{StructEncoder, encode_variant};
+
+pub(crate) use canonical_reader::{NotCanonical, Reader};
+pub(crate) use doc::Doc;
+pub(crate) use fields::Fields;
+pub(crate) use forms::{FieldSource, Record};
+pub(crate) use shape::deserialize;
+pub(crate) use struct_encoder::StructEncoder;
 
 use alloc::string::{String, ToString};
-use serde_core::{Deserialize, Deserializer, Serialize, de};
+use serde_core::{Deserialize, Serialize};
 use serde_json::Value;
 use shape::Shape;
 
-/// A type that can be decoded from its one form on the wire.
+/// A type that can be decoded from its one form on the wire, by [`from_str`] or [`from_value`]. `lifecycle!` implements
+/// it.
 pub trait Decode: Sized {
     /// Decodes a document.
     ///
     /// # Errors
     /// If the document does not have the form of the type, or is a row that breaks a rule about that row alone.
+    #[doc(hidden)]
     fn decode(doc: Doc) -> Result<Self, WireError>;
 
     /// Decodes a document. If `Self` is a row, and no sealed machine, this tests no declared rule.
     ///
     /// # Errors
     /// If the document does not have the form of the type.
+    #[doc(hidden)]
     fn decode_unchecked(doc: Doc) -> Result<Self, WireError> {
         Self::decode(doc)
     }
@@ -74,6 +70,7 @@ pub trait Decode: Sized {
     ///
     /// # Errors
     /// If the text is not canonical.
+    #[doc(hidden)]
     fn read(from: &mut Reader<'_>) -> Result<Self, NotCanonical> {
         let _ = from;
         Err(NotCanonical)
@@ -143,13 +140,4 @@ pub fn to_string<T: Serialize + ?Sized>(value: &T) -> Result<String, WireError> 
 /// Those of the value's `Serialize`. Generated types return none.
 pub fn to_value<T: Serialize + ?Sized>(value: &T) -> Result<Value, WireError> {
     serde_json::to_value(value).map_err(|error| WireError::new(error.to_string()))
-}
-
-/// Implements serde's `Deserialize` with [`Decode`], so that it is equally strict.
-///
-/// # Errors
-/// Those of the deserializer and of [`Decode::decode`].
-#[doc(hidden)]
-pub fn deserialize<'de, T: Decode, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
-    T::decode(shape::read(T::shape(), deserializer)?).map_err(de::Error::custom)
 }

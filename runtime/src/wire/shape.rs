@@ -7,7 +7,7 @@
 use super::canonical_reader::MAX_DEPTH;
 use super::doc::DocVisitor;
 use super::fields::unknown_name;
-use super::{Doc, WireError};
+use super::{Decode, Doc, WireError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -55,8 +55,16 @@ pub enum Shape {
     Variant(&'static [&'static str], Shapes),
 }
 
+/// Implements serde's `Deserialize` with [`Decode`], so that it is equally strict.
+///
+/// # Errors
+/// Those of the deserializer and of [`Decode::decode`].
+pub fn deserialize<'de, T: Decode, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
+    T::decode(read(T::shape(), deserializer)?).map_err(Error::custom)
+}
+
 /// Reads a document of a shape.
-pub(super) fn read<'de, D: Deserializer<'de>>(shape: Shape, deserializer: D) -> Result<Doc, D::Error> {
+fn read<'de, D: Deserializer<'de>>(shape: Shape, deserializer: D) -> Result<Doc, D::Error> {
     Expected { shape, outer: None, depth: 0, is_self_describing: false }.deserialize(deserializer)
 }
 

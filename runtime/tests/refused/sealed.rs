@@ -21,7 +21,7 @@ fn in_any_state(mut any: AnySensor) {
     let _ = any.execute(selvedge::wire::from_str("").unwrap());
 }
 
-fn decode(doc: selvedge::wire::Doc) {
+fn decode(doc: selvedge::__private::Doc) {
     #[allow(unused_imports)]
     use selvedge::wire::Decode;
     let _ = Sensor::<Ready>::decode(doc.clone());

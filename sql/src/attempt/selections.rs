@@ -5,7 +5,7 @@ use crate::filter::Filter;
 use crate::read::{Query, RowLock, VERSION, tag_index};
 use crate::totals::{self, Totals};
 use crate::{Error, cell};
-use selvedge::storage::internal::{supply_total, totals_of, values_of};
+use selvedge::__private::{supply_total, totals_of, values_of};
 use selvedge::storage::{Execution, Persistent, Selection};
 
 pub(super) fn select<S: Persistent>(

@@ -1,6 +1,6 @@
 //! Erases the stored commands that name a person, and finds what else mentions them.
 
-use super::{erase_request, hide_request, text};
+use super::{erase_request, text};
 use crate::backend::{Backend, Cells};
 use crate::erased_keys::hidden_owner;
 use crate::filter::{Filter, key_column};
@@ -95,12 +95,12 @@ impl<S: Persistent<Reply: Decode>, B: Backend> Database<S, B> {
                 "reply": json_or_text(reply),
             });
             if owner != hidden && search.note_command("selvedge_requests", key.into(), &document) {
-                [vec![erase_request()], hide_request(&hidden, cells)].concat()
+                erase_request(&hidden, cells)
             } else {
                 Vec::new()
             }
         };
-        self.change_requests(&mut erase).await.map(drop)
+        self.change_requests(&mut erase).await
     }
 
     async fn erase_in_history(&self, search: &mut PersonSearch<'_>) -> Result<(), Error> {

@@ -5,7 +5,7 @@
 //! Such batches take turns with those of other messages, because a lease can leave a thousand suspects.
 //!
 //! The entry of the row's backlog records this: its `cause` tells the number of deaths, and the suspects are the messages
-//! up to its `seq`. Workers of earlier releases ignore both, and send these messages as any others.
+//! up to its `seq`.
 
 use super::list;
 use super::queue::{Queue, Waiting};

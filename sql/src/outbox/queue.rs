@@ -11,8 +11,7 @@
 //! have an entry. So a batch starts with the earliest message of each row. Leases only avoid repeats, and show
 //! which messages a worker had when it [died](super::deaths).
 //!
-//! Waiting messages stay in the outbox, so programs of earlier releases, which ignore `backlog`, still deliver all in
-//! order. `deliver` stores none of this state, and so needs no new table or privilege.
+//! Waiting messages stay in the outbox. `deliver` stores none of this state, and so needs no new table or privilege.
 
 use super::list;
 use crate::backend::driver::Dialect;

@@ -1,13 +1,11 @@
-//! The throughput of the outbox on `PostgreSQL` when nothing fails, compared with `deliver` of the first release.
+//! The throughput of the outbox on `PostgreSQL` when nothing fails.
 
 use crate::stock::Event;
 use crate::{Server, StockDatabase, open_stock};
 use selvedge_tests::rounds::{median, ratio};
-use serde_json::Value;
-use sqlx::{AssertSqlSafe, query_as, raw_sql};
+use sqlx::{AssertSqlSafe, raw_sql};
 use std::fmt::Write;
 use std::future::ready;
-use std::hint::black_box;
 use std::time::Instant;
 
 /// The number of messages that each way sends in a round.
@@ -23,30 +21,6 @@ async fn add(database: &StockDatabase, count: usize) {
     for statement in [script, "VACUUM ANALYZE selvedge_outbox".to_owned()] {
         raw_sql(AssertSqlSafe(statement)).execute(database.pool()).await.expect("it runs");
     }
-}
-
-/// Executes the statements of `deliver(100)` in the release 30538c1, and passes each `seq` to `send`.
-pub async fn deliver_as_released(database: &StockDatabase, mut send: impl FnMut(i64)) -> usize {
-    let mut transaction = database.begin().await.expect("a transaction");
-    let lock = raw_sql("SELECT WHERE pg_try_advisory_xact_lock(5568097400151874048)");
-    if lock.fetch_all(&mut *transaction).await.expect("an answer").is_empty() {
-        return 0;
-    }
-    let select = "SELECT CAST(seq AS text), entity, key, event FROM selvedge_outbox o WHERE system = $1 ORDER BY o.seq LIMIT 100";
-    let rows: Vec<(String, String, String, String)> =
-        query_as(select).bind("shop.stock").fetch_all(&mut *transaction).await.expect("messages");
-    let mut sent = Vec::new();
-    for (seq, _, key, event) in rows {
-        black_box([key, event].map(|text| text.parse::<Value>().expect("JSON")));
-        send(seq.parse().expect("a number"));
-        sent.push(seq);
-    }
-    if !sent.is_empty() {
-        let delete = format!("DELETE FROM selvedge_outbox WHERE seq IN ({})", sent.join(", "));
-        raw_sql(AssertSqlSafe(delete)).execute(&mut *transaction).await.expect("a deletion");
-    }
-    transaction.commit().await.expect("a commit");
-    sent.len()
 }
 
 /// Returns a table with the medians of alternating rounds, during which at least `waiting` messages wait.

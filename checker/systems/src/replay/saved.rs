@@ -201,6 +201,11 @@ impl SavedPath {
     }
 }
 
+/// The policy with this name in a report, where `published` is called `seed`.
+fn stored_policy(name: &str) -> Option<Policy> {
+    if name == "seed" { Some(Policy::Published) } else { Policy::from_str(name, false).ok() }
+}
+
 /// A path, with the name of the rule to which it leads.
 struct NamedPath {
     rule: String,
@@ -219,7 +224,7 @@ impl RulePaths {
     fn collect(systems: Vec<SystemEntry>) -> Self {
         let mut paths = Self::default();
         for system in systems {
-            let policy = system.policy.as_deref().and_then(|policy| Policy::from_str(policy, false).ok());
+            let policy = system.policy.as_deref().and_then(stored_policy);
             let in_loop = policy.map(|policy| (policy, system.bound));
             for RulePath { name, path, start, loop_from } in system.rules.into_iter().chain(system.findings) {
                 let Some(steps) = path else {

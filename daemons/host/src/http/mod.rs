@@ -26,8 +26,6 @@ mod version_metrics;
 mod work;
 
 pub use crate::capacity::MOST_CONTEXTS;
-#[doc(hidden)]
-pub use host_thread::HostThread as Keeper;
 pub use host_thread::{HostThread, MOST_WAITING, Served, SharedHost};
 pub use listen::{listen, serve};
 pub use metrics::Metrics;

@@ -8,10 +8,11 @@ use std::collections::BTreeSet;
 use tracing::{info, warn};
 
 /// The occasion on which a file is read.
-#[derive(Clone, Copy)]
-pub(super) enum Occasion {
+#[derive(Clone, Copy, Debug)]
+pub enum Occasion {
     /// Conflicts with the Deployments are only reported, because a host that does not start serves nobody.
     Start,
+    /// A conflict with a Deployment refuses the whole file.
     Reload,
 }
 
@@ -27,7 +28,6 @@ impl Workers {
     }
 
     /// Lists the Versions that have weight in a host and that this file lacks. Their share of the work would be refused.
-    #[doc(hidden)]
     pub fn missing_versions<J: Journal, C: Clock>(&self, host: &Host<J, C>) -> BTreeSet<Uid> {
         let programs = self.programs();
         let weighted = host.selections.values().flat_map(Selection::versions).map(|(version, _)| version);
@@ -35,7 +35,10 @@ impl Workers {
     }
 
     /// Applies the file and deletes what it lacks, or changes nothing if that conflicts with a Deployment.
-    pub(super) fn reload<J: Journal, C: Clock>(&self, host: &mut Host<J, C>) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// If there is such a conflict, and as [`apply`](Self::apply).
+    pub fn reload<J: Journal, C: Clock>(&self, host: &mut Host<J, C>) -> Result<(), Refusal> {
         let mut copy = host.copy()?;
         self.publish(&mut copy)?;
         let conflicts = [unfit_classes(&copy), self.delete_others(&mut copy)?].concat();
@@ -75,7 +78,10 @@ impl Workers {
     }
 
     /// Applies the file to a served host, which then runs the programs of the file.
-    pub(super) fn serve(&self, thread: &mut HostThread, occasion: Occasion) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// As [`apply`](Self::apply) at the start, and as [`reload`](Self::reload) later.
+    pub fn serve(&self, thread: &mut HostThread, occasion: Occasion) -> Result<(), Refusal> {
         thread.sweep_now()?;
         let known: BTreeSet<Uid> = thread.host.store().iter_version().map(|row| row.version().clone()).collect();
         match occasion {

@@ -7,18 +7,16 @@
 mod apply;
 mod check;
 mod files;
-#[doc(hidden)]
-pub mod internal;
 mod options;
 mod store;
 mod workers;
 
+pub use apply::Occasion;
 pub use workers::Workers;
 
 use crate::http::{self, HostThread, PATIENCE, ROOT, Served, Tokens, listen, router};
 use crate::server::raise_file_limit;
 use crate::{InPlace, Redb, Unwritten};
-use apply::Occasion;
 use clap::Parser;
 use files::at_workers;
 use options::Options;

@@ -5,7 +5,7 @@ use super::place::{Place, Running, server, server_with, version};
 use super::server::Server;
 use crate::support::{alive, create_body, spec, update_body};
 use rustix::process::{Pid, Resource, Rlimit, prlimit};
-use selvedge_host::program::{Workers, internal};
+use selvedge_host::program::{Occasion, Workers};
 use selvedge_host::{GRACE, RETIREMENT};
 use selvedge_tests::need;
 use serde_json::{Value, json};
@@ -33,7 +33,7 @@ pub(super) fn with_clock(versions: &[String]) -> Server {
     place.write_workers(versions, "");
     let workers = Workers::from_json(&fs::read_to_string(place.path("workers")).unwrap()).unwrap();
     let host = Server::start();
-    host.ask(move |thread| internal::serve(&workers, thread)).unwrap();
+    host.ask(move |thread| workers.serve(thread, Occasion::Reload)).unwrap();
     host.client.settled(&host.client.create("create", &create_body("main", &spec(&[("old", 10_000)]))));
     host
 }

@@ -2,7 +2,7 @@
 
 use super::{Change, Machine, history};
 use crate::support::{Hands, InMemory};
-use selvedge_host::program::{Workers, internal};
+use selvedge_host::program::Workers;
 use selvedge_host::{
     GRACE, Host, InPlace, MemoryJournal, NotStarted, Presence, Principal, Query, Refusal, Request, Runtime,
 };
@@ -150,7 +150,7 @@ impl Machine for Simulated {
     /// The check of programs needs the file system, so here it only repeats the result of the reload.
     fn check_and_reload(&mut self, file: &str) -> (bool, bool) {
         let is_complete = Workers::from_json(file).is_ok_and(|it| it.missing_versions(&self.host).is_empty());
-        let reloaded = self.apply(file, internal::reload);
+        let reloaded = self.apply(file, Workers::reload);
         (reloaded && is_complete && self.programs.works.values().all(|works| *works), reloaded)
     }
 

@@ -93,7 +93,6 @@ impl Driver {
     ///
     /// # Errors
     /// If the engine does not answer.
-    #[doc(hidden)]
     pub async fn keep_running(&self, api: &impl Api) -> Result<Vec<Repair>, DockerError> {
         let all = self.grant_hostnames(api).await?;
         self.forget_repairs(&all);

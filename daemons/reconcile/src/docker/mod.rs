@@ -29,12 +29,7 @@ pub use api::{Api, Evidence, Inspected, Mounts};
 pub use driver::Driver;
 pub use error::DockerError;
 pub use labels::Labels;
-
-/// The parts that the simulated engine of the tests shares with the real one.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::state::{Runs, assess};
-}
+pub use state::{Runs, assess};
 
 use crate::{Call, Container, ContainerId, DesiredState, Engine, HostId, ImageRef, Order};
 use background::Background;

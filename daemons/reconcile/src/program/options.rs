@@ -116,10 +116,7 @@ impl Options {
 }
 
 fn policies() -> impl TypedValueParser<Value = Policy> {
-    let value = |policy: Policy| {
-        let value = PossibleValue::new(policy.name()).help(policy.cost());
-        if policy == Policy::Published { value.alias("seed") } else { value }
-    };
+    let value = |policy: Policy| PossibleValue::new(policy.name()).help(policy.cost());
     PossibleValuesParser::new(Policy::ALL.map(value)).map(|name| Policy::named(&name).unwrap_or_default())
 }
 

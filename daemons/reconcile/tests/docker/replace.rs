@@ -43,14 +43,7 @@ fn a_container_of_an_earlier_release_stays_until_its_workload_changes_and_passes
         let Some(mut scenario) = Scenario::new("upgrade", policy) else { return };
         let (file, version) = EARLIER;
         scenario.write(file);
-        // With the program of that release at hand, the test uses it instead of an imitation.
-        if let Some(program) = std::env::var_os("SELVEDGE_EARLIER_AGENT") {
-            let mut command = Command::new(program);
-            command.args(scenario.command().get_args());
-            once(command, true);
-        } else {
-            scenario.run_as_earlier_agent(&DesiredState::from_json(file, policy).unwrap().workloads[0], version);
-        }
+        scenario.run_as_earlier_agent(&DesiredState::from_json(file, policy).unwrap().workloads[0], version);
         let earlier = scenario.containers().remove(0);
         assert_eq!(earlier.version, Some(version.into()));
         let id = earlier.id.to_string();

@@ -269,7 +269,7 @@ pub(super) fn expand_elements<'a>(elements: &Elements, roots: &Roots<'a>, scope:
         return quote!(#private::elements::characters((#list).as_str()));
     };
     if *elements == Elements::length(elements.list.clone()) {
-        return quote!(#private::internal::length(#list));
+        return quote!(#private::length(#list));
     }
 
     let (inner, item) = roots.bind_element(ty);

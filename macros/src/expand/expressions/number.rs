@@ -58,7 +58,7 @@ fn expand_time<'a>(time: &Time, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenSt
 pub(crate) fn expand_stored_number<'a>(number: &Expr, ty: &Type, roots: &Roots<'a>, scope: &Scope<'a>) -> TokenStream {
     let private = scope.private();
     if matches!(number, Expr::Time(Time::Instant(millis)) if **millis == Expr::Time(Time::Now)) {
-        return wrap(quote!(#private::internal::stored_now(now)), ty, scope);
+        return wrap(quote!(#private::time::stored_now(now)), ty, scope);
     }
 
     let value = expand_number(number, roots, scope);

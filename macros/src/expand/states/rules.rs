@@ -20,7 +20,7 @@ pub(super) fn expand_ensure_rules<'a>(entity: &'a Entity, scope: &Scope<'a>) -> 
         for (_, demand) in demands.filter(|(subject, _)| scope.system.entity(*subject).name.text == entity.name.text) {
             let holds = expand_condition(&demand, &roots, scope);
             let name = rule.name.as_str();
-            checks.extend(quote!(#private::internal::ensure_rule(#holds, #name)?;));
+            checks.extend(quote!(#private::ensure_rule(#holds, #name)?;));
         }
     }
     if checks.is_empty() {

@@ -110,7 +110,7 @@ pub(super) fn expand_timers(scope: &Scope<'_>) -> Option<TokenStream> {
             #[allow(unused_parens)]
             fn __next_timer(&self) -> ::core::option::Option<(#krate::Timestamp, ::core::primitive::usize)> {
                 let row = self;
-                #private::internal::earliest([#(#deadlines),*])
+                #private::earliest([#(#deadlines),*])
             }
         }
 

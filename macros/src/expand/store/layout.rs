@@ -82,12 +82,12 @@ fn expand_consumers(scope: &Scope<'_>) -> Option<TokenStream> {
             _ => quote!(None),
         };
         Some(quote! {
-            #krate::storage::internal::Consumer { command: #name, is_own: #is_own, delay: ::core::option::Option::#delay }
+            #krate::__private::Consumer { command: #name, is_own: #is_own, delay: ::core::option::Option::#delay }
         })
     });
     let consumers: Vec<_> = consumers.collect();
     (!consumers.is_empty())
-        .then(|| quote!(const CONSUMERS: &'static [#krate::storage::internal::Consumer] = &[#(#consumers),*];))
+        .then(|| quote!(const CONSUMERS: &'static [#krate::__private::Consumer] = &[#(#consumers),*];))
 }
 
 /// `const TIMERS`, if a command has `due`.

@@ -54,7 +54,7 @@ pub(super) fn expand_store_items(scope: &Scope<'_>) -> Option<TokenStream> {
     let rows = queries.iter().map(|(view, stored)| expand_candidates(view, stored, scope));
     let subqueries = expand_subqueries(&queries, scope);
     Some(quote! {
-        const QUERIES: &'static [#krate::query::QueryLayout] = &[#(#layouts),*];
+        const QUERIES: &'static [#krate::__private::QueryLayout] = &[#(#layouts),*];
         #subqueries
 
         fn read_page(&self, request: &#krate::query::PageRequest) -> #krate::query::Page<#private::Value> {
@@ -77,7 +77,7 @@ fn expand_subqueries(queries: &[(&View, StoredQuery<'_>)], scope: &Scope<'_>) ->
     subqueries.first()?;
 
     let krate = scope.krate();
-    Some(quote!(const SUBQUERIES: &'static [#krate::query::internal::Subquery] = &[#(#subqueries),*];))
+    Some(quote!(const SUBQUERIES: &'static [#krate::__private::Subquery] = &[#(#subqueries),*];))
 }
 
 /// An iterator over the rows that pass all parts of the condition that are no selectors.
@@ -134,16 +134,16 @@ impl TestExpander<'_> {
             let [searched, own] = [searched, own].map(|value| self.position(value));
             let comparison = variant(comparison);
             Some(quote! {
-                #krate::query::internal::Correlation {
+                #krate::__private::Correlation {
                     number: #number,
                     searched: #searched,
-                    comparison: #krate::query::Comparison::#comparison,
+                    comparison: #krate::__private::Comparison::#comparison,
                     own: #own,
                 }
             })
         });
         quote! {
-            #krate::query::internal::Subquery {
+            #krate::__private::Subquery {
                 query: #query,
                 number: #number,
                 sql_view: #name,
@@ -159,7 +159,7 @@ impl TestExpander<'_> {
         let value = self.position(value);
         let comparison = variant(&comparison);
         let parameter = self.parameter(parameter);
-        quote!(#krate::query::Selector { value: #value, comparison: #krate::query::Comparison::#comparison, parameter: #parameter })
+        quote!(#krate::__private::Selector { value: #value, comparison: #krate::__private::Comparison::#comparison, parameter: #parameter })
     }
 
     /// `columns` counts the numbered parts that precede this test.
@@ -185,7 +185,7 @@ impl TestExpander<'_> {
         };
 
         let krate = self.scope.krate();
-        quote!(#krate::query::RelatedTest::#test)
+        quote!(#krate::__private::RelatedTest::#test)
     }
 }
 
@@ -198,7 +198,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
 
     let parameters = query.parameters.iter().filter(|it| system.supplier(it).is_none()).map(|it| {
         let (wire, ty, optional) = (&it.wire, variant(&storage::stored_type(system, &it.ty)), it.optional);
-        quote!(#krate::query::QueryParameter { wire: #wire, ty: #krate::storage::ColumnType::#ty, optional: #optional })
+        quote!(#krate::__private::QueryParameter { wire: #wire, ty: #krate::storage::ColumnType::#ty, optional: #optional })
     });
 
     let searches = stored_searches(system, view, stored);
@@ -225,7 +225,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
     });
 
     quote! {
-        #krate::query::QueryLayout {
+        #krate::__private::QueryLayout {
             name: #name,
             actor: ::core::option::Option::#actor,
             parameters: &[#(#parameters),*],
@@ -250,5 +250,5 @@ fn expand_value(SortedValue { wire, kind, .. }: &SortedValue<'_>, scope: &Scope<
         let kind = variant(kind);
         quote!(#kind)
     };
-    quote!(#krate::query::SortedValue { path: &[#(#wire),*], kind: #krate::query::SortKind::#kind })
+    quote!(#krate::__private::SortedValue { path: &[#(#wire),*], kind: #krate::__private::SortKind::#kind })
 }

@@ -35,7 +35,8 @@ pub(super) fn expand_totals(scope: &Scope<'_>) -> Option<TokenStream> {
     }
     Some(quote! {
         #[inline]
-        fn totals(command: ::core::primitive::usize) -> &'static [#krate::storage::internal::Total] {
+        fn totals(command: ::core::primitive::usize) -> &'static [#krate::__private::Total] {
+            use #krate::__private as p;
             use #krate::storage as s;
             match command { #(#lists)* _ => &[] }
         }
@@ -60,7 +61,7 @@ fn expand_total(total: &StoredTotal, system: &System) -> TokenStream {
     let read = total.read;
     let entity = Aggregate::of(&total.aggregate).expect("a total is an aggregate").entity;
     let test = expand_test(&total.test, system.entity(entity), system);
-    quote!(s::internal::Total { read: #read, kind: s::internal::TotalKind::#kind, test: #test })
+    quote!(p::Total { read: #read, kind: p::TotalKind::#kind, test: #test })
 }
 
 fn expand_test(test: &ColumnTest, entity: &Entity, system: &System) -> TokenStream {
@@ -94,5 +95,5 @@ fn expand_test(test: &ColumnTest, entity: &Entity, system: &System) -> TokenStre
             quote!(Columns(#left, #symbol, #right))
         }
     };
-    quote!(s::internal::RowTest::#variant)
+    quote!(p::RowTest::#variant)
 }

@@ -83,7 +83,7 @@ fn expand_test(ty: &Type, scope: &Scope<'_>) -> TokenStream {
         Type::Ref(entity) => expand_test(scope.system.identity(*entity), scope),
         Type::Named(id) if scope.is_rust_integer(*id) => {
             let fits = format_ident!("{}_fits", scope.system.type_def(*id).name.text);
-            quote!(#private::internal::#fits(*value))
+            quote!(#private::#fits(*value))
         }
         _ => quote!(value.__fits()),
     }

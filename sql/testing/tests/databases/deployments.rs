@@ -1,4 +1,4 @@
-//! `PgBouncer`, TLS, a schema for each tenant, settings of the server, and processes of the first release.
+//! `PgBouncer`, TLS, a schema for each tenant, settings of the server, and the numbers of locks.
 
 use crate::commands::{listed, reserve};
 use crate::support::{STOCK, fails, open, outbox, schema, sql};
@@ -101,7 +101,7 @@ async fn a_slow_receiver_outlasts_the_timeout_for_idle_transactions() {
     assert_eq!(outbox(&database).await, []);
 }
 
-/// The number that the first release gives to the lock with this name.
+/// The number that every release gives to the lock with this name.
 fn released_number(name: &str) -> i64 {
     let bytes = name.bytes().map(|byte| if byte == b' ' { 0 } else { byte }).chain([0]);
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(1_099_511_628_211);
@@ -109,7 +109,7 @@ fn released_number(name: &str) -> i64 {
 }
 
 #[tokio::test]
-async fn the_locks_of_the_first_release_exclude_ours() {
+async fn locks_keep_their_numbers() {
     let Some(server) = Server::start() else { return };
     let pool = PgPool::connect(&server.url()).await.unwrap();
     let database: Database<StockStore, _> = listed(&pool, 9).await;
@@ -135,7 +135,7 @@ async fn the_locks_of_the_first_release_exclude_ours() {
     released.rollback().await.unwrap();
     let is_free = |_| async {
         let is_free: bool = query_scalar(AssertSqlSafe(claim.clone())).fetch_one(&pool).await.unwrap();
-        if is_free { Err("the first release could deliver too") } else { Ok(()) }
+        if is_free { Err("an upgrade of the outbox would not wait") } else { Ok(()) }
     };
     assert_eq!(database.deliver(9, is_free).await.unwrap(), 2);
 }

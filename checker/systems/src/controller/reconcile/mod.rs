@@ -33,18 +33,12 @@ use selvedge_spec::spelling::nearest;
 pub enum Policy {
     /// As first published; reports its known defects as hazards
     #[default]
-    #[value(alias = "seed")]
     Published,
     /// Keeps workloads available; proves that it has none of those defects
     Steady,
 }
 
 impl Policy {
-    /// The former name of [`Published`](Self::Published).
-    #[doc(hidden)]
-    #[allow(non_upper_case_globals, reason = "programs name it as the variant that it was")]
-    pub const Seed: Self = Self::Published;
-
     /// The policy in the model.
     #[must_use]
     pub fn model(self) -> reconcile::Policy {

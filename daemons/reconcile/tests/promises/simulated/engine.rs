@@ -4,7 +4,7 @@ use super::instance::{Instance, START_PERIOD, Times, time};
 use crate::promises::Seen;
 use crate::promises::client::request_all;
 use crate::promises::wish::Kind;
-use selvedge_reconcile::docker::internal::assess;
+use selvedge_reconcile::docker::assess;
 use selvedge_reconcile::docker::{Api, DockerError, Evidence, Inspected, Labels, Mounts};
 use selvedge_reconcile::{Container, ContainerId, ContainerState, ImageRef, Order, Others, WorkloadSpec};
 use std::cell::{Cell, RefCell};

@@ -7,7 +7,7 @@ use bollard::models::{
 use jiff::Timestamp;
 use selvedge_reconcile::ContainerState;
 use selvedge_reconcile::docker::Inspected;
-use selvedge_reconcile::docker::internal::Runs;
+use selvedge_reconcile::docker::Runs;
 
 /// The start period in ticks.
 pub(super) const START_PERIOD: usize = 1000;

@@ -41,7 +41,7 @@ pub(super) fn expand_constructors(scope: &Scope<'_>) -> Option<TokenStream> {
     let mut statements = quote!(let input = #input;);
     let mut panics = TokenStream::new();
     if has_range_test(command, scope) {
-        statements.extend(quote!(#private::internal::assert_fits(input.__fits());));
+        statements.extend(quote!(#private::assert_fits(input.__fits());));
         panics = quote!(#[doc = "\n # Panics\n If a `u64` exceeds `i64::MAX`, or a `usize` exceeds `u32::MAX`."]);
     }
     let create = effect_method(created, scope);

@@ -20,7 +20,7 @@ pub(crate) fn output_type(scope: &Scope<'_>) -> TokenStream {
     match most_events(scope) {
         0 => quote!(()),
         1 => quote!(::core::option::Option<#event_enum>),
-        most => quote!(#private::internal::Events<#event_enum, #most>),
+        most => quote!(#private::Events<#event_enum, #most>),
     }
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn expand_output(outcome: Option<&Outcome>, scope: &Scope<'_>) -> Tok
         1 => slot(0),
         most => {
             let slots = (0..most).map(slot);
-            quote!(#private::internal::events([#(#slots),*]))
+            quote!(#private::events([#(#slots),*]))
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Builds at run time the constants that `lifecycle!` generates for `Persistent`. They are leaked, to be `'static`.
 
-use selvedge::storage::internal::{RowTest, Total, TotalKind};
+use selvedge::__private::{RowTest, Total, TotalKind};
 use selvedge::storage::{
     Column, ColumnType, Footprint, Isolation, Mapping, RowFilter, StorageLayout, Table, TableRead, Term, TimerView,
 };

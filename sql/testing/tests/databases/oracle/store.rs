@@ -5,7 +5,7 @@
 
 use super::layout::{layout, timer_views, totals};
 use super::totals::with_values;
-use selvedge::storage::internal::Total;
+use selvedge::__private::Total;
 use selvedge::storage::{Persistent, StorageLayout, TimerView};
 use selvedge::wire::WireError;
 use selvedge::{Json, Store, Timer, Timestamp};

@@ -1,10 +1,9 @@
-//! Outboxes that the release 30538c1 created, and its processes.
+//! Outboxes that the release 30538c1 created.
 
 use super::{Receiver, Stopped, answer, assert_nothing_is_left, drain, emit, number, round};
 use crate::support::{STOCK, dialect, fails, on_both, open, sql};
 use selvedge_sql::{Backend, Error};
 use selvedge_sql_schema::Dialect;
-use selvedge_sql_testing::outbox::deliver_as_released;
 use selvedge_sql_testing::{Server, StockDatabase};
 use sqlx::{PgPool, Pool};
 
@@ -40,7 +39,7 @@ async fn workers_upgrade_the_outbox_together<B: Backend>(pool: Pool<B>) {
 }
 
 #[tokio::test]
-async fn other_roles_schemas_and_releases_go_on() {
+async fn other_roles_and_schemas_go_on() {
     let Some(server) = Server::start() else { return };
     let pool = PgPool::connect(&server.url()).await.unwrap();
     let owner = released(&pool).await.database;
@@ -57,15 +56,6 @@ async fn other_roles_schemas_and_releases_go_on() {
     sql(&pool, &format!("{script} GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO app")).await;
     let mut worker = app.outbox().with_attempts(1);
     assert_eq!(drain(&mut worker, &[1]).await, (vec![], vec![(1, 1)]));
-
-    // The release finds the messages of a backlog, in order, and the worker notices that they are gone.
-    emit(&pool, &[1]).await;
-    let mut received = Vec::new();
-    deliver_as_released(&owner, |seq| received.push(seq)).await;
-    assert_eq!(received, [1, 3, 4]);
-    emit(&pool, &[1]).await;
-    assert_eq!(drain(&mut worker, &[]).await.0, [5]);
-    assert_nothing_is_left(&pool).await;
 
     released(&pool).await;
     sql(&pool, "CREATE SCHEMA own; CREATE TABLE own.notes ()").await;

@@ -1,6 +1,6 @@
-//! The description of `some` and `all` in a query. These items can change in any release.
+//! The description of `some` and `all` in a query.
 
-use super::{Comparison, RelatedTest};
+use super::layout::{Comparison, RelatedTest};
 
 /// The test that an SQL view has a certain row, or has none.
 #[derive(Debug)]

@@ -1,21 +1,8 @@
-//! The facts for a database beyond the layout: the commands that come from its events, and the aggregates that it
-//! computes in place of supplying rows. These items can change in any release.
+//! The aggregates that a database computes in place of supplying rows.
 
 use super::{Execution, Persistent, Selection, Term};
 use alloc::vec::Vec;
-use core::time::Duration;
 use serde_json::Value;
-
-/// A command that comes `from` an event of the service.
-#[derive(Debug)]
-pub struct Consumer {
-    /// Its name.
-    pub command: &'static str,
-    /// True if the service executes it, and not an outside system.
-    pub is_own: bool,
-    /// The greatest `delay` that a bound gives it.
-    pub delay: Option<Duration>,
-}
 
 /// A number over the rows of a read. With all totals of a read, a command needs none of its rows.
 #[derive(Debug)]

@@ -1,4 +1,4 @@
-//! What the routes and subcommands of `selvedge-http` need. It can change in any release.
+//! The items that the routes and subcommands of `selvedge-http` need. They can change in any release.
 
 use crate::attempt::Request;
 use crate::database::keys_of;
@@ -10,6 +10,7 @@ use selvedge::wire::Decode;
 use serde_core::Serialize;
 
 pub use crate::erasure::by_person::{ErasureMode, Mention, erase_person};
+pub use crate::history::HistorySearch;
 pub use crate::long_work::spawned;
 pub use crate::outbox::{Busy, Remedy};
 pub use crate::person::Person;
@@ -31,9 +32,7 @@ pub fn with_connection_wait<S, B: Backend>(mut database: Database<S, B>, wait: s
 }
 
 /// Like [`Database::run_once_as`], or without `who` like [`Database::run_once`]. If only `alias` is stored, it counts as
-/// the key.
-///
-/// The command is stored under `key`, because that is where a process of an earlier release looks for it.
+/// the key. A new command is stored under `key`.
 ///
 /// # Errors
 /// As these methods.

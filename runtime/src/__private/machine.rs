@@ -1,7 +1,4 @@
-//! Further functions for generated code, mostly that of machines. Unlike the others, they are in no released interface.
-
-#[cfg(not(selvedge_no_alloc))]
-pub use super::allocating::ensure_rule;
+//! The functions that the generated code of machines calls.
 
 use super::typed::with;
 use crate::{Timestamp, With};
@@ -56,20 +53,8 @@ pub const fn assert_fits(fits: bool) {
     assert!(fits, "in a machine, a `u64` is at most `i64::MAX`, and a `usize` at most `u32::MAX`");
 }
 
-/// The reading of a clock as it is stored: rounded down.
-#[must_use]
-#[inline]
-pub fn stored_now(now: Timestamp) -> Timestamp {
-    Timestamp(selvedge_instant::internal::rounded_down(now.0))
-}
-
 /// Returns the earliest deadline with its index. Of equal ones, that is the first.
 #[must_use]
 pub fn earliest<const N: usize>(deadlines: [Option<Timestamp>; N]) -> Option<(Timestamp, usize)> {
     deadlines.into_iter().zip(0..).filter_map(|(deadline, index)| Some((deadline?, index))).min()
-}
-
-/// The length of a list or a set, in constant time also without optimisation.
-pub fn length(list: impl IntoIterator<IntoIter: ExactSizeIterator>) -> i64 {
-    i64::try_from(list.into_iter().len()).unwrap_or(i64::MAX)
 }
