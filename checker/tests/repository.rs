@@ -335,6 +335,7 @@ fn type_names_are_unique_within_a_crate() {
         "runtime/instant",
         "model",
         "daemons/host",
+        "daemons/json",
         "daemons/reconcile",
         "checker",
         "checker/engine",

@@ -1,8 +1,8 @@
 //! Generated stores that panic or violate the wire format. The check detects each defect and does not crash.
 
 use super::support::{ENGINES, LOOM_AGENT, assert_violated, generated, loom_agent, within};
+use selvedge::__private::Doc;
 use selvedge::Store;
-use selvedge::__private::{Doc};
 use selvedge::wire::{self, Decode, WireError};
 use selvedge_checker::check::EngineChoice;
 use selvedge_checker::systems::NamedSystem;

@@ -1,7 +1,7 @@
 //! Random testing detects code with wrong replies, rows or views, and reports the commands that lead to the difference.
 
+use selvedge::__private::Doc;
 use selvedge::Store;
-use selvedge::__private::{Doc};
 use selvedge::wire::{self, Decode, WireError};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::random_testing::{Difference, Drive, drive, drive_by};

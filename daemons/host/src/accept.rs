@@ -8,7 +8,6 @@ use super::records::DeploymentRecord;
 use super::refusal::{Code, Refusal};
 use super::request::{Envelope, Method, Request};
 use super::spec::Spec;
-use selvedge::wire;
 use selvedge_model::worker_deployment::{
     Command, CreateDeployment, DeleteDeployment, DeploymentState, Outcome, Uid, UpdateDeployment,
 };
@@ -164,5 +163,5 @@ impl<J: Journal, C: Clock> Host<J, C> {
 
 /// Reads the spec in a body.
 fn read_spec(value: &Value) -> Result<Spec, Refusal> {
-    wire::from_value(value).map_err(|error| Refusal::of_text(Code::InvalidSpec, &error.under("spec")))
+    Spec::from_value(value).map_err(|error| Refusal::of_text(Code::InvalidSpec, &error.under("spec")))
 }

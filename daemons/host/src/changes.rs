@@ -85,7 +85,7 @@ impl Changes {
         }
 
         for record in entry.records {
-            let Record::Row(entity, uid, row) = record else {
+            let Record::Row { entity, uid, row } = record else {
                 records.put(record);
                 continue;
             };
@@ -108,7 +108,13 @@ impl Changes {
     pub(super) fn take(&mut self, store: &mut WorkerDeploymentStore) -> Vec<Record> {
         self.forget_contexts(store);
         let changed = std::mem::take(&mut self.changed).into_iter();
-        changed.map(|(entity, uid)| Record::Row(format!("{entity:?}"), uid.clone(), row(store, entity, &uid))).collect()
+        changed
+            .map(|(entity, uid)| Record::Row {
+                entity: format!("{entity:?}"),
+                uid: uid.clone(),
+                row: row(store, entity, &uid),
+            })
+            .collect()
     }
 }
 

@@ -123,7 +123,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     fn retire(&mut self, context: &Uid) {
         let _ = self.run(RetireContext { context: context.clone() });
         if self.records.deadlines.contains_key(context) {
-            self.note(Record::Deadline(context.clone(), None));
+            self.note(Record::Deadline { uid: context.clone(), at: None });
         }
         self.stop_requested.remove(context);
         self.strays.remove(context);

@@ -3,7 +3,7 @@
 use super::attachments::Attachment;
 use super::changes::Changes;
 use super::clock::{Clock, Moment};
-use super::journal::{Entry, Journal, Snapshot, Unwritten};
+use super::journal::{Entry, Journal, Snapshot, SnapshotRow, Unwritten};
 use super::records::{Record, Records};
 use super::refusal::{Code, Refusal};
 use super::selection::Selection;
@@ -155,7 +155,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
     }
 
     fn snapshot(&self) -> Snapshot {
-        let rows = self.store.rows().into_iter().map(|(entity, row)| (entity.to_owned(), row)).collect();
+        let rows =
+            self.store.rows().into_iter().map(|(entity, row)| SnapshotRow { entity: entity.to_owned(), row }).collect();
         Snapshot { rows, records: self.records.all() }
     }
 

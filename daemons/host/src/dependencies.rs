@@ -21,7 +21,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// If it already exists, or cannot be stored.
     pub fn create_worker(&mut self, space: &str, worker: &Uid) -> Result<(), Refusal> {
         self.is_new(worker)?;
-        self.note(Record::Space(worker.clone(), space.into()));
+        self.note(Record::Space { uid: worker.clone(), space: space.into() });
         self.run_single(CreateWorker { worker: worker.clone() })
     }
 
@@ -58,7 +58,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             let provision = Uid::new(format!("{version}-{index}"));
             let _ = self.run(StateProvision { provision, version: version.clone(), need: Need::new(*need) });
         }
-        self.note(Record::Space(version.clone(), space));
+        self.note(Record::Space { uid: version.clone(), space });
         Ok(self.commit()?)
     }
 
@@ -85,7 +85,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             loaded.map_err(|error| Refusal::new(Code::Internal, error.to_string()))?;
             self.changes.touch(Entity::Provision, provision);
         }
-        self.note(Record::Definition(version.clone(), definition.clone()));
+        self.note(Record::Definition { uid: version.clone(), definition: definition.clone() });
         Ok(self.commit()?)
     }
 
@@ -124,7 +124,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     pub fn keep_event_directories(&mut self, directories: Vec<String>) -> Result<(), Refusal> {
         self.usable()?;
         if self.records.event_directories != directories {
-            self.note(Record::EventDirectories(directories));
+            self.note(Record::event_directories(directories));
         }
         Ok(self.commit()?)
     }

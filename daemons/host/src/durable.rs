@@ -6,7 +6,7 @@
 mod backup;
 mod format;
 
-use super::journal::{Entry, Journal, Snapshot, Unwritten};
+use super::journal::{Entry, Journal, Snapshot, SnapshotRow, Unwritten};
 use super::records::Record;
 use format::{ENTRIES, Format, ROWS, STATUS, STORED, WRITTEN, record_key, row_key};
 use redb::backends::FileBackend;
@@ -105,22 +105,22 @@ impl Redb {
         let mut records = write.open_table(STORED).map_err(unwritten)?;
         for record in &entry.records {
             match record {
-                Record::Row(entity, uid, Some(row)) => {
+                Record::Row { entity, uid, row: Some(row) } => {
                     drop(rows.insert(row_key(entity, uid, row), row.to_string().as_str()).map_err(unwritten)?);
                 }
-                Record::Row(entity, uid, None) => {
+                Record::Row { entity, uid, row: None } => {
                     drop(rows.remove((entity.as_str(), uid.as_str())).map_err(unwritten)?);
                 }
-                Record::Forgotten(uid) => {
+                Record::Forgotten { uid } => {
                     for kind in ["deployment", "operation"] {
                         drop(records.remove((kind, uid.as_str())).map_err(unwritten)?);
                     }
                 }
-                Record::Deadline(uid, None) => {
+                Record::Deadline { uid, at: None } => {
                     drop(records.remove(("deadline", uid.as_str())).map_err(unwritten)?);
                 }
                 other => {
-                    let text = other.to_value().to_string();
+                    let text = serde_json::json!(other).to_string();
                     drop(records.insert(record_key(other), text.as_str()).map_err(unwritten)?);
                 }
             }
@@ -174,7 +174,7 @@ impl Journal for Redb {
         format::stored(&self.database.begin_read().map_err(unwritten)?, self.format, &mut |entry| {
             for record in entry.records {
                 match record {
-                    Record::Row(entity, _, Some(row)) => snapshot.rows.push((entity, row)),
+                    Record::Row { entity, row: Some(row), .. } => snapshot.rows.push(SnapshotRow { entity, row }),
                     other => snapshot.records.push(other),
                 }
             }

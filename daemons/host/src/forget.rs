@@ -77,12 +77,12 @@ impl<J: Journal, C: Clock> Host<J, C> {
             self.store.remove_operation(operation);
             self.changes.touch(Entity::Operation, operation.clone());
             self.dispatched.remove(operation);
-            self.note(Record::Forgotten(operation.clone()));
+            self.note(Record::Forgotten { uid: operation.clone() });
         }
         if left.is_empty() {
             self.store.remove_deployment(deployment);
             self.changes.touch(Entity::Deployment, deployment.clone());
-            self.note(Record::Forgotten(deployment.clone()));
+            self.note(Record::Forgotten { uid: deployment.clone() });
         } else {
             self.count_anew(deployment, left, i64::try_from(forgotten.len()).unwrap_or(i64::MAX));
         }
@@ -92,7 +92,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     fn note_newest(&mut self) {
         for prefix in ["op-", "wd-"].map(Uid::new) {
             if let Some(number) = self.records.newest.get(&prefix).copied() {
-                self.note(Record::Newest(prefix, number));
+                self.note(Record::Newest { uid: prefix, number });
             }
         }
     }
@@ -109,7 +109,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         }
         if let Some(mut record) = self.records.deployments.get(deployment).cloned() {
             record.forgotten += forgotten;
-            self.note(Record::Deployment(deployment.clone(), record));
+            self.note(Record::Deployment { uid: deployment.clone(), record });
         }
     }
 }

@@ -1,14 +1,15 @@
 //! The journal, to which the host writes each step before it acts or answers.
 
 use super::records::Record;
-use selvedge::Json;
-use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge::wire::WireError;
 use selvedge_model::worker_deployment::{Command, Uid};
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::fmt;
 
 /// The changes of one step of the host, which are stored atomically.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Entry {
     /// The commands, in the order in which they were executed.
     pub commands: Vec<Command>,
@@ -21,14 +22,13 @@ impl Entry {
     /// their commands are repeated.
     #[must_use]
     pub fn has_rows(&self) -> bool {
-        self.commands.is_empty() || self.records.iter().any(|record| matches!(record, Record::Row(..)))
+        self.commands.is_empty() || self.records.iter().any(|record| matches!(record, Record::Row { .. }))
     }
 
     /// The entry as JSON text.
     #[must_use]
     pub fn to_json(&self) -> String {
-        let records: Vec<Value> = self.records.iter().map(Record::to_value).collect();
-        json!({ "commands": self.commands, "records": records }).to_string()
+        json!(self).to_string()
     }
 
     /// Reads an entry.
@@ -36,22 +36,16 @@ impl Entry {
     /// # Errors
     /// If the text is no entry.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
-        wire::from_str(text)
-    }
-}
-
-impl Decode for Entry {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["commands", "records"])?;
-        Ok(Self { commands: fields.required("commands")?, records: fields.required("records")? })
+        selvedge_json::from_str(text)
     }
 }
 
 /// The complete state of a host at one moment.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Snapshot {
-    /// All rows as JSON, each with its entity.
-    pub rows: Vec<(String, Value)>,
+    /// All rows.
+    pub rows: Vec<SnapshotRow>,
     /// All current records.
     pub records: Vec<Record>,
 }
@@ -60,14 +54,12 @@ impl Snapshot {
     /// The snapshot as JSON text.
     #[must_use]
     pub fn to_json(&self) -> String {
-        let records: Vec<Value> = self.records.iter().map(Record::to_value).collect();
-        let rows: Vec<Value> = self.rows.iter().map(|(entity, row)| json!({ "entity": entity, "row": row })).collect();
-        json!({ "rows": rows, "records": records }).to_string()
+        json!(self).to_string()
     }
 
     /// The snapshot as one entry.
     pub(super) fn into_entry(self) -> Entry {
-        let rows = self.rows.into_iter().map(|(entity, row)| Record::Row(entity, Uid::new(""), Some(row)));
+        let rows = self.rows.into_iter().map(Record::from);
         Entry { commands: Vec::new(), records: rows.chain(self.records).collect() }
     }
 
@@ -76,28 +68,23 @@ impl Snapshot {
     /// # Errors
     /// If the text is no snapshot. Its rows are checked only when they are loaded.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
-        wire::from_str(text)
-    }
-}
-
-impl Decode for Snapshot {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["rows", "records"])?;
-        let rows: Vec<Loaded> = fields.required("rows")?;
-        Ok(Self {
-            rows: rows.into_iter().map(|Loaded(entity, row)| (entity, row)).collect(),
-            records: fields.required("records")?,
-        })
+        selvedge_json::from_str(text)
     }
 }
 
 /// One row of a snapshot.
-struct Loaded(String, Value);
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SnapshotRow {
+    /// The name of its entity.
+    pub entity: String,
+    /// The row as JSON.
+    pub row: Value,
+}
 
-impl Decode for Loaded {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["entity", "row"])?;
-        Ok(Self(fields.required("entity")?, fields.required::<Json>("row")?.0))
+impl From<SnapshotRow> for Record {
+    fn from(SnapshotRow { entity, row }: SnapshotRow) -> Self {
+        Self::Row { entity, uid: Uid::new(""), row: Some(row) }
     }
 }
 

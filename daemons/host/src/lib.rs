@@ -34,7 +34,6 @@ mod process;
 #[cfg(feature = "http")]
 pub mod program;
 mod propose;
-mod record_format;
 mod records;
 mod refusal;
 mod request;
@@ -56,7 +55,7 @@ pub use contexts::{GRACE, RETIREMENT, Started};
 #[cfg(feature = "durable")]
 pub use durable::Redb;
 pub use forms::{DEPLOYMENT_FORMS, VERSION_FORMS, deployment_form, version_form};
-pub use journal::{Entry, Journal, MemoryJournal, Snapshot, Unwritten};
+pub use journal::{Entry, Journal, MemoryJournal, Snapshot, SnapshotRow, Unwritten};
 pub use list::{MOST_ITEMS, Page, Query};
 pub use principal::Principal;
 #[cfg(feature = "http")]

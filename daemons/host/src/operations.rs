@@ -112,7 +112,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         let generation = self.store.get_operation(&work.operation).map_or(0, |row| self.generation(row));
         if let Some(mut record) = self.records.deployments.get(&work.deployment).cloned() {
             (record.observed_generation, record.observed_at) = (generation, Some(now));
-            self.note(Record::Deployment(work.deployment.clone(), record));
+            self.note(Record::Deployment { uid: work.deployment.clone(), record });
         }
         self.select_anew(&work.deployment);
         let live = self.store.iter_context();
@@ -121,8 +121,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
         for (context, version) in live.collect::<Vec<_>>() {
             let weighted = work.versions.iter().any(|(kept, ..)| *kept == version);
             match (weighted, self.records.deadlines.contains_key(&context)) {
-                (true, true) => self.note(Record::Deadline(context, None)),
-                (false, false) => self.note(Record::Deadline(context, Some(now.plus(RETIREMENT)))),
+                (true, true) => self.note(Record::Deadline { uid: context, at: None }),
+                (false, false) => self.note(Record::Deadline { uid: context, at: Some(now.plus(RETIREMENT)) }),
                 _ => {}
             }
         }
@@ -134,7 +134,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         if let Some(mut record) = self.records.operations.get(operation).cloned() {
             (record.updated_at, record.retain_until) = (now, record.retain_until.max(now.plus(WINDOW)));
             record.input_required = input;
-            self.note(Record::Operation(operation.clone(), record));
+            self.note(Record::Operation { uid: operation.clone(), record });
         }
     }
 

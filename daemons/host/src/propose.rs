@@ -45,7 +45,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             return Err(refusal);
         }
 
-        self.note(Record::Deployment(deployment.clone(), record));
+        self.note(Record::Deployment { uid: deployment.clone(), record });
         let now = self.clock.now();
         let record = OperationRecord {
             principal: request.principal.name().into(),
@@ -55,7 +55,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             retain_until: now.plus(2 * WINDOW),
             input_required: None,
         };
-        self.note(Record::Operation(operation.clone(), record));
+        self.note(Record::Operation { uid: operation.clone(), record });
 
         self.commit()?;
         Ok(Accepted { operation, replayed: false })

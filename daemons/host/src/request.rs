@@ -3,10 +3,11 @@
 use super::canonical::canonical;
 use super::principal::Principal;
 use super::refusal::{Code, Refusal};
-use super::spec::is_id;
+use super::spec::id;
 use selvedge::Json;
-use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge::wire;
 use selvedge_model::worker_deployment::Digest;
+use serde::{Deserialize, Deserializer};
 use serde_json::{Value, json};
 
 /// The HTTP method of a request that changes something.
@@ -73,39 +74,43 @@ fn is_key(key: &str) -> bool {
 }
 
 /// The body of a request to create a Resource. Its spec is parsed after its Form is known.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Envelope {
     /// The exact URL of the Form (WD-01).
     pub form: String,
     /// The Space of the Resource and of everything to which it refers (WD-11).
+    #[serde(deserialize_with = "id")]
     pub space: String,
     /// The name, which is unique in the Space (HA-12).
+    #[serde(deserialize_with = "id")]
     pub name: String,
     /// The spec.
+    #[serde(deserialize_with = "any_json")]
     pub spec: Value,
 }
 
 impl Envelope {
     /// Parses the body of a request to create a Resource.
     pub(super) fn of_create(body: &Value) -> Result<Self, Refusal> {
-        wire::from_value(body).map_err(|error| Refusal::of_text(Code::InvalidRequest, &error))
+        selvedge_json::from_value(body).map_err(|error| Refusal::of_text(Code::InvalidRequest, &error))
     }
 
     /// Parses the body of a request to replace a spec. Returns the spec.
     pub(super) fn of_update(body: &Value) -> Result<Value, Refusal> {
-        let spec = Fields::read(Doc::from(body), &["spec"]).and_then(|mut fields| fields.required::<Json>("spec"));
-        spec.map(|json| json.0).map_err(|error| Refusal::of_text(Code::InvalidRequest, &error))
+        let update = selvedge_json::from_value::<Update>(body);
+        update.map(|update| update.spec.0).map_err(|error| Refusal::of_text(Code::InvalidRequest, &error))
     }
 }
 
-impl Decode for Envelope {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["form", "space", "name", "spec"])?;
-        let mut id = |key: &str| match fields.required::<String>(key)? {
-            text if is_id(&text) => Ok(text),
-            text => Err(WireError::new(format!("{text:?} is no name")).under(key)),
-        };
-        let (space, name) = (id("space")?, id("name")?);
-        Ok(Self { space, name, form: fields.required("form")?, spec: fields.required::<Json>("spec")?.0 })
-    }
+/// The body of a request to replace a spec.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Update {
+    spec: Json,
+}
+
+/// Deserializes a value as it is written. [`Value`] gives one key a meaning of its own, for raw JSON.
+fn any_json<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Value, D::Error> {
+    Json::deserialize(deserializer).map(|json| json.0)
 }

@@ -1,7 +1,9 @@
 //! The specs of Deployments: a Worker and the weights of its Versions, parsed strictly (WD-03 to WD-10).
 
-use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge::wire::WireError;
 use selvedge_model::worker_deployment::{Uid, Weight};
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// The sum of the weights of an allocation, in basis points (WD-06).
@@ -28,7 +30,12 @@ impl Spec {
     /// that is no integer from 1 to 10000, a duplicate Version, or a sum of weights other than 10000 (WD-09). The error
     /// contains the path to the wrong value.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
-        wire::from_str(text)
+        selvedge_json::from_str(text).and_then(WrittenSpec::checked)
+    }
+
+    /// Reads the spec in a body.
+    pub(super) fn from_value(value: &Value) -> Result<Self, WireError> {
+        selvedge_json::from_value(value).and_then(WrittenSpec::checked)
     }
 
     /// The Worker whose new work is distributed.
@@ -44,13 +51,18 @@ impl Spec {
     }
 }
 
-impl Decode for Spec {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["worker", "versions"])?;
-        let Reference(worker) = fields.required("worker")?;
-        let items: Vec<Item> = fields.required("versions")?;
-        let versions = allocation(items).map_err(|error| error.under("versions"))?;
-        Ok(Self { worker, versions })
+/// A spec whose weights are not checked yet.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WrittenSpec {
+    worker: Reference,
+    versions: Vec<Item>,
+}
+
+impl WrittenSpec {
+    fn checked(self) -> Result<Spec, WireError> {
+        let versions = allocation(self.versions).map_err(|error| error.under("versions"))?;
+        Ok(Spec { worker: self.worker.resource_uid.into(), versions })
     }
 }
 
@@ -60,7 +72,8 @@ fn allocation(items: Vec<Item>) -> Result<BTreeMap<Uid, Weight>, WireError> {
         return Err(WireError::new(format!("expected 1 to {MAX_VERSIONS} Versions, found {}", items.len())));
     }
     let mut versions = BTreeMap::new();
-    for (index, Item { version, weight }) in items.into_iter().enumerate() {
+    for (index, Item { worker_version, weight }) in items.into_iter().enumerate() {
+        let version = Uid::from(worker_version.resource_uid);
         if versions.contains_key(&version) {
             let message = format!("the Version `{version}` occurs twice: give it one weight");
             return Err(WireError::new(message).under("resourceUid").under("workerVersion").at_index(index));
@@ -74,32 +87,48 @@ fn allocation(items: Vec<Item>) -> Result<BTreeMap<Uid, Weight>, WireError> {
 }
 
 /// One entry of `versions` (WD-05).
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Item {
-    version: Uid,
+    worker_version: Reference,
     weight: Weight,
 }
 
-impl Decode for Item {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["workerVersion", "weight"])?;
-        let Reference(version) = fields.required("workerVersion")?;
-        Ok(Self { version, weight: fields.required("weight")? })
+/// `{"resourceUid": ...}` (WD-04): the only form of a reference to another Resource.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+struct Reference {
+    resource_uid: Id,
+}
+
+/// A valid UID or name.
+#[derive(Deserialize)]
+#[serde(try_from = "String")]
+pub(super) struct Id(String);
+
+impl TryFrom<String> for Id {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        let form = "a letter or digit, then at most 127 of letters, digits, `.`, `_`, `-`";
+        if is_id(&text) { Ok(Self(text)) } else { Err(format!("{text:?} cannot be used: expected {form}")) }
     }
 }
 
-/// `{"resourceUid": ...}` (WD-04): the only form of a reference to another Resource.
-struct Reference(Uid);
+/// Deserializes a field that is a UID or a name.
+pub(super) fn id<'de, D: Deserializer<'de>, T: From<Id>>(deserializer: D) -> Result<T, D::Error> {
+    Id::deserialize(deserializer).map(T::from)
+}
 
-impl Decode for Reference {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let uid: String = Fields::read(doc, &["resourceUid"])?.required("resourceUid")?;
-        if is_id(&uid) {
-            return Ok(Self(Uid::new(uid)));
-        }
-        let message = format!(
-            "{uid:?} is no UID: expected a letter or digit, then at most 127 of letters, digits, `.`, `_`, `-`"
-        );
-        Err(WireError::new(message).under("resourceUid"))
+impl From<Id> for Uid {
+    fn from(id: Id) -> Self {
+        Self::new(id.0)
+    }
+}
+
+impl From<Id> for String {
+    fn from(id: Id) -> Self {
+        id.0
     }
 }
 

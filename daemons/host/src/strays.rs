@@ -48,7 +48,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         for prefix in ISSUED {
             let number = newest.iter().map(|uid| number_of(prefix, uid)).max().unwrap_or(0);
             if number >= number_of(prefix, &self.records.next(prefix)) {
-                self.note(Record::Newest(Uid::new(prefix), number));
+                self.note(Record::Newest { uid: Uid::new(prefix), number });
             }
         }
         self.commit()

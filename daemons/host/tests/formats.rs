@@ -158,3 +158,26 @@ fn a_copy_that_is_made_while_the_host_writes_is_what_one_step_left() {
     assert_eq!((restored.store() == &before, host.store() == &before), (true, false));
     assert_eq!(restored.deployment("wd-1").unwrap().generation, 1);
 }
+
+#[test]
+fn each_kind_of_record_is_written_as_it_is_read() {
+    for record in [
+        r#"{"kind":"space","space":"s","uid":"w"}"#,
+        r#"{"kind":"deployment","name":"n","observedGeneration":0,"space":"s","spec":{"a":null},"uid":"wd-1"}"#,
+        r#"{"at":5,"forgotten":2,"kind":"deployment","name":"n","observedGeneration":1,"space":"s","spec":{},"uid":"d"}"#,
+        r#"{"createdAt":1,"key":"k","kind":"operation","principal":"p","retainUntil":3,"uid":"op-1","updatedAt":2}"#,
+        r#"{"createdAt":1,"inputRequired":[1],"key":"k","kind":"operation","principal":"p","retainUntil":3,"uid":"o","updatedAt":2}"#,
+        r#"{"kind":"deadline","uid":"c"}"#,
+        r#"{"at":5,"kind":"deadline","uid":"c"}"#,
+        r#"{"entity":"Worker","kind":"row","uid":"w"}"#,
+        r#"{"entity":"Worker","kind":"row","row":{"state":"Present"},"uid":"w"}"#,
+        r#"{"kind":"forgotten","uid":"op-1"}"#,
+        r#"{"kind":"newest","number":7,"uid":"op-"}"#,
+        r#"{"definition":"f00d","kind":"definition","uid":"v"}"#,
+        r#"{"directories":["/e"],"kind":"event-directories","uid":"all"}"#,
+    ] {
+        let text = format!(r#"{{"commands":[],"records":[{record}]}}"#);
+        assert_eq!(Entry::from_json(&text).unwrap().to_json(), text);
+        assert!(Entry::from_json(&text.replace(r#""kind""#, r#""other":1,"kind""#)).is_err(), "{record}");
+    }
+}

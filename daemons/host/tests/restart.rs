@@ -3,7 +3,7 @@
 use crate::support::{
     Hands, InMemory, Machine, Script, create, create_body, delete, deployed, host, spec, uid, update,
 };
-use selvedge_host::{Answer, Entry, Host, Journal, MemoryJournal, RETIREMENT, Snapshot, Unwritten};
+use selvedge_host::{Answer, Entry, Host, Journal, MemoryJournal, RETIREMENT, Snapshot, SnapshotRow, Unwritten};
 use selvedge_model::worker_deployment::{ContextKind, ContextState, OperationState};
 
 /// Ends a host, and opens it again with its journal.
@@ -182,7 +182,7 @@ fn wd_55_the_time_to_open_a_store_does_not_depend_on_its_age() {
 #[test]
 fn a_snapshot_of_another_declaration_is_an_error() {
     let mut journal = MemoryJournal::default();
-    let row = ("Worker".to_owned(), serde_json::json!({ "worker": "w", "state": "Asleep" }));
+    let row = SnapshotRow { entity: "Worker".to_owned(), row: serde_json::json!({ "worker": "w", "state": "Asleep" }) };
     journal.checkpoint(&Snapshot { rows: vec![row], records: Vec::new() }).unwrap();
     let error = Host::open(journal, Hands::default()).unwrap_err();
     assert!(error.0.starts_with("the snapshot in the journal: Worker: "), "{error}");

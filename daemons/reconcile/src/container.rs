@@ -1,10 +1,14 @@
 //! A container as an engine lists it.
 
 use super::{BlobId, ContainerId, EggId, ImageRef, Version, WorkloadId, WorkloadSpec};
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A managed container in a listing. Containers without the agent's labels are never listed (RC-31).
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+///
+/// Its JSON is that of a trace, which has neither `blob` (RC-22) nor `drift`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts that the engine reports")]
 pub struct Container {
     /// The engine's id of the container.
@@ -14,10 +18,13 @@ pub struct Container {
     /// The name of its content for customers.
     pub egg: EggId,
     /// The internal name of its content.
+    #[serde(skip, default = "unknown_blob")]
     pub blob: BlobId,
     /// The image from which it was created; `None` if the label is absent or empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub image: Option<ImageRef>,
     /// The version for which it was created; `None` if the label is absent or empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub version: Option<Version>,
     /// Its state.
     pub state: ContainerState,
@@ -28,21 +35,31 @@ pub struct Container {
     /// The slot for which it was created; 0 if that is unknown.
     pub replica: i32,
     /// The host's port that is forwarded to it.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub published_port: Option<u16>,
     /// True if the slot's label is missing, because an old agent created the container.
     pub legacy: bool,
     /// True if a user has paused it. Its state is then [`Unknown`](ContainerState::Unknown).
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
     /// The engine's reason for an unhealthy container: the last output of its health check, or its exit status.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<Arc<str>>,
     /// True if its image declares a volume. Its successor gets that volume, so both cannot run at once.
+    #[serde(rename = "imageVolumes", default, skip_serializing_if = "std::ops::Not::not")]
     pub has_image_volumes: bool,
     /// A difference from the desired settings that its version does not cover, such as its network.
+    #[serde(skip)]
     pub drift: Option<Arc<str>>,
 }
 
+fn unknown_blob() -> BlobId {
+    BlobId::new("")
+}
+
 /// The state of a container.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum ContainerState {
     /// Created and not started.
     Pending,

@@ -15,7 +15,10 @@ mod diff;
 pub mod docker;
 mod engine;
 mod failure;
+#[cfg(feature = "docker")]
 mod feasible;
+#[cfg(feature = "docker")]
+mod file;
 mod grouping;
 mod memory;
 mod names;
@@ -23,13 +26,13 @@ mod plan;
 mod policy;
 #[cfg(feature = "docker")]
 pub mod program;
+#[cfg(feature = "docker")]
 mod relaxed;
 mod remarks;
 mod rules;
 mod steady;
 pub mod trace;
 mod version;
-mod wire;
 
 pub use agent::{Agent, Round};
 pub use blob_id::BlobId;

@@ -3,11 +3,15 @@
 use super::diff::published;
 use super::steady::steady;
 use super::{Container, DesiredState, Memory, Plan, Version, WorkloadSpec};
+use serde::{Deserialize, Serialize};
 
 /// The rules by which the agent plans.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Policy {
     /// The agent as first published: it stops a container and then starts its successor.
+    // The traces of release 0068c49 have the alias.
+    #[serde(alias = "seed")]
     Published,
     /// Keeps a workload available. It starts a new container while the old one still runs, and drains the old one once
     /// the new one is healthy. If both need something exclusive (a port, a volume, a name), the old one ends first, one

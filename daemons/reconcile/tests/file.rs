@@ -1,6 +1,6 @@
 //! Reading the desired state: its only format, and the message for each error.
 
-use selvedge_reconcile::{DesiredState, Limits, Policy, Volume, WorkloadSpec};
+use selvedge_reconcile::{DesiredState, Limits, Volume, WorkloadSpec};
 use serde_json::{Value, json};
 
 fn full() -> Value {
@@ -24,8 +24,8 @@ fn full() -> Value {
     })
 }
 
-fn read(text: &str, policy: Policy) -> Result<DesiredState, String> {
-    DesiredState::from_json(text, policy).map_err(|error| error.to_string())
+fn read(text: &str) -> Result<DesiredState, String> {
+    DesiredState::from_bytes(text.as_bytes()).map_err(|error| error.to_string())
 }
 
 #[test]
@@ -55,9 +55,7 @@ fn every_field_is_read() {
     };
     let workloads = vec![plain("web", "egg-1", "blob-1", "web:1", 2), db];
     let expected = DesiredState { host: "host-1".into(), version: "f00d".into(), workloads };
-    for policy in [Policy::Published, Policy::Steady] {
-        assert_eq!(read(&full().to_string(), policy), Ok(expected.clone()));
-    }
+    assert_eq!(read(&full().to_string()), Ok(expected.clone()));
 }
 
 /// A file that is cut off at any position is rejected, so an incomplete file never counts as a smaller desired state.
@@ -65,7 +63,7 @@ fn every_field_is_read() {
 fn a_truncated_file_is_rejected() {
     let text = full().to_string();
     for end in 0..text.len() {
-        let told = read(&text[..end], Policy::Published).unwrap_err();
+        let told = read(&text[..end]).unwrap_err();
         assert!(told.starts_with("at line 1 column "), "{told}");
     }
 }
@@ -113,13 +111,13 @@ fn each_error_has_a_position() {
     for (place, value, expected) in mistakes {
         let mut document = full();
         *document.pointer_mut(place).expect(place) = value;
-        assert_eq!(read(&document.to_string(), Policy::Published), Err(expected.to_owned()));
+        assert_eq!(read(&document.to_string()), Err(expected.to_owned()));
     }
 
     let mut without_port = full();
     without_port["workloads"][1].as_object_mut().unwrap().remove("port");
     let told = "at `workloads[1].publishPort`: needs a `port` beside it";
-    assert_eq!(read(&without_port.to_string(), Policy::Published), Err(told.to_owned()));
+    assert_eq!(read(&without_port.to_string()), Err(told.to_owned()));
 }
 
 /// No policy could run two workloads with the same name.
@@ -132,13 +130,10 @@ fn duplicates_negative_replicas_and_options_in_a_path_are_rejected() {
     };
     let twice = change("/workloads/1/id", json!("web"));
     let told = "at `workloads[1].id`: the workload `web` occurs twice: give each its own name";
-    for policy in Policy::ALL {
-        assert_eq!(read(&twice, policy), Err(told.to_owned()));
-    }
+    assert_eq!(read(&twice), Err(told.to_owned()));
     let negative = change("/workloads/0/replicas", json!(-2));
     let told = "at `workloads[0].replicas`: -2 replicas: to run none, say 0";
-    assert_eq!(read(&negative, Policy::Steady), Err(told.to_owned()));
-    assert_eq!(read(&negative, Policy::Published), Err(told.to_owned()));
+    assert_eq!(read(&negative), Err(told.to_owned()));
     for (field, expected) in [
         (r#""env":{"A":"1","B":"2","A":"3"}"#, "at `workloads[0].env`: the variable `A` occurs twice"),
         (r#""env":["B=1","B"]"#, "at `workloads[0].env`: the variable `B` occurs twice"),
@@ -149,7 +144,7 @@ fn duplicates_negative_replicas_and_options_in_a_path_are_rejected() {
     ] {
         let file =
             format!(r#"{{"host":"h","version":"1","workloads":[{{"id":"a","image":"a","replicas":1,{field}}}]}}"#);
-        let message = read(&file, Policy::Published).unwrap_err();
+        let message = read(&file).unwrap_err();
         assert!(message.starts_with(expected), "{message}");
     }
 }
@@ -160,7 +155,7 @@ fn common_variations_of_a_file_are_read() {
     let plain = r#"{"host":"h","version":"3","workloads":[
         {"id":"web","image":"web:1","replicas":2,"env":["A=1","HOME"],"limits":{"memoryMb":64,"readOnlyRootfs":true}}
     ]}"#;
-    let expected = read(plain, Policy::Published).unwrap();
+    let expected = read(plain).unwrap();
     let web = &expected.workloads[0];
     assert_eq!((web.egg.as_str(), web.env.as_slice()), ("web", &["A=1".into(), "HOME".into()][..]));
 
@@ -171,22 +166,22 @@ fn common_variations_of_a_file_are_read() {
         plain.replace(":64", ":\" 64 \"").replace("true", "\"true\""),
         plain.replace("\"A=1\",", "\"A=1\", // the first\n").replace("\"HOME\"]", "\"HOME\",]"),
         plain.replace('\n', "\r\n"),
-        format!("# for the web\n/* all of it */ {plain}"),
+        format!("// for the web\n/* all of it */ {plain}"),
         format!("\u{feff}{plain}"),
     ];
     for text in written {
-        assert_eq!(read(&text, Policy::Published), Ok(expected.clone()), "{text}");
+        assert_eq!(read(&text), Ok(expected.clone()), "{text}");
     }
 
-    let map = plain.replace(r#"["A=1","HOME"]"#, r#"{"A":1,"B":"x=y"}"#);
-    let map = read(&map, Policy::Published).unwrap();
-    assert_eq!(map.workloads[0].env, ["A=1".into(), "B=x=y".into()]);
+    let map = plain.replace(r#"["A=1","HOME"]"#, r#"{"B":"x=y","A":1}"#);
+    let map = read(&map).unwrap();
+    assert_eq!(map.workloads[0].env, ["B=x=y".into(), "A=1".into()], "the order is part of the version");
 
     let units: Vec<u16> = std::iter::once(0xfeff).chain(plain.encode_utf16()).collect();
     for bytes in [units.iter().flat_map(|unit| unit.to_le_bytes()).collect::<Vec<_>>(), plain.into()] {
-        assert_eq!(DesiredState::from_bytes(&bytes, Policy::Published).unwrap(), expected);
+        assert_eq!(DesiredState::from_bytes(&bytes).unwrap(), expected);
     }
-    let told = DesiredState::from_bytes(b"{\xff", Policy::Published).unwrap_err().to_string();
+    let told = DesiredState::from_bytes(b"{\xff").unwrap_err().to_string();
     assert_eq!(told, "the file is no text in UTF-8: save it as such");
 }
 
@@ -197,11 +192,9 @@ fn two_workloads_never_get_one_volume() {
     let file = |workloads: [Value; 2]| json!({ "host": "h", "version": "1", "workloads": workloads }).to_string();
     let told =
         "at `workloads[1].volumes`: the volume `db-0-1-data` is that of `db` as well: only one of them can have it";
-    for policy in Policy::ALL {
-        let clashing = file([workload("db", "1-data"), workload("db-0", "data")]);
-        assert_eq!(read(&clashing, policy), Err(told.to_owned()));
-        assert!(read(&file([workload("db", "data"), workload("db-0", "data")]), policy).is_ok());
-    }
+    let clashing = file([workload("db", "1-data"), workload("db-0", "data")]);
+    assert_eq!(read(&clashing), Err(told.to_owned()));
+    assert!(read(&file([workload("db", "data"), workload("db-0", "data")])).is_ok());
 }
 
 /// Impossible settings are rejected before any action, with their position and a remedy.
@@ -250,9 +243,7 @@ fn unrunnable_workloads_are_rejected() {
 
     for (workloads, told) in refused {
         let text = format!(r#"{{"host":"h","version":"1","workloads":[{workloads}]}}"#);
-        for policy in Policy::ALL {
-            assert_eq!(read(&text, policy), Err(told.to_owned()), "{text}");
-        }
+        assert_eq!(read(&text), Err(told.to_owned()), "{text}");
     }
 }
 
@@ -261,6 +252,6 @@ fn unrunnable_workloads_are_rejected() {
 fn publishing_on_all_addresses_replaces_no_container_of_an_earlier_release() {
     let mut document = full();
     document["workloads"][1]["publishAddress"] = "all".into();
-    let spec = read(&document.to_string(), Policy::Steady).unwrap().workloads.remove(1);
+    let spec = read(&document.to_string()).unwrap().workloads.remove(1);
     assert_eq!((spec.publish_address, spec.version().as_str()), (None, "1ad465e0a9f549bbf1061a4fce3a568d"));
 }

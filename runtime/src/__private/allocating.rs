@@ -1,15 +1,14 @@
 //! The functions for stores and for the wire format, which need an allocator.
 
-pub use crate::rows::{Rows, collect, collect_sorted, count, every, some, sum, total, unique, unlike};
-pub use crate::store::{RowVisitor, TypedRow};
-pub use crate::wire::shape::{Shape, Shapes};
 pub use crate::query::layout::{
     Comparison, QueryLayout, QueryParameter, RelatedTest, Selector, SortKind, SortValue, SortedValue,
 };
 pub use crate::query::request::Condition;
 pub use crate::query::subquery::{Correlation, Subquery};
-pub use crate::storage::totals::{RowTest, Total, TotalKind, supply_total, totals_of, values_of};
+pub use crate::rows::{Rows, collect, collect_sorted, count, every, some, sum, total, unique, unlike};
 pub use crate::storage::consumer::Consumer;
+pub use crate::storage::totals::{RowTest, Total, TotalKind, supply_total, totals_of, values_of};
+pub use crate::store::{RowVisitor, TypedRow};
 pub use crate::wire::canonical_reader::{NotCanonical, Reader};
 pub use crate::wire::doc::Doc;
 pub use crate::wire::fields::{Fields, unknown_name};
@@ -18,6 +17,7 @@ pub use crate::wire::forms::{
     read_unit_enum,
 };
 pub use crate::wire::shape::deserialize;
+pub use crate::wire::shape::{Shape, Shapes};
 pub use crate::wire::struct_encoder::{StructEncoder, encode_variant};
 pub use alloc::boxed::Box;
 pub use alloc::collections::BTreeSet;

@@ -11,7 +11,9 @@ macro_rules! __selvedge_newtype {
                 $crate::wire::Decode::decode(doc).map(Self)
             }
 
-            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+            fn read(
+                from: &mut $crate::__private::Reader<'_>,
+            ) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 $crate::wire::Decode::read(from).map(Self)
             }
 
@@ -56,7 +58,9 @@ macro_rules! __selvedge_ranged_int {
                 ::core::result::Result::Ok(Self::new(value)?)
             }
 
-            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+            fn read(
+                from: &mut $crate::__private::Reader<'_>,
+            ) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 Self::new(from.int()?).map_err(|_| $crate::__private::NotCanonical)
             }
 
@@ -115,7 +119,9 @@ macro_rules! __selvedge_ranged_duration {
                 ::core::result::Result::Ok(Self::new($crate::wire::Decode::decode(doc)?)?)
             }
 
-            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+            fn read(
+                from: &mut $crate::__private::Reader<'_>,
+            ) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 Self::new($crate::wire::Decode::read(from)?).map_err(|_| $crate::__private::NotCanonical)
             }
 
@@ -173,7 +179,9 @@ macro_rules! __selvedge_limited_text {
                 ::core::result::Result::Ok(Self::new(<$string as $crate::wire::Decode>::decode(doc)?)?)
             }
 
-            fn read(from: &mut $crate::__private::Reader<'_>) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
+            fn read(
+                from: &mut $crate::__private::Reader<'_>,
+            ) -> ::core::result::Result<Self, $crate::__private::NotCanonical> {
                 Self::new(<$string as $crate::wire::Decode>::read(from)?).map_err(|_| $crate::__private::NotCanonical)
             }
 

@@ -1,6 +1,6 @@
 //! A JSON document that keeps duplicate keys, the order of keys, and the type of each number.
 
-use super::WireError;
+use super::{Decode, WireError};
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
@@ -95,6 +95,12 @@ impl From<&Value> for Doc {
             Value::Array(items) => Self::List(items.iter().map(Self::from).collect()),
             Value::Object(map) => Self::Map(map.iter().map(|(key, value)| (key.clone(), Self::from(value))).collect()),
         }
+    }
+}
+
+impl Decode for Doc {
+    fn decode(doc: Doc) -> Result<Self, WireError> {
+        Ok(doc)
     }
 }
 

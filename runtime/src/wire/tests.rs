@@ -1,10 +1,9 @@
 //! Tests of the fast reader and the fast writer: the texts and values that they process, and those that they leave to
 //! the general code. Other tests would not notice if they left too much, because the result is the same, only slower.
 
-use super::{Decode, Doc, FieldSource, NotCanonical, Reader, Record, TaggedEnum, VariantData, WireError};
-use super::{
-    decode_tagged_enum, decode_unit_enum, fast_writer, from_any_str, read_tagged_enum, read_unit_enum, to_string,
-};
+use super::forms::{TaggedEnum, VariantData, decode_tagged_enum, decode_unit_enum, read_tagged_enum, read_unit_enum};
+use super::{Decode, Doc, FieldSource, NotCanonical, Reader, Record, WireError};
+use super::{fast_writer, from_any_str, to_string};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;

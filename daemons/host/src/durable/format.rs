@@ -8,10 +8,10 @@
 use super::super::journal::{Entry, Unwritten};
 use super::super::records::Record;
 use super::unwritten;
+use crate::journal::SnapshotRow;
 use redb::{
     MultimapTableHandle, ReadTransaction, ReadableTable, TableDefinition, TableError, TableHandle, WriteTransaction,
 };
-use selvedge::wire::{self, WireError};
 use selvedge_model::worker_deployment::Uid;
 use serde_json::Value;
 use serde_json::value::RawValue;
@@ -126,10 +126,10 @@ pub(super) fn stored(
         let (key, text) = row.map_err(unwritten)?;
         let (entity, uid) = key.value();
         let row = serde_json::from_str(text.value()).map_err(unwritten)?;
-        one(Record::Row(entity.to_owned(), Uid::new(uid), Some(row)))?;
+        one(Record::Row { entity: entity.to_owned(), uid: Uid::new(uid), row: Some(row) })?;
     }
     for record in read.open_table(STORED).map_err(unwritten)?.iter().map_err(unwritten)? {
-        one(wire::from_str(record.map_err(unwritten)?.1.value()).map_err(unwritten)?)?;
+        one(selvedge_json::from_str(record.map_err(unwritten)?.1.value()).map_err(unwritten)?)?;
     }
     Ok(())
 }
@@ -150,13 +150,10 @@ pub(super) fn waiting(
 fn snapshot(text: &str, take: &mut impl FnMut(Record) -> Result<(), Unwritten>) -> Result<(), Unwritten> {
     let mut parts: BTreeMap<&str, Vec<&RawValue>> = serde_json::from_str(text).map_err(unwritten)?;
     for row in parts.remove("rows").unwrap_or_default() {
-        let mut row: BTreeMap<String, Value> = serde_json::from_str(row.get()).map_err(unwritten)?;
-        let (entity, row) = (row.remove("entity"), row.remove("row"));
-        let entity = entity.as_ref().and_then(Value::as_str).ok_or_else(|| unwritten("a row tells no entity"))?;
-        take(Record::Row(entity.to_owned(), Uid::new(""), row))?;
+        take(selvedge_json::from_str::<SnapshotRow>(row.get()).map_err(unwritten)?.into())?;
     }
     for record in parts.remove("records").unwrap_or_default() {
-        take(wire::from_str(record.get()).map_err(|error: WireError| unwritten(error))?)?;
+        take(selvedge_json::from_str(record.get()).map_err(unwritten)?)?;
     }
     Ok(())
 }

@@ -4,10 +4,12 @@
 
 use super::super::principal::Principal;
 use super::super::refusal::{Code, Refusal};
-use super::super::spec::is_id;
+use super::super::spec::Id;
 use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
-use selvedge::wire::{self, Decode, Doc, Fields, WireError};
+use selvedge::wire::WireError;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::fmt;
@@ -30,7 +32,28 @@ impl Tokens {
     /// # Errors
     /// If the text is anything else, or two principals share a name or a token. No error tells a token.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
-        wire::from_str(text)
+        let file: TokenFile = selvedge_json::from_str(text)?;
+        let mut known = Known::new();
+        let mut names = BTreeSet::new();
+        let mut digests = BTreeSet::new();
+
+        for (index, entry) in file.principals.into_iter().enumerate() {
+            let twice = |key| {
+                WireError::new(format!("two principals have the same {key}"))
+                    .under(key)
+                    .at_index(index)
+                    .under("principals")
+            };
+            let name = String::from(entry.name);
+            if !names.insert(name.clone()) {
+                return Err(twice("name"));
+            }
+            if !digests.insert(entry.digest.clone()) {
+                return Err(twice("tokenSha256"));
+            }
+            known.push((Arc::new(Principal::new(name, entry.spaces.into_iter().map(String::from))), entry.digest));
+        }
+        Ok(Self(Arc::new(RwLock::new(known))))
     }
 
     /// From now on knows these principals, and no others.
@@ -72,57 +95,33 @@ impl fmt::Debug for Tokens {
     }
 }
 
-impl Decode for Tokens {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let known: Vec<TokenEntry> = Fields::read(doc, &["principals"])?.required("principals")?;
-        let (mut names, mut digests) = (BTreeSet::new(), BTreeSet::new());
-        for (index, TokenEntry { principal, digest }) in known.iter().enumerate() {
-            let twice = match (names.insert(principal.name()), digests.insert(digest)) {
-                (false, _) => "name",
-                (_, false) => "tokenSha256",
-                _ => continue,
-            };
-            let error = WireError::new(format!("two principals have the same {twice}"));
-            return Err(error.under(twice).at_index(index).under("principals"));
-        }
-        let known = known.into_iter().map(|TokenEntry { principal, digest }| (Arc::new(principal), digest));
-        Ok(Self(Arc::new(RwLock::new(known.collect()))))
-    }
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TokenFile {
+    principals: Vec<TokenEntry>,
 }
 
-/// The error about a text that is no name.
-fn unusable(text: &str) -> WireError {
-    let form = "a letter or digit, then at most 127 of letters, digits, `.`, `_`, `-`";
-    WireError::new(format!("{text:?} cannot be used: expected {form}"))
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TokenEntry {
+    name: Id,
+    #[serde(rename = "tokenSha256", deserialize_with = "hexadecimal_digest")]
+    digest: String,
+    spaces: Vec<Id>,
+    #[serde(rename = "token", default, deserialize_with = "refuse_token")]
+    _token: (),
 }
 
 const DIGEST: &str = r#"the 64 digits that `printf %s "$TOKEN" | sha256sum` prints"#;
 
-struct TokenEntry {
-    principal: Principal,
-    digest: String,
+fn hexadecimal_digest<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
+    let digest = String::deserialize(deserializer)?;
+    if digest.len() != 64 || !digest.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return Err(Error::custom(format!("expected {DIGEST}")));
+    }
+    Ok(digest.to_ascii_lowercase())
 }
 
-impl Decode for TokenEntry {
-    fn decode(doc: Doc) -> Result<Self, WireError> {
-        let mut fields = Fields::read(doc, &["name", "tokenSha256", "spaces", "token"])?;
-        if fields.optional::<String>("token")?.is_some() {
-            let message = format!("the programs of Versions could read it: replace it by `tokenSha256`, {DIGEST}");
-            return Err(WireError::new(message).under("token"));
-        }
-
-        let name: String = fields.required("name")?;
-        let digest = fields.required::<String>("tokenSha256")?.to_ascii_lowercase();
-        let spaces: Vec<String> = fields.required("spaces")?;
-        if digest.len() != 64 || !digest.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-            return Err(WireError::new(format!("expected {DIGEST}")).under("tokenSha256"));
-        }
-        if !is_id(&name) {
-            return Err(unusable(&name).under("name"));
-        }
-        if let Some((index, space)) = spaces.iter().enumerate().find(|(_, space)| !is_id(space)) {
-            return Err(unusable(space).at_index(index).under("spaces"));
-        }
-        Ok(Self { principal: Principal::new(name, spaces), digest })
-    }
+fn refuse_token<'de, D: Deserializer<'de>>(_: D) -> Result<(), D::Error> {
+    Err(Error::custom(format!("the programs of Versions could read it: replace it by `tokenSha256`, {DIGEST}")))
 }

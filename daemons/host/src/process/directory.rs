@@ -17,6 +17,7 @@ use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+use tempfile::NamedTempFile;
 
 pub(super) const EVENT: &str = "event";
 pub(super) const OUTPUT: &str = "output";
@@ -91,10 +92,10 @@ pub(crate) fn newest(directory: &Path) -> Vec<Uid> {
 }
 
 pub(crate) fn write_newest(directory: &Path, newest: &[Uid]) -> io::Result<()> {
-    let path = directory.join(NEWEST);
-    let new = path.with_extension("new");
-    write(&new, &newest.iter().map(Uid::as_str).collect::<Vec<_>>().join(" "))?;
-    fs::rename(new, path)
+    let mut new = NamedTempFile::new_in(directory)?;
+    new.write_all(newest.iter().map(Uid::as_str).collect::<Vec<_>>().join(" ").as_bytes())?;
+    new.persist(directory.join(NEWEST))?;
+    Ok(())
 }
 
 /// Tries whether an event of this size can be written now.

@@ -38,7 +38,7 @@ impl Fingerprints {
             && let Ok(hash) = self.of(program)
         {
             host.usable()?;
-            host.note(Record::Definition(key, hash.into()));
+            host.note(Record::Definition { uid: key, definition: hash.into() });
             host.commit()?;
         }
         Ok(false)

@@ -20,14 +20,12 @@ pub(crate) fn at_workers(options: &Options, detail: &str) -> String {
     format!("{}: {detail}", options.workers().display())
 }
 
-/// Reads a file and parses it. Skips the byte order mark with which some editors begin a file.
+/// Reads a file and parses it.
 fn read<T, E: Error>(path: &Path, from_json: impl FnOnce(&str) -> Result<T, E>) -> Result<T, String> {
     let bytes = fs::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
-    let text = String::from_utf8(bytes)
-        .map_err(|_| format!("{}: the file is not in UTF-8: save it as such", path.display()))?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-    from_json(text).map_err(|error| {
-        let hint = match serde_json::from_str::<serde_json::Value>(text) {
+    let text = selvedge_json::text_of(&bytes).map_err(|error| format!("{}: {error}", path.display()))?;
+    from_json(&text).map_err(|error| {
+        let hint = match serde_json::from_str::<serde_json::Value>(&text) {
             Ok(_) => "",
             Err(error) if error.is_eof() => " (the file is empty or cut off; `--help` shows an example)",
             Err(_) if text.contains(['“', '”', '„']) => " (JSON needs straight quotes: replace “ and ” by \")",

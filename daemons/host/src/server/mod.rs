@@ -6,27 +6,19 @@
 mod capacity;
 mod instance;
 mod probe;
+mod settings;
 mod socket;
 mod supervisor;
 mod table;
 mod upstream;
 
 pub(crate) use capacity::raise_file_limit;
+pub(crate) use settings::Settings;
 pub(crate) use supervisor::Servers;
 pub(crate) use table::{Table, Target};
 pub(crate) use upstream::{Lease, SendError};
 
 use selvedge_model::worker_deployment::Uid;
-
-/// The settings of a Version that is a server.
-#[derive(Clone, Debug)]
-pub(crate) struct Settings {
-    /// The path that succeeds once the server is ready. Without one, any response to `GET /` is enough.
-    pub(crate) ready_path: Option<String>,
-    pub(crate) start_seconds: i64,
-    /// The time from SIGTERM to SIGKILL.
-    pub(crate) stop_seconds: i64,
-}
 
 /// A new name for the context of a server. It contains the port, so a later host needs no further record.
 fn context_with(port: u16) -> Uid {

@@ -216,7 +216,7 @@ fn a_file_that_is_empty_or_in_another_encoding_is_rejected_with_a_remedy() {
     for file in ["tokens", "workers"] {
         let place = Place::new("cat");
         for (bytes, remedy) in
-            [(&b""[..], "empty or cut off"), (b"{", "empty or cut off"), (b"\xff\xfe{\0}\0", "UTF-8: save it as such")]
+            [(&b""[..], "empty or cut off"), (b"{", "empty or cut off"), (b"{\"\xe9\"}", "UTF-8: save it as such")]
         {
             fs::write(place.path(file), bytes).unwrap();
             let said = place.refused(&["--check"]);

@@ -3,7 +3,7 @@
 use super::DockerError;
 use super::connection::Client;
 use super::error::found;
-use crate::relaxed::relaxed;
+use crate::relaxed;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bollard::auth::DockerCredentials;
@@ -57,15 +57,13 @@ fn registry(name: &str) -> &str {
 /// the file names.
 fn login(file: &Path, registry: &str) -> Result<Option<DockerCredentials>, String> {
     let fail = |error: &dyn std::fmt::Display| format!("{}: {error}", file.display());
-    let text = match fs::read_to_string(file) {
-        Ok(text) => relaxed(&text),
+    let bytes = match fs::read(file) {
+        Ok(bytes) => bytes,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(fail(&error)),
     };
-    if text.trim().is_empty() {
-        return Ok(None);
-    }
-    let config: Value = serde_json::from_str(&text).map_err(|error| fail(&error))?;
+    let config = selvedge_json::text_of(&bytes).and_then(|text| relaxed::parse::<Value>(&text));
+    let Some(config) = config.map_err(|error| fail(&error))? else { return Ok(None) };
     let helper = config["credHelpers"][registry].as_str().or(config["credsStore"].as_str());
     if let Some(helper) = helper.filter(|helper| !helper.is_empty()) {
         return ask_helper(helper, registry).map_err(|error| fail(&error));

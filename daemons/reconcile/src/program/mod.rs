@@ -5,6 +5,7 @@
 //! from the containers that exist.
 
 mod lock;
+mod metrics;
 mod options;
 mod report;
 mod signals;
@@ -61,7 +62,7 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     let engine = DockerEngine::new(&options.socket, Labels::new(&options.prefix))?
         .in_network(options.network.clone())
         .with_logins(options.logins());
-    let mut source = Source::new(&options.desired, options.policy, options.host());
+    let mut source = Source::new(&options.desired, options.host());
     if options.dry_run {
         return show_plan(options, &source.read()?, engine);
     }

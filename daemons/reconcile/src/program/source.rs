@@ -1,6 +1,6 @@
 //! Reads the file with the desired state.
 
-use crate::{DesiredState, HostId, Policy};
+use crate::{DesiredState, HostId};
 use std::error::Error;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,6 @@ use tracing::{error, info};
 /// The file, and its last valid content.
 pub(crate) struct Source {
     path: PathBuf,
-    policy: Policy,
     /// The host that the file must name.
     host: Option<HostId>,
     last: Option<DesiredState>,
@@ -27,8 +26,8 @@ pub(crate) struct Source {
 type Stamp = (SystemTime, u64, u64);
 
 impl Source {
-    pub(crate) fn new(path: &Path, policy: Policy, host: Option<HostId>) -> Self {
-        Self { path: path.to_owned(), policy, host, last: None, stamp: None, failed: None, is_idle_change: false }
+    pub(crate) fn new(path: &Path, host: Option<HostId>) -> Self {
+        Self { path: path.to_owned(), host, last: None, stamp: None, failed: None, is_idle_change: false }
     }
 
     /// From now on, rejects files for another host.
@@ -40,7 +39,7 @@ impl Source {
     pub(crate) fn read(&self) -> Result<DesiredState, SourceError> {
         let fail = |cause| SourceError { path: self.path.clone(), cause, is_for_another_host: false };
         let bytes = fs::read(&self.path).map_err(|error| fail(error.into()))?;
-        let desired = DesiredState::from_bytes(&bytes, self.policy).map_err(|error| fail(error.into()))?;
+        let desired = DesiredState::from_bytes(&bytes).map_err(|error| fail(error.into()))?;
         match &self.host {
             Some(host) if *host != desired.host => {
                 let cause = format!(

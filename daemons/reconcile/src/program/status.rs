@@ -1,17 +1,16 @@
-//! Serves the agent's health, and its metrics in the text format of Prometheus.
+//! Serves the agent's health, and its metrics.
 
+use super::metrics::{MEDIA_TYPE, Metrics};
 use crate::docker::DockerError;
-use crate::{DesiredState, Round, RoundError, WorkloadId};
+use crate::{DesiredState, Round, RoundError};
 use axum::Router;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
-use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, Instant};
 use std::{io, thread};
 use tokio::runtime::Builder;
 
@@ -23,14 +22,10 @@ pub(crate) struct Status(Arc<Mutex<AgentStatus>>);
 struct AgentStatus {
     /// The longest time between two rounds of a healthy agent.
     longest: Duration,
-    last: Option<(Instant, SystemTime)>,
+    last: Option<Instant>,
     /// The reason why the agent cannot work, if there is one.
     failures: Vec<String>,
-    rounds: BTreeMap<&'static str, u64>,
-    steps: BTreeMap<(&'static str, &'static str), u64>,
-    /// For each workload, the number of desired and of healthy containers.
-    workloads: Vec<(WorkloadId, usize, usize)>,
-    problems: usize,
+    metrics: Metrics,
 }
 
 impl Status {
@@ -38,41 +33,18 @@ impl Status {
     pub(crate) fn new(poll: Duration) -> Self {
         // A round may wait for the engine, for at most two minutes.
         let longest = poll * 3 + Duration::from_mins(3);
-        Self(Arc::new(Mutex::new(AgentStatus {
-            longest,
-            last: None,
-            failures: Vec::new(),
-            rounds: BTreeMap::from([("done", 0), ("failed", 0)]),
-            steps: BTreeMap::new(),
-            workloads: Vec::new(),
-            problems: 0,
-        })))
+        Self(Arc::new(Mutex::new(AgentStatus { longest, last: None, failures: Vec::new(), metrics: Metrics::new() })))
     }
 
     /// Records the result of a round, which found this many differences from the desired state.
     pub(crate) fn note(&self, desired: &DesiredState, round: &Round<DockerError>, problems: usize) {
         let mut state = self.locked();
-        *state.rounds.entry(if round.result.is_ok() { "done" } else { "failed" }).or_default() += 1;
-        let (failures, unlisted) = match &round.result {
-            Ok(()) => (&[][..], None),
-            Err(RoundError::Apply(failures)) => (failures.as_slice(), None),
-            Err(error @ RoundError::List(_)) => (&[][..], Some(error.to_string())),
+        state.metrics.note(desired, round, problems);
+        state.failures = match &round.result {
+            Err(error @ RoundError::List(_)) => vec![error.to_string()],
+            Ok(()) | Err(RoundError::Apply(_)) => Vec::new(),
         };
-        for step in &round.plan.steps {
-            let result = if failures.iter().any(|it| it.step == *step) {
-                "failed"
-            } else if failures.iter().any(|it| it.prevents(step)) {
-                "skipped"
-            } else {
-                "done"
-            };
-            *state.steps.entry((step.action.name(), result)).or_default() += 1;
-        }
-        let serving = |id: &WorkloadId| round.listed.iter().filter(|it| it.workload == *id && it.serves()).count();
-        state.workloads = desired.distinct().map(|spec| (spec.id.clone(), spec.slots(), serving(&spec.id))).collect();
-        state.problems = problems;
-        state.failures = unlisted.into_iter().collect();
-        state.last = Some((Instant::now(), SystemTime::now()));
+        state.last = Some(Instant::now());
     }
 
     /// Records the reason why no round was possible.
@@ -103,7 +75,7 @@ impl Status {
         let state = self.locked();
         let late = match state.last {
             None => Some("no round has ended yet".to_owned()),
-            Some((last, _)) if last.elapsed() > state.longest => {
+            Some(last) if last.elapsed() > state.longest => {
                 Some(format!("the last round ended {} s ago", last.elapsed().as_secs()))
             }
             Some(_) => None,
@@ -117,39 +89,11 @@ impl Status {
     }
 
     fn metrics(&self) -> impl IntoResponse + use<> {
-        ([(header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8")], self.locked().text())
+        let text = self.locked().metrics.text();
+        text.map(|text| ([(header::CONTENT_TYPE, MEDIA_TYPE)], text)).or(Err(StatusCode::INTERNAL_SERVER_ERROR))
     }
 
     fn locked(&self) -> MutexGuard<'_, AgentStatus> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl AgentStatus {
-    fn text(&self) -> String {
-        let mut text = String::new();
-        let mut metric = |name: &str, kind: &str, help: &str, samples: Vec<(String, String)>| {
-            let _ = writeln!(text, "# HELP selvedge_reconcile_{name} {help}\n# TYPE selvedge_reconcile_{name} {kind}");
-            for (labels, value) in samples {
-                let _ = writeln!(text, "selvedge_reconcile_{name}{labels} {value}");
-            }
-        };
-        let rounds = self.rounds.iter().map(|(result, count)| (format!("{{result=\"{result}\"}}"), count.to_string()));
-        metric("rounds_total", "counter", "Finished rounds.", rounds.collect());
-        let steps = self.steps.iter().map(|((action, result), count)| {
-            (format!("{{action=\"{action}\",result=\"{result}\"}}"), count.to_string())
-        });
-        metric("steps_total", "counter", "Planned steps, by result.", steps.collect());
-        let workload = |id: &WorkloadId, count: usize| (format!("{{workload=\"{id}\"}}"), count.to_string());
-        let wanted = self.workloads.iter().map(|(id, wanted, _)| workload(id, *wanted)).collect();
-        metric("replicas_wanted", "gauge", "Desired containers of a workload.", wanted);
-        let serving = self.workloads.iter().map(|(id, _, serving)| workload(id, *serving)).collect();
-        metric("replicas_serving", "gauge", "Healthy containers of a workload in the last listing.", serving);
-        let problems = vec![(String::new(), self.problems.to_string())];
-        metric("problems", "gauge", "Containers that are missing, surplus or not as desired.", problems);
-        let seconds = |time: &SystemTime| time.duration_since(SystemTime::UNIX_EPOCH).map_or(0, |time| time.as_secs());
-        let last = self.last.iter().map(|(_, time)| (String::new(), seconds(time).to_string())).collect();
-        metric("last_round_timestamp_seconds", "gauge", "The end of the last round.", last);
-        text
     }
 }

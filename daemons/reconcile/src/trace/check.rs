@@ -1,8 +1,7 @@
 //! Checks that a trace comes from an agent of this release.
 
-use super::line::{Line, LoggedCall};
+use super::line::{Called, Line, LoggedCall};
 use crate::{Action, Container, DesiredState, Memory, Plan, Policy, Step};
-use selvedge::wire;
 use std::collections::VecDeque;
 use std::fmt;
 
@@ -50,7 +49,7 @@ impl std::error::Error for TraceError {}
 pub fn check(trace: &str, desired: &[DesiredState]) -> Result<Checked, TraceError> {
     let mut checker = Checker::new(desired);
     for (line, text) in (1..).zip(trace.lines()) {
-        let read = wire::from_str(text).map_err(|error| error.to_string());
+        let read = selvedge_json::from_str(text).map_err(|error| error.to_string());
         read.and_then(|read| checker.take(read)).map_err(|message| TraceError { line, message })?;
     }
     Ok(checker.checked)
@@ -86,7 +85,7 @@ impl<'a> Checker<'a> {
                 self.plan(desired.ok_or("this version was never desired")?, containers)
             }
             Line::Unlisted { .. } => self.all_done(),
-            Line::Called(call, error) => self.call(&call, error.is_some()),
+            Line::Called(Called { call, error }) => self.call(&call, error.is_some()),
         }
     }
 
@@ -119,16 +118,16 @@ impl<'a> Checker<'a> {
             self.ahead.retain(|next| !is_successor(next));
         }
         let fits = match (call, step.action) {
-            (LoggedCall::Create(workload, replica), Action::Start) => {
+            (LoggedCall::Create { workload, replica }, Action::Start) => {
                 (workload, replica) == (&step.workload, &step.replica)
             }
-            (LoggedCall::Stop(container), Action::Stop) | (LoggedCall::Restart(container), Action::Restart) => {
+            (LoggedCall::Stop { container }, Action::Stop) | (LoggedCall::Restart { container }, Action::Restart) => {
                 Some(container) == step.container.as_ref()
             }
-            (LoggedCall::Stop(container), Action::Roll) => {
+            (LoggedCall::Stop { container }, Action::Roll) => {
                 *policy == Policy::Published && Some(container) == step.container.as_ref()
             }
-            (LoggedCall::Drain(container), Action::Roll) => {
+            (LoggedCall::Drain { container }, Action::Roll) => {
                 *policy == Policy::Steady && Some(container) == step.container.as_ref()
             }
             _ => false,

@@ -1,9 +1,8 @@
 //! Checks the trace of an agent of any release against the rules.
 
 use super::TraceError;
-use super::line::{Line, LoggedCall};
+use super::line::{Called, Line, LoggedCall};
 use crate::{Broken, Container, ContainerId, DesiredState, Memory, Plan, Policy, Rule, Step, WorkloadSpec};
-use selvedge::wire;
 use std::collections::BTreeMap;
 use std::io::BufRead;
 
@@ -37,7 +36,7 @@ pub fn judge(trace: impl BufRead, desired: &[DesiredState]) -> Result<Judged, Tr
     let mut judge = Judge { known, policy: None, round: None, neglected: BTreeMap::new(), judged: Judged::default() };
     for (line, text) in (1..).zip(trace.lines()) {
         let text = text.map_err(|error| TraceError { line, message: error.to_string() })?;
-        let read = wire::from_str(&text).map_err(|error| error.to_string());
+        let read = selvedge_json::from_str(&text).map_err(|error| error.to_string());
         read.and_then(|read| judge.take(line, read)).map_err(|message| TraceError { line, message })?;
     }
     judge.end_round();
@@ -74,6 +73,7 @@ impl Judge {
                 self.judged.agents += 1;
             }
             Line::Desired(desired) => {
+                let desired = DesiredState::from(desired);
                 self.known.insert(desired.version.to_string(), desired);
             }
             Line::Listed { .. } if self.policy.is_none() => return Err("no agent has started".to_owned()),
@@ -83,7 +83,7 @@ impl Judge {
                 self.round = Some(LoggedRound { line, desired, listed: containers, calls: Vec::new() });
             }
             Line::Unlisted { .. } => {}
-            Line::Called(call, error) => {
+            Line::Called(Called { call, error }) => {
                 self.judged.calls += 1;
                 self.judged.failed += usize::from(error.is_some());
                 self.round.as_mut().ok_or("no round has begun")?.calls.push(call);
@@ -137,13 +137,13 @@ impl LoggedRound {
         let restart = |container: &Container| Step { action: crate::Action::Restart, ..Step::stop(container) };
         let steps = self.calls.iter().filter_map(|call| match call {
             // A start that ended early.
-            LoggedCall::EnsureImage(_) => None,
-            LoggedCall::Create(workload, replica) => {
+            LoggedCall::EnsureImage { .. } => None,
+            LoggedCall::Create { workload, replica } => {
                 Some(Step::start(&WorkloadSpec::new(workload.as_str(), "", 1), *replica))
             }
-            LoggedCall::Stop(container) => Some(about(container, Step::stop)),
-            LoggedCall::Drain(container) => Some(about(container, Step::roll)),
-            LoggedCall::Restart(container) => Some(about(container, restart)),
+            LoggedCall::Stop { container } => Some(about(container, Step::stop)),
+            LoggedCall::Drain { container } => Some(about(container, Step::roll)),
+            LoggedCall::Restart { container } => Some(about(container, restart)),
         });
         Plan { steps: steps.collect() }
     }

@@ -12,7 +12,7 @@ pub use check::{Checked, TraceError, check};
 pub use judge::{Judged, judge};
 
 use super::{Container, ContainerId, DesiredState, Engine, ImageRef, Order, Policy, Version};
-use line::{FORMAT, Line, LoggedCall};
+use line::{Called, FORMAT, Line, LoggedCall};
 use std::fmt::Display;
 use std::io::{self, Write};
 
@@ -37,7 +37,7 @@ impl<E: Engine, W: Write> Traced<E, W> {
     /// Records the desired state for the following rounds.
     pub fn wants(&mut self, desired: &DesiredState) {
         if self.desired.as_ref() != Some(desired) {
-            self.write(&Line::Desired(desired.clone()));
+            self.write(&Line::Desired(desired.into()));
             self.desired = Some(desired.clone());
         }
     }
@@ -53,7 +53,7 @@ impl<E: Engine, W: Write> Traced<E, W> {
     }
 
     fn write(&mut self, line: &Line) {
-        let text = format!("{}\n", line.to_json());
+        let text = format!("{}\n", serde_json::json!(line));
         if let Err(error) = self.out.write_all(text.as_bytes()).and_then(|()| self.out.flush()) {
             self.failed.get_or_insert(error);
         }
@@ -72,7 +72,7 @@ impl<E: Engine, W: Write> Traced<E, W> {
     }
 
     fn called<T>(&mut self, call: LoggedCall, answer: Result<T, E::Error>) -> Result<T, E::Error> {
-        self.write(&Line::Called(call, answer.as_ref().err().map(ToString::to_string)));
+        self.write(&Line::Called(Called { call, error: answer.as_ref().err().map(ToString::to_string) }));
         answer
     }
 }
@@ -93,27 +93,27 @@ impl<E: Engine<Error: Display>, W: Write> Engine for Traced<E, W> {
     /// Recorded only if it fails. Otherwise the start continues with a call that is recorded.
     fn ensure_image(&mut self, image: &ImageRef) -> Result<(), E::Error> {
         let answer = self.engine.ensure_image(image);
-        if answer.is_err() { self.called(LoggedCall::EnsureImage(image.clone()), answer) } else { answer }
+        if answer.is_err() { self.called(LoggedCall::EnsureImage { image: image.clone() }, answer) } else { answer }
     }
 
     fn create(&mut self, order: &Order<'_>) -> Result<ContainerId, E::Error> {
         let answer = self.engine.create(order);
-        self.called(LoggedCall::Create(order.spec.id.clone(), order.replica), answer)
+        self.called(LoggedCall::Create { workload: order.spec.id.clone(), replica: order.replica }, answer)
     }
 
     fn stop(&mut self, container: &ContainerId) -> Result<(), E::Error> {
         let answer = self.engine.stop(container);
-        self.called(LoggedCall::Stop(container.clone()), answer)
+        self.called(LoggedCall::Stop { container: container.clone() }, answer)
     }
 
     fn drain(&mut self, container: &ContainerId) -> Result<(), E::Error> {
         let answer = self.engine.drain(container);
-        self.called(LoggedCall::Drain(container.clone()), answer)
+        self.called(LoggedCall::Drain { container: container.clone() }, answer)
     }
 
     fn restart(&mut self, container: &ContainerId) -> Result<(), E::Error> {
         let answer = self.engine.restart(container);
-        self.called(LoggedCall::Restart(container.clone()), answer)
+        self.called(LoggedCall::Restart { container: container.clone() }, answer)
     }
 
     fn make_all(&mut self, calls: &[super::Call<'_>]) -> Vec<Result<(), E::Error>> {

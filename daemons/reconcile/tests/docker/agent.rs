@@ -116,7 +116,7 @@ impl Scenario {
             web[name] = value.clone();
         }
         let text = serde_json::json!({ "host": "here", "version": version, "workloads": [web] }).to_string();
-        self.desired.push(DesiredState::from_json(&text, self.policy).expect("it is a desired state"));
+        self.desired.push(DesiredState::from_json(&text).expect("it is a desired state"));
         self.write(&text);
     }
 

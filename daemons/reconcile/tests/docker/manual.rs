@@ -20,7 +20,7 @@ fn each_file_of_the_manual_is_a_desired_state() {
     let files = blocks("json");
     assert_eq!(files.len(), 2);
     for file in files {
-        DesiredState::from_json(file, Policy::Steady).unwrap_or_else(|error| panic!("{error}\n{file}"));
+        DesiredState::from_json(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
     }
 }
 
@@ -34,7 +34,7 @@ fn the_manual_names_every_option_and_field() {
     }
     // The agent's error message lists the known fields.
     let workload = r#"{"host":"h","version":"1","workloads":[{"id":"a","image":"a","replicas":1,"?":1}]}"#;
-    let message = DesiredState::from_json(workload, Policy::Steady).unwrap_err().to_string();
+    let message = DesiredState::from_json(workload).unwrap_err().to_string();
     let known: Vec<&str> = message.split('`').skip(3).step_by(2).collect();
     assert!(known.len() >= 15, "{message}");
     for field in known {

@@ -38,8 +38,8 @@ fn health_and_metrics_are_served_where_they_are_asked_for() {
     assert!(health.starts_with("HTTP/1.1 200 OK\r\n") && health.ends_with("\r\n\r\nok\n"), "{health}");
     let metrics = get(address, "/metrics");
     for line in [
-        "content-type: text/plain; version=0.0.4",
-        "\n# TYPE selvedge_reconcile_steps_total counter\n",
+        "content-type: application/openmetrics-text; version=1.0.0",
+        "\n# TYPE selvedge_reconcile_steps counter\n",
         "\nselvedge_reconcile_steps_total{action=\"start\",result=\"done\"} 2\n",
         "\nselvedge_reconcile_replicas_wanted{workload=\"web\"} 2\n",
         "\nselvedge_reconcile_replicas_serving{workload=\"web\"} 2\n",

@@ -32,7 +32,7 @@ const EARLIER: (&str, &str) = (
 
 #[test]
 fn the_version_of_a_workload_is_that_of_earlier_releases() {
-    let desired = DesiredState::from_json(EARLIER.0, Policy::Published).unwrap();
+    let desired = DesiredState::from_json(EARLIER.0).unwrap();
     assert_eq!(desired.workloads[0].version().as_str(), EARLIER.1);
 }
 
@@ -43,7 +43,7 @@ fn a_container_of_an_earlier_release_stays_until_its_workload_changes_and_passes
         let Some(mut scenario) = Scenario::new("upgrade", policy) else { return };
         let (file, version) = EARLIER;
         scenario.write(file);
-        scenario.run_as_earlier_agent(&DesiredState::from_json(file, policy).unwrap().workloads[0], version);
+        scenario.run_as_earlier_agent(&DesiredState::from_json(file).unwrap().workloads[0], version);
         let earlier = scenario.containers().remove(0);
         assert_eq!(earlier.version, Some(version.into()));
         let id = earlier.id.to_string();

@@ -50,7 +50,7 @@ impl<M: Machine> History<'_, M> {
     fn begin(&mut self) -> Result<(), String> {
         if self.rng.bool() {
             self.log.push("an earlier agent ran `db`".to_owned());
-            let desired = DesiredState::from_json(&file(&self.wishes), Policy::Published).expect("it is valid");
+            let desired = DesiredState::from_json(&file(&self.wishes)).expect("it is valid");
             self.machine.run_as_earlier_agent(&desired.workloads[1]);
         }
         self.once()

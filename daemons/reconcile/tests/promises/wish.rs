@@ -2,7 +2,7 @@
 
 use super::Seen;
 use fastrand::Rng;
-use selvedge_reconcile::{DesiredState, Policy};
+use selvedge_reconcile::DesiredState;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ pub(super) const WORKLOADS: [&str; 3] = ["web", "db", "store"];
 /// The fields of a workload, as the parser lists them when it meets an unknown one.
 pub(super) static FIELDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let file = r#"{"host":"h","version":"1","workloads":[{"?":1}]}"#;
-    let message = DesiredState::from_json(file, Policy::Steady).unwrap_err().to_string();
+    let message = DesiredState::from_json(file).unwrap_err().to_string();
     let (_, fields) = message.split_once("expected one of").expect("the fields are listed");
     fields.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 });

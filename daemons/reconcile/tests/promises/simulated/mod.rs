@@ -44,7 +44,7 @@ fn a_container_that_is_being_stopped_is_not_the_desired_state() {
             let mut agent = Agent::new(policy);
             let mut driven = Driven { driver: Driver::new(Labels::default(), None), api: &host.engine };
             for text in [&changed, &first, &first, &first] {
-                let desired = DesiredState::from_json(text, policy).unwrap();
+                let desired = DesiredState::from_json(text).unwrap();
                 let round = agent.converge(&desired, &mut driven);
                 assert!(!agent.has_converged(&desired, &round), "{policy:?}, {change:?}");
             }
@@ -129,7 +129,7 @@ fn a_version_that_was_never_started_does_not_count_as_failed() {
         assert!(host.once(&version(1, Kind::Fine)));
         host.interrupt(&version(2, Kind::Fine), when);
         // One round, so that no later one tidies up.
-        let refused = DesiredState::from_json(&version(3, Kind::MissingImage), policy).unwrap();
+        let refused = DesiredState::from_json(&version(3, Kind::MissingImage)).unwrap();
         host.engine.connect(None);
         let mut driven = Driven { driver: Driver::new(Labels::default(), None), api: &host.engine };
         Agent::new(policy).converge(&refused, &mut driven);
@@ -244,7 +244,7 @@ struct Host {
 impl Host {
     /// Runs a new agent until it gets no further, or is killed. Returns true if it observed the desired state.
     fn run(&mut self, file: &str, fault: Option<Fault>) -> bool {
-        let Ok(desired) = DesiredState::from_json(file, self.policy) else { return false };
+        let Ok(desired) = DesiredState::from_json(file) else { return false };
         let mut agent = Agent::new(self.policy);
         let mut driven = Driven { driver: Driver::new(Labels::default(), None), api: &self.engine };
         self.engine.connect(fault);

@@ -73,7 +73,7 @@ fn a_refusal_names_the_volumes_of_every_replica_and_its_own_first() {
     let mut host = Host { policy: Policy::Steady, engine: Simulated::default() };
     assert!(host.once(&with_volumes(2, "app:1", &[("a", "/v")])));
 
-    let desired = DesiredState::from_json(&with_volumes(2, "app:1", &[("b", "/v")]), host.policy).unwrap();
+    let desired = DesiredState::from_json(&with_volumes(2, "app:1", &[("b", "/v")])).unwrap();
     let spec = &desired.workloads[0];
     for (own, other) in [(0, 1), (1, 0)] {
         let order = Order { spec, version: spec.version(), replica: own, others: Others::Replace };

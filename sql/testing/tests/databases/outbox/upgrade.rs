@@ -42,7 +42,7 @@ async fn workers_upgrade_the_outbox_together<B: Backend>(pool: Pool<B>) {
 async fn other_roles_and_schemas_go_on() {
     let Some(server) = Server::start() else { return };
     let pool = PgPool::connect(&server.url()).await.unwrap();
-    let owner = released(&pool).await.database;
+    released(&pool).await;
     sql(&pool, "CREATE ROLE app LOGIN; GRANT SELECT, INSERT, DELETE ON ALL TABLES IN SCHEMA public TO app").await;
     let app = PgPool::connect(&server.url().replace("user=test", "user=app")).await.unwrap();
     let app = StockDatabase::open(app).await.unwrap();
