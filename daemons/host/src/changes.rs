@@ -3,9 +3,9 @@
 
 use super::journal::{Entry, Unwritten};
 use super::records::{Record, Records, number_of};
-use crate::worker_deployment::{Command, ContextRow, ContextState, Reply, Uid, WorkerDeploymentStore};
 use selvedge::Store;
 use selvedge::wire::WireError;
+use selvedge_model::worker_deployment::{Command, ContextRow, ContextState, Reply, Uid, WorkerDeploymentStore};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -85,7 +85,7 @@ impl Changes {
         }
 
         for record in entry.records {
-            let Record::Row(entity, uid, row) = record else {
+            let Record::Row { entity, uid, row } = record else {
                 records.put(record);
                 continue;
             };
@@ -108,7 +108,13 @@ impl Changes {
     pub(super) fn take(&mut self, store: &mut WorkerDeploymentStore) -> Vec<Record> {
         self.forget_contexts(store);
         let changed = std::mem::take(&mut self.changed).into_iter();
-        changed.map(|(entity, uid)| Record::Row(format!("{entity:?}"), uid.clone(), row(store, entity, &uid))).collect()
+        changed
+            .map(|(entity, uid)| Record::Row {
+                entity: format!("{entity:?}"),
+                uid: uid.clone(),
+                row: row(store, entity, &uid),
+            })
+            .collect()
     }
 }
 

@@ -3,14 +3,16 @@
 use super::attachments::Attachment;
 use super::changes::Changes;
 use super::clock::{Clock, Moment};
-use super::journal::{Entry, Journal, Snapshot, Unwritten};
+use super::journal::{Entry, Journal, Snapshot, SnapshotRow, Unwritten};
 use super::records::{Record, Records};
 use super::refusal::{Code, Refusal};
 use super::selection::Selection;
 use super::strays::Stray;
-use crate::worker_deployment::{Command, LoseReply, OperationState, Reply, ShareState, Uid, WorkerDeploymentStore};
 use fastrand::Rng;
 use selvedge::Store;
+use selvedge_model::worker_deployment::{
+    Command, LoseReply, OperationState, Reply, ShareState, Uid, WorkerDeploymentStore,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The minimum number of entries between two snapshots.
@@ -153,7 +155,8 @@ impl<J: Journal, C: Clock> Host<J, C> {
     }
 
     fn snapshot(&self) -> Snapshot {
-        let rows = self.store.rows().into_iter().map(|(entity, row)| (entity.to_owned(), row)).collect();
+        let rows =
+            self.store.rows().into_iter().map(|(entity, row)| SnapshotRow { entity: entity.to_owned(), row }).collect();
         Snapshot { rows, records: self.records.all() }
     }
 

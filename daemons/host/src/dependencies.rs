@@ -7,11 +7,11 @@ use super::journal::Journal;
 use super::records::Record;
 use super::refusal::{Code, Refusal};
 use super::runtime::{NotStarted, Runtime};
-use crate::worker_deployment::{
+use selvedge::Store;
+use selvedge_model::worker_deployment::{
     Command, CreateDemand, CreateWorker, DeleteVersion, DeleteWorker, DemandKind, LoseReadiness, Need, PublishVersion,
     RemoveDemand, SettleDemand, StateProvision, Uid, VerifyVersion, VersionForm, VersionRow, VersionState,
 };
-use selvedge::Store;
 use serde_json::{Value, json};
 
 impl<J: Journal, C: Clock> Host<J, C> {
@@ -21,7 +21,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// If it already exists, or cannot be stored.
     pub fn create_worker(&mut self, space: &str, worker: &Uid) -> Result<(), Refusal> {
         self.is_new(worker)?;
-        self.note(Record::Space(worker.clone(), space.into()));
+        self.note(Record::Space { uid: worker.clone(), space: space.into() });
         self.run_single(CreateWorker { worker: worker.clone() })
     }
 
@@ -58,7 +58,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             let provision = Uid::new(format!("{version}-{index}"));
             let _ = self.run(StateProvision { provision, version: version.clone(), need: Need::new(*need) });
         }
-        self.note(Record::Space(version.clone(), space));
+        self.note(Record::Space { uid: version.clone(), space });
         Ok(self.commit()?)
     }
 
@@ -85,7 +85,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             loaded.map_err(|error| Refusal::new(Code::Internal, error.to_string()))?;
             self.changes.touch(Entity::Provision, provision);
         }
-        self.note(Record::Definition(version.clone(), definition.clone()));
+        self.note(Record::Definition { uid: version.clone(), definition: definition.clone() });
         Ok(self.commit()?)
     }
 
@@ -124,7 +124,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     pub fn keep_event_directories(&mut self, directories: Vec<String>) -> Result<(), Refusal> {
         self.usable()?;
         if self.records.event_directories != directories {
-            self.note(Record::EventDirectories(directories));
+            self.note(Record::event_directories(directories));
         }
         Ok(self.commit()?)
     }
@@ -190,7 +190,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
     /// Creates a deleted Worker or Version again as it was, so that an earlier file with Workers stays valid.
     #[cfg(feature = "http")]
     pub(super) fn undelete(&mut self, uid: &Uid) -> Result<(), Refusal> {
-        use crate::worker_deployment::WorkerState;
+        use selvedge_model::worker_deployment::WorkerState;
 
         if self.store.get_worker(uid).is_some_and(|row| row.state() == WorkerState::WorkerDeleted) {
             self.store.remove_worker(uid);

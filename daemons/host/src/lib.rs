@@ -1,7 +1,7 @@
 //! The host of `WorkerDeployment`: it accepts requests, selects Versions, tracks running contexts, and survives
 //! crashes.
 //!
-//! The declaration ([`crate::worker_deployment`]) decides all transitions: the host changes rows only by its commands,
+//! The declaration ([`selvedge_model::worker_deployment`]) decides all transitions: the host changes rows only by its commands,
 //! and rejects what they reject. The host adds everything else: the form of requests ([`Spec`], [`Request`],
 //! [`Refusal`]), authorisation ([`Principal`]), the selection of Versions ([`Selection`]), time ([`Clock`]), the
 //! execution of requests ([`Backend`]) and of Versions ([`Runtime`]), and durable storage ([`Journal`]).
@@ -34,7 +34,6 @@ mod process;
 #[cfg(feature = "http")]
 pub mod program;
 mod propose;
-mod record_format;
 mod records;
 mod refusal;
 mod request;
@@ -45,7 +44,6 @@ mod server;
 mod spec;
 mod status;
 mod strays;
-pub mod worker_deployment;
 
 pub use self::core::Host;
 pub use accept::Accepted;
@@ -56,10 +54,8 @@ pub use clock::{Clock, Moment, WallClock};
 pub use contexts::{GRACE, RETIREMENT, Started};
 #[cfg(feature = "durable")]
 pub use durable::Redb;
-pub use forms::{DEPLOYMENT_FORMS, VERSION_FORMS, WORKER_FORM, deployment_form, version_form};
-#[doc(hidden)]
-pub use journal::MemoryJournal as Memory;
-pub use journal::{Entry, Journal, MemoryJournal, Snapshot, Unwritten};
+pub use forms::{DEPLOYMENT_FORMS, VERSION_FORMS, deployment_form, version_form};
+pub use journal::{Entry, Journal, MemoryJournal, Snapshot, SnapshotRow, Unwritten};
 pub use list::{MOST_ITEMS, Page, Query};
 pub use principal::Principal;
 #[cfg(feature = "http")]

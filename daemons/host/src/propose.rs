@@ -8,7 +8,9 @@ use super::records::{DeploymentRecord, OperationRecord, Record};
 use super::refusal::{Code, Refusal};
 use super::request::Request;
 use super::spec::Spec;
-use crate::worker_deployment::{Command, DeploymentRow, DeploymentState, Outcome, ProposeShare, Uid, WithdrawShare};
+use selvedge_model::worker_deployment::{
+    Command, DeploymentRow, DeploymentState, Outcome, ProposeShare, Uid, WithdrawShare,
+};
 
 /// The minimum time for which a key is remembered, in milliseconds: a day (HA-10).
 pub(super) const WINDOW: i64 = 24 * 60 * 60 * 1000;
@@ -43,7 +45,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             return Err(refusal);
         }
 
-        self.note(Record::Deployment(deployment.clone(), record));
+        self.note(Record::Deployment { uid: deployment.clone(), record });
         let now = self.clock.now();
         let record = OperationRecord {
             principal: request.principal.name().into(),
@@ -53,7 +55,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
             retain_until: now.plus(2 * WINDOW),
             input_required: None,
         };
-        self.note(Record::Operation(operation.clone(), record));
+        self.note(Record::Operation { uid: operation.clone(), record });
 
         self.commit()?;
         Ok(Accepted { operation, replayed: false })

@@ -5,7 +5,7 @@ use super::contexts::{GRACE, RETIREMENT};
 use super::core::Host;
 use super::journal::{Journal, Unwritten};
 use super::records::{Record, number_of};
-use crate::worker_deployment::{DeploymentRow, DeploymentState, Uid, VersionRow};
+use selvedge_model::worker_deployment::{DeploymentRow, DeploymentState, Uid, VersionRow};
 
 /// The prefixes of the UIDs that clients keep.
 const ISSUED: [&str; 2] = ["op-", "wd-"];
@@ -48,7 +48,7 @@ impl<J: Journal, C: Clock> Host<J, C> {
         for prefix in ISSUED {
             let number = newest.iter().map(|uid| number_of(prefix, uid)).max().unwrap_or(0);
             if number >= number_of(prefix, &self.records.next(prefix)) {
-                self.note(Record::Newest(Uid::new(prefix), number));
+                self.note(Record::Newest { uid: Uid::new(prefix), number });
             }
         }
         self.commit()

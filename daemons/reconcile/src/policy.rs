@@ -3,11 +3,15 @@
 use super::diff::published;
 use super::steady::steady;
 use super::{Container, DesiredState, Memory, Plan, Version, WorkloadSpec};
+use serde::{Deserialize, Serialize};
 
 /// The rules by which the agent plans.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Policy {
     /// The agent as first published: it stops a container and then starts its successor.
+    // The traces of release 0068c49 have the alias.
+    #[serde(alias = "seed")]
     Published,
     /// Keeps a workload available. It starts a new container while the old one still runs, and drains the old one once
     /// the new one is healthy. If both need something exclusive (a port, a volume, a name), the old one ends first, one
@@ -21,11 +25,6 @@ impl Policy {
     /// Both policies.
     pub const ALL: [Self; 2] = [Self::Published, Self::Steady];
 
-    /// The former name of [`Published`](Self::Published).
-    #[doc(hidden)]
-    #[allow(non_upper_case_globals, reason = "programs name it as the variant that it was")]
-    pub const Seed: Self = Self::Published;
-
     /// The name on the command line and in traces.
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -35,10 +34,9 @@ impl Policy {
         }
     }
 
-    /// The policy with this name. `seed` is the former name of `published`.
+    /// The policy with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        let name = if name == "seed" { "published" } else { name };
         Self::ALL.into_iter().find(|policy| policy.name() == name)
     }
 

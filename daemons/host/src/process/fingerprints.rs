@@ -4,9 +4,9 @@
 //! Worker down.
 
 use super::program::{FileState, Program};
-use crate::worker_deployment::Uid;
 use crate::{Clock, Host, Journal, Record, Unwritten};
 use rustc_stable_hash::StableSipHasher128;
+use selvedge_model::worker_deployment::Uid;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::hash::Hasher;
@@ -38,7 +38,7 @@ impl Fingerprints {
             && let Ok(hash) = self.of(program)
         {
             host.usable()?;
-            host.note(Record::Definition(key, hash.into()));
+            host.note(Record::Definition { uid: key, definition: hash.into() });
             host.commit()?;
         }
         Ok(false)

@@ -116,7 +116,7 @@ impl Scenario {
             web[name] = value.clone();
         }
         let text = serde_json::json!({ "host": "here", "version": version, "workloads": [web] }).to_string();
-        self.desired.push(DesiredState::from_json(&text, self.policy).expect("it is a desired state"));
+        self.desired.push(DesiredState::from_json(&text).expect("it is a desired state"));
         self.write(&text);
     }
 
@@ -130,7 +130,7 @@ impl Scenario {
     }
 
     pub(crate) fn command(&self) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test"));
+        let mut command = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile"));
         command
             .args(["--prefix", &self.name, "--policy", self.policy.name(), "--network", "none", "--poll", "0.3"])
             .args(["--log-format", "json"])

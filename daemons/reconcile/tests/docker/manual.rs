@@ -20,13 +20,13 @@ fn each_file_of_the_manual_is_a_desired_state() {
     let files = blocks("json");
     assert_eq!(files.len(), 2);
     for file in files {
-        DesiredState::from_json(file, Policy::Steady).unwrap_or_else(|error| panic!("{error}\n{file}"));
+        DesiredState::from_json(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
     }
 }
 
 #[test]
 fn the_manual_names_every_option_and_field() {
-    let help = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).arg("--help").output().expect("it runs").stdout;
+    let help = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).arg("--help").output().expect("it runs").stdout;
     let help = String::from_utf8(help).expect("it is UTF-8");
     let options = help.split_whitespace().filter(|word| word.starts_with("--") && word.len() > 2);
     for option in options.filter(|option| !["--help", "--version"].contains(option)) {
@@ -34,7 +34,7 @@ fn the_manual_names_every_option_and_field() {
     }
     // The agent's error message lists the known fields.
     let workload = r#"{"host":"h","version":"1","workloads":[{"id":"a","image":"a","replicas":1,"?":1}]}"#;
-    let message = DesiredState::from_json(workload, Policy::Steady).unwrap_err().to_string();
+    let message = DesiredState::from_json(workload).unwrap_err().to_string();
     let known: Vec<&str> = message.split('`').skip(3).step_by(2).collect();
     assert!(known.len() >= 15, "{message}");
     for field in known {
@@ -44,7 +44,7 @@ fn the_manual_names_every_option_and_field() {
 
 #[test]
 fn the_default_policy_keeps_a_workload_available() {
-    let help = Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).arg("--help").output().expect("it runs").stdout;
+    let help = Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).arg("--help").output().expect("it runs").stdout;
     assert!(String::from_utf8_lossy(&help).contains("[default: steady]"));
 }
 
@@ -58,7 +58,7 @@ fn the_commands_of_the_manual_run() {
     let program = folder.join("selvedge-reconcile");
     let wrapper = format!(
         "#!/bin/sh\nexec {} \"$@\" --socket {} --prefix {} --network none\n",
-        env!("CARGO_BIN_EXE_reconcile-under-test"),
+        env!("CARGO_BIN_EXE_selvedge-reconcile"),
         scenario.socket().display(),
         scenario.label("").trim_end_matches('.'),
     );
@@ -85,7 +85,7 @@ fn the_unit_starts_the_agent() {
     let command = UNIT.lines().find_map(|line| line.strip_prefix("ExecStart=")).expect("it starts something");
     let arguments = command.split(' ').skip(1);
     let output =
-        Command::new(env!("CARGO_BIN_EXE_reconcile-under-test")).args(arguments).arg("--dry-run").output().unwrap();
+        Command::new(env!("CARGO_BIN_EXE_selvedge-reconcile")).args(arguments).arg("--dry-run").output().unwrap();
     let message = String::from_utf8_lossy(&output.stderr);
     assert!(message.contains("/etc/selvedge/desired.json: No such file or directory"), "{message}");
 }
