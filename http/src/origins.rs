@@ -3,19 +3,18 @@
 use crate::start_error::{StartError, variable};
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::header::{
-    ACCESS_CONTROL_ALLOW_CREDENTIALS, ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS,
-    ACCESS_CONTROL_ALLOW_ORIGIN, ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, ACCESS_CONTROL_REQUEST_HEADERS,
-    ACCESS_CONTROL_REQUEST_METHOD, ORIGIN, VARY,
-};
-use axum::http::{HeaderValue, Method, StatusCode};
+use axum::http::header::{ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_REQUEST_METHOD, ORIGIN, VARY};
+use axum::http::{HeaderValue, Method};
 use axum::middleware::{Next, from_fn_with_state};
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use std::sync::Arc;
+use std::time::Duration;
+use tower::{Layer, ServiceExt};
+use tower_http::cors::CorsLayer;
 
 const VARIABLE: &str = "SELVEDGE_CORS_ORIGINS";
-/// The seconds for which a browser may keep the answer to a preflight, and so for which a removed origin can still send.
-const PREFLIGHT_AGE: u32 = 600;
+/// The time for which a browser may keep the answer to a preflight, and so for which a removed origin can still send.
+const PREFLIGHT_AGE: Duration = Duration::from_mins(10);
 
 /// Opens routes to the origins that the environment lists. Without any, the routes stay as they are.
 pub(crate) fn allow_listed(routes: Router) -> Result<Router, StartError> {
@@ -49,38 +48,28 @@ fn is_origin(text: &str) -> bool {
     is_made_of(scheme, "+-.") && is_made_of(address, "-._:[]") && !has_default_port
 }
 
+/// Shows `CorsLayer` only the requests of listed origins, and of their `OPTIONS` only preflights. It would answer every
+/// `OPTIONS` itself, also that of a user's route.
 async fn answer(State(origins): State<Arc<[String]>>, request: Request, next: Next) -> Response {
-    let origin = request.headers().get(ORIGIN).filter(|sent| origins.iter().any(|listed| *sent == listed)).cloned();
-    let mut response = match origin.as_ref().and_then(|_| preflight(&request)) {
-        Some(response) => response,
-        None => next.run(request).await,
+    let headers = request.headers();
+    let is_listed = headers.get(ORIGIN).is_some_and(|sent| origins.iter().any(|listed| sent == listed));
+    let is_plain_options = request.method() == Method::OPTIONS && !headers.contains_key(ACCESS_CONTROL_REQUEST_METHOD);
+
+    let mut response = if is_listed && !is_plain_options {
+        // It allows all that the browser asks for: only `identify` knows which headers it reads.
+        let cors = CorsLayer::very_permissive().max_age(PREFLIGHT_AGE).vary([]);
+        let Ok(response) = cors.layer(next).oneshot(request).await;
+        response
+    } else {
+        next.run(request).await
     };
 
     // A cache must not give one origin the response to another, or to a request without one.
     let headers = response.headers_mut();
     headers.append(VARY, HeaderValue::from_static("origin"));
-    if let Some(origin) = origin {
-        headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, origin);
-        headers.insert(ACCESS_CONTROL_ALLOW_CREDENTIALS, HeaderValue::from_static("true"));
+    if is_listed {
+        // The layer would replace the names that a user's route exposes.
         headers.append(ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("retry-after, www-authenticate"));
     }
     response
-}
-
-/// The answer to a browser that asks whether it may send a request. It sends no credentials with that question, so
-/// `identify` judges only the request itself.
-fn preflight(request: &Request) -> Option<Response> {
-    let asked = request.headers();
-    let method = asked.get(ACCESS_CONTROL_REQUEST_METHOD).filter(|_| request.method() == Method::OPTIONS)?;
-
-    let mut response = StatusCode::NO_CONTENT.into_response();
-    let headers = response.headers_mut();
-    headers.insert(ACCESS_CONTROL_ALLOW_METHODS, method.clone());
-    headers.insert(ACCESS_CONTROL_MAX_AGE, PREFLIGHT_AGE.into());
-
-    // Only `identify` knows which headers it reads.
-    for names in asked.get_all(ACCESS_CONTROL_REQUEST_HEADERS) {
-        headers.append(ACCESS_CONTROL_ALLOW_HEADERS, names.clone());
-    }
-    Some(response)
 }

@@ -1,4 +1,7 @@
 //! The memory use of this process, read from Linux's `/proc`. Without that, searches estimate their own.
+//!
+//! `memory-stats` knows neither the peak nor the limit, so only [`bytes_in_use`] could use it. For that, its `libc` would
+//! add a CPU second to the first build of a test.
 
 use selvedge_spec::interpret::{Row, Value, World};
 

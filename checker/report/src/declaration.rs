@@ -1,12 +1,14 @@
 //! A declaration with the text it was read from.
 
+mod decoding;
 pub(crate) mod derived;
 pub(crate) mod omissions;
 pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
 
-pub use refusal::{DeclarationError, RefusedDeclaration, utf8_text};
+pub use decoding::{NotText, decode_text};
+pub use refusal::{DeclarationError, RefusedDeclaration};
 
 use crate::verdict::Exit;
 use omissions::Omissions;
@@ -210,7 +212,7 @@ fn is_rust(path: &str) -> bool {
 
 fn read_text(path: &str) -> Result<String, RefusedDeclaration> {
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read `{path}`: {error}"));
-    let text = bytes.and_then(|bytes| utf8_text(bytes).map_err(|problem| format!("`{path}` {problem}")));
+    let text = bytes.and_then(|bytes| decode_text(&bytes).map_err(|problem| format!("`{path}` {problem}")));
     text.map_err(|message| RefusedDeclaration::unreadable(path, CommandError::usage(message)))
 }
 

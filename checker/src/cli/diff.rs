@@ -8,7 +8,7 @@ use super::target::Targets;
 use crate::diff;
 use clap::Args;
 use selvedge_engine::check::Options;
-use selvedge_engine::declaration::{CommandError, Declaration, utf8_text};
+use selvedge_engine::declaration::{CommandError, Declaration, decode_text};
 use selvedge_engine::internal::proof_file_problems;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::internal::{proof_path, with_proof_bytes};
@@ -77,7 +77,7 @@ fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, Com
     match name.split_once(':') {
         // A single letter before the colon is the drive of a Windows path.
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
-            let text = utf8_text(file_at_revision(revision, path)?)
+            let text = decode_text(&file_at_revision(revision, path)?)
                 .map_err(|problem| CommandError::usage(format!("`{name}` {problem}")))?;
             let declaration = Declaration::analyse(path, &text, targets.colour, targets.lints)?;
 

@@ -35,8 +35,7 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
     }
 
     output::print(&format!("{system} is at {} (Ctrl-C stops the explorer)\n", server.address()))?;
-    server.run(&session);
-    Ok(Exit::Holds)
+    match server.run(&session)? {}
 }
 
 /// Starts a check that hands its report to the session. Returns when it ends, but after [`PATIENCE`] at the latest.

@@ -6,7 +6,7 @@ use super::output;
 use super::target::{CliTarget, Targets};
 use crate::conform;
 use clap::{Args, ValueEnum};
-use selvedge_engine::declaration::CommandError;
+use selvedge_engine::declaration::{CommandError, decode_text};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
 use selvedge_spec::internal::{filter_notes, loading_notes, summing_notes};
@@ -220,11 +220,10 @@ fn crd(args: &ExportArgs, target: &CliTarget) -> Result<Value, CommandError> {
 }
 
 fn read_json(path: &Path) -> Result<Value, CommandError> {
-    const BYTE_ORDER_MARK: char = '\u{feff}';
-
     let unreadable = |error: String| CommandError::usage(format!("cannot read `{}` as JSON: {error}", path.display()));
-    let text = std::fs::read_to_string(path).map_err(|error| unreadable(error.to_string()))?;
-    serde_json::from_str(text.trim_start_matches(BYTE_ORDER_MARK)).map_err(|error| unreadable(error.to_string()))
+    let bytes = std::fs::read(path).map_err(|error| unreadable(error.to_string()))?;
+    let text = decode_text(&bytes).map_err(|problem| unreadable(format!("it {problem}")))?;
+    serde_json::from_str(&text).map_err(|error| unreadable(error.to_string()))
 }
 
 fn document(value: &Value) -> String {

@@ -2,7 +2,7 @@
 
 use super::output::{self, Output};
 use clap::Args;
-use selvedge_engine::declaration::{CommandError, WIDTH, render_diagnostics, utf8_text};
+use selvedge_engine::declaration::{CommandError, WIDTH, decode_text, render_diagnostics};
 use selvedge_engine::verdict::Exit;
 use selvedge_spec::format::{self, FormatError};
 use selvedge_spec::{render_lex_error, source};
@@ -61,10 +61,11 @@ enum FileFormatting {
 }
 
 fn format_file(path: &str, check: bool, output: &Output) -> Result<FileFormatting, CommandError> {
-    let text = read(path)?;
+    let bytes = read(path)?;
+    let text = decode_text(&bytes).map_err(|problem| CommandError::usage(format!("`{path}` {problem}")))?;
     let formatted = format_text(path, &text, output)?;
     if path == "-" && !check {
-        return Ok(FileFormatting::Piped(formatted));
+        return Ok(FileFormatting::Piped(with_mark_of(path, &bytes, &formatted)?));
     }
     if formatted == text {
         return Ok(FileFormatting::Unchanged);
@@ -73,11 +74,20 @@ fn format_file(path: &str, check: bool, output: &Output) -> Result<FileFormattin
         let line = text.lines().zip(formatted.lines()).take_while(|(before, after)| before == after).count() + 1;
         return Ok(FileFormatting::Differs { line });
     }
-    output::write(Path::new(path), &formatted)?;
+    output::write(Path::new(path), &with_mark_of(path, &bytes, &formatted)?)?;
     Ok(FileFormatting::Rewritten)
 }
 
-fn read(path: &str) -> Result<String, CommandError> {
+/// Gives a formatted text the byte order mark of its original. Refuses UTF-16, which is never written.
+fn with_mark_of(path: &str, original: &[u8], formatted: &str) -> Result<String, CommandError> {
+    let Ok(original) = str::from_utf8(original) else {
+        return Err(CommandError::usage(format!("`{path}` is UTF-16, which `fmt` does not write: save it as UTF-8")));
+    };
+    let mark = if original.starts_with('\u{feff}') { "\u{feff}" } else { "" };
+    Ok(format!("{mark}{formatted}"))
+}
+
+fn read(path: &str) -> Result<Vec<u8>, CommandError> {
     let mut bytes = Vec::new();
     let read = if path == "-" {
         std::io::stdin().lock().read_to_end(&mut bytes).map(drop)
@@ -85,7 +95,7 @@ fn read(path: &str) -> Result<String, CommandError> {
         std::fs::read(path).map(|read| bytes = read)
     };
     read.map_err(|error| CommandError::usage(format!("cannot read `{path}`: {error}")))?;
-    utf8_text(bytes).map_err(|problem| CommandError::usage(format!("`{path}` {problem}")))
+    Ok(bytes)
 }
 
 fn format_text(path: &str, text: &str, output: &Output) -> Result<String, CommandError> {

@@ -90,28 +90,27 @@ pub(super) fn write(path: &Path, text: &str) -> Result<(), CommandError> {
         return fs::write(&file, text).map_err(refuse);
     }
 
-    let mut partial = file.clone().into_os_string();
-    partial.push(format!(".{}.partial", std::process::id()));
-    replace(&file, Path::new(&partial), text).map_err(|error| {
-        let _ = fs::remove_file(&partial);
-        refuse(error)
-    })
+    replace(&file, text).map_err(refuse)
 }
 
-/// Writes a text to `partial`, and renames that to `file`.
-fn replace(file: &Path, partial: &Path, text: &str) -> io::Result<()> {
-    let mut new = File::create(partial)?;
-    let would_lose_owner = fs::metadata(file).is_ok_and(|old| copy_mode_and_owner(&new, &old).is_err());
+/// Writes a text to a temporary file in the same folder, and renames that.
+fn replace(file: &Path, text: &str) -> io::Result<()> {
+    let folder = file.parent().unwrap_or(file);
+    // `tempfile_in` would create a file that only its owner can read.
+    let mut new = tempfile::Builder::new().suffix(".partial").make_in(folder, |path| File::create_new(path))?;
+
+    let would_lose_owner = fs::metadata(file).is_ok_and(|old| copy_mode_and_owner(new.as_file(), &old).is_err());
     if would_lose_owner {
         // Only root can change the owner of a file. Writing in place keeps the owner, but is not atomic.
         let written_in_place = fs::write(file, text);
         if written_in_place.is_ok() {
-            return fs::remove_file(partial);
+            return Ok(());
         }
     }
 
-    new.write_all(text.as_bytes())?;
-    fs::rename(partial, file)
+    new.as_file_mut().write_all(text.as_bytes())?;
+    new.persist(file)?;
+    Ok(())
 }
 
 /// Gives a new file the mode and the owner of an old one. It is still empty, so no secret is readable meanwhile.

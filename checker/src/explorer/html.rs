@@ -2,7 +2,7 @@
 
 use selvedge_engine::report::internal::sequence_diagram;
 use selvedge_engine::report::{StepReport, code_spans};
-use selvedge_spec::docgen::{Diagram, DiagramMarks};
+use selvedge_spec::docgen::{Diagram, DiagramMarks, escape};
 
 /// A piece of HTML.
 #[derive(Clone, Debug, Default)]
@@ -17,18 +17,15 @@ impl Html {
 
     /// Adds text, between tags or between the double quotes of an attribute.
     pub(super) fn text(&mut self, text: &str) -> &mut Self {
-        for c in text.chars() {
-            match c {
-                '&' => self.0.push_str("&amp;"),
-                '<' => self.0.push_str("&lt;"),
-                '>' => self.0.push_str("&gt;"),
-                '"' => self.0.push_str("&quot;"),
-                '\'' => self.0.push_str("&#39;"),
-                // Characters that are invalid or invisible in HTML.
-                c if c.is_control() && c != '\n' && c != '\t' => self.0.extend(c.escape_unicode()),
-                c => self.0.push(c),
+        let mut visible = String::new();
+        for character in text.chars() {
+            if character.is_control() && !matches!(character, '\n' | '\t') {
+                visible.extend(character.escape_unicode());
+            } else {
+                visible.push(character);
             }
         }
+        self.0.push_str(&escape::xml(&visible));
         self
     }
 

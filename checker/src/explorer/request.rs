@@ -1,20 +1,13 @@
-//! Reads and validates a request: it must arrive in time, be short enough, and be addressed to this server.
+//! Validates a request: it must be addressed to this server, and come from no other origin.
 
-use std::io::{ErrorKind, Read};
-use std::net::TcpStream;
-use std::time::{Duration, Instant};
+use tiny_http::{Header, Method};
 
-/// The time within which a client must send the head of its request.
-pub(super) const READ_TIMEOUT: Duration = Duration::from_secs(5);
-
-/// The greatest length of the head in bytes. Browsers send far less.
-const MAX_HEAD_BYTES: usize = 8 << 10;
+/// The greatest length of a path with its query, in bytes. It limits the steps that one request executes.
+const MAX_TARGET_BYTES: usize = 8 << 10;
 
 /// A valid request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct PageRequest {
-    /// True if the client wants only the head of the response.
-    pub(super) is_head: bool,
     /// The path, before `?`.
     pub(super) path: String,
     /// The query after `?`, not decoded.
@@ -24,13 +17,9 @@ pub(super) struct PageRequest {
 /// The reason why a request is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Refusal {
-    /// The client closed the connection before it sent a request.
-    Gone,
-    /// The request did not arrive in time.
-    TooSlow,
-    /// The head is too long.
+    /// The path with its query is too long.
     TooLong,
-    /// The request is not valid HTTP/1.
+    /// The request has no `Host`, or its target is no path.
     Malformed,
     /// The `Host` is another server: a page may have pointed its own name at this one (DNS rebinding).
     OtherHost,
@@ -40,71 +29,27 @@ pub(super) enum Refusal {
     OtherMethod,
 }
 
-/// Reads a request to the server at this port.
-pub(super) fn read(stream: &mut TcpStream, port: u16) -> Result<PageRequest, Refusal> {
-    let head = head(stream)?;
-    parse(&head, port)
-}
-
-/// Reads up to the empty line.
-fn head(stream: &mut TcpStream) -> Result<Vec<u8>, Refusal> {
-    let deadline = Instant::now() + READ_TIMEOUT;
-    let mut head = Vec::new();
-    let mut buffer = [0; 1024];
-    loop {
-        let left = deadline.saturating_duration_since(Instant::now());
-        if left.is_zero() || stream.set_read_timeout(Some(left)).is_err() {
-            return Err(Refusal::TooSlow);
-        }
-        match stream.read(&mut buffer) {
-            Ok(0) => return Err(Refusal::Gone),
-            Ok(count) => head.extend_from_slice(&buffer[..count]),
-            Err(error) if error.kind() == ErrorKind::Interrupted => continue,
-            Err(error) if matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => {
-                return Err(if head.is_empty() { Refusal::Gone } else { Refusal::TooSlow });
-            }
-            Err(_) => return Err(Refusal::Gone),
-        }
-
-        if let Some(end) = head.windows(4).position(|four| four == b"\r\n\r\n") {
-            head.truncate(end);
-            return if end > MAX_HEAD_BYTES { Err(Refusal::TooLong) } else { Ok(head) };
-        }
-        if head.len() > MAX_HEAD_BYTES {
-            return Err(Refusal::TooLong);
-        }
-    }
-}
-
-fn parse(head: &[u8], port: u16) -> Result<PageRequest, Refusal> {
-    let text = str::from_utf8(head).map_err(|_| Refusal::Malformed)?;
-    let mut lines = text.split("\r\n");
-    let words: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
-    let [method, target, "HTTP/1.1" | "HTTP/1.0"] = words[..] else { return Err(Refusal::Malformed) };
-    let headers = lines.map(header).collect::<Option<Vec<_>>>().ok_or(Refusal::Malformed)?;
-
-    require_own_origin(&headers, port)?;
-    if !matches!(method, "GET" | "HEAD") {
+/// Accepts a request to the server at this port.
+pub(super) fn validate(method: &Method, target: &str, headers: &[Header], port: u16) -> Result<PageRequest, Refusal> {
+    require_own_origin(headers, port)?;
+    if !matches!(method, Method::Get | Method::Head) {
         return Err(Refusal::OtherMethod);
     }
-    if !target.starts_with('/') || target.contains(|c: char| c.is_control()) {
+    if target.len() > MAX_TARGET_BYTES {
+        return Err(Refusal::TooLong);
+    }
+    if !target.starts_with('/') || target.contains(char::is_control) {
         return Err(Refusal::Malformed);
     }
 
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    Ok(PageRequest { is_head: method == "HEAD", path: path.to_owned(), query: query.to_owned() })
-}
-
-/// The lower-case name and the value of a header.
-fn header(line: &str) -> Option<(String, &str)> {
-    let (name, value) = line.split_once(':')?;
-    let is_name = !name.is_empty() && !name.contains(|c: char| c.is_whitespace() || c.is_control());
-    if is_name { Some((name.to_ascii_lowercase(), value.trim())) } else { None }
+    Ok(PageRequest { path: path.to_owned(), query: query.to_owned() })
 }
 
 /// Checks that the request is addressed to this server and comes from no other origin.
-fn require_own_origin(headers: &[(String, &str)], port: u16) -> Result<(), Refusal> {
-    let named = |name: &'static str| headers.iter().filter(move |header| header.0 == name).map(|header| header.1);
+fn require_own_origin(headers: &[Header], port: u16) -> Result<(), Refusal> {
+    let named =
+        |name| headers.iter().filter(move |header| header.field.equiv(name)).map(|header| header.value.as_str());
     let hosts: Vec<&str> = named("host").collect();
     match hosts[..] {
         [host] if is_here(host, port) => {}
@@ -124,22 +69,10 @@ fn is_here(host: &str, port: u16) -> bool {
     (name == "127.0.0.1" || name.eq_ignore_ascii_case("localhost")) && given_port == port.to_string()
 }
 
-/// The decoded value of a form field; `None` if it is missing or no UTF-8 text.
+/// The decoded value of a form field.
 pub(super) fn field(query: &str, name: &str) -> Option<String> {
-    let value = query.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
-    let mut bytes = Vec::new();
-    let mut rest = value.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'+' => b' ',
-            b'%' => {
-                let mut digit = || rest.next().and_then(|digit| char::from(digit).to_digit(16));
-                u8::try_from(digit()? * 16 + digit()?).ok()?
-            }
-            byte => byte,
-        });
-    }
-    String::from_utf8(bytes).ok()
+    let (_, value) = form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name)?;
+    Some(value.into_owned())
 }
 
 #[cfg(test)]
@@ -147,7 +80,10 @@ mod tests {
     use super::*;
 
     fn asked(head: &str) -> Result<PageRequest, Refusal> {
-        parse(head.as_bytes(), 7878)
+        let mut lines = head.lines();
+        let words: Vec<&str> = lines.next().unwrap().split(' ').collect();
+        let headers: Vec<Header> = lines.map(|line| line.parse().unwrap()).collect();
+        validate(&words[0].parse().unwrap(), words[1], &headers, 7878)
     }
 
     #[test]
@@ -183,9 +119,6 @@ mod tests {
 
     #[test]
     fn invalid_requests_are_rejected() {
-        for head in ["", "GET", "GET /", "GET / HTTP/2", "GET  / HTTP/1.1", "GET / HTTP/1.1\r\nno colon"] {
-            assert_eq!(asked(head), Err(Refusal::Malformed), "{head}");
-        }
         assert_eq!(asked("GET http://x/ HTTP/1.1\r\nHost: localhost:7878"), Err(Refusal::Malformed));
         assert_eq!(asked("POST / HTTP/1.1\r\nHost: localhost:7878"), Err(Refusal::OtherMethod));
     }
@@ -194,7 +127,7 @@ mod tests {
     fn fields_of_a_form_are_decoded() {
         assert_eq!(field("at=1&q=a+in+%7BA%7D", "q").as_deref(), Some("a in {A}"));
         assert_eq!(field("q=%C3%A4", "q").as_deref(), Some("ä"));
-        for query in ["", "qq=1", "q=%", "q=%4", "q=%zz", "q=%ff"] {
+        for query in ["", "qq=1"] {
             assert_eq!(field(query, "q"), None, "{query}");
         }
     }

@@ -27,7 +27,7 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
         respond_at(session, link, |position| {
             let no_search_text = "";
             let no_notice = Html::default();
-            Response::page("200 OK", page::world(session, position, no_search_text, &no_notice))
+            Response::page(200, page::world(session, position, no_search_text, &no_notice))
         })
     } else if let Some(link) = request.path.strip_prefix("/saved/") {
         respond_at(session, link, |position| {
@@ -35,7 +35,7 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
             Response::file("path.json", saved_from(&session.declaration, &session.bound, &start, steps))
         })
     } else {
-        Response::page("404 Not Found", page::nowhere(session))
+        Response::page(404, page::nowhere(session))
     }
 }
 
@@ -43,8 +43,8 @@ pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {
 fn respond_at(session: &WebSession, link: &str, respond: impl FnOnce(&PathPosition) -> Response) -> Response {
     match session.parse_path(link).and_then(|path| session.position(path)) {
         Ok(position) => respond(&position),
-        Err(LinkError::Stale(steps)) => Response::page("410 Gone", page::stale(session, &steps)),
-        Err(LinkError::NoPath(why)) => Response::page("404 Not Found", page::no_path(session, &why)),
+        Err(LinkError::Stale(steps)) => Response::page(410, page::stale(session, &steps)),
+        Err(LinkError::NoPath(why)) => Response::page(404, page::no_path(session, &why)),
     }
 }
 
@@ -53,22 +53,19 @@ fn search(session: &WebSession, query: &str) -> Response {
     // The page of a search links back to the world in which it started. Without a valid `at`, that is the initial one.
     let from = field(query, "at").and_then(|link| session.parse_path(&link).ok()).unwrap_or_default();
     if let Some(name) = field(query, "rule") {
-        return reported_page(session, &name).unwrap_or_else(|| {
-            Response::page("404 Not Found", page::no_path(session, "The check has no path for this rule."))
-        });
+        return reported_page(session, &name)
+            .unwrap_or_else(|| Response::page(404, page::no_path(session, "The check has no path for this rule.")));
     }
     if let Some(name) = field(query, "hazard") {
         return hazard_page(session, &from, &name)
-            .unwrap_or_else(|| Response::page("404 Not Found", page::no_path(session, "No hazard has this name.")));
+            .unwrap_or_else(|| Response::page(404, page::no_path(session, "No hazard has this name.")));
     }
     let Some(condition) = field(query, "q").filter(|condition| !condition.trim().is_empty()) else {
-        return Response::page("200 OK", page::search_help(session, &from));
+        return Response::page(200, page::search_help(session, &from));
     };
     match session.search(&condition) {
-        Ok(found) => Response::page("200 OK", page::found(session, &from, SearchTarget::Condition(&condition), &found)),
-        Err(problems) => {
-            Response::page("400 Bad Request", page::wrong_condition(session, &from, &condition, &problems))
-        }
+        Ok(found) => Response::page(200, page::found(session, &from, SearchTarget::Condition(&condition), &found)),
+        Err(problems) => Response::page(400, page::wrong_condition(session, &from, &condition, &problems)),
     }
 }
 
@@ -76,7 +73,7 @@ fn search(session: &WebSession, query: &str) -> Response {
 fn reported_page(session: &WebSession, name: &str) -> Option<Response> {
     let (rule, path) = session.reported_path(name)?;
     let position = session.position(path).ok()?;
-    Some(Response::page("200 OK", page::reported(session, rule, &position)))
+    Some(Response::page(200, page::reported(session, rule, &position)))
 }
 
 /// The page with the result of a search for the hazard of this name, if there is such a hazard.
@@ -88,21 +85,17 @@ fn hazard_page(session: &WebSession, from: &[Action], name: &str) -> Option<Resp
         return Some(response);
     }
     let found = session.exploration.nearest_example(index)?;
-    Some(Response::page("200 OK", page::found(session, from, SearchTarget::Hazard(&rules[index]), &found)))
+    Some(Response::page(200, page::found(session, from, SearchTarget::Hazard(&rules[index]), &found)))
 }
 
 /// The response to a request that is refused before routing.
 pub(super) fn refusal_response(refusal: Refusal, port: u16) -> Response {
     let (status, text) = match refusal {
-        Refusal::Gone | Refusal::TooSlow => ("408 Request Timeout", "The request took too long.".to_owned()),
-        Refusal::TooLong => ("431 Request Header Fields Too Large", "The request is too long.".to_owned()),
-        Refusal::Malformed => ("400 Bad Request", "This is not a valid HTTP request.".to_owned()),
-        Refusal::OtherHost => (
-            "421 Misdirected Request",
-            format!("This server is 127.0.0.1:{port} or localhost:{port}, and no other host."),
-        ),
-        Refusal::OtherOrigin => ("403 Forbidden", "Requests from other origins are not allowed.".to_owned()),
-        Refusal::OtherMethod => ("405 Method Not Allowed", "Only GET and HEAD are allowed.".to_owned()),
+        Refusal::TooLong => (414, "The address is too long.".to_owned()),
+        Refusal::Malformed => (400, "This is not a valid HTTP request.".to_owned()),
+        Refusal::OtherHost => (421, format!("This server is 127.0.0.1:{port} or localhost:{port}, and no other host.")),
+        Refusal::OtherOrigin => (403, "Requests from other origins are not allowed.".to_owned()),
+        Refusal::OtherMethod => (405, "Only GET and HEAD are allowed.".to_owned()),
     };
     let response = Response::text(status, &text);
     if refusal == Refusal::OtherMethod { response.with("Allow", "GET, HEAD") } else { response }

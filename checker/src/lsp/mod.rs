@@ -11,7 +11,6 @@ mod complete;
 mod definitions;
 mod document;
 mod edits;
-mod frames;
 mod outline;
 mod protocol;
 mod rename;

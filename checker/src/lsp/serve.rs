@@ -1,10 +1,9 @@
 //! The course of a session with an editor: `initialize`, requests and notifications, `shutdown`, `exit`.
 
-use super::frames;
 use super::server::{LanguageServer, SendMessage, TransportError, capabilities};
 use lsp_server::{Connection, ErrorCode, Message, Request, Response};
 use serde_json::{Value, json};
-use std::io;
+use std::io::{self, ErrorKind, Write};
 
 /// Runs the language server until the editor ends the session.
 ///
@@ -16,8 +15,22 @@ pub fn serve(connection: &Connection) -> Result<(), TransportError> {
 
 /// Like [`serve`], over stdin and stdout.
 pub(crate) fn run() -> Result<SessionEnd, TransportError> {
-    let messages = std::iter::from_fn(|| frames::next(&mut io::stdin().lock(), &mut io::stdout()).transpose());
+    let messages = std::iter::from_fn(|| next_message().transpose());
     session(messages, &|message| Ok(message.write(&mut io::stdout())?))
+}
+
+/// Reads from stdin. Returns `None` at its end, also in the middle of a message.
+fn next_message() -> io::Result<Option<Message>> {
+    loop {
+        match Message::read(&mut io::stdin().lock()) {
+            // An editor can send half a surrogate pair of its buffer, which must not end the session.
+            Err(error) if error.kind() == ErrorKind::InvalidData => {
+                _ = writeln!(io::stderr(), "note: a message is skipped: {error}");
+            }
+            Err(error) if error.kind() == ErrorKind::UnexpectedEof => return Ok(None),
+            read => return read,
+        }
+    }
 }
 
 pub(crate) enum SessionEnd {

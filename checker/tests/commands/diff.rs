@@ -273,7 +273,7 @@ fn revisions_of_git_are_read() {
         assert!(err.contains(words), "`{words}` is missing in {err}");
     }
 
-    scratch.file("door.proof", b"\xff\xfe/\0/\0");
+    scratch.file("door.proof", b"// caf\xe9");
     git(&["add", "door.proof"]);
     git(&["commit", "--quiet", "--message", "two"]);
     let Ran { err, .. } = run("HEAD:door.life");

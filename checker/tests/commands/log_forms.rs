@@ -4,7 +4,7 @@ use super::log_cases::assert_exit;
 use fastrand::Rng;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use selvedge_checker::logs::{TraceOptions, trace};
+use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict;
 use selvedge_tests::need;
@@ -255,11 +255,65 @@ fn a_compressed_log_is_read_unless_it_is_damaged_or_expands_without_end() {
             assert_eq!(found.verdict(), if fault.is_some() { Verdict::Violated } else { Verdict::Incomplete });
             assert!(found.unreadable[0].1.contains("cut or damaged"), "{found:?}");
         }
-        assert!(traced(&gzip(&log)).is_err_and(|error| error.contains("compressed twice")));
+        assert_eq!(traced(&gzip(&log)).expect("it can be expanded once").read, 0);
     }
     let mut rest = &gzip(&vec![b'x'; 1 << 20]).repeat(1_000)[..];
     let error = trace(&system, &mut rest, TraceOptions::default()).expect_err("it has a gigabyte");
     assert!(error.to_string().contains("more than 200 times its size") && rest.len() > 900_000, "{error}");
+}
+
+fn traced_parcels(log: &[u8]) -> Traced {
+    let system = Declaration::parse("parcels.life", PARCELS, false).unwrap_or_else(|_| panic!("it is valid")).system;
+    trace(&system, log, TraceOptions::default()).expect("it can be read")
+}
+
+#[test]
+fn a_log_in_utf_16_gives_the_result_of_the_clean_one() {
+    for (weight, verdict) in [(5, Verdict::Holds), (6, Verdict::Violated)] {
+        let [packed, sent] = rows("é😀", weight);
+        let table = format!("code,weight,fragile,note,sent_at,state\r\n{}\r\n{}", csv(&packed, ","), csv(&sent, ","));
+        for log in [table, format!("{packed}\n{sent}\n"), format!("[{packed},{sent}]")] {
+            for order in [u16::to_le_bytes, u16::to_be_bytes] {
+                let bytes: Vec<u8> = format!("\u{feff}{log}").encode_utf16().flat_map(order).collect();
+                for found in [traced_parcels(&bytes), traced_parcels(&gzip(&bytes))] {
+                    assert_eq!((found.read, found.verdict()), (2, verdict), "{log}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn two_damaged_texts_do_not_pass_for_one() {
+    let [packed, _] = rows("<", 5);
+    let [_, sent] = rows(">", 5);
+    let log = format!("\u{feff}{packed}\n{sent}\n");
+    let units = log.encode_utf16().map(|unit| if [0x3c, 0x3e].contains(&unit) { 0xd800 + unit } else { unit });
+
+    let found = traced_parcels(&units.flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+    assert_eq!((found.read, found.unreadable.len()), (0, 2), "{found:?}");
+
+    // In UTF-8, a replacement character is a part of the text.
+    assert_eq!(traced_parcels(log.replace(['<', '>'], "\u{fffd}").as_bytes()).verdict(), Verdict::Holds);
+}
+
+#[test]
+fn a_damaged_array_never_passes_and_keeps_the_faults_before_the_damage() {
+    for (weight, verdict) in [(5, Verdict::Incomplete), (6, Verdict::Violated)] {
+        let [packed, sent] = rows("", weight);
+        for ending in ["", ",", ",]", ",{\"code\": }]", "}"] {
+            let found = traced_parcels(format!("[{packed},\n{sent}{ending}").as_bytes());
+            assert_eq!(found.verdict(), verdict, "{ending}");
+            assert!(found.unreadable[0].1.contains("at line 2 column"), "{found:?}");
+        }
+    }
+}
+
+#[test]
+fn a_padded_table_may_have_a_cell_over_several_lines() {
+    let log = "code, weight, fragile, note, state\np, 5, t, \"a, \"\"b\"\"\nc\" , Packed\n";
+    let found = traced_parcels(log.as_bytes());
+    assert_eq!((found.read, found.verdict()), (1, Verdict::Holds), "{found:?}");
 }
 
 #[test]

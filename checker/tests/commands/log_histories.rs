@@ -181,8 +181,8 @@ fn a_stray_quote_harms_only_its_own_line() {
 #[test]
 fn another_format_is_named() {
     for (log, words) in [
-        ("PK\u{3}\u{4}\u{14}", "it is a zip archive"),
-        ("SQLite format 3\0", "a database of SQLite"),
+        ("PK\u{3}\u{4}\u{14}\0", "it is not text"),
+        ("SQLite format 3\0", "it is not text"),
         ("<?xml version=\"1.0\"?>\n<log xes.version=\"1.0\">\n</log>", "it is XES"),
         ("{\"a\":1}", "it is JSON"),
         ("a,b\n1,2", "it is CSV"),

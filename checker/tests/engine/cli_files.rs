@@ -16,7 +16,7 @@ fn unreadable_files_are_reported() {
     for command in ["check", "lint", "doc", "graph"] {
         assert_refused(&[command, &scratch.path("missing.life")], 2, &["cannot read", "missing.life"]);
         assert_refused(&[command, &here], 2, &["cannot read"]);
-        assert_refused(&[command, &latin], 2, &["latin.life", "not UTF-8", "byte 11"]);
+        assert_refused(&[command, &latin], 2, &["latin.life", "not UTF-8", "column 12"]);
         assert_refused(&[command, &rust], 2, &["contains no `lifecycle!"]);
         assert_refused(&[command, &twice], 2, &["contains 2 declarations"]);
         assert_refused(&[command, ""], 2, &["no system is called"]);

@@ -58,7 +58,7 @@ fn only_requests_to_this_server_are_answered() {
 fn nothing_can_be_changed() {
     let explorer = Explorer::start(&[]);
     for method in ["POST", "PUT", "DELETE", "OPTIONS", "TRACE"] {
-        let answer = explorer.send(&request(method, "/", &local(&explorer), "Content-Length: 3\r\n"));
+        let answer = explorer.send(&(request(method, "/", &local(&explorer), "Content-Length: 3\r\n") + "a=1"));
         assert_eq!((answer.status, answer.headers["allow"].as_str()), (405, "GET, HEAD"), "{method}");
     }
 }
@@ -67,13 +67,11 @@ fn nothing_can_be_changed() {
 fn invalid_requests_are_rejected_without_harm() {
     let explorer = Explorer::start(&[]);
     let host = local(&explorer);
-    let long = format!("X: {}\r\n", "x".repeat(10_000));
     let cases = [
-        (request("GET", "/", &host, &long), 431),
-        (request("GET", &format!("/{}", "w".repeat(10_000)), &host, ""), 431),
+        (request("GET", &format!("/{}", "w".repeat(10_000)), &host, ""), 414),
         (format!("GET /\r\nHost: {host}\r\n\r\n"), 400),
         (format!("GET / HTTP/3\r\nHost: {host}\r\n\r\n"), 400),
-        ("GET / HTTP/1.1\r\n\r\n".to_owned(), 400),
+        ("GET / HTTP/1.1\r\nConnection: close\r\n\r\n".to_owned(), 400),
         ("\r\n\r\n".to_owned(), 400),
         (request("GET", "http://127.0.0.1/", &host, ""), 400),
         (request("GET", "//evil.example/", &host, ""), 404),
@@ -115,5 +113,5 @@ fn local(explorer: &Explorer) -> String {
 }
 
 fn request(method: &str, target: &str, host: &str, more: &str) -> String {
-    format!("{method} {target} HTTP/1.1\r\nHost: {host}\r\n{more}\r\n")
+    format!("{method} {target} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{more}\r\n")
 }

@@ -179,16 +179,16 @@ fn a_proof_must_cover_the_first_rows_of_every_bound() {
 }
 
 #[test]
-fn a_proof_file_in_another_encoding_is_named() {
+fn a_proof_file_is_left_out_only_if_it_is_not_text() {
     let scratch = Scratch::new("encoded-proof");
     scratch.file("a.life", with_items(STACK, &[]));
 
     let latin_1 = b"// caf\xe9\n".to_vec();
     let utf_16 = "\u{feff}// a comment\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for bytes in [latin_1, utf_16] {
+    for (bytes, is_left_out) in [(latin_1, true), (utf_16, false)] {
         scratch.file("a.proof", bytes);
         let ran = run_in(scratch.directory(), &["check", "a.life", "--solver", "./no-solver"]);
-        assert!(ran.exit == 0 && ran.out.contains("The proof file is left out"), "{}", ran.text());
+        assert_eq!((ran.exit, ran.out.contains("The proof file is left out")), (0, is_left_out), "{}", ran.text());
     }
 }
 

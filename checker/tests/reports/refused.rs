@@ -66,15 +66,20 @@ fn a_refused_check_replaces_its_reports_and_is_never_a_pass() {
     assert_eq!(lint("container"), json!([]));
 }
 
+fn wide(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(bytes).collect()
+}
+
 #[test]
-fn other_encodings_are_named() {
+fn bytes_that_are_not_text_are_refused_at_their_place() {
     let scratch = Scratch::new("encodings");
-    let wide = |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>();
+    let lone_surrogate = [wide("\u{feff}\n//", u16::to_le_bytes), vec![0, 0xd8, b'a', 0]].concat();
     for (bytes, words) in [
-        (wide("\u{feff}{ }", u16::to_le_bytes), "but UTF-16"),
-        (wide("{ }", u16::to_le_bytes), "but UTF-16"),
-        (wide("{ }", u16::to_be_bytes), "but UTF-16"),
-        (b"\n\n// f\xfcr".to_vec(), "in line 3 is invalid"),
+        (wide("{ }", u16::to_le_bytes), "line 1 has an invalid byte in column 2"),
+        (wide("{ }", u16::to_be_bytes), "line 1 has an invalid byte in column 1"),
+        (lone_surrogate, "line 2 has an invalid byte in column 3"),
+        (b"\n\n// f\xfcr".to_vec(), "line 3 has an invalid byte in column 5; save the file as UTF-8"),
+        (b"// f\xc3".to_vec(), "line 1 has an invalid byte in column 5"),
     ] {
         scratch.file("a.life", bytes);
         for command in ["lint", "fmt", "replay"] {
@@ -82,6 +87,43 @@ fn other_encodings_are_named() {
             assert!(ran.exit == 2 && ran.err.contains(words), "{command}: {}", ran.err);
         }
     }
+}
+
+#[test]
+fn a_byte_order_mark_changes_no_message() {
+    let scratch = Scratch::new("marks");
+    let lint = |bytes: Vec<u8>| {
+        scratch.file("a.life", bytes);
+        let ran = run_in(scratch.directory(), &["lint", "a.life"]);
+        (ran.exit, ran.err)
+    };
+
+    let clean = lint(UNKNOWN.into());
+    let marked = format!("\u{feff}{UNKNOWN}");
+    for bytes in [wide(&marked, u16::to_le_bytes), wide(&marked, u16::to_be_bytes), marked.into_bytes()] {
+        assert_eq!(lint(bytes), clean);
+    }
+}
+
+#[test]
+fn formatting_keeps_the_encoding_or_refuses() {
+    let scratch = Scratch::new("formatted-marks");
+    let fmt = |options: &[&str]| run_in(scratch.directory(), &[&["fmt", "a.life"], options].concat());
+    let untidy = "\u{feff}context   a { enum A { B } }";
+
+    scratch.file("a.life", untidy);
+    assert_eq!(fmt(&[]).exit, 0);
+    let tidy = scratch.read("a.life");
+    assert!(tidy.starts_with("\u{feff}context a {"), "{tidy}");
+
+    scratch.file("a.life", wide(&tidy, u16::to_le_bytes));
+    assert_eq!(fmt(&[]).exit, 0);
+
+    let path = scratch.file("a.life", wide(untidy, u16::to_le_bytes));
+    assert_eq!(fmt(&["--check"]).exit, 1);
+    let refused = fmt(&[]);
+    assert!(refused.exit == 2 && refused.err.contains("save it as UTF-8"), "{}", refused.err);
+    assert_eq!(std::fs::read(path).expect("it exists"), wide(untidy, u16::to_le_bytes));
 }
 
 #[test]

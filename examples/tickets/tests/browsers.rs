@@ -16,7 +16,7 @@ fn a_listed_origin_may_send_requests_and_read_replies_and_problems() {
 
     for path in ["/commands/Book", "/views/Shows", "/provider", "/health"] {
         let answer = preflight(&program, SHOP, path);
-        assert_eq!(answer.status, 204);
+        assert_eq!(answer.status, 200);
         assert_eq!(answer.headers["access-control-allow-origin"], SHOP);
         assert_eq!(answer.headers["access-control-allow-methods"], "POST");
         assert_eq!(answer.headers["access-control-allow-headers"], "content-type,idempotency-key");

@@ -9,6 +9,9 @@
 //! `amount > self.highest + 1`, the first class would be exact.
 //!
 //! Joining too many places, or marking a use as too demanding, only makes the search larger. Missing one is unsound.
+//!
+//! The union-find structure has ten lines, and the first place of a class stands for it. That of `ena` chooses by rank,
+//! and needs mutable access for a look-up.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 

@@ -1,4 +1,6 @@
 //! Sets of rules.
+//!
+//! Searches copy these sets often. `fixedbitset` would allocate for each copy, also for a single word.
 
 use selvedge_report::rules::RuleId;
 

@@ -1,6 +1,6 @@
 //! Finds the proof file of a declaration. The engine reads its entries.
 
-use super::{Declaration, is_rust, read_text, utf8_text};
+use super::{Declaration, decode_text, is_rust, read_text};
 use selvedge_spec::internal::parse_lemma;
 use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::source;
@@ -48,7 +48,7 @@ fn read_proofs(path: &Path) -> Result<Arc<str>, String> {
 /// The same declaration with these bytes as its proof file, which messages call `name`.
 #[must_use]
 pub fn with_proof_bytes(declaration: Declaration, name: &str, bytes: &[u8]) -> Declaration {
-    let proof_text = utf8_text(bytes.to_vec()).map(Arc::from).map_err(|problem| format!("`{name}` {problem}"));
+    let proof_text = decode_text(bytes).map(Arc::from).map_err(|problem| format!("`{name}` {problem}"));
     Declaration { proof_text, ..declaration }
 }
 

@@ -107,19 +107,3 @@ impl From<RefusedDeclaration> for CommandError {
 pub fn examine_text(path: &str, text: &str) -> Result<Declaration, RefusedDeclaration> {
     Declaration::analyse(path, text, true, super::Lints::Refuse)
 }
-
-/// Decodes the content of a file.
-///
-/// # Errors
-/// If it is not UTF-8. The message continues a sentence that begins with the file, and has the place and the remedy.
-pub fn utf8_text(bytes: Vec<u8>) -> Result<String, String> {
-    // A byte order mark, or the zero half of a first character from ASCII.
-    if matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [1..=0x7f, 0, _, 0, ..] | [0, 1..=0x7f, 0, ..]) {
-        return Err("is not UTF-8 text but UTF-16: save it as UTF-8".to_owned());
-    }
-    String::from_utf8(bytes).map_err(|error| {
-        let at = error.utf8_error().valid_up_to();
-        let line = error.as_bytes()[..at].split(|byte| *byte == b'\n').count();
-        format!("is not UTF-8 text: byte {at} in line {line} is invalid; save the file as UTF-8")
-    })
-}

@@ -31,6 +31,7 @@ mod scope;
 mod source_line;
 mod text;
 mod time;
+mod wrapping;
 
 pub use cells::{CellReport, CellStatus};
 pub use coverage::coverage;
@@ -69,6 +70,7 @@ pub mod internal {
     pub use super::text::claims::written_part;
     pub use super::text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
     pub use super::text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
+    pub use super::wrapping::wrap_words;
     pub use crate::declaration::derived::{with_bound, with_rules, with_system, without_text};
     pub use crate::declaration::omissions::{NextStep, Omissions};
     pub use crate::declaration::proof_file::{

@@ -8,8 +8,8 @@ use crate::report::source_line::SourceLine;
 use crate::report::{Report, RuleReport, StepReport};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
-use std::fmt::Write as _;
 
 /// The identifier of the result for an exploration that is not complete.
 const EXPLORATION: &str = "builtin/exploration";
@@ -230,19 +230,14 @@ fn physical(report: &Report, place: &SourceLine<'_>) -> Value {
     })
 }
 
+const ESCAPED_IN_PATHS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
+
 /// A path as a URI reference. Relative paths stay relative to the root of the sources.
 pub(super) fn uri(path: &str) -> String {
     let path = path.replace('\\', "/");
     let path = path.strip_prefix("./").unwrap_or(&path);
-    let mut out = String::from(if path.starts_with('/') { "file://" } else { "" });
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            let _ = write!(out, "%{byte:02X}");
-        }
-    }
-    out
+    let scheme = if path.starts_with('/') { "file://" } else { "" };
+    format!("{scheme}{}", utf8_percent_encode(path, ESCAPED_IN_PATHS))
 }
 
 fn notification(report: &Report) -> Option<Value> {

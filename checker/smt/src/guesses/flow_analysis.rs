@@ -10,6 +10,9 @@
 //! | `self.used + input.more <= 10` | `used`, `more` | *ordered* by `+` and `<=`, and *pinned* by `10` |
 //!
 //! The result only guides guesses and the search for paths; no proof relies on it.
+//!
+//! The union-find structure has ten lines, and the first place of a class stands for it. That of `ena` chooses by rank,
+//! and needs mutable access for a look-up.
 
 use super::flow::{Class, ValueFlow, bound_by, end_of, place_of, roots_of};
 use super::terms::add_new;

@@ -40,13 +40,9 @@ fn links<'a>(title: &str, field: &'static str, searches: impl Iterator<Item = (&
 /// A link to the search with this value in a field of the URL's query. The field `q` takes a condition to reach, and
 /// `rule` and `hazard` take a name.
 pub(super) fn link(field: &'static str, value: &str, text: &str) -> Html {
-    let encoded = value.bytes().map(|byte| match byte {
-        b' ' => "+".to_owned(),
-        _ if byte.is_ascii_alphanumeric() || byte == b'_' => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    });
+    let encoded: String = form_urlencoded::byte_serialize(value.as_bytes()).collect();
     let mut html = Html::default();
-    html.raw("<a href=\"/search?").raw(field).raw("=").text(&encoded.collect::<String>());
+    html.raw("<a href=\"/search?").raw(field).raw("=").text(&encoded);
     html.raw("\">").text(text).raw("</a>");
     html
 }

@@ -167,10 +167,8 @@ impl SavedPath {
     /// # Errors
     /// If the file has another format, or if `rule` does not select exactly one path.
     pub fn read(bytes: &[u8], rule: Option<&str>) -> Result<Self, String> {
-        let text =
-            selvedge_engine::declaration::utf8_text(bytes.to_vec()).map_err(|problem| format!("it {problem}"))?;
-        let json = serde_json::from_str(text.trim_start_matches('\u{feff}'));
-        let json: Json = json.map_err(|error| format!("it is not JSON: {error}"))?;
+        let text = selvedge_engine::declaration::decode_text(bytes).map_err(|problem| format!("it {problem}"))?;
+        let json: Json = serde_json::from_str(&text).map_err(|error| format!("it is not JSON: {error}"))?;
 
         let neither = "it is neither a report of `selvedge check --format json` nor a path saved in the explorer";
         let version = FileVersion::deserialize(&json).map_err(|_| neither.to_owned())?;

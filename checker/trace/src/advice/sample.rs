@@ -53,6 +53,10 @@ impl Sample {
             return (if is_xes { LogFormat::Xes } else { LogFormat::Xml }, Vec::new());
         }
 
+        if !has_records && self.contains("\0") {
+            return (LogFormat::Binary, Vec::new());
+        }
+
         if !has_records && let Some(filter) = self.list_in_object() {
             return (LogFormat::ListInObject(filter), Vec::new());
         }

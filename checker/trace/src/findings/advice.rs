@@ -31,6 +31,8 @@ pub(crate) enum LogFormat {
     Logfmt,
     Xes,
     Xml,
+    /// It has zero bytes, as an archive or a workbook does.
+    Binary,
     #[default]
     Unknown,
 }
@@ -47,6 +49,7 @@ impl LogFormat {
             Self::Logfmt => "it is logfmt, and `--column` says which key is what",
             Self::Xes => "it is XES, so convert it to CSV",
             Self::Xml => "it is XML, so convert it to CSV or JSON",
+            Self::Binary => "it is not text, so unpack it, or save it as CSV or JSON in UTF-8",
             Self::Unknown => "it is neither JSON nor logfmt, and a CSV file needs a header",
         };
         words.to_owned()

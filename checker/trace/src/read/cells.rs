@@ -1,75 +1,102 @@
-//! Splits a line of CSV into cells.
+//! Splits a record of CSV into cells.
 //!
-//! The crate `csv` does not say whether a cell had quotes, which is how databases tell the empty text from an absent
-//! value. And it lets a quote that is not closed take in the rest of the file.
+//! This uses `csv-core`, the parser of the crate `csv`, because only that shows the bytes from which a cell was read.
+//! They say whether it had quotes, which is how databases tell the empty text from an absent value. They also show
+//! misplaced quotes, which the parser accepts.
 
 use super::members::{Member, Quotes};
+use csv_core::{ReadFieldResult, Reader, ReaderBuilder, Terminator};
 use std::borrow::Cow;
+use std::cell::RefCell;
+
+/// A byte that UTF-8 never has. As the terminator, it lets the parser take a whole text for one record.
+const NO_TERMINATOR: u8 = 0xff;
 
 /// The way in which a file separates its cells.
 #[derive(Clone, Copy)]
 pub(super) struct Dialect {
-    pub(super) separator: char,
+    pub(super) separator: u8,
     /// True if spaces around a cell are no part of it.
     pub(super) is_padded: bool,
 }
 
-/// A fault in the quotes of a cell, with the position of that cell.
+/// A fault in the quotes of a cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Misquoted {
-    /// The quote is not closed in this line.
-    Open(usize),
-    /// The cell has text outside its quotes.
+pub(super) enum Misquoted {
+    /// The quote is not closed in this record.
+    Open,
+    /// The cell at this position has text outside its quotes.
     Partly(usize),
 }
 
-/// Passes the wanted cells of a line to a function, and counts all. A quote opens a cell only at its start. Such a cell
-/// may have separators and line ends, and `""` for a quote.
-pub(super) fn visit_cells<'l>(
-    line: &'l str,
-    Dialect { separator, is_padded }: Dialect,
-    is_wanted: impl Fn(usize) -> bool,
-    mut each: impl FnMut(usize, Member<'l>),
-) -> Result<usize, Misquoted> {
-    let mut rest = line;
-    let mut index = 0;
-    loop {
-        if is_padded {
-            rest = rest.trim_start_matches(' ');
-        }
-        let mut quoted = None;
-        if rest.starts_with('"') {
-            let (text, after) = unquoted(rest).ok_or(Misquoted::Open(index))?;
-            quoted = Some(text);
-            rest = after;
-        }
+/// Splits the records of one file.
+pub(super) struct CellSplitter {
+    pub(super) dialect: Dialect,
+    /// Building a parser takes longer than reading a record, so it is kept.
+    parser: RefCell<Reader>,
+}
 
-        let end = rest.bytes().position(|byte| char::from(byte) == separator).unwrap_or(rest.len());
-        let plain = if is_padded { rest[..end].trim_end_matches(' ') } else { &rest[..end] };
-        match quoted {
-            Some(_) if !plain.is_empty() => return Err(Misquoted::Partly(index)),
-            _ if !is_wanted(index) => {}
-            Some(text) => each(index, Member::Cell(text, Quotes::Own)),
-            // In `1, "Paid"`, the space keeps the quote from opening the cell, so the quotes would become a part of its
-            // value. That does no harm in a cell that is skipped or only counted.
-            None if plain.starts_with(" \"") => return Err(Misquoted::Partly(index)),
-            None => each(index, Member::Cell(plain.into(), Quotes::None)),
-        }
+impl CellSplitter {
+    pub(super) fn new(dialect: Dialect) -> Self {
+        let terminator = Terminator::Any(NO_TERMINATOR);
+        let parser = ReaderBuilder::new().delimiter(dialect.separator).terminator(terminator).build();
+        Self { dialect, parser: RefCell::new(parser) }
+    }
 
-        index += 1;
-        let Some(after) = rest.get(end + 1..) else { return Ok(index) };
-        rest = after;
+    /// Passes the wanted cells of a record to a function, and counts all.
+    pub(super) fn visit<'r>(
+        &self,
+        record: &'r str,
+        is_wanted: impl Fn(usize) -> bool,
+        mut each: impl FnMut(usize, Member<'r>),
+    ) -> Result<usize, Misquoted> {
+        let mut parser = self.parser.borrow_mut();
+        parser.reset();
+        // Files that were joined repeat their header with its byte order mark.
+        let mut rest = record.trim_start_matches('\u{feff}');
+        let mut buffer = vec![0; rest.len()];
+        let mut index = 0;
+
+        loop {
+            if self.dialect.is_padded {
+                rest = rest.trim_start_matches(' ');
+            }
+            let (result, read, written) = parser.read_field(rest.as_bytes(), &mut buffer);
+            let has_separator = result == ReadFieldResult::Field { record_end: false };
+            let spelling = &rest[..read - usize::from(has_separator)];
+            let unpadded = if self.dialect.is_padded { spelling.trim_end_matches(' ') } else { spelling };
+
+            if unpadded.starts_with('"') {
+                let padding = spelling.len() - unpadded.len();
+                let content = quoted_content(unpadded, &buffer[..written - padding], index)?;
+                if is_wanted(index) {
+                    each(index, Member::Cell(content, Quotes::Own));
+                }
+            } else if is_wanted(index) {
+                // In `1, "Paid"`, the space keeps the quote from opening the cell, so the quotes would become a part of
+                // its value. That does no harm in a cell that is skipped or only counted.
+                if unpadded.starts_with(" \"") {
+                    return Err(Misquoted::Partly(index));
+                }
+                each(index, Member::Cell(unpadded.into(), Quotes::None));
+            }
+
+            index += 1;
+            if !has_separator {
+                return Ok(index);
+            }
+            rest = &rest[read..];
+        }
     }
 }
 
-/// The content of the quotes with which a text begins, and all that follows them.
-fn unquoted(text: &str) -> Option<(Cow<'_, str>, &str)> {
-    let (first, mut rest) = text[1..].split_once('"')?;
-    let mut content = Cow::Borrowed(first);
-    while let Some(inner) = rest.strip_prefix('"') {
-        let (part, after) = inner.split_once('"')?;
-        content.to_mut().extend(["\"", part]);
-        rest = after;
+/// Accepts what the parser has made of a cell that begins with a quote, if its spelling is just that content in quotes.
+fn quoted_content<'r>(spelling: &'r str, parsed: &[u8], index: usize) -> Result<Cow<'r, str>, Misquoted> {
+    let content = String::from_utf8_lossy(parsed);
+    match spelling[1..].strip_suffix('"') {
+        Some(inner) if inner == content && !inner.contains('"') => Ok(inner.into()),
+        Some(inner) if inner == content.replace('"', "\"\"") => Ok(content.into_owned().into()),
+        _ if spelling.matches('"').count() % 2 == 1 => Err(Misquoted::Open),
+        _ => Err(Misquoted::Partly(index)),
     }
-    Some((content, rest))
 }

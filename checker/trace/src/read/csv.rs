@@ -1,6 +1,6 @@
 //! Recognises the header of a CSV file, and names the cells of each line by it.
 
-use super::cells::{Dialect, Misquoted, visit_cells};
+use super::cells::{CellSplitter, Dialect, Misquoted};
 use super::keyless::ImpliedKey;
 use super::members::{Member, Members, Quotes};
 use super::reading::Reading;
@@ -15,7 +15,7 @@ pub(crate) const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 /// The header of a CSV file.
 pub(crate) struct Header<'r> {
     reading: Reading<'r>,
-    dialect: Dialect,
+    splitter: CellSplitter,
     pub(crate) columns: Vec<String>,
     /// For each column, true if its cells are read.
     is_read: Vec<bool>,
@@ -29,9 +29,9 @@ impl<'r> Header<'r> {
     pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n']);
         let mut columns = Vec::new();
-        let ignoring_spaces = Dialect { separator, is_padded: true };
-        let count =
-            visit_cells(line, ignoring_spaces, |_| true, |_, cell| columns.push(cell.text().trim().to_owned())).ok()?;
+        let ignoring_spaces = Dialect { separator: separator.try_into().ok()?, is_padded: true };
+        let add = |_, cell: Member| columns.push(cell.text().trim().to_owned());
+        let count = CellSplitter::new(ignoring_spaces).visit(line, |_| true, add).ok()?;
 
         let is_one_name = !line.is_empty()
             && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
@@ -43,8 +43,8 @@ impl<'r> Header<'r> {
 
         // If the names have spaces around them, the cells have them too.
         let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
-        let dialect = Dialect { separator, is_padded };
-        Some(Self { reading, dialect, columns, is_read: vec![true; count], has_commands: false })
+        let splitter = CellSplitter::new(Dialect { is_padded, ..ignoring_spaces });
+        Some(Self { reading, splitter, columns, is_read: vec![true; count], has_commands: false })
     }
 
     /// Reads a line that names the columns of rows or commands. After other lines, such as a title, it needs more
@@ -105,8 +105,16 @@ impl<'r> Header<'r> {
         self.columns.iter().zip(&self.is_read).filter(|(_, is_read)| !**is_read).map(|(name, _)| name)
     }
 
-    pub(super) fn count_cells(&self, line: &str) -> Result<usize, Misquoted> {
-        visit_cells(line.trim_end_matches(['\r', '\n']), self.dialect, |_| false, |_, _| {})
+    pub(super) fn separator(&self) -> u8 {
+        self.splitter.dialect.separator
+    }
+
+    pub(super) fn is_padded(&self) -> bool {
+        self.splitter.dialect.is_padded
+    }
+
+    pub(super) fn has_all_cells(&self, record: &str) -> bool {
+        self.splitter.visit(record.trim_end_matches(['\r', '\n']), |_| false, |_, _| {}) == Ok(self.columns.len())
     }
 
     /// Returns true if a line is a record by itself, and so does not continue a quote that an earlier line has left
@@ -119,12 +127,12 @@ impl<'r> Header<'r> {
     /// two lines",3,Paid         it has all cells too, but the first one ends a quoted text
     /// ```
     pub(crate) fn is_whole_record(&self, line: &str) -> bool {
-        if self.count_cells(line) != Ok(self.columns.len()) {
+        if !self.has_all_cells(line) {
             return false;
         }
 
-        // These pieces keep their quotes, unlike the cells of `visit_cells`.
-        let mut pieces = line.split(self.dialect.separator);
+        // These pieces keep their quotes, unlike the cells of the splitter.
+        let mut pieces = line.split(char::from(self.separator()));
         let ends_quoted_text = pieces.clone().next().is_some_and(|first| first.ends_with('"'));
         !ends_quoted_text && pieces.any(|piece| self.is_state_or_command(piece))
     }
@@ -151,9 +159,9 @@ impl<'r> Header<'r> {
         let mut members = Vec::new();
         let mut equals_header = true;
         let is_wanted = |index: usize| self.is_read.get(index).is_some_and(|is_read| *is_read || takes_all);
-        let count = visit_cells(line, self.dialect, is_wanted, |index, cell| {
+        let count = self.splitter.visit(line, is_wanted, |index, cell| {
             let name = &self.columns[index];
-            equals_header = equals_header && cell.text().trim_matches(['\u{feff}', ' ']) == name;
+            equals_header = equals_header && cell.text().trim_matches(' ') == name;
             members.push((Cow::from(name), cell));
         });
 
@@ -163,7 +171,7 @@ impl<'r> Header<'r> {
                 Ok(if repeats_header { None } else { Some(Members(members)) })
             }
             Ok(count) => Err(format!("it has {count} cells, and the header has {}", self.columns.len())),
-            Err(Misquoted::Open(_)) => Err("a quote is not closed".to_owned()),
+            Err(Misquoted::Open) => Err("a quote is not closed".to_owned()),
             Err(Misquoted::Partly(index)) => Err(format!("cell {} is only partly in quotes", index + 1)),
         }
     }
@@ -173,14 +181,14 @@ impl<'r> Header<'r> {
         let mut members = Vec::new();
         let add = |index: usize, cell| members.push((Cow::from(&self.columns[index]), cell));
         let is_wanted = |index: usize| self.columns.get(index).is_some_and(|name| is_wanted(name));
-        visit_cells(line.trim_end_matches(['\r', '\n']), self.dialect, is_wanted, add).ok()?;
+        self.splitter.visit(line.trim_end_matches(['\r', '\n']), is_wanted, add).ok()?;
         Some(Members(members))
     }
 
     /// Returns true for an empty row, a ruler such as `---+---` or `|:---|`, and the number of rows as `psql`, `sqlcmd`
     /// and `mysql` print it.
     fn only_shapes_table(&self, line: &str) -> bool {
-        let separator = self.dialect.separator;
+        let separator = char::from(self.separator());
         let is_ruler =
             line.chars().all(|character| character == separator || matches!(character, ' ' | '-' | '+' | ':' | '"'));
         let is_count = || line.trim_start_matches('(').trim_start_matches(char::is_numeric).starts_with(" row");

@@ -1,6 +1,6 @@
 //! Splits a log into records: its lines, or the elements of JSON arrays.
 //!
-//! A *record* is here a piece of bytes that is not decoded yet.
+//! A *record* is here a piece of bytes that should be UTF-8. One that is not makes only its own line unreadable.
 //!
 //! The caller numbers the records by counting them. So a record over several lines, such as an indented object or a
 //! quoted cell, is followed by one empty record for each further line. The elements of an array count one each.
@@ -8,10 +8,13 @@
 mod array;
 mod csv_lines;
 
+pub(crate) use array::DamagedArray;
 pub(crate) use csv_lines::table;
 
 use super::csv::Header;
 use super::gzip::Expanded;
+use encoding_rs::Encoding;
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use std::io::{self, BufRead, BufReader, Read};
 
 /// The greatest length of a record in bytes.
@@ -24,16 +27,6 @@ pub(crate) const MAX_TITLE_LINES: usize = 10;
 type ReadHeader<'a> = &'a dyn Fn(&[u8], bool) -> Option<Header<'a>>;
 
 const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
-
-/// The first bytes of formats that are not read, each with its description.
-const FORMATS: [(&[u8], &str); 6] = [
-    (b"PK\x03\x04", "a zip archive, or a workbook such as xlsx; unpack it, or save it as CSV"),
-    (b"\xd0\xcf\x11\xe0", "a workbook of Excel; save it as CSV"),
-    (b"PAR1\x15", "Parquet; export it as CSV"),
-    (b"SQLite format 3\0", "a database of SQLite; export the table as CSV"),
-    (b"%PDF-", "a PDF document"),
-    (b"BZh91AY", "compressed with bzip2; expand it"),
-];
 
 /// The way in which a record ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,14 +46,43 @@ pub(crate) fn read(
     header_of: ReadHeader,
     each: &mut dyn FnMut(&[u8], RecordEnd),
 ) -> io::Result<()> {
-    let mut magic = Vec::new();
-    log.by_ref().take(2).read_to_end(&mut magic)?;
-    let mut log = magic.as_slice().chain(log);
-    if magic == GZIP_MAGIC {
-        split(&mut BufReader::new(Expanded::new(log)), header_of, each)
+    let start = first_bytes(&mut log)?;
+    let mut log = start.as_slice().chain(log);
+    if start.starts_with(&GZIP_MAGIC) {
+        transcode(&mut Expanded::new(log), header_of, each)
     } else {
-        split(&mut log, header_of, each)
+        transcode(&mut log, header_of, each)
     }
+}
+
+/// Reads the bytes that can be the mark of gzip or UTF-16.
+fn first_bytes(log: &mut dyn Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    log.take(2).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Splits a log as UTF-8 without a byte order mark.
+fn transcode(log: &mut dyn Read, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let start = first_bytes(log)?;
+    let decoder = DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(start.chain(log));
+    let mut text = BufReader::new(decoder);
+
+    let is_utf_16 = Encoding::for_bom(&start).is_some();
+    if !is_utf_16 {
+        return split(&mut text, header_of, each);
+    }
+    split(&mut text, header_of, &mut |record, end| each(&without_replacements(record), end))
+}
+
+/// Puts an invalid byte for each replacement character. The decoder writes that for all invalid UTF-16, so two damaged
+/// keys could pass for one.
+fn without_replacements(record: &[u8]) -> Vec<u8> {
+    const INVALID_BYTE: u8 = 0xff;
+
+    let text = String::from_utf8_lossy(record);
+    let valid_parts: Vec<&[u8]> = text.split(char::REPLACEMENT_CHARACTER).map(str::as_bytes).collect();
+    valid_parts.join(&INVALID_BYTE)
 }
 
 /// Calls `each` with the elements of the arrays at the start of a log, and then with its lines.
@@ -68,8 +90,7 @@ fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(
     let mut start = beginning(log)?;
     // The first two visible characters tell an array from a line such as `[info] started`.
     while matches!(start.visible[..], [b'[', b'{' | b']']) {
-        let after_bracket = &start.visible[1..];
-        array::elements(after_bracket.chain(&mut log), each)?;
+        array::elements(&mut start.bytes.chain(&mut log), each)?;
         start = beginning(log)?;
         // The line end after an array is no line of its own.
         start.bytes = start.bytes.trim_ascii_start().to_vec();
@@ -84,21 +105,12 @@ struct Lookahead {
     visible: Vec<u8>,
 }
 
-/// Reads up to the second visible character. Fails for an encoding or a compression that is not supported.
+/// Reads up to the second visible character.
 fn beginning(mut log: &mut dyn BufRead) -> io::Result<Lookahead> {
     let mut start = Vec::new();
     let mut visible = Vec::new();
     while visible.len() < 2 && start.len() < LONGEST && (&mut log).take(1).read_to_end(&mut start)? == 1 {
-        match start[..] {
-            [0xff, 0xfe] | [0xfe, 0xff] => return Err(io::Error::other("it is UTF-16; convert it to UTF-8")),
-            _ if start == GZIP_MAGIC => return Err(io::Error::other("it is compressed twice; pipe it through `zcat`")),
-            // Zstandard and xz.
-            [b'(', 0xb5] | [0xfd, b'7'] => return Err(io::Error::other("it is compressed, not with gzip; expand it")),
-            // The byte order mark of UTF-8 is dropped.
-            [0xef] | [0xef, 0xbb] => {}
-            [0xef, 0xbb, 0xbf] => start.clear(),
-            _ => visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace())),
-        }
+        visible.extend(start.last().filter(|byte| !byte.is_ascii_whitespace()));
     }
     Ok(Lookahead { bytes: start, visible })
 }
@@ -116,10 +128,6 @@ fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8
         }
 
         let is_first = tried_as_header == 0;
-        if is_first && let Some((_, format)) = FORMATS.iter().find(|(start, _)| bytes.starts_with(start)) {
-            return Err(io::Error::other(format!("it is {format}")));
-        }
-
         if tried_as_header < MAX_TITLE_LINES && !bytes.trim_ascii().is_empty() {
             let header = header_of(&bytes, is_first);
             // Only LF ends a record. So if lines end with CR alone, one record has many of them, with CRs inside. It

@@ -66,7 +66,7 @@ impl LogReader<'_> {
 
         // The line is decoded only to learn its row.
         let decoded = self.decode_text(number, &String::from_utf8_lossy(bytes))?;
-        let words = "it is not UTF-8: convert the log, for example with `iconv`";
+        let words = "it is not UTF-8 text: convert the log, for example with `iconv`";
         Some(Err(Problem::about(row_of(self.setup.system, decoded), words.to_owned())))
     }
 

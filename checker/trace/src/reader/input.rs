@@ -16,7 +16,7 @@ use super::LogReader;
 use crate::follow::LogFinding;
 use crate::read::csv::Header;
 use crate::read::reading::Reading;
-use crate::read::records::{self, RecordEnd};
+use crate::read::records::{self, DamagedArray, RecordEnd};
 use selvedge_engine::progress::Watch;
 use std::io::{self, BufRead, ErrorKind};
 
@@ -71,8 +71,8 @@ impl<'a> LogReader<'a> {
         match read {
             // An interruption cuts compressed data, which is no fault of the log.
             _ if watch.is_interrupted() => self.coverage.stop = Some(self.interruption(last_checked)),
-            // The data ends too early, as a truncated gzip file does, but after some valid lines.
-            Err(error) if error.kind() == ErrorKind::UnexpectedEof && self.traced.read > 0 => {
+            // The data ends too early, as a truncated gzip file or a damaged array does, but after some valid lines.
+            Err(error) if ends_data(&error) && self.traced.read > 0 => {
                 self.coverage.stop = Some(format!("the log is cut after line {last_checked}"));
                 self.search.findings.push(LogFinding::unchecked(last_number + 1, error.to_string()));
                 self.settle(last_checked, notify);
@@ -174,4 +174,9 @@ impl<'a> LogReader<'a> {
         }
         reached
     }
+}
+
+/// Returns true if an error hides the rest of the log, and casts no doubt on the lines before it.
+fn ends_data(error: &io::Error) -> bool {
+    error.kind() == ErrorKind::UnexpectedEof || matches!(error.get_ref(), Some(cause) if cause.is::<DamagedArray>())
 }

@@ -3,12 +3,15 @@
 use super::key_text;
 use crate::findings::Traced;
 use crate::findings::summary::FindingClass;
+use csv::{QuoteStyle, Terminator, Writer, WriterBuilder};
 use selvedge_engine::checklist::Finding;
 
 /// The findings of the lines, and then the checks that are not established.
 #[must_use]
 pub fn csv(traced: &Traced) -> String {
-    let mut out = String::from("line,finding,entity,key,kind,fields,detail\r\n");
+    let header = b"line,finding,entity,key,kind,fields,detail\r\n".to_vec();
+    let mut out =
+        WriterBuilder::new().quote_style(QuoteStyle::NonNumeric).terminator(Terminator::CRLF).from_writer(header);
 
     for entry in traced.summary.findings.iter().flatten() {
         let finding = match entry.finding {
@@ -34,23 +37,25 @@ pub fn csv(traced: &Traced) -> String {
         };
         push_line(&mut out, ["", finding, "", "", &entry.subject, "", entry.finding.detail()]);
     }
-    out
+
+    _ = out.flush();
+    String::from_utf8_lossy(out.get_ref()).into_owned()
 }
 
-fn push_line(out: &mut String, cells: [&str; 7]) {
-    out.push_str(&cells.map(cell).join(","));
-    out.push_str("\r\n");
+fn push_line(out: &mut Writer<Vec<u8>>, cells: [&str; 7]) {
+    // Writing to memory cannot fail.
+    _ = out.write_record(cells.map(without_formulas));
 }
 
-/// A text as a cell. An apostrophe keeps a spreadsheet from taking it for a formula.
-fn cell(text: &str) -> String {
-    if text.is_empty() || text.parse::<i64>().is_ok_and(|number| number.to_string() == text) {
+/// Puts an apostrophe wherever a spreadsheet would take the rest of a text for a formula.
+fn without_formulas(text: &str) -> String {
+    if text.parse::<i64>().is_ok_and(|number| number.to_string() == text) {
         return text.to_owned();
     }
 
     // A formula can start wherever a cell can. A spreadsheet that expects `;` as the separator begins a cell after it,
-    // whatever the quotes say, so `a;=1` becomes `"a;'=1"`. Spaces and quotes may come before the formula.
-    let mut cell = String::from('"');
+    // whatever the quotes say, so `a;=1` becomes `a;'=1`. Spaces and quotes may come before the formula.
+    let mut cell = String::new();
     let mut may_start_formula = true;
     for character in text.chars() {
         if may_start_formula && "=+-@＝＋－＠".contains(character) {
@@ -58,11 +63,7 @@ fn cell(text: &str) -> String {
         }
         may_start_formula = matches!(character, ';' | '\t' | '\r' | '\n')
             || (may_start_formula && (character.is_whitespace() || character == '"'));
-
-        if character == '"' {
-            cell.push('"');
-        }
         cell.push(character);
     }
-    cell + "\""
+    cell
 }

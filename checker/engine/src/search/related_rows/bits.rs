@@ -1,4 +1,7 @@
 //! Sets of bits without a limit on their size.
+//!
+//! These sets are compared and sorted, and have no fixed length. `fixedbitset` takes two sets with the same bits for
+//! different if their lengths differ.
 
 /// A set of bits. Its last word is never 0, so equal sets have equal words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

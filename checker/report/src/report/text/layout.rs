@@ -1,7 +1,11 @@
 //! Colours and line breaks of a text report.
+//!
+//! The five colour codes are written out. `anstyle` would write two sequences for a bold colour, and the playground
+//! reads one for each piece of text.
 
 use super::Page;
 use crate::report::code_spans;
+use crate::report::wrapping::wrap_words;
 use crate::verdict::Verdict;
 
 /// A space at which lines are not broken.
@@ -69,21 +73,8 @@ impl Page {
     /// Writes one line, and breaks it between words if it is too long.
     fn wrapped_line(&mut self, indent: usize, text: &str) {
         let limit = self.style.width.max(MIN_WIDTH);
-        let mut used = indent;
-        self.out.extend(std::iter::repeat_n(' ', indent));
-        for (index, word) in text.split(' ').enumerate() {
-            let length = shown_length(word);
-            if index > 0 && used + 1 + length > limit {
-                self.out.push('\n');
-                self.out.extend(std::iter::repeat_n(' ', indent + HANGING_INDENT));
-                used = indent + HANGING_INDENT;
-            } else if index > 0 {
-                self.out.push(' ');
-                used += 1;
-            }
-            self.out.push_str(&word.replace(NO_BREAK, " "));
-            used += length;
-        }
+        let indented = " ".repeat(indent) + text;
+        self.out.push_str(&wrap_words(&indented, limit, indent + HANGING_INDENT).replace(NO_BREAK, " "));
         self.out.push('\n');
     }
 }
@@ -98,29 +89,4 @@ pub(super) fn unbroken_code(text: &str) -> String {
 
 fn unbroken(text: &str) -> String {
     text.replace(' ', &NO_BREAK.to_string())
-}
-
-/// The width of a word, without the escape sequences for colours, which run from `\x1b` to the next `m`.
-fn shown_length(word: &str) -> usize {
-    let mut length = 0;
-    let mut in_escape = false;
-    for c in word.chars() {
-        match (in_escape, c) {
-            (false, '\x1b') => in_escape = true,
-            (true, 'm') => in_escape = false,
-            (false, _) => length += 1,
-            (true, _) => {}
-        }
-    }
-    length
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn colours_take_no_columns() {
-        assert_eq!(shown_length("\x1b[1;32mholds\x1b[0m"), 5);
-    }
 }

@@ -14,6 +14,8 @@
 //! | `tables` | chooses the columns |
 //! | `null_space` | finds the factors of the equations |
 //! | `writing` | turns the factors into a condition |
+//!
+//! `num-integer` has the greatest common divisor, but adds three crates and a CPU second to the first build of a test.
 
 mod null_space;
 mod tables;

@@ -1,59 +1,48 @@
-//! Splits a JSON array into its elements. Unlike a JSON parser, it continues after an invalid one.
+//! Splits a JSON array into its elements, without holding more than one.
 
 use super::{LONGEST, RecordEnd};
-use std::io::{self, BufRead};
+use serde::de::{Deserializer, SeqAccess, Visitor};
+use serde_json::value::RawValue;
+use std::io::{self, Read};
+use std::{error, fmt};
 
-/// Calls `each` with every element up to the end of an array, whose `[` has been read.
-pub(super) fn elements(log: impl BufRead, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
-    let mut element = Vec::new();
-    let mut scanner = Scanner { depth: 0, place: Place::OutsideString };
-    for byte in log.bytes() {
-        let byte = byte?;
-        if !scanner.is_end_of_element(byte) {
-            scanner.advance(byte);
-            if element.len() < LONGEST {
-                element.push(byte);
+/// The fault at which an array stops being JSON. The elements before it have been read.
+#[derive(Debug)]
+pub(crate) struct DamagedArray(serde_json::Error);
+
+impl fmt::Display for DamagedArray {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "its JSON array is cut or damaged: {} of that array", self.0)
+    }
+}
+
+impl error::Error for DamagedArray {}
+
+/// Calls `each` with every element of the array with which a log begins, and reads no further than its `]`.
+pub(super) fn elements(log: &mut dyn Read, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+    let read = serde_json::Deserializer::from_reader(log).deserialize_seq(EachElement(each));
+    read.map_err(|error| if error.is_io() { error.into() } else { io::Error::other(DamagedArray(error)) })
+}
+
+struct EachElement<'a>(&'a mut dyn FnMut(&[u8], RecordEnd));
+
+impl<'de> Visitor<'de> for EachElement<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an array")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut array: A) -> Result<(), A::Error> {
+        let Self(each) = self;
+        while let Some(element) = array.next_element::<Box<RawValue>>()? {
+            let bytes = element.get().as_bytes();
+            if bytes.len() < LONGEST {
+                each(bytes, RecordEnd::Whole);
+            } else {
+                each(&bytes[..LONGEST], RecordEnd::TooLong);
             }
-            continue;
         }
-
-        each(&element, if element.len() < LONGEST { RecordEnd::Whole } else { RecordEnd::TooLong });
-        if byte == b']' {
-            return Ok(());
-        }
-        element.clear();
-    }
-    each(&element, RecordEnd::Cut);
-    Ok(())
-}
-
-/// The position within an element.
-struct Scanner {
-    /// The number of its objects and arrays that are open.
-    depth: u64,
-    place: Place,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Place {
-    OutsideString,
-    InString,
-    AfterBackslash,
-}
-
-impl Scanner {
-    fn is_end_of_element(&self, byte: u8) -> bool {
-        self.place == Place::OutsideString && self.depth == 0 && matches!(byte, b',' | b']')
-    }
-
-    fn advance(&mut self, byte: u8) {
-        match (self.place, byte) {
-            (Place::OutsideString, b'{' | b'[') => self.depth += 1,
-            (Place::OutsideString, b'}' | b']') => self.depth = self.depth.saturating_sub(1),
-            (Place::OutsideString, b'"') | (Place::AfterBackslash, _) => self.place = Place::InString,
-            (Place::InString, b'\\') => self.place = Place::AfterBackslash,
-            (Place::InString, b'"') => self.place = Place::OutsideString,
-            (Place::OutsideString | Place::InString, _) => {}
-        }
+        Ok(())
     }
 }

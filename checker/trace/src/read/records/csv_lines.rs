@@ -1,6 +1,7 @@
 //! Splits the lines below the header of a CSV file into records. A quoted cell may continue over several lines.
 //!
-//! Lines are joined only if they make one whole record, so a stray quote harms only its own line. With the header
+//! Lines are joined only if they make one whole record, so a stray quote harms only its own line. The parser alone would
+//! let it take in all lines up to the next quote, and hide their faults. With the header
 //! `note,id,state`, the first two of these lines are one record, and the others are one each:
 //!
 //! ```text
@@ -11,82 +12,96 @@
 //! ```
 
 use super::{LONGEST, RecordEnd, next_line};
-use crate::read::cells::Misquoted;
 use crate::read::csv::Header;
-use std::collections::VecDeque;
+use csv_core::{ReadRecordResult, Reader, ReaderBuilder, Terminator};
 use std::io::{self, BufRead};
 
 /// Calls `each` with every record, and with an empty one for each further line of a record. So there is one call for
 /// each line, by which the caller can number them.
 pub(crate) fn table(log: &mut impl BufRead, header: &Header, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
-    let mut lines = Lines { log, ahead: VecDeque::new() };
-    let mut record = Vec::new();
+    let parser = ReaderBuilder::new().delimiter(header.separator()).terminator(Terminator::Any(b'\n')).build();
+    let mut held = HeldLines { header, parser, lines: Vec::new(), length: 0 };
+    let mut line = Vec::new();
+
     loop {
-        record.clear();
-        let mut end = lines.append_next(&mut record)?;
-        if record.is_empty() {
-            return Ok(());
-        }
+        line.clear();
+        let end = match next_line(log, &mut line) {
+            Ok(end) if !line.is_empty() => end,
+            ended => {
+                held.pass_on(each);
+                return ended.map(drop);
+            }
+        };
 
-        let further = if record.contains(&b'"') { count_further_lines(&mut lines, header, &record)? } else { 0 };
-        for _ in 0..further {
-            end = lines.append_next(&mut record)?;
+        if held.has_stray_quote_before(&line) {
+            held.pass_on_singly(each);
         }
-        each(&record, end);
-        (0..further).for_each(|_| each(&[], RecordEnd::Whole));
+        if held.lines.is_empty() && !line.contains(&b'"') {
+            each(&line, end);
+        } else if held.add(&line, end) == Quote::Closed {
+            held.pass_on(each);
+        }
     }
 }
 
-/// Counts the lines over which quoted cells continue the `first` one. That is 0 unless they make one whole record.
-fn count_further_lines(lines: &mut Lines<impl BufRead>, header: &Header, first: &[u8]) -> io::Result<usize> {
-    // `Open` has the index of the cell whose quote is not closed, which is the number of cells before it.
-    let Err(Misquoted::Open(mut closed_cells)) = header.count_cells(&String::from_utf8_lossy(first)) else {
-        return Ok(0);
-    };
-    let mut length = first.len();
-    let mut further = 0;
-
-    while closed_cells < header.columns.len() {
-        let line = String::from_utf8_lossy(lines.peek(further)?);
-        length += line.len();
-        further += 1;
-        // If the log ends, or a line is a record by itself, the open quote was a stray one.
-        if line.is_empty() || length > LONGEST || header.is_whole_record(&line) {
-            break;
-        }
-
-        // The line begins inside the open cell, so it is read with a quote before it.
-        match header.count_cells(&format!("\"{line}")) {
-            Err(Misquoted::Open(more)) => closed_cells += more,
-            Ok(more) if closed_cells + more == header.columns.len() => return Ok(further),
-            Ok(_) | Err(Misquoted::Partly(_)) => break,
-        }
-    }
-    Ok(0)
+/// The state of the last quote at the end of a line.
+#[derive(PartialEq, Eq)]
+enum Quote {
+    Open,
+    Closed,
 }
 
-/// The lines of a log, with a way to look ahead. After its end, they are empty.
-struct Lines<R> {
-    log: R,
-    /// The lines that were only looked at so far.
-    ahead: VecDeque<(Vec<u8>, RecordEnd)>,
+/// The lines since a quote was opened.
+struct HeldLines<'h> {
+    header: &'h Header<'h>,
+    parser: Reader,
+    lines: Vec<(Vec<u8>, RecordEnd)>,
+    /// The number of bytes in all lines.
+    length: usize,
 }
 
-impl<R: BufRead> Lines<R> {
-    fn append_next(&mut self, record: &mut Vec<u8>) -> io::Result<RecordEnd> {
-        let Some((line, end)) = self.ahead.pop_front() else { return next_line(&mut self.log, record) };
-        record.extend(line);
-        Ok(end)
+impl HeldLines<'_> {
+    /// Returns true if the next line cannot continue the open quote.
+    fn has_stray_quote_before(&self, line: &[u8]) -> bool {
+        !self.lines.is_empty()
+            && (self.length + line.len() > LONGEST || self.header.is_whole_record(&String::from_utf8_lossy(line)))
     }
 
-    /// The line that comes after this number of others.
-    fn peek(&mut self, skipped: usize) -> io::Result<&[u8]> {
-        while self.ahead.len() <= skipped {
-            let mut line = Vec::new();
-            let end = next_line(&mut self.log, &mut line)?;
-            self.ahead.push_back((line, end));
+    fn add(&mut self, line: &[u8], end: RecordEnd) -> Quote {
+        self.lines.push((line.to_vec(), end));
+        self.length += line.len();
+
+        // The parser knows no padding, and would not see a quote behind it. Spaces do not move the end of a record.
+        let visible: Vec<u8> = line.iter().copied().filter(|byte| *byte != b' ' || !self.header.is_padded()).collect();
+        let mut rest = &visible[..];
+        while !rest.is_empty() {
+            // The cells are not needed yet, so they overwrite each other.
+            let (result, read, ..) = self.parser.read_record(rest, &mut [0; 256], &mut [0; 32]);
+            if result == ReadRecordResult::Record {
+                return Quote::Closed;
+            }
+            rest = &rest[read..];
         }
-        let (line, _) = &self.ahead[skipped];
-        Ok(line)
+        Quote::Open
+    }
+
+    /// Passes the lines on as one record if they make a whole one, and else singly.
+    fn pass_on(&mut self, each: &mut dyn FnMut(&[u8], RecordEnd)) {
+        if let [_, .., (_, end)] = self.lines[..] {
+            let record: Vec<u8> = self.lines.iter().flat_map(|(line, _)| line).copied().collect();
+            if self.header.has_all_cells(&String::from_utf8_lossy(&record)) {
+                self.lines.fill((Vec::new(), RecordEnd::Whole));
+                self.lines[0] = (record, end);
+            }
+        }
+        self.pass_on_singly(each);
+    }
+
+    fn pass_on_singly(&mut self, each: &mut dyn FnMut(&[u8], RecordEnd)) {
+        for (line, end) in self.lines.drain(..) {
+            each(&line, end);
+        }
+        self.length = 0;
+        self.parser.reset();
     }
 }

@@ -1,4 +1,6 @@
 //! Arithmetic on vectors of integers.
+//!
+//! `num-integer` has the greatest common divisor, but adds three crates and a CPU second to the first build of a test.
 
 /// Coordinates that are missing at the end are 0.
 pub(super) type Vector = Vec<i64>;

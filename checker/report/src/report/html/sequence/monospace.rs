@@ -1,5 +1,8 @@
 //! Measures and wraps text in the monospaced font of the diagram.
 
+use crate::report::wrapping::at_spaces;
+use std::borrow::Cow;
+
 /// The width of a character, in tenths of a pixel.
 const CHAR_TENTHS: usize = 74;
 
@@ -23,24 +26,11 @@ pub(super) fn shortened(name: &str, max_chars: usize) -> String {
 
 /// Wraps a text between words, and inside a word that is longer than a line.
 pub(super) fn wrapped(content: &str, max_chars: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in content.split_whitespace() {
-        let mut rest: Vec<char> = word.chars().collect();
-        if let Some(line) = lines.last_mut()
-            && line.chars().count() + 1 + rest.len() <= max_chars
-        {
-            line.push(' ');
-            line.extend(rest);
-            continue;
-        }
-        while rest.len() > max_chars {
-            let tail = rest.split_off(max_chars);
-            lines.push(rest.into_iter().collect());
-            rest = tail;
-        }
-        lines.push(rest.into_iter().collect());
+    let words: Vec<&str> = content.split_whitespace().collect();
+    if words.is_empty() {
+        return Vec::new();
     }
-    lines
+    textwrap::wrap(&words.join(" "), at_spaces(max_chars)).into_iter().map(Cow::into_owned).collect()
 }
 
 #[cfg(test)]
