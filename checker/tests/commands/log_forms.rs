@@ -310,6 +310,15 @@ fn a_damaged_array_never_passes_and_keeps_the_faults_before_the_damage() {
 }
 
 #[test]
+fn lines_may_end_with_cr_alone() {
+    let [packed, sent] = rows("", 6);
+    let table = format!("code,weight,fragile,note,sent_at,state\r{}\r{}", csv(&packed, ","), csv(&sent, ","));
+    for (log, line) in [(table, 3), (format!("{packed}\r{sent}\r"), 2)] {
+        assert_eq!(traced_parcels(log.as_bytes()).unexplained.map(|(line, _)| line), Some(line), "{log}");
+    }
+}
+
+#[test]
 fn a_padded_table_may_have_a_cell_over_several_lines() {
     let log = "code, weight, fragile, note, state\np, 5, t, \"a, \"\"b\"\"\nc\" , Packed\n";
     let found = traced_parcels(log.as_bytes());

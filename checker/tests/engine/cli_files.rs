@@ -31,7 +31,7 @@ fn errors_of_declarations_have_a_position() {
         ("blank.life", "// nothing\n\n".to_owned(), &["error[syntax]", "blank.life:"]),
         ("bracket.life", "context a {".to_owned(), &["error[syntax]", "bracket.life:1:11"]),
         ("quote.life", "context a {\n    \"ä".to_owned(), &["error[syntax]", "quote.life:2:5"]),
-        ("bytes.life", "context \0".to_owned(), &["error[syntax]", "bytes.life:1:9"]),
+        ("bytes.life", "context \u{1}".to_owned(), &["error[syntax]", "bytes.life:1:9"]),
         ("deep.life", "(".repeat(100_000) + &")".repeat(100_000), &["error[nesting_too_deep]", "deep.life:1:129"]),
         (
             "name.life",

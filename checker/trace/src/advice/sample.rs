@@ -53,7 +53,8 @@ impl Sample {
             return (if is_xes { LogFormat::Xes } else { LogFormat::Xml }, Vec::new());
         }
 
-        if !has_records && self.contains("\0") {
+        // A text log that was truncated under its writer has zero bytes too, but only before a line.
+        if !has_records && self.lines.iter().any(|line| line.trim_start_matches('\0').contains('\0')) {
             return (LogFormat::Binary, Vec::new());
         }
 

@@ -43,7 +43,8 @@ fn finding_for_lack_of_valid_lines(traced: &Traced, coverage: &LogCoverage) -> O
 fn why_no_line_is_valid(traced: &Traced, coverage: &LogCoverage) -> String {
     let advice = traced.summary.advice.as_ref();
     let format = advice.map_or(&LogFormat::Unknown, |advice| &advice.format);
-    let first = if matches!(format, LogFormat::ListInObject(_)) { None } else { traced.unreadable.first() };
+    let has_no_lines = matches!(format, LogFormat::ListInObject(_) | LogFormat::Binary);
+    let first = if has_no_lines { None } else { traced.unreadable.first() };
     let Some((_, problem)) = first else {
         if coverage.unselected > 0 {
             return "`--where` selects no line with a record".to_owned();

@@ -95,7 +95,29 @@ fn split(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(
         // The line end after an array is no line of its own.
         start.bytes = start.bytes.trim_ascii_start().to_vec();
     }
-    lines(start.bytes.chain(log), header_of, each)
+
+    let mut log = start.bytes.chain(log);
+    let mut first_line = Vec::new();
+    log.by_ref().take(LONGEST as u64).read_until(b'\n', &mut first_line)?;
+    let mut log = first_line.chain(log);
+    if first_line.contains(&b'\r') && !first_line.ends_with(b"\n") {
+        lines(&mut BufReader::new(CrAsLf(&mut log)), header_of, each)
+    } else {
+        lines(&mut log, header_of, each)
+    }
+}
+
+/// A log whose lines end with CR alone, as in the "CSV (Macintosh)" of spreadsheets, with LF instead.
+struct CrAsLf<'a>(&'a mut dyn Read);
+
+impl Read for CrAsLf<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.read(buffer)?;
+        for byte in buffer[..count].iter_mut().filter(|byte| **byte == b'\r') {
+            *byte = b'\n';
+        }
+        Ok(count)
+    }
 }
 
 /// The bytes that were read to recognise the format.
@@ -116,7 +138,7 @@ fn beginning(mut log: &mut dyn BufRead) -> io::Result<Lookahead> {
 }
 
 /// Calls `each` with every record of a log that is no array. From a header on, it reads the log as CSV.
-fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
+fn lines(mut log: &mut dyn BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
     let mut bytes = Vec::new();
     let mut tried_as_header = 0;
 
@@ -130,12 +152,9 @@ fn lines(mut log: impl BufRead, header_of: ReadHeader, each: &mut dyn FnMut(&[u8
         let is_first = tried_as_header == 0;
         if tried_as_header < MAX_TITLE_LINES && !bytes.trim_ascii().is_empty() {
             let header = header_of(&bytes, is_first);
-            // Only LF ends a record. So if lines end with CR alone, one record has many of them, with CRs inside. It
-            // then passes as a header, or it is the first record and ends with a CR too.
-            let has_inner_cr = bytes.trim_ascii().contains(&b'\r');
-            let is_first_ending_in_cr = is_first && end != RecordEnd::Whole && bytes.ends_with(b"\r");
-            if has_inner_cr && (header.is_some() || is_first_ending_in_cr) {
-                return Err(io::Error::other(r"its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
+            // Lines that end with CR alone would all pass for the names of one header, and so for an empty table.
+            if header.is_some() && bytes.trim_ascii().contains(&b'\r') {
+                return Err(io::Error::other(r"some of its lines end with CR alone; pipe it through `tr '\r' '\n'`"));
             }
 
             tried_as_header += 1;
@@ -199,6 +218,7 @@ mod tests {
             let lines: String = values.iter().map(|value| format!("{value}\r\n")).collect();
             for log in [
                 format!("\u{feff}{lines}"),
+                lines.replace("\r\n", "\r"),
                 lines,
                 json!(values).to_string(),
                 format!("\u{feff} {:#}\n", json!(values)),
