@@ -1,5 +1,6 @@
 //! A declaration with the text it was read from.
 
+mod decoding;
 pub(crate) mod derived;
 pub(crate) mod omissions;
 pub(crate) mod proof_file;
@@ -9,7 +10,8 @@ mod statement;
 pub use derived::{with_bound, with_rules, with_system, without_text};
 pub use omissions::{NextStep, Omissions};
 pub use proof_file::{lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text};
-pub use refusal::{DeclarationError, RefusedDeclaration, examine_text, utf8_text};
+pub use refusal::{DeclarationError, RefusedDeclaration, examine_text};
+pub use decoding::{NotText, decode_text};
 
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
@@ -196,7 +198,7 @@ fn is_rust(path: &str) -> bool {
 
 fn read_text(path: &str) -> Result<String, RefusedDeclaration> {
     let bytes = std::fs::read(path).map_err(|error| format!("cannot read `{path}`: {error}"));
-    let text = bytes.and_then(|bytes| utf8_text(bytes).map_err(|problem| format!("`{path}` {problem}")));
+    let text = bytes.and_then(|bytes| decode_text(&bytes).map_err(|problem| format!("`{path}` {problem}")));
     text.map_err(|message| RefusedDeclaration::unreadable(path, CommandError::usage(message)))
 }
 

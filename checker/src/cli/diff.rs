@@ -10,7 +10,7 @@ use clap::Args;
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::unbounded::{UnboundedOptions, proof_file_problems};
 use selvedge_engine::Options;
-use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::declaration::{CommandError, Declaration, decode_text};
 use selvedge_report::declaration::{proof_path, utf8_text, with_proof_bytes};
 use selvedge_report::verdict::Exit;
 use std::path::{Path, PathBuf};
@@ -76,7 +76,7 @@ fn read_declaration(name: &str, targets: Targets<'_>) -> Result<Declaration, Com
     match name.split_once(':') {
         // A single letter before the colon is the drive of a Windows path.
         Some((revision, path)) if revision.len() > 1 && !Path::new(name).exists() => {
-            let text = utf8_text(file_at_revision(revision, path)?)
+            let text = decode_text(&file_at_revision(revision, path)?)
                 .map_err(|problem| CommandError::usage(format!("`{name}` {problem}")))?;
             let declaration = Declaration::analyse(path, &text, targets.colour, targets.lints)?;
 

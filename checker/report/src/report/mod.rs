@@ -31,6 +31,7 @@ mod scope;
 mod source_line;
 mod text;
 mod time;
+mod wrapping;
 
 pub use cells::{CellReport, CellStatus};
 pub use checklist::{has_final_violation, judged, lacks_example, open_rules};
