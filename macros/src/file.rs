@@ -4,7 +4,7 @@ use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
 use selvedge_spec::diagnostics::render_plain_lex_error;
-use selvedge_spec::internal::{Examined, Extras, examine, render_plain_problem};
+use selvedge_spec::internal::{Examined, examine, render_plain_problem};
 use selvedge_spec::{Spans, source};
 use std::path::Path;
 use std::{env, fs};
@@ -41,15 +41,15 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
     let expand_errors = |messages: Vec<String>| -> TokenStream {
         messages.iter().map(|message| compile_error(name.span(), message)).collect()
     };
-    let (system, extras, messages) = match with_line_numbers(|| check(path, text)) {
+    let (system, messages) = match with_line_numbers(|| check(path, text)) {
         Ok(checked) => checked,
         Err(message) => return expand_errors(vec![message]),
     };
     // The compiler does not know locations in the file, so all names get the location of the macro call.
     let spans = Spans::default();
     let expanded = match &system {
-        Some(system) if messages.is_empty() => expand::expand(system, &extras, &spans, runtime),
-        Some(system) => expand::expand_skeleton(system, &extras, &spans, runtime),
+        Some(system) if messages.is_empty() => expand::expand(system, &spans, runtime),
+        Some(system) => expand::expand_skeleton(system, &spans, runtime),
         None => TokenStream::new(),
     };
     let errors = expand_errors(messages);
@@ -60,11 +60,11 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
 /// the file.
 ///
 /// The result contains no tokens, which would not outlive [`with_line_numbers`].
-fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Extras, Vec<String>), String> {
+fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
     let found = source::declarations(text, false).map_err(|error| render_plain_lex_error(&error, text, path))?;
-    let Examined { analysis, extras, problems, .. } = examine(found.into_iter().collect(), true);
+    let Examined { analysis, problems, .. } = examine(found.into_iter().collect(), true);
     let messages = problems.iter().map(|problem| render_plain_problem(problem, &analysis.spans, text, path)).collect();
-    Ok((analysis.system, extras, messages))
+    Ok((analysis.system, messages))
 }
 
 /// Runs a function with the tokens of `proc_macro2` instead of the compiler's. Only they have line numbers for a text

@@ -9,13 +9,13 @@ use selvedge_spec::{Analysis, Spans};
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.
 pub(crate) fn expand_inline(declaration: TokenStream, runtime: &Runtime) -> TokenStream {
-    let Examined { analysis: Analysis { system, spans, .. }, extras, problems, .. } = examine(declaration, true);
+    let Examined { analysis: Analysis { system, spans, .. }, problems, .. } = examine(declaration, true);
     let expand_error = |error: &Problem| compile_error(spans.span(error.at), &render_message(error, &spans));
     let errors: TokenStream = problems.iter().map(expand_error).collect();
     match &system {
-        Some(system) if problems.is_empty() => expand::expand(system, &extras, &spans, runtime),
+        Some(system) if problems.is_empty() => expand::expand(system, &spans, runtime),
         Some(system) => {
-            let skeleton = expand::expand_skeleton(system, &extras, &spans, runtime);
+            let skeleton = expand::expand_skeleton(system, &spans, runtime);
             quote!(#errors #skeleton)
         }
         None => errors,

@@ -4,6 +4,7 @@ mod binding;
 mod bound;
 mod condition;
 mod effect;
+mod machine;
 mod rule;
 mod table;
 
@@ -14,11 +15,11 @@ pub(crate) use condition::{
     Overflow, PathDecl, Quantifier, RecordDecl,
 };
 pub(crate) use effect::{AlsoDecl, AssignDecl, EffectDecl, TargetDecl, ValueDecl};
+pub(crate) use machine::{MachineDecl, SealDecl};
 pub(crate) use rule::{FairDecl, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 pub(crate) use table::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 
-use crate::extras::Extras;
-use crate::ir::{Boundary, Name, SpanId};
+use crate::ir::{Boundary, Name, Role, RustType, SpanId};
 use std::cell::Cell;
 use std::fmt;
 use std::ops::Range;
@@ -46,7 +47,8 @@ pub(crate) struct Context {
     pub(crate) bounds: Vec<BoundDecl>,
     pub(crate) rules: Vec<RuleDecl>,
     pub(crate) outside: Option<OutsideItems>,
-    pub(crate) extras: Extras,
+    /// Present if the declaration has the short form.
+    pub(crate) machine: Option<MachineDecl>,
 }
 
 /// The items of all `outside` blocks. They follow those of the service in each list, and are parsed after them.
@@ -66,11 +68,13 @@ impl Context {
     }
 }
 
-/// Documentation and `#[allow(code, reason = "...")]` before a declared item.
+/// The documentation and the attributes before a declared item.
 #[derive(Debug, Default)]
 pub(crate) struct Attributes {
     pub(crate) docs: String,
     pub(crate) allows: Vec<Allow>,
+    /// The paths in `#[derive(...)]`, each once.
+    pub(crate) derives: Vec<Name>,
 }
 
 /// One `#[allow(code, reason = "...")]`.
@@ -98,7 +102,7 @@ pub(crate) struct ConstDecl {
     pub(crate) value: Operand,
 }
 
-/// `actor name;`, or a list of several after `by`.
+/// `actor name;`
 #[derive(Debug)]
 pub(crate) struct ActorDecl {
     pub(crate) attributes: Attributes,
@@ -150,14 +154,9 @@ pub(crate) struct TypeDecl {
     pub(crate) name: Name,
     pub(crate) kind: TypeDeclKind,
     /// The Rust type, if the parser has translated one to `kind`.
-    pub(crate) rust: Option<RustTypeDecl>,
-}
-
-/// `path like example, example`, with the examples of a known type if the text has none.
-#[derive(Debug)]
-pub(crate) struct RustTypeDecl {
-    pub(crate) path: String,
-    pub(crate) examples: Vec<String>,
+    pub(crate) rust: Option<RustType>,
+    /// True if the parser has declared it for a Rust integer, such as `u8`.
+    pub(crate) is_rust_integer: bool,
 }
 
 #[derive(Debug)]
@@ -247,6 +246,8 @@ pub(crate) enum FromStates {
 pub(crate) struct CommandDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    /// The name of the transitions, in a machine. In a context it equals `name`.
+    pub(crate) written: Name,
     pub(crate) inputs: Vec<FieldDecl>,
     pub(crate) entity: Name,
     pub(crate) key: KeyDecl,
@@ -287,8 +288,9 @@ pub(crate) struct OutcomeDecl {
     pub(crate) effects: Vec<EffectDecl>,
     /// `=> impossible`. The parser has also made a rejection of it.
     pub(crate) impossible: Option<ClaimDecl>,
-    /// True if the translation of a machine has added it.
-    pub(crate) is_implicit: bool,
+    pub(crate) role: Role,
+    /// The states before the arrow of a transition.
+    pub(crate) sources: Option<FromStates>,
     /// True if all effects could be parsed.
     pub(crate) whole: bool,
 }

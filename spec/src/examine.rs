@@ -1,7 +1,6 @@
 //! Reads a declaration: the parser, and then the analysis.
 
 use crate::diagnostics::{Problem, Sink, Spans};
-use crate::extras::Extras;
 use crate::{Analysis, analysis, ast, parse};
 use proc_macro2::TokenStream;
 
@@ -11,8 +10,6 @@ use proc_macro2::TokenStream;
 pub struct Examined {
     /// The part that programs get.
     pub analysis: Analysis,
-    /// The facts that the system does not have.
-    pub extras: Extras,
     /// The problems from which the diagnostics of the analysis are derived.
     pub problems: Vec<Problem>,
 }
@@ -32,7 +29,7 @@ pub fn examine_without_lints(tokens: TokenStream, is_expanded: bool) -> Examined
 fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined {
     let spans = Spans::default();
     let parsed = parse::parse(tokens, &spans, &sink);
-    let extras = parsed.as_ref().map(|(context, _)| context.extras.clone()).unwrap_or_default();
+    let machine = parsed.as_ref().and_then(|(context, _)| context.machine.clone());
     let let_uses = parsed.as_ref().map(|(context, _)| context.let_uses.clone()).unwrap_or_default();
     let (system, uses) = parsed.map_or_else(Default::default, |(context, skipped_words)| {
         let (system, uses) = analysis::check(&context, skipped_words, &sink, is_expanded);
@@ -44,7 +41,7 @@ fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined 
     problems.sort_by_cached_key(|problem| spans.position(problem.at));
     // An error in a constant is found again wherever the constant is used.
     problems.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
-    if let Some(machine) = &extras.machine {
+    if let Some(machine) = &machine {
         for problem in &mut problems {
             problem.message = machine.with_self(&problem.message);
             problem.help = problem.help.as_deref().map(|help| machine.with_self(help));
@@ -52,5 +49,5 @@ fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined 
     }
 
     let diagnostics = problems.iter().map(Problem::released).collect();
-    Examined { analysis: Analysis { system, spans, uses, diagnostics }, extras, problems }
+    Examined { analysis: Analysis { system, spans, uses, diagnostics }, problems }
 }

@@ -11,8 +11,8 @@ use crate::ir::{ActorId, Command, Field, Name, Slot, System, Type, TypeKind, Vie
 pub struct Operation<'s> {
     /// What it does.
     pub action: Action<'s>,
-    /// The only actor that may call it. `None` is every actor.
-    pub actor: Option<ActorId>,
+    /// The actors that may call it. Without any, every actor may.
+    pub by: &'s [ActorId],
     /// The values in its URL, apart from `limit` and `cursor`.
     pub parameters: Vec<UrlParameter<'s>>,
 }
@@ -82,10 +82,10 @@ pub fn operations(system: &System) -> Vec<Operation<'_>> {
     // Only their timers and events send the other commands.
     let commands = system.commands.iter().filter(|command| command.due.is_none() && command.from.is_none());
     let mut operations: Vec<_> = commands
-        .map(|command| Operation { action: Action::Command(command), actor: command.actor, parameters: Vec::new() })
+        .map(|command| Operation { action: Action::Command(command), by: &command.by, parameters: Vec::new() })
         .collect();
     for view in &system.views {
-        let mut add = |action, parameters| operations.push(Operation { action, actor: view.actor, parameters });
+        let mut add = |action, parameters| operations.push(Operation { action, by: &view.by, parameters });
         let parameters = view.query.iter().flat_map(|query| &query.parameters);
         let sent: Vec<_> = parameters.filter(|parameter| system.supplier(parameter).is_none()).collect();
         let action = if view.query.is_some() { Action::Page(view) } else { Action::Rows(view) };

@@ -32,7 +32,6 @@ mod earlier_names;
 mod examine;
 #[cfg(feature = "tools")]
 pub mod export;
-mod extras;
 mod foreign_words;
 #[cfg(feature = "tools")]
 pub mod format;
@@ -84,9 +83,8 @@ pub mod internal {
     pub use crate::diagnostics::plain::render_plain_problem;
     pub use crate::diagnostics::problem::{Problem, ProblemCode};
     #[cfg(feature = "checks")]
-    pub use crate::docgen::transitions::{transition_label, transition_name};
+    pub use crate::docgen::transitions::transition_label;
     pub use crate::examine::{Examined, examine, examine_without_lints};
-    pub use crate::extras::{Extras, Seal, ShortForm};
     #[cfg(feature = "checks")]
     pub use crate::search_condition::parse_lemma;
     pub use crate::storage::related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
@@ -97,13 +95,6 @@ pub mod internal {
     #[cfg(feature = "checks")]
     pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
     pub use selvedge_core::internal::*;
-
-    /// Does the same as [`declare`](crate::declare), and also returns the facts that the system does not have.
-    #[must_use]
-    pub fn declare_with_extras(tokens: proc_macro2::TokenStream) -> (crate::Analysis, Extras) {
-        let Examined { analysis, extras, .. } = examine(tokens, true);
-        (analysis, extras)
-    }
 }
 
 use examine::examine;

@@ -1,7 +1,6 @@
-//! The constructs that `ir` encodes are read back as they were written, and nothing else is taken for them.
+//! The fields of `ir` say what the author wrote, whatever the names and the comments are.
 
-use selvedge_spec::internal::{RuleOrigin, RustType, StepOrigin, TypeOrigin};
-use selvedge_spec::ir::{RuleBody, System};
+use selvedge_spec::ir::{RuleBody, RuleOrigin, System};
 use selvedge_spec::print::Printer;
 use selvedge_spec::{declare, source};
 
@@ -48,7 +47,7 @@ fn a_comment_on_a_type_has_no_meaning() {
         let plain = users("", ty, guard);
         for comment in COMMENTS {
             let commented = users(comment, ty, guard);
-            assert_eq!(TypeOrigin::of(&commented.types[0]), TypeOrigin::of(&plain.types[0]), "{comment}\n{ty}");
+            assert_eq!(commented.types[0].rust, plain.types[0].rust, "{comment}\n{ty}");
             assert_eq!(commented.bounds[0].derived, plain.bounds[0].derived, "{comment}\n{ty}");
             assert!(commented.types[0].docs.contains("`, with values like `"), "{comment}\n{ty}");
         }
@@ -58,9 +57,13 @@ fn a_comment_on_a_type_has_no_meaning() {
 #[test]
 fn a_rust_type_keeps_its_path_its_examples_and_its_sentence() {
     let system = users("/// A place.", "type T = geo::Point like [1], \"a\\nb\";", "");
-    let rust = RustType { path: "geo::Point", examples: vec!["[1]", "\"a\\nb\""] };
-    assert_eq!(TypeOrigin::of(&system.types[0]), TypeOrigin::Rust(rust));
-    assert_eq!(system.types[0].docs, "A place.\n\nThe Rust type `geo::Point`, with values like `[1]` or `\"a\\nb\"`.");
+    let rust = system.types[0].rust.as_ref().expect("a Rust type");
+    assert_eq!(rust.path, "geo::Point");
+    assert_eq!(rust.examples, ["[1]", "\"a\\nb\""]);
+    assert_eq!(
+        system.types[0].description(),
+        "A place.\n\nThe Rust type `geo::Point`, with values like `[1]` or `\"a\\nb\"`."
+    );
 }
 
 #[test]
@@ -83,13 +86,12 @@ fn each_rule_has_its_origin_whatever_the_names() {
     let printer = Printer::new(&system);
     let mut found = Vec::new();
     for rule in &system.rules {
-        let origin = match RuleOrigin::of(rule) {
+        let origin = match rule.origin {
             RuleOrigin::Declared => "declared".to_owned(),
-            RuleOrigin::Until(end) => format!("until {}", printer.expr(end)),
+            RuleOrigin::Until => format!("until {}", printer.expr(rule.end_of_runs().expect("a condition"))),
             RuleOrigin::Impossible => "impossible".to_owned(),
         };
-        let is_every =
-            matches!(&rule.body, RuleBody::Step(it) if matches!(StepOrigin::of(it), StepOrigin::EveryStep(_)));
+        let is_every = matches!(&rule.body, RuleBody::Step(it) if it.covers_absent);
         found.push(format!("{}: {origin}{}", rule.name, if is_every { ", every step" } else { "" }));
     }
 
@@ -103,7 +105,6 @@ fn each_rule_has_its_origin_whatever_the_names() {
     assert_eq!(found, expected);
 }
 
-/// The mark of `every step` is unambiguous only as long as this is an error.
 #[test]
 fn no_other_rule_tests_whether_its_row_exists() {
     let text = "context lamps {

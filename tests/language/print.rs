@@ -104,7 +104,7 @@ fn printed_rules(system: &System) -> String {
 /// The meaning of an outcome, without positions in the text.
 fn meaning(outcome: &Outcome) -> String {
     let sets: Vec<_> = outcome.sets.iter().map(|assignment| (assignment.field, &assignment.value)).collect();
-    let emits = outcome.emits.as_ref().map(|emission| (emission.event, &emission.payload));
+    let emits = outcome.emits.first().map(|emission| (emission.event, &emission.payload));
     format!("{:?} {:?} {sets:?} {:?} {emits:?}", outcome.guard, outcome.effect, outcome.clears)
 }
 

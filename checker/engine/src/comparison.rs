@@ -14,8 +14,7 @@ use crate::report::{Report, Style};
 use crate::rules::Builtin;
 use crate::runs::with_runs;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::{ExemptionOrigin, forbids_outcome};
-use selvedge_spec::ir::{CommandId, ExemptPart, OutcomeId, RuleBody, System};
+use selvedge_spec::ir::{CommandId, OutcomeId, Role, System};
 
 /// The result of a comparison.
 #[derive(Debug, PartialEq, Eq)]
@@ -94,18 +93,11 @@ fn written_outcomes(system: &System) -> Vec<(CommandId, OutcomeId)> {
     let mut outcomes = Vec::new();
     for (index, command) in system.commands.iter().enumerate().filter(|(_, it)| !system.is_outside(it.entity)) {
         let id = CommandId(index);
-        outcomes.extend(command.outcome_ids().filter(|it| is_written(system, id, *it)).map(|outcome| (id, outcome)));
+        outcomes.extend(
+            command.outcome_ids().filter(|it| command.outcome(*it).role == Role::Declared).map(|outcome| (id, outcome)),
+        );
     }
     outcomes
-}
-
-fn is_written(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
-    let mut exemptions = system.exemptions.iter().filter(|it| it.part == ExemptPart::Outcome(id, outcome));
-    let is_implicit = exemptions.any(|it| ExemptionOrigin::of(system, it) == ExemptionOrigin::Implicit);
-    let is_impossible = system.rules.iter().filter(|rule| forbids_outcome(rule)).any(
-        |rule| matches!(&rule.body, RuleBody::Step(body) if body.command == Some(id) && body.outcome == Some(outcome)),
-    );
-    !is_implicit && !is_impossible
 }
 
 /// Returns true for the name of a rule that right code satisfies, whatever the design is.

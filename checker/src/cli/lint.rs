@@ -8,7 +8,7 @@ use selvedge_engine::declaration::{CommandError, Declaration, DeclarationError};
 use selvedge_engine::report::Format;
 use selvedge_engine::support::numbers::{grouped, plural};
 use selvedge_engine::verdict::Exit;
-use selvedge_spec::internal::{Examined, examine, is_machine};
+use selvedge_spec::internal::{Examined, examine};
 use selvedge_spec::ir::System;
 use selvedge_spec::{Code, source};
 
@@ -74,7 +74,7 @@ fn warn_of_macro_errors(declaration: &Declaration) {
 fn contents(declaration: &Declaration) -> String {
     let system = declaration.system.as_declared();
     let rules = plural(system.rules.len(), "rule");
-    let items = if is_machine(system) { items_of_machine(system) } else { items_of_context(system) };
+    let items = if system.is_machine() { items_of_machine(system) } else { items_of_context(system) };
     format!("{}: {items}, {rules}: no errors\n", declaration.path)
 }
 

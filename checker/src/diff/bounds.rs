@@ -3,7 +3,6 @@
 use super::Versions;
 use super::first_worlds::{FirstWorlds, world_outside};
 use super::notes::Notes;
-use selvedge_spec::internal::is_actor_list;
 use selvedge_spec::interpret::{Value, wire};
 use selvedge_spec::ir::{Bound, Literal, System, Type};
 use selvedge_spec::print::Printer;
@@ -95,9 +94,7 @@ impl BoundExtent {
         let delays = system.commands.iter().zip(delay);
         let delays =
             delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(UNLIMITED_DELAY)));
-        // An actor list is the made-up actor of a command with several names after `by`. Only declared actors count.
-        let skews = system.actors.iter().zip(skew).filter(|(actor, _)| !is_actor_list(&actor.name));
-        let skews = skews.map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
+        let skews = system.actors.iter().zip(skew).map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
 
         let index = system.bounds.iter().position(|it| it.name.text == bound.name.text);
         let end = index.and_then(|index| system.end_of_runs(index)).map(|end| Printer::new(system).expr(end));

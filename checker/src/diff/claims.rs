@@ -63,6 +63,7 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         // It follows from the constants, which are compared where they stand.
         clock_start: _,
         // These are in no message.
+        form: _,
         version: _,
         docs: _,
     } = old;

@@ -4,8 +4,8 @@
 //! is the declaration that encodes a value, and the *reader* decodes it.
 
 use super::{Paired, paired};
-use selvedge_spec::internal::{Entering, Legality, RustType};
-use selvedge_spec::ir::{Field, System, Type, TypeKind};
+use selvedge_spec::internal::{Entering, Legality};
+use selvedge_spec::ir::{Field, RustType, System, Type, TypeKind};
 use selvedge_spec::print::Printer;
 
 /// A written type and the type as which it is read, in words and in this order.
@@ -55,7 +55,7 @@ impl<'a> MeaningSearch<'a> {
 
         let written_rust = RustType::of(writer, written);
         let read_rust = RustType::of(reader, read);
-        if let Some(mismatch) = rust_mismatch(written_rust.as_ref(), read_rust.as_ref()) {
+        if let Some(mismatch) = rust_mismatch(written_rust, read_rust) {
             return Some(mismatch);
         }
 
@@ -110,7 +110,7 @@ fn unit(system: &System, ty: &Type) -> String {
 
 /// Names two types, unless each is known to accept all values of the other. `None` stands for a type that is no Rust
 /// type. Only a Rust type knows its values, so no sample can show that another type has the same.
-fn rust_mismatch(written: Option<&RustType<'_>>, read: Option<&RustType<'_>>) -> Option<MismatchWords> {
+fn rust_mismatch(written: Option<&RustType>, read: Option<&RustType>) -> Option<MismatchWords> {
     if is_read_by(written, read) && is_read_by(read, written) {
         return None;
     }
@@ -122,16 +122,16 @@ fn rust_mismatch(written: Option<&RustType<'_>>, read: Option<&RustType<'_>>) ->
     Some((rust_name(written), rust_name(read)))
 }
 
-fn rust_name(rust: Option<&RustType<'_>>) -> String {
+fn rust_name(rust: Option<&RustType>) -> String {
     rust.map_or("a declared type".to_owned(), |rust| format!("`{}`", rust.path))
 }
 
 /// Names a Rust type with the spellings that the generated code accepts.
-fn with_spelling(rust: &RustType<'_>) -> String {
+fn with_spelling(rust: &RustType) -> String {
     format!("`{}` in {} spelling", rust.path, if rust.is_comparable() { "one" } else { "any" })
 }
 
 /// Returns true if the reader has no Rust type, or one that accepts every value of the writer.
-fn is_read_by(writer: Option<&RustType<'_>>, reader: Option<&RustType<'_>>) -> bool {
+fn is_read_by(writer: Option<&RustType>, reader: Option<&RustType>) -> bool {
     reader.is_none_or(|reader| reader.legality(Entering::AnyOf(writer)) == Legality::Legal)
 }

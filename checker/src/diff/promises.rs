@@ -7,7 +7,7 @@ use super::bounds::LimitedClaim;
 use super::notes::Notes;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, covers_bound, paired};
-use selvedge_spec::internal::{actor_names, initial_names};
+use selvedge_spec::internal::initial_names;
 use selvedge_spec::ir::{
     ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, RuleKind, State, System,
     View, ViewField,
@@ -24,9 +24,9 @@ pub(super) struct ActorChange {
 }
 
 impl ActorChange {
-    pub(super) fn of(versions: Versions<'_>, before: Option<ActorId>, after: Option<ActorId>) -> Option<Self> {
-        let before = actor_names(versions.old, before);
-        let after = actor_names(versions.new, after);
+    pub(super) fn of(versions: Versions<'_>, before: &[ActorId], after: &[ActorId]) -> Option<Self> {
+        let before = versions.old.actor_names(before);
+        let after = versions.new.actor_names(after);
         let keeps_all = before.iter().all(|name| after.contains(name));
         if keeps_all && before.len() == after.len() {
             return None;
@@ -44,11 +44,11 @@ fn actors_text(names: &[&str]) -> String {
 
 /// Compares who sends a command.
 pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, notes: &mut Notes) {
-    if let Some(change) = ActorChange::of(versions, before.actor, after.actor) {
+    if let Some(change) = ActorChange::of(versions, &before.by, &after.by) {
         let what = format!("`{}` was issued by {} and is now issued by {}", before.name, change.before, change.after);
         // More actors are harmless, unless a timer or a message sends the command. Each actor has its own clock, and
         // that of a new one may be further from the true time.
-        notes.add(change.excludes || (after.actor.is_some() && runs_unasked(after)), what, None);
+        notes.add(change.excludes || (!after.by.is_empty() && runs_unasked(after)), what, None);
     }
 
     let old_sender = sender(before);
@@ -113,7 +113,7 @@ pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity,
         name,
         states,
         initial: _,
-        more_initial: _,
+        derives: _,
         resettable,
         moves: _,
         key: _,
@@ -161,7 +161,7 @@ pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity,
 }
 
 fn initial_wire_names(entity: &Entity) -> BTreeSet<&str> {
-    entity.initial_states().map(|id| entity.state(id).wire.as_str()).collect()
+    entity.initial.iter().map(|id| entity.state(*id).wire.as_str()).collect()
 }
 
 /// Returns true if clients may rely on a row staying in the state with this wire name. `final` is not enough for
@@ -184,7 +184,7 @@ fn transitions(entity: &Entity) -> BTreeSet<(&str, &str)> {
 
 pub(super) fn view(view: &Paired<'_, View>, notes: &mut Notes) {
     // Other modules compare the rest: `behaviour` the rows and each column's source, `requests` the actor and query.
-    let View { name, fields, freshness, entity: _, filter: _, docs: _, actor: _, query: _ } = view.item();
+    let View { name, fields, freshness, entity: _, filter: _, docs: _, by: _, query: _ } = view.item();
     let after = match view {
         Paired::Removed(_) => return notes.breaks(format!("the view `{name}` is removed"), None),
         Paired::Added(_) => return notes.fits(format!("the view `{name}` is new"), None),

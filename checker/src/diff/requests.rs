@@ -74,7 +74,7 @@ fn supplied_places(system: &System, input: &Field) -> BTreeSet<SuppliedPlace> {
 /// Compares who reads a view, and the order, the filter and the parameters of its pages.
 pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View, notes: &mut Notes) {
     let view = format!("the view `{}`", before.name);
-    if let Some(actors) = ActorChange::of(versions, before.actor, after.actor) {
+    if let Some(actors) = ActorChange::of(versions, &before.by, &after.by) {
         let what = format!("{view} was read by {} and is now read by {}", actors.before, actors.after);
         let is_breaking = actors.excludes;
         notes.add(is_breaking, what, None);

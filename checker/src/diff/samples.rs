@@ -4,10 +4,10 @@
 //! needless sample is harmless; a missing one could hide a breaking change.
 
 use crate::inputs::sample;
+use selvedge_spec::internal::Lengths;
 use selvedge_spec::internal::values::nth;
-use selvedge_spec::internal::{Lengths, RustType};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Field, IntRange, Step, System, Type, TypeId, TypeKind};
+use selvedge_spec::ir::{Field, IntRange, Limit, RustType, Step, System, Type, TypeId, TypeKind};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -64,8 +64,10 @@ impl Sampler<'_> {
                 [sample(system, ty, &[]), Value::json(&json!(0.5))].into_iter().chain(null).collect()
             }
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => vec![Value::Int(range.low), Value::Int(range.high)],
-                TypeKind::Newtype(base, None) => self.of_type(base, optional),
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
+                    vec![Value::Int(range.low), Value::Int(range.high)]
+                }
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => self.of_type(base, optional),
                 TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
                 TypeKind::External(_) => self.of_type(&Type::Json, optional),
                 TypeKind::Record(fields) => self.of_record(*id, fields),

@@ -6,7 +6,6 @@
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};
-use selvedge_spec::internal::{actor_names, is_actor_list};
 use selvedge_spec::ir::{Command, Effect, Name, Outcome, System};
 use selvedge_spec::print::duration;
 
@@ -90,9 +89,7 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
     for outcome in &command.outcomes {
         for change in outcome.changes(command.entity).filter(|it| versions.share(new.entity(it.entity))) {
             let writes = !change.sets.is_empty() || !change.clears.is_empty();
-            if writes
-                || matches!(change.effect, Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Delete)
-            {
+            if writes || matches!(change.effect, Effect::Create(_) | Effect::Move(_) | Effect::Delete) {
                 breaks(format!("changes rows of `{}`", new.entity(change.entity).name));
             }
         }
@@ -128,13 +125,12 @@ fn delay(system: &System, command: &Command) -> Option<i64> {
 /// timers and messages come earlier and later.
 pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
     let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
-    // An actor list is the made-up actor of a command with several names after `by`. Only declared actors count.
-    for (actor, _) in actors.into_iter().filter_map(Paired::both).filter(|(it, _)| !is_actor_list(&it.name)) {
+    for (actor, _) in actors.into_iter().filter_map(Paired::both) {
         let name = &actor.name;
         let before = skew(old, name);
         let after = skew(new, name);
         let mut unasked = new.commands.iter().filter(|command| runs_unasked(command));
-        let acts_unasked = unasked.any(|command| actor_names(new, command.actor).contains(&name.as_str()));
+        let acts_unasked = unasked.any(|command| new.actor_names(&command.by).contains(&name.as_str()));
         if before != after {
             let what = format!("the skew of `{name}` was {} and is now {}", duration(before), duration(after));
             let is_breaking = after < before || acts_unasked;

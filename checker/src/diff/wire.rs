@@ -20,7 +20,7 @@ use super::{Paired, Versions, paired};
 use selvedge_spec::internal::values::doubts;
 use selvedge_spec::internal::{Legality, key_sources};
 use selvedge_spec::interpret::wire;
-use selvedge_spec::ir::{Command, Entity, Field, Payload, System};
+use selvedge_spec::ir::{Command, Entity, Field, Payload, System, TypeDef};
 use serde_json::{Value as Json, json};
 
 /// Compares what concerns the whole declaration: its name, and the keys that a reply can have.
@@ -44,7 +44,10 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
         entity: _,
         key_input: _,
         key_parts,
-        actor: _,
+        written: _,
+        derives: _,
+        is_public: _,
+        by: _,
         due: _,
         from: _,
         reads: _,
@@ -83,7 +86,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
 
 /// Compares an event or an error, as `noun` says. The new system writes it, and old clients read it.
 pub(super) fn payload(Versions { old, new }: Versions<'_>, noun: &str, item: &Paired<'_, Payload>, notes: &mut Notes) {
-    let Payload { name, fields, is_internal, is_unordered, docs: _ } = item.item();
+    let Payload { name, fields, is_internal, is_unordered, docs: _, derives: _, is_public: _ } = item.item();
     let subject = format!("the {noun} `{name}`");
     match item {
         Paired::Removed(_) => notes.fits(format!("{subject} is removed"), None),
@@ -220,7 +223,7 @@ fn note_wider_reader(
 /// Lists the samples of a written field that a reader refuses, each with the error.
 fn refused((writer, written): (&System, &Field), (reader, read): (&System, &Field)) -> Vec<(Json, String)> {
     // The samples must include texts that are just too short or too long for the reader.
-    let length_limits: Vec<_> = reader.types.iter().filter_map(|def| def.length).collect();
+    let length_limits: Vec<_> = reader.types.iter().filter_map(TypeDef::length).collect();
     let samples = samples(writer, &length_limits, &written.ty, written.optional);
     let mut refused = Vec::new();
     for value in &samples {

@@ -5,7 +5,7 @@
 use jiff::{SignedDuration, Timestamp};
 use selvedge_spec::internal::values::{simplest, text};
 use selvedge_spec::interpret::{Row, Value};
-use selvedge_spec::ir::{System, Type, TypeKind};
+use selvedge_spec::ir::{Limit, System, Type, TypeKind};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -139,14 +139,14 @@ impl CandidateValues {
             Type::List(item) | Type::Set(item) => lists_of(&self.values(system, item)),
             Type::Ref(entity) => return self.values(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => {
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
                     let admitted = self.numbers.iter().filter(|number| range.contains(**number));
                     admitted.map(|number| Value::Int(*number)).collect()
                 }
-                TypeKind::Newtype(_, None) if *system.underlying_type(ty) == Type::String => {
+                TypeKind::Newtype(_, Limit::None | Limit::Length(_)) if *system.underlying_type(ty) == Type::String => {
                     self.texts.iter().map(|candidate| text(system, ty, candidate)).collect()
                 }
-                TypeKind::Newtype(base, None) => self.values(system, base),
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => self.values(system, base),
                 TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
                 _ => Vec::new(),
             },

@@ -1,7 +1,6 @@
 //! The definitions of a declaration, by the position of their names.
 
 use selvedge_spec::References;
-use selvedge_spec::internal::{RustType, declared_actors};
 use selvedge_spec::ir::{Command, EntityId, Field, Name, Payload, SpanId, System, TypeKind};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeMap;
@@ -69,7 +68,7 @@ impl DefinitionCollector<'_> {
         let version = system.version.as_ref().map_or(String::new(), |version| format!(" @ {version:?}"));
         self.add(&system.name, format!("context {}{version}", system.name), &system.docs);
 
-        for (_, actor) in declared_actors(system) {
+        for actor in &system.actors {
             self.add(&actor.name, format!("actor {}", actor.name), &actor.docs);
         }
         for value in &system.supplied {
@@ -88,9 +87,9 @@ impl DefinitionCollector<'_> {
         for def in self.system.types.iter().filter(|def| !def.is_built_in() && def.states_of.is_none()) {
             let name = &def.name;
             let signature = match &def.kind {
-                _ if let Some(rust) = RustType::of_def(def) => format!("type {name} = {};", rust.path),
-                TypeKind::Newtype(base, range) => {
-                    format!("newtype {name}({});", self.printer.base_of(def, base, *range))
+                _ if let Some(rust) = &def.rust => format!("type {name} = {};", rust.path),
+                TypeKind::Newtype(base, limit) => {
+                    format!("newtype {name}({});", self.printer.base_of(def, base, *limit))
                 }
                 TypeKind::Enum(variants) => {
                     let names: Vec<&str> = variants.iter().map(|(variant, _)| variant.as_str()).collect();
@@ -99,7 +98,7 @@ impl DefinitionCollector<'_> {
                 TypeKind::Record(fields) => format!("record {name} {{ {} }}", self.field_list(fields)),
                 TypeKind::External(of) => format!("external {name} = {of:?};"),
             };
-            self.add(name, signature, &def.docs);
+            self.add(name, signature, &def.description());
 
             match &def.kind {
                 TypeKind::Record(fields) => self.add_fields(fields, &format!("of the record {name}")),

@@ -3,8 +3,7 @@
 use super::document::Document;
 use super::protocol::{DocumentSymbol, Range, SymbolKind};
 use selvedge_spec::Analysis;
-use selvedge_spec::internal::RuleOrigin;
-use selvedge_spec::ir::{Command, Entity, Name, Rule, TypeDef, TypeKind};
+use selvedge_spec::ir::{Command, Entity, Name, Rule, RuleOrigin, TypeDef, TypeKind};
 
 /// The items of all declarations, in the order of the text.
 pub(super) fn outline(document: &Document) -> Vec<DocumentSymbol> {
@@ -69,8 +68,8 @@ impl OutlineBuilder<'_> {
     }
 
     fn rule(&self, rule: &Rule) -> Option<DocumentSymbol> {
-        match RuleOrigin::of(rule) {
-            RuleOrigin::Declared | RuleOrigin::Until(_) => {
+        match rule.origin {
+            RuleOrigin::Declared | RuleOrigin::Until => {
                 Some(self.leaf(&rule.name, rule.kind.keyword(), SymbolKind::BOOLEAN))
             }
             // Its outcome is listed with the command.

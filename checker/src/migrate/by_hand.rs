@@ -38,16 +38,17 @@ pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Comman
         let inputs: Vec<_> = std::iter::once(&entity.key).chain(&entity.fields).cloned().collect();
         let blank = Command { entity: id, inputs, ..template.clone() };
 
+        let initial = entity.initial[0];
         let is_absent = Expr::Exists(Root::Row, false);
         let may_create = Expr::All(vec![may_enter.clone(), is_absent]);
         let sets = (0..entity.fields.len()).map(copy_from_input).collect();
-        commands.push(entering(&blank, format!("enter {}", entity.name), may_create, Effect::Create, sets));
+        commands.push(entering(&blank, format!("enter {}", entity.name), may_create, Effect::Create(initial), sets));
 
         // A row is created in the initial state, so one that is entered in another takes a second step.
-        for state in first_states(union.new, id).into_iter().filter(|state| *state != entity.initial) {
-            let to_state = add_move(union, phased, id, [entity.initial, state]);
+        for state in first_states(union.new, id).into_iter().filter(|state| *state != initial) {
+            let to_state = add_move(union, phased, id, [initial, state]);
             let name = format!("enter {} in {}", entity.name, entity.state(state).name);
-            let is_initial = Expr::In(Root::Row, [entity.initial].into());
+            let is_initial = Expr::In(Root::Row, [initial].into());
             let may_move = Expr::All(vec![may_enter.clone(), is_initial]);
             commands.push(entering(&blank, name, may_move, Effect::Move(to_state), Vec::new()));
         }
@@ -75,6 +76,6 @@ fn first_states(system: &System, entity: EntityId) -> BTreeSet<StateId> {
     let rows = system.bounds.iter().flat_map(|bound| &bound.start).flat_map(|start| &start.rows);
     rows.filter(|row| row.entity == entity)
         .flat_map(|row| row.states.iter().copied())
-        .chain(system.entity(entity).initial_states())
+        .chain(system.entity(entity).initial.iter().copied())
         .collect()
 }

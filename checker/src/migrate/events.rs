@@ -18,9 +18,7 @@ pub(super) fn with_new_events(union: &Union<'_>, old_command: usize) -> Result<C
     }
 
     for outcome in &mut command.outcomes {
-        let mut emissions = as_new_messages(union, outcome.own_emissions())?.into_iter();
-        outcome.emits = emissions.next();
-        outcome.more_emits = emissions.collect();
+        outcome.emits = as_new_messages(union, outcome.emits.iter())?;
         for also in &mut outcome.also {
             also.emits = as_new_messages(union, also.emits.iter())?;
         }

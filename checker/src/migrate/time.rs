@@ -109,7 +109,7 @@ impl<'a> Union<'a> {
 
         let mut by_bound = BTreeMap::new();
         for bound in &version.bounds {
-            let skew = command.actor.map_or(0, |actor| bound.skew[actor.0]);
+            let skew = bound.skew_of(&command.by);
             by_bound.insert(bound.name.as_str(), TimeAssumption { delay: bound.delay[id.0], skew });
         }
 

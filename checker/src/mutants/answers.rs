@@ -12,7 +12,7 @@ use selvedge_spec::ir::{Effect, Emission, ErrorId, EventId, Outcome, System, Val
 pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     let mut mutants = Vec::new();
     for outcome_ref in outcomes_of(system) {
-        match &outcome_ref.outcome.emits {
+        match outcome_ref.outcome.emits.first() {
             Some(emission) => mutants.extend(event_mutants(system, &outcome_ref, emission)),
             None => mutants.extend(emitting(system, &outcome_ref, "event-added").into_iter().take(1)),
         }
@@ -24,15 +24,17 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// The faults of an outcome whose first event is `emission`. Its further events, `more_emits`, are only dropped.
+/// The faults of an outcome whose first event is `emission`. Its further events are only dropped.
 fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emission) -> Vec<Mutant> {
     let name = outcome_ref.name();
-    let mut mutants = vec![outcome_ref.mutant("event-dropped", &name, |outcome| outcome.emits = None)];
+    let mut mutants = vec![outcome_ref.mutant("event-dropped", &name, |outcome| {
+        outcome.emits.remove(0);
+    })];
     mutants.extend(emitting(system, outcome_ref, "event-exchanged"));
-    for (index, more) in outcome_ref.outcome.more_emits.iter().enumerate() {
+    for (index, more) in outcome_ref.outcome.emits.iter().enumerate().skip(1) {
         let place = format!("{name}/{}", system.events[more.event.0].name);
         mutants.push(outcome_ref.mutant("event-dropped", &place, move |outcome| {
-            outcome.more_emits.remove(index);
+            outcome.emits.remove(index);
         }));
     }
     // This fault is planted in the interpreter, whereas the others change the declaration.
@@ -43,7 +45,7 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
         for Variation { words, value: wrong } in wrong_values(system, outcome_ref, source, &Destination::from(field)) {
             let place = format!("{name}/{}{words}", field.name);
             mutants.push(outcome_ref.mutant("event-source", &place, move |outcome| {
-                if let Some(emission) = &mut outcome.emits {
+                if let Some(emission) = outcome.emits.first_mut() {
                     emission.payload[index] = wrong.clone();
                 }
             }));
@@ -55,12 +57,15 @@ fn event_mutants(system: &System, outcome_ref: &OutcomeRef<'_>, emission: &Emiss
 /// One mutant for each event that the outcome emits instead of its first one, or instead of none. Events whose fields
 /// the outcome cannot fill are left out.
 fn emitting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static str) -> Vec<Mutant> {
-    let declared = outcome_ref.outcome.emits.as_ref().map(|emission| emission.event);
+    let declared = outcome_ref.outcome.emits.first().map(|emission| emission.event);
     let events = system.events.iter().enumerate().filter(|(index, _)| declared != Some(EventId(*index)));
     let mutants = events.filter_map(|(index, event)| {
         let emission = Emission { event: EventId(index), payload: filled_payload(system, outcome_ref, event)? };
         let place = format!("{}/{}", outcome_ref.name(), event.name);
-        let change = move |outcome: &mut Outcome| outcome.emits = Some(emission.clone());
+        let change = move |outcome: &mut Outcome| match outcome.emits.first_mut() {
+            Some(first) => *first = emission.clone(),
+            None => outcome.emits.push(emission.clone()),
+        };
         Some(outcome_ref.mutant(operator, &place, change))
     });
     mutants.collect()
@@ -97,8 +102,7 @@ fn rejecting(system: &System, outcome_ref: &OutcomeRef<'_>, operator: &'static s
         let place = format!("{}/{}", outcome_ref.name(), error.name);
         Some(outcome_ref.mutant(operator, &place, move |outcome| {
             outcome.effect = effect.clone();
-            outcome.emits = None;
-            outcome.more_emits.clear();
+            outcome.emits.clear();
         }))
     });
     mutants.collect()

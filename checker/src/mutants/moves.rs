@@ -26,18 +26,42 @@ pub(super) fn mutants(system: &System) -> Vec<Mutant> {
     mutants
 }
 
-/// Returns false if the entity is only ever created in a named state (`CreateIn`). Such an effect ignores the initial
-/// state, and `effect_mutants` changes it instead.
-fn needs_initial_mutants(system: &System, entity: EntityId) -> bool {
-    let uses_initial = |change: Change<'_>| change.entity == entity && matches!(change.effect, Effect::Create);
-    !system.creates_rows(entity) || system.changes().any(uses_initial)
+/// Returns false if the entity is only ever created in a named state. `effect_mutants` changes that state instead.
+fn needs_initial_mutants(system: &System, id: EntityId) -> bool {
+    let is_only_initial = |state| system.entity(id).is_only_initial(state);
+    let uses_initial =
+        |change: Change<'_>| change.entity == id && change.effect.created_state().is_some_and(is_only_initial);
+    !system.creates_rows(id) || system.changes().any(uses_initial)
 }
 
 fn initial_mutants(index: usize, entity: &Entity) -> impl Iterator<Item = Mutant> + '_ {
-    entity.state_ids().filter(|state| *state != entity.initial).map(move |state| {
+    entity.state_ids().filter(|state| *state != entity.initial[0]).map(move |state| {
         let place = format!("{}/{}", entity.name, entity.state(state).name);
-        Mutant::declared("initial-changed", &place, move |system| system.entities[index].initial = state)
+        Mutant::declared("initial-changed", &place, move |system| replace_initial(system, EntityId(index), state))
     })
+}
+
+/// Replaces the first initial state of an entity, also in each plain `create`.
+fn replace_initial(system: &mut System, id: EntityId, state: StateId) {
+    let entity = &mut system.entities[id.0];
+    let declared = std::mem::replace(&mut entity.initial[0], state);
+    if entity.initial.len() > 1 {
+        return;
+    }
+
+    let redirect = |entity: EntityId, effect: &mut Effect| {
+        if entity == id && effect.created_state() == Some(declared) {
+            *effect = Effect::Create(state);
+        }
+    };
+    for command in &mut system.commands {
+        for outcome in &mut command.outcomes {
+            redirect(command.entity, &mut outcome.effect);
+            for also in &mut outcome.also {
+                redirect(also.entity(), &mut also.effect);
+            }
+        }
+    }
 }
 
 fn move_mutants(entity_index: usize, entity: &Entity, move_index: usize, mv: &Move) -> Vec<Mutant> {
@@ -72,14 +96,14 @@ fn effect_mutants(entity: &Entity, outcome_ref: &OutcomeRef<'_>) -> Vec<Mutant> 
     let name = outcome_ref.name();
     let effect_dropped = || outcome_ref.mutant("effect-dropped", &name, |outcome| outcome.effect = Effect::Keep);
     match &outcome_ref.outcome.effect {
-        Effect::Create | Effect::Update | Effect::Delete => vec![effect_dropped()],
-        Effect::CreateIn(declared) => {
+        Effect::Create(declared) if !entity.is_only_initial(*declared) => {
             let others = entity.state_ids().filter(|state| state != declared).map(|state| {
                 let place = format!("{name}/{}", entity.state(state).name);
-                outcome_ref.mutant("initial-changed", &place, move |outcome| outcome.effect = Effect::CreateIn(state))
+                outcome_ref.mutant("initial-changed", &place, move |outcome| outcome.effect = Effect::Create(state))
             });
             others.chain([effect_dropped()]).collect()
         }
+        Effect::Create(_) | Effect::Update | Effect::Delete => vec![effect_dropped()],
         // Without a row there is nothing to delete.
         Effect::Keep | Effect::Reject { .. } if outcome_ref.is_absent_only() => Vec::new(),
         Effect::Keep => vec![outcome_ref.mutant("keep-deletes", &name, |outcome| outcome.effect = Effect::Delete)],

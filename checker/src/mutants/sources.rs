@@ -7,8 +7,8 @@ use super::numbers::wrong_numbers;
 use super::{OutcomeRef, Variation};
 use selvedge_spec::internal::made_up;
 use selvedge_spec::ir::{
-    Command, Entity, Expr, Field, FieldId, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type, TypeId,
-    TypeKind, ValueExpr,
+    Command, Entity, Expr, Field, FieldId, Limit, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type,
+    TypeId, TypeKind, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 
@@ -147,10 +147,10 @@ pub(super) fn constants(system: &System, ty: &Type) -> Vec<Literal> {
         Type::Json | Type::List(_) | Type::Set(_) => Vec::new(),
         Type::Ref(entity) => constants(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => {
+            TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
                 [range.low, range.high].map(|end| Literal::Newtype(*id, Box::new(Literal::Int(end)))).to_vec()
             }
-            TypeKind::Newtype(base, None) => {
+            TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => {
                 constants(system, base).into_iter().map(|base| made_up(system, *id, base)).collect()
             }
             TypeKind::Enum(variants) => (0..variants.len()).map(|index| Literal::Variant(*id, index)).collect(),

@@ -3,7 +3,7 @@
 
 use selvedge_spec::internal::values::different;
 use selvedge_spec::interpret::{self, Input, Value, World, wire};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Field, Literal, System, Type, TypeKind};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Field, Limit, Literal, System, Type, TypeKind};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
@@ -36,8 +36,10 @@ fn values_of(system: &System, ty: &Type) -> Vec<Value> {
             [&[], &items[..1], &items[1..2], &items[..2]].map(|items| Value::List(items.into())).into()
         }
         Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => (range.low.max(-1)..=range.high.min(3)).map(Value::Int).collect(),
-            TypeKind::Newtype(base, None) => values_of(system, base),
+            TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
+                (range.low.max(-1)..=range.high.min(3)).map(Value::Int).collect()
+            }
+            TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => values_of(system, base),
             TypeKind::Enum(variants) => (0..variants.len()).map(Value::Variant).collect(),
             TypeKind::Record(fields) => {
                 product(system, fields).into_iter().map(|all| Value::Record(all.into())).collect()

@@ -5,7 +5,6 @@ use super::{json, run, seeds};
 use fastrand::Rng;
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use selvedge_spec::interface::{Action, operations};
-use selvedge_spec::internal::declare_with_extras;
 use selvedge_spec::interpret::{self, Input, Value, wire};
 use selvedge_spec::ir::System;
 use selvedge_tests::generator::Drawn;
@@ -31,10 +30,9 @@ fn for_passed_pairs(seed: u64, mut law: impl FnMut(&Drawn, &Drawn, usize)) {
 
 /// The whole `impl Served` of the generated code. Its fields have only their names on the wire.
 fn served(drawn: &Drawn) -> String {
-    let (analysis, extras) = declare_with_extras(selvedge_spec::source::tokens(&drawn.text).expect("tokens"));
+    let analysis = selvedge_spec::declare(selvedge_spec::source::tokens(&drawn.text).expect("tokens"));
     let code = crate::expand::expand(
         &analysis.system.expect("it is valid"),
-        &extras,
         &analysis.spans,
         &crate::expand::Runtime { path: quote::quote!(selvedge), has_allocator: true },
     );

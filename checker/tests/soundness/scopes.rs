@@ -7,7 +7,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_engine::limits::Limits;
 use selvedge_engine::report::{Format, Report, Style};
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::ir::TypeKind;
+use selvedge_spec::ir::{Limit, TypeKind};
 use selvedge_tests::need;
 use std::sync::Arc;
 
@@ -27,7 +27,9 @@ fn narrowed(step: &str) -> Declaration {
         always r: all x in E: x.n <= 500;\nbound b {{ E: 1; p: {{1}}; }}"
     );
     let mut declaration = declared(&expanded(&short));
-    let TypeKind::Newtype(_, Some(range)) = &mut Arc::make_mut(&mut declaration.system).types[0].kind else {
+    let TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) =
+        &mut Arc::make_mut(&mut declaration.system).types[0].kind
+    else {
         panic!("a range")
     };
     range.high = 500;

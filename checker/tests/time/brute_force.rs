@@ -7,7 +7,6 @@
 use selvedge_engine::rules::premise;
 use selvedge_engine::state_graph::Cell;
 use selvedge_engine::verdict::Verdict;
-use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::interpret::{self, Input, Row, Scope, StepResult, Value, World};
 use selvedge_spec::ir::{CommandId, Due, Expr, Inbox, Literal, RuleBody, RuleKind, RunBody, StepBody, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,7 +78,7 @@ impl<'a> BruteForce<'a> {
             moves: Vec::new(),
             enabled: Vec::new(),
             // An `impossible` outcome is meant never to answer, so its rule is not vacuous for that.
-            found: system.rules.iter().map(|rule| (forbids_outcome(rule), false)).collect(),
+            found: system.rules.iter().map(|rule| (rule.forbids_outcome(), false)).collect(),
             cells: BTreeSet::new(),
             has_stuck_timer: false,
         };
@@ -179,7 +178,7 @@ impl<'a> BruteForce<'a> {
             system.end_of_runs(0).is_some_and(|end| Scope::world(system, &world.rows).holds(end) == Ok(true));
         let mut may_tick = !has_ended;
         for sent in self.commands_in(&world.rows) {
-            let skew = system.command(sent.0).actor.map_or(0, |actor| bound.skew[actor.0]);
+            let skew = bound.skew_of(&system.command(sent.0).by);
             let mut steps = Vec::new();
             if !has_ended {
                 steps.extend((-skew..=skew).map(|ahead| self.step(world, &sent, world.now + ahead)));
@@ -302,7 +301,7 @@ impl<'a> BruteForce<'a> {
         let is_start = |world: &usize| staying[*world] && is(&self.worlds[*world], premise, true);
         let starts: Vec<usize> = (0..staying.len()).filter(is_start).collect();
 
-        let is_fair = |id| self.system.command(id).due.is_some() || rule.fair.iter().any(|fair| fair.command == id);
+        let is_fair = |id| self.system.command(id).due.is_some() || rule.fair.iter().any(|fair| fair.of[0].0 == id);
         let fair: BTreeSet<&Duty> = self.enabled.iter().flatten().filter(|(id, _)| is_fair(*id)).collect();
         let duties: Vec<Move> = fair.into_iter().cloned().map(Move::Progress).chain([Move::Tick]).collect();
 

@@ -8,7 +8,6 @@ use crate::expand::types::rust_type::expand_aliases;
 use crate::expand::types::tuple_struct::OWN_MODULE;
 use proc_macro2::{Ident, TokenStream, TokenTree};
 use quote::{format_ident, quote};
-use selvedge_spec::internal::Seal;
 use selvedge_spec::ir::Entity;
 use selvedge_spec::spelling::snake;
 
@@ -114,7 +113,7 @@ impl Module {
         let visibility = scope.unmarked_visibility();
         let mut public = Vec::new();
         let mut private = Vec::new();
-        let shown = scope.seal().map(|seal| self.shown_names(seal, machine, scope));
+        let shown = scope.seal().map(|_| self.shown_names(machine, scope));
         for (name, path) in self.named_paths() {
             if shown.as_ref().is_none_or(|shown| shown.contains(name)) { &mut public } else { &mut private }.push(path);
         }
@@ -151,16 +150,16 @@ impl Module {
     }
 
     /// Lists what other crates see of a sealed machine: itself, its states, and what is marked `pub`.
-    fn shown_names(&self, seal: &Seal, machine: &Entity, scope: &Scope<'_>) -> Vec<Ident> {
+    fn shown_names(&self, machine: &Entity, scope: &Scope<'_>) -> Vec<Ident> {
         let system = scope.system;
-        let types = system.types.iter().filter(|def| seal.public_types.contains(&def.name.text));
-        let errors = system.errors.iter().filter(|error| seal.public_errors.contains(&error.name.text));
+        let types = system.types.iter().filter(|def| def.is_public);
+        let errors = system.errors.iter().filter(|error| error.is_public);
 
         let mut names = vec![scope.ident(&machine.name), scope.any_type(machine), scope.state_enum(machine)];
         names.extend(self.of_states.iter().chain(&self.shown).chain(&scope.names.transition_error).cloned());
         names.extend(types.map(|def| scope.ident(&def.name)));
         names.extend(errors.map(|error| scope.error_type(error)));
-        for event in system.events.iter().filter(|event| seal.public_events.contains(&event.name.text)) {
+        for event in system.events.iter().filter(|event| event.is_public) {
             names.extend([scope.event_type(event), scope.names.event_enum.clone()]);
         }
         names

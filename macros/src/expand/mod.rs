@@ -37,15 +37,14 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use scope::Scope;
 use selvedge_spec::Spans;
-use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{EntityId, System};
 use states::{any_state, carried, loading, may_become, row, state_types, typed_row};
 use types::payloads;
 
 /// Expands a declaration without errors.
-pub(crate) fn expand(system: &System, extras: &Extras, spans: &Spans, runtime: &Runtime) -> TokenStream {
+pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
     let system = &*system.service();
-    let scope = Scope::new(system, extras, spans, runtime);
+    let scope = Scope::new(system, spans, runtime);
     if let Some(error) = scope.missing_allocator() {
         return error;
     }

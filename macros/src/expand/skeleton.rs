@@ -6,20 +6,19 @@ use crate::expand::scope::{Runtime, Scope};
 use crate::expand::states::state_types::expand_state_types;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{Field, Name, System, TypeKind};
 use selvedge_spec::{NameSet, Spans};
 use std::collections::BTreeSet;
 
 /// Expands the data types and the states.
-pub(crate) fn expand_skeleton(system: &System, extras: &Extras, spans: &Spans, runtime: &Runtime) -> TokenStream {
+pub(crate) fn expand_skeleton(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
     let mut system = system.clone();
-    if extras.machine.is_some() {
+    if system.is_machine() {
         // Its inputs are rarely named, and would displace the states of the same names.
         system.commands.clear();
     }
-    let duplicates = drop_duplicates(&mut system, extras.machine.is_some());
-    let mut scope = Scope::new(&system, extras, spans, runtime);
+    let duplicates = drop_duplicates(&mut system);
+    let mut scope = Scope::new(&system, spans, runtime);
     scope.duplicates = duplicates;
     let states = system.entities.iter().map(|entity| {
         let state_types = expand_state_types(entity, &scope);
@@ -33,7 +32,9 @@ pub(crate) fn expand_skeleton(system: &System, extras: &Extras, spans: &Spans, r
 /// trait.
 ///
 /// Types are referred to by their index, so duplicate types stay in the list and are returned.
-fn drop_duplicates(system: &mut System, is_machine: bool) -> BTreeSet<usize> {
+fn drop_duplicates(system: &mut System) -> BTreeSet<usize> {
+    let is_machine = system.is_machine();
+
     // Names that the expansion adds.
     let mut seen: NameSet = system.entities.iter().map(|entity| format!("{}State", entity.name)).collect();
     if system.entities.len() == 1 && !is_machine {

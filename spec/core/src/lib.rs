@@ -32,13 +32,8 @@ pub mod internal {
     pub use crate::ir::influence::{add_fields, influencing_fields, operands};
     pub use crate::ir::known_type::{KnownType, is_narrowed_integer, rust_integer_range};
     pub use crate::ir::lifecycle::{entered_state, initial_names};
-    pub use crate::ir::origin::{
-        ADDED_KEY_DOCS, ExemptionOrigin, RuleOrigin, StepOrigin, TypeOrigin, actor_list_name, actor_names,
-        certain_existence, declared_actors, every_step_condition, forbids_outcome, has_added_key, implicit_refusal,
-        impossible_rule, is_actor_list, is_implicit_refusal, is_machine, permits, until_name,
-    };
     pub use crate::ir::records::RecordComparison;
-    pub use crate::ir::rust_type::{Entering, Legality, RustType};
+    pub use crate::ir::rust_type::{Entering, Legality};
     pub use crate::ir::text::{Lengths, made_up};
     pub use crate::ir::time::{CLOCK_END, timestamps_of_max};
     pub use crate::ir::types::range;

@@ -1,6 +1,6 @@
 //! The premise of a machine's `eventually ...: Q`, which each machine owes once, from its beginning.
 
-use crate::extras::ShortForm;
+use crate::ast::MachineDecl;
 use crate::internal::{add_fields, all, any, compare, influencing_fields, operands};
 use crate::ir::{
     Comparison, Effect, Elements, EntityId, Expr, Fairness, Field, FieldId, FirstRow, ListEdit, ListQuery, Literal,
@@ -22,7 +22,7 @@ const ROW: Root = Root::Bound(0);
 ///
 /// The premise is true of every beginning, so no proof misses one. Where no condition can name a first value, such as `now`,
 /// it is true of further rows. So a counterexample also has to keep to [`RunBody::is_owed_once`].
-pub(super) fn start_at_creation(short: &ShortForm, system: &mut System) {
+pub(super) fn start_at_creation(short: &MachineDecl, system: &mut System) {
     for index in 0..system.rules.len() {
         let rule = &system.rules[index];
         if let RuleBody::Run(body) = &rule.body
@@ -78,7 +78,7 @@ fn deciding_fields(system: &System, body: &RunBody) -> BTreeSet<FieldId> {
 /// Returns true if each machine in the initial state has always been there, and the goal has had the same value all that time.
 fn has_waited_since_creation(system: &System, goal: &Expr) -> bool {
     let entity = system.entity(MACHINE);
-    let can_return = entity.moves.iter().any(|it| entity.initial_states().any(|state| state == it.to));
+    let can_return = entity.moves.iter().any(|it| entity.is_initial(it.to));
     let mut read = BTreeSet::new();
     add_fields(goal, &ROW, &mut read);
     !can_return && read.is_empty() && !goal.relates_rows() && !goal.reads_clock()

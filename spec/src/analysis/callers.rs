@@ -9,7 +9,6 @@ use crate::ast::{Attributes, Context, FieldDecl, PayloadDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::interface::{Action, Operation, operations};
-use crate::internal::{declared_actors, permits};
 use crate::ir::{
     ActorId, Command, Effect, EntityId, Expr, Lookup, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr,
 };
@@ -38,8 +37,8 @@ pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>)
 
 /// The actors that some `by` grants a command or a view. One that only sends timers or messages restricts no caller.
 fn roles<'a>(service: &'a System, operations: &[Operation<'_>]) -> Vec<&'a str> {
-    let is_role = |actor| operations.iter().any(|it| it.actor.is_some() && permits(service, it.actor, actor));
-    declared_actors(service).filter(|(id, _)| is_role(*id)).map(|(_, actor)| actor.name.as_str()).collect()
+    let is_role = |actor| operations.iter().any(|it| it.by.contains(&actor));
+    service.actors_with_ids().filter(|(id, _)| is_role(*id)).map(|(_, actor)| actor.name.as_str()).collect()
 }
 
 /// Reports a lint, unless one of these attributes allows it. They begin with those of the item that it points at.
@@ -50,7 +49,7 @@ fn lint(scope: &GlobalScope<'_>, enclosing: &[&Attributes], problem: Problem) {
 }
 
 fn missing_actor(context: &Context, roles: &[&str], command: &Command, scope: &GlobalScope<'_>) {
-    if command.actor.is_some() || roles.is_empty() {
+    if !command.by.is_empty() || roles.is_empty() {
         return;
     }
     let Some(decl) = context.commands.iter().find(|decl| decl.name.text == command.name.text) else { return };
@@ -130,7 +129,7 @@ fn replied_payloads<'a>(context: &'a Context, outcome: &'a Outcome) -> Vec<Repli
         return vec![RepliedPayload { decl: &context.errors[error.0], is_event: false, values: payload, row: None }];
     }
 
-    let mut emissions: Vec<_> = outcome.own_emissions().map(|emission| (emission, None)).collect();
+    let mut emissions: Vec<_> = outcome.emits.iter().map(|emission| (emission, None)).collect();
     for also in &outcome.also {
         emissions.extend(also.emits.iter().map(|emission| (emission, Some(&also.target))));
     }
@@ -208,17 +207,17 @@ impl Sources {
 
 /// Finds one of the fields that is hidden from a sender of the command. The sender `None` is a caller without a role.
 fn find_hidden(service: &System, command: &Command, fields: &[StoredField]) -> Option<(StoredField, Option<ActorId>)> {
-    let may_use = |by: Option<ActorId>, caller: Option<ActorId>| match caller {
-        None => by.is_none(),
-        Some(actor) => permits(service, by, actor),
+    let may_use = |by: &[ActorId], caller: Option<ActorId>| match caller {
+        None => by.is_empty(),
+        Some(actor) => actor.is_permitted(by),
     };
     let is_shown = |(entity, slot): StoredField, caller| {
-        let views = service.views.iter().filter(|view| view.entity == entity && may_use(view.actor, caller));
+        let views = service.views.iter().filter(|view| view.entity == entity && may_use(&view.by, caller));
         views.flat_map(|view| &view.fields).any(|shown| shown.slot == slot)
     };
 
-    let callers = std::iter::once(None).chain(declared_actors(service).map(|(id, _)| Some(id)));
-    let senders = callers.filter(|caller| may_use(command.actor, *caller));
+    let callers = std::iter::once(None).chain(service.actors_with_ids().map(|(id, _)| Some(id)));
+    let senders = callers.filter(|caller| may_use(&command.by, *caller));
     let mut pairs = senders.flat_map(|sender| fields.iter().map(move |field| (*field, sender)));
     pairs.find(|(field, sender)| !is_shown(*field, *sender))
 }

@@ -166,8 +166,7 @@ fn machine_items(system: &System, machine: &Entity, commands: &[CommandId], scop
     let mut methods = Namespace::new(scope, &ROW_METHODS, "the expansion's own method");
     methods.add(machine.key.name.text.clone(), "key", &machine.key.name);
     for command in &system.commands {
-        let name = Name { text: scope.written_name(&command.name).to_owned(), at: command.name.at };
-        methods.add(snake(&command.name.text), "transition", &name);
+        methods.add(snake(&command.name.text), "transition", &command.written);
     }
     for field in machine.fields.iter().filter(|field| field.name.text == "satisfies") {
         methods.add(field.name.text.clone(), "field", &field.name);

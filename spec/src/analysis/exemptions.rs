@@ -2,9 +2,9 @@
 
 use crate::ast::{Attributes, Context};
 use crate::code::Code;
-use crate::internal::{entered_state, implicit_refusal};
+use crate::internal::entered_state;
 use crate::ir::{
-    ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, StateId, System,
+    ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, Role, StateId, System,
 };
 
 /// The name of the rule that requires every outcome to answer some command.
@@ -29,8 +29,8 @@ pub(super) fn exemptions(context: &Context, system: &System) -> Vec<Exemption> {
             if decl.impossible.is_some() {
                 found.push(Exemption { rule: EVERY_OUTCOME, part, reason: "it is declared as impossible".to_owned() });
             }
-            if decl.is_implicit {
-                found.push(implicit_refusal(CommandId(index), OutcomeId(outcome)));
+            if decl.role == Role::Refused {
+                found.push(Exemption { rule: EVERY_OUTCOME, part, reason: "no transition applies".to_owned() });
             }
         }
     }

@@ -82,7 +82,7 @@ impl IsolationCheck<'_> {
     fn outcome(&self, command: &Command, outcome: &Outcome) -> Option<()> {
         outcome.guard.iter().try_for_each(|guard| self.expr(guard, 0))?;
         outcome.own_sources().try_for_each(|value| self.reads(value, 0))?;
-        self.writes(command.entity, &outcome.sets, outcome.own_emissions())?;
+        self.writes(command.entity, &outcome.sets, outcome.emits.iter())?;
         for also in &outcome.also {
             let depth = match &also.target {
                 Target::One(lookup) => self.expr(&Expr::Path(lookup.key.clone()), 0).map(|()| 0),

@@ -23,10 +23,11 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
     let moves = declared_moves(decl, &states, scope, styles.moves);
     let key = key(decl, scope, styles.entity_fields);
 
-    let mut initial = initial_states(decl, scope).into_iter();
+    let initial = initial_states(decl, scope);
     let entity = Entity {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
+        derives: decl.attributes.derives.clone(),
         fields: decl.fields.iter().filter_map(|decl| field(decl, scope, styles.entity_fields)).collect(),
         states: decl
             .states
@@ -39,8 +40,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
             })
             .collect(),
         groups,
-        initial: initial.next().unwrap_or(StateId(0)),
-        more_initial: initial.collect(),
+        initial,
         // `rules::resettable` sets this, once the bounds are known.
         resettable: None,
         moves,
@@ -66,7 +66,7 @@ pub(super) fn wire_name(state: &StateDecl, styles: &WireStyles) -> String {
 fn way_back(decl: &EntityDecl, entity: &Entity, scope: &GlobalScope<'_>) {
     let is_whole = decl.whole && entity.moves.len() == decl.moves.len();
     let Some(&ClaimDecl { at, .. }) = decl.resettable.as_ref().filter(|_| is_whole) else { return };
-    let mut back: BTreeSet<_> = entity.initial_states().collect();
+    let mut back: BTreeSet<_> = entity.initial.iter().copied().collect();
     let leads_back = |back: &BTreeSet<StateId>| {
         let leading = entity.moves.iter().filter(|mv| back.contains(&mv.to));
         leading.flat_map(|mv| mv.from.iter().copied()).collect::<BTreeSet<_>>()
@@ -138,7 +138,7 @@ fn initial_states(decl: &EntityDecl, scope: &GlobalScope<'_>) -> Vec<StateId> {
         let problem = Problem::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("say where a row starts: `states initial A, B;`"));
     }
-    initial
+    if initial.is_empty() { vec![StateId(0)] } else { initial }
 }
 
 /// The moves that could be resolved. The name of a move with an unknown state is poisoned.

@@ -4,7 +4,6 @@ use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::is_actor_list;
 use crate::ir::{
     CommandId, EntityId, Expr, Field, Name, Outcome, Path, Root, Slot, StateId, Step, System, Time, Type, TypeId,
     TypeKind, ValueExpr, View,
@@ -177,9 +176,7 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
 fn unused_actors(context: &Context, scope: &GlobalScope<'_>) {
     let actors = context.commands.iter().map(|it| &it.actors).chain(context.views.iter().map(|it| &it.actors));
     let issuing: NameSet = actors.flatten().map(Name::as_str).collect();
-    for actor in
-        context.actors.iter().filter(|actor| !is_actor_list(&actor.name) && !issuing.contains(actor.name.as_str()))
-    {
+    for actor in context.actors.iter().filter(|actor| !issuing.contains(actor.name.as_str())) {
         let message = format!("no command is issued by the actor `{}`", actor.name);
         lint(scope, &actor.attributes, Code::UnusedActor, &actor.name, message);
     }
@@ -233,7 +230,7 @@ fn unused_types(context: &Context, system: &System, scope: &GlobalScope<'_>) {
     let added = context.service_types()..=context.service_types() + scope.state_types.len();
     let declared = named.iter().enumerate().filter(|(index, _)| !added.contains(index));
     for (decl, _) in context.types.iter().zip(declared).filter(|(_, (_, named))| !**named) {
-        if context.extras.is_rust_integer(&decl.name) {
+        if decl.is_rust_integer {
             continue;
         }
         let message = format!("nothing in the system names the type `{}`", decl.name);

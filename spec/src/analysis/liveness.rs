@@ -55,16 +55,16 @@ fn check_distinct(fair: &[FairDecl], local: &LocalScope<'_>) {
 
 fn fairness(decl: &FairDecl, local: &LocalScope<'_>) -> Option<Fairness> {
     let actions: Vec<_> = decl.commands.iter().map(|(name, outcome)| action(name, outcome.as_ref(), local)).collect();
-    let mut alternatives: Vec<_> = actions.into_iter().collect::<Option<_>>()?;
-    let (command, outcome) = alternatives.remove(0);
+    let of: Vec<_> = actions.into_iter().collect::<Option<_>>()?;
+    let (command, _) = of[0];
     let entity = |id| local.system.command(id).entity;
-    if !decl.any_row && alternatives.iter().any(|(other, _)| entity(*other) != entity(command)) {
+    if !decl.any_row && of.iter().any(|(other, _)| entity(*other) != entity(command)) {
         let message = "these commands address different entities, and fairness applies to each row";
         let problem = Problem::new(Code::TypeMismatch, decl.commands[0].0.at, message);
         local.scope.report(problem.help("add `on any row`, or write one assumption for each entity"));
         return None;
     }
-    Some(Fairness { strong: decl.strong, command, outcome, alternatives, any_row: decl.any_row })
+    Some(Fairness { strong: decl.strong, of, any_row: decl.any_row })
 }
 
 fn action(name: &Name, outcome_name: Option<&Name>, local: &LocalScope<'_>) -> Option<(CommandId, Option<OutcomeId>)> {

@@ -1,9 +1,37 @@
-//! The short form in the analysis: its one check, and its words in messages.
+//! The short form in the analysis: its facts, its one check, and its words in messages.
 
 use super::scope::GlobalScope;
+use crate::ast::{FromStates, MachineDecl, SealDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::ir::{Name, System};
+use crate::ir::{Entity, FieldId, Machine, Name, Seal, Slot, Sources, System};
+use std::collections::BTreeSet;
+
+/// Resolves the names of fields in the parts that only a machine has.
+pub(super) fn resolve(decl: &MachineDecl, entity: &Entity) -> Machine {
+    let ids = (0..entity.fields.len()).map(FieldId);
+    let state_fields = ids.filter(|id| decl.owners(entity.field(*id).name.as_str()).is_some()).collect();
+    Machine { declares_key: decl.declares_key, state_fields, seal: decl.seal.as_ref().map(|decl| seal(decl, entity)) }
+}
+
+fn seal(decl: &SealDecl, entity: &Entity) -> Seal {
+    let fields = entity.fields.iter().enumerate().map(|(index, field)| (Slot::Field(FieldId(index)), field));
+    let columns = fields.chain([(Slot::Key, &entity.key)]);
+    let public = columns.filter(|(_, field)| decl.public_fields.contains(&field.name.text));
+    Seal { has_wire_form: decl.has_wire_form, public_fields: public.map(|(slot, _)| slot).collect() }
+}
+
+/// Resolves the states before the arrow of a transition. The analysis of its guard reports the unknown ones.
+pub(super) fn sources(decl: &FromStates, entity: &Entity) -> Sources {
+    let FromStates::Named(names) = decl else { return Sources::Any };
+    let is_named = |declared: &Name| names.iter().any(|name| name.text == declared.text);
+
+    let mut states: BTreeSet<_> = entity.state_ids().filter(|id| is_named(&entity.state(*id).name)).collect();
+    for group in entity.groups.iter().filter(|group| is_named(&group.name)) {
+        states.extend(&group.states);
+    }
+    Sources::Named(states)
+}
 
 /// Reports transitions that read other rows. A typed row cannot reach them.
 pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
@@ -19,7 +47,7 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
 
 impl GlobalScope<'_> {
     pub(super) fn is_machine(&self) -> bool {
-        self.extras.machine.is_some()
+        self.machine.is_some()
     }
 
     /// Returns "transition" in a machine, whose author writes neither outcomes nor moves.
@@ -27,13 +55,14 @@ impl GlobalScope<'_> {
         if self.is_machine() { "transition" } else { in_context }
     }
 
-    /// Returns the name of a command as its author wrote it.
-    pub(super) fn written_name<'n>(&'n self, command: &'n Name) -> &'n str {
-        self.extras.machine.as_ref().map_or(command.as_str(), |machine| machine.written_name(command))
+    /// Returns true if an item is marked `pub`. `marked` selects the names of its kind.
+    pub(super) fn is_public(&self, name: &Name, marked: fn(&SealDecl) -> &[String]) -> bool {
+        let seal = self.machine.as_ref().and_then(|machine| machine.seal.as_ref());
+        seal.is_some_and(|seal| marked(seal).contains(&name.text))
     }
 
     /// Returns the states that have a field, if it is one that is never absent there.
     pub(super) fn owners(&self, field: &str) -> Option<&[String]> {
-        self.extras.machine.as_ref()?.owners(field)
+        self.machine.as_ref()?.owners(field)
     }
 }

@@ -13,6 +13,7 @@ mod collisions;
 mod commands;
 mod conditions;
 mod constants;
+mod every_step;
 mod exemptions;
 mod exhaustiveness;
 mod facts;
@@ -52,7 +53,7 @@ pub(crate) use ranges::Range;
 
 use crate::ast::{ActorDecl, Context};
 use crate::diagnostics::Sink;
-use crate::ir::{Actor, CommandId, System};
+use crate::ir::{Actor, CommandId, Form, System};
 use crate::name_map::NameSet;
 use crate::references::References;
 use members::Members;
@@ -69,12 +70,13 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         name: context.name.clone(),
         version: context.version.clone(),
         docs: context.attributes.docs.clone(),
+        form: Form::Context,
         actors: context.actors.iter().map(actor).collect(),
         supplied: Vec::new(),
         types: types::types(context, &scope, &styles),
         entities: Vec::new(),
-        errors: types::payloads(&context.errors, &scope, styles.error_fields),
-        events: types::payloads(&context.events, &scope, styles.event_fields),
+        errors: types::payloads(&context.errors, &scope, styles.error_fields, |seal| &seal.public_errors),
+        events: types::payloads(&context.events, &scope, styles.event_fields, |seal| &seal.public_events),
         commands: Vec::new(),
         views: Vec::new(),
         bounds: Vec::new(),
@@ -95,7 +97,8 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.commands = commands;
     types::check_sets(&system, &scope);
     rust_types::check(&system, &scope);
-    if context.extras.machine.is_some() {
+    if let Some(decl) = &context.machine {
+        system.form = Form::Machine(machine::resolve(decl, &system.entities[0]));
         machine::check(&system, &scope);
     }
     let by_entity = commands_by_entity(&system);
@@ -107,7 +110,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     system.bounds = bounds;
     system.rules = rules::rules(context, &scope, &system, &members);
     rules::resettable(context, &scope, &mut system);
-    if let Some(short) = &context.extras.machine
+    if let Some(short) = &context.machine
         && sink.count() == 0
     {
         beginnings::start_at_creation(short, &mut system);
@@ -127,7 +130,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
     if is_expanded && (system.boundary.is_none() || sink.count() == 0) {
         let service = system.service();
         collisions::check(&service, &commands_by_entity(&service), &scope);
-        traits::check(&service, &context.extras, &scope);
+        traits::check(&service, &scope);
     }
     // Unused declarations can only be determined if there are no errors.
     let clean = sink.count() == 0;

@@ -115,7 +115,7 @@ fn collect_stored_numbers<'s>(
 /// Collects the computed keys of the rows that an outcome creates. Any other row exists, so its key is in range.
 fn collect_new_keys<'s>(system: &'s System, command: &'s Command, id: OutcomeId, written: &mut Vec<WrittenNumber<'s>>) {
     for also in &command.outcome(id).also {
-        if let (Effect::Create | Effect::CreateIn(_), Target::One(lookup)) = (&also.effect, &also.target)
+        if let (Effect::Create(_), Target::One(lookup)) = (&also.effect, &also.target)
             && let Root::Key(_, value) = &lookup.key.root
         {
             collect_key_parts(system, &system.entity(lookup.entity).key, value, &mut |field, value| {
@@ -161,7 +161,7 @@ fn collect_sent_numbers<'s>(
         collect(None, &system.errors[error.0].fields, payload);
     }
     let related = outcome.also.iter().flat_map(|also| also.emits.iter().map(move |emission| (Some(also), emission)));
-    for (also, emission) in outcome.own_emissions().map(|emission| (None, emission)).chain(related) {
+    for (also, emission) in outcome.emits.iter().map(|emission| (None, emission)).chain(related) {
         collect(also, &system.events[emission.event.0].fields, &emission.payload);
     }
 }

@@ -1,13 +1,13 @@
 //! Rules over worlds and steps.
 
 use super::conditions::LocalScope;
+use super::every_step::{certain_existence, every_step_condition, impossible_rule};
 use super::liveness;
 use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use crate::ast::{Context, RuleBodyDecl, RuleDecl, StepDecl};
 use crate::code::Code;
 use crate::diagnostics::{Problem, ProblemCode};
-use crate::internal::{RuleOrigin, certain_existence, every_step_condition, impossible_rule};
 use crate::ir::{
     BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Resettable, Rule, RuleBody, RuleKind, Sides,
     StepBody, System, TIMER_RULES,
@@ -25,9 +25,8 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
 
     let mut rules: Vec<Rule> = context.rules.iter().filter_map(|decl| rule(decl, scope, system, members)).collect();
     for rule in &rules {
-        match RuleOrigin::of(rule) {
-            RuleOrigin::Until(condition) => check_end_of_runs(rule, condition, scope),
-            RuleOrigin::Declared | RuleOrigin::Impossible => {}
+        if let Some(condition) = rule.end_of_runs() {
+            check_end_of_runs(rule, condition, scope);
         }
     }
 
@@ -78,7 +77,14 @@ fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Mem
         let problem = Problem::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("describe it in a documentation comment: the report prints it"));
     }
-    Some(Rule { name: decl.name.clone(), docs: decl.attributes.docs.clone(), kind: decl.kind, within, body })
+    Some(Rule {
+        name: decl.name.clone(),
+        docs: decl.attributes.docs.clone(),
+        origin: decl.origin,
+        kind: decl.kind,
+        within,
+        body,
+    })
 }
 
 /// Resolves a condition over steps.
@@ -100,7 +106,14 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
     (local.inputs, local.step) = (inputs.as_ref(), Some(entity));
     if !decl.is_every_step {
         let condition = local.condition(&decl.condition)?;
-        return Some(StepBody { entity, command, outcome, needs: Sides::read_by(&condition), condition });
+        return Some(StepBody {
+            entity,
+            command,
+            outcome,
+            needs: Sides::read_by(&condition),
+            covers_absent: false,
+            condition,
+        });
     }
 
     let selected = command.map(|id| match outcome {
@@ -122,6 +135,7 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
         command,
         outcome,
         needs: Sides::NEITHER,
+        covers_absent: true,
         condition: every_step_condition(kind, given, claim),
     })
 }

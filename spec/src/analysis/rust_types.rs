@@ -4,7 +4,6 @@ use super::scope::GlobalScope;
 use super::types::contained_types;
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::RustType;
 use crate::ir::{Name, System, Type, TypeDef, TypeKind};
 
 pub(super) const HOW_TO_COMPARE: &str = "if its JSON is a text, mark five digits in it: `like \"user-#####\"`; \
@@ -33,7 +32,7 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
 }
 
 fn is_only_copied(def: &TypeDef) -> bool {
-    RustType::of_def(def).is_some_and(|rust| !rust.is_comparable())
+    def.rust.as_ref().is_some_and(|rust| !rust.is_comparable())
 }
 
 fn find_only_copied<'a>(system: &'a System, ty: &'a Type) -> Option<&'a TypeDef> {

@@ -1,11 +1,9 @@
 //! The global scope: all declared names, and the errors that have been reported about them.
 
-use crate::ast::{Allow, Attributes, Context, PathDecl, TypeRef};
+use crate::ast::{Allow, Attributes, Context, MachineDecl, PathDecl, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::{Problem, ProblemCode, Sink};
-use crate::extras::Extras;
 use crate::foreign_words;
-use crate::internal::{actor_list_name, is_actor_list};
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
 use crate::references::References;
@@ -21,7 +19,7 @@ const MAX_COMPARISONS: usize = 1_000_000;
 /// The names declared at the top of the context.
 pub(super) struct GlobalScope<'a> {
     sink: &'a Sink,
-    pub(super) extras: Extras,
+    pub(super) machine: Option<MachineDecl>,
     pub(super) actors: DeclarationMap<ActorId>,
     pub(super) types: DeclarationMap<TypeId>,
     pub(super) entities: DeclarationMap<EntityId>,
@@ -58,7 +56,7 @@ impl<'a> GlobalScope<'a> {
     pub(super) fn new(context: &Context, poisoned: NameSet, sink: &'a Sink) -> Self {
         let mut scope = Self {
             sink,
-            extras: context.extras.clone(),
+            machine: context.machine.clone(),
             actors: DeclarationMap::default(),
             types: DeclarationMap::default(),
             entities: DeclarationMap::default(),
@@ -229,17 +227,18 @@ impl<'a> GlobalScope<'a> {
     }
 
     /// Resolves the names after `by`.
-    pub(super) fn actor(&self, members: &[Name]) -> Option<ActorId> {
-        self.check_distinct("actor", &mut members.iter());
-        for member in members {
-            if let Some((_, declared)) = self.actors.get(&member.text) {
-                self.add_reference(member, *declared);
+    pub(super) fn actors(&self, names: &[Name]) -> Vec<ActorId> {
+        self.check_distinct("actor", &mut names.iter());
+        let mut ids = Vec::new();
+        for name in names {
+            if let Some((id, declared)) = self.actors.get(&name.text) {
+                self.add_reference(name, *declared);
+                ids.push(*id);
             } else {
-                let is_declared = |name: &&str| !is_actor_list(&Name { text: (*name).to_owned(), at: member.at });
-                self.report_unknown("actor", member, &mut self.actors.names().filter(is_declared));
+                self.report_unknown("actor", name, &mut self.actors.names());
             }
         }
-        self.actors.get(&actor_list_name(members)).map(|(id, _)| *id)
+        ids
     }
 
     /// Records that a name refers to a declaration.

@@ -94,12 +94,12 @@ fn escaping_creation(system: &System, body: &StepBody, harmless: bool) -> Option
         let related = if covers_other_rows(body) { &outcome.also[..] } else { &[] };
         let related = related.iter().map(|also| (also.entity(), &also.effect));
         let changes = related.chain([(command.entity, &outcome.effect)]);
-        let creations = changes.filter(|(entity, effect)| *entity == body.entity && effect.creates());
+        let own = changes.filter(|(entity, _)| *entity == body.entity);
         let escapes = |&state: &StateId| {
             let truth = KnownRow { root: &Root::After, state }.truth(&body.condition);
             truth.map_or(body.condition.reads_input(), |truth| truth != harmless)
         };
-        let mut states = creations.map(|(entity, effect)| system.entity(entity).created_in(effect));
+        let mut states = own.filter_map(|(_, effect)| effect.created_state());
         states.find(escapes).map(|state| OneSidedStep::new(command, id, state))
     })
 }

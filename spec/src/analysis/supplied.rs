@@ -34,7 +34,7 @@ pub(super) fn values(
 
 fn problem(value: &Supplied, earlier: &[Supplied], system: &System) -> Option<(String, &'static str)> {
     let Field { name, ty, optional, .. } = &value.field;
-    let is_own_type = matches!(ty, Type::Named(id) if !system.type_def(*id).is_duration
+    let is_own_type = matches!(ty, Type::Named(id) if !system.type_def(*id).is_duration()
         && matches!(system.type_def(*id).kind, TypeKind::Newtype(Type::String | Type::Int, _)));
     let tenant = earlier.iter().find(|it| it.isolates);
     let shares_type =

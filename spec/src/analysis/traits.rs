@@ -4,13 +4,11 @@ use super::scope::GlobalScope;
 use super::types::contained_types;
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::extras::Extras;
-use crate::internal::RustType;
-use crate::ir::{System, Type, TypeKind};
+use crate::ir::{RustType, System, Type, TypeKind};
 
-pub(super) fn check(system: &System, extras: &Extras, scope: &GlobalScope<'_>) {
+pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
     ordered_keys(system, scope);
-    derived_defaults(system, extras, scope);
+    derived_defaults(system, scope);
 }
 
 /// A store sorts its rows by their keys, so these need `Ord`.
@@ -27,12 +25,10 @@ fn ordered_keys(system: &System, scope: &GlobalScope<'_>) {
 }
 
 /// The derive of `Default` for an enum needs a `#[default]`, which does not pass through.
-fn derived_defaults(system: &System, extras: &Extras, scope: &GlobalScope<'_>) {
-    for (name, path) in &extras.derives {
-        let is_default = path.text == "Default" || path.text.ends_with("::default::Default");
-        let is_enum = system.types.iter().any(|def| def.name.text == *name && matches!(def.kind, TypeKind::Enum(_)))
-            || system.entities.iter().any(|entity| format!("{}State", entity.name) == *name);
-        if is_default && is_enum {
+fn derived_defaults(system: &System, scope: &GlobalScope<'_>) {
+    let enums = system.types.iter().filter(|def| matches!(def.kind, TypeKind::Enum(_))).map(|def| &def.derives);
+    for path in enums.chain(system.entities.iter().map(|entity| &entity.derives)).flatten() {
+        if path.text == "Default" || path.text.ends_with("::default::Default") {
             let problem = Problem::new(Code::TypeMismatch, path.at, "`Default` cannot be derived for an enum");
             scope.report(problem.help("remove it here, and write `impl Default` after the declaration"));
         }

@@ -131,7 +131,7 @@ fn outdated_events(system: &System, command: &Command, decl: &OutcomeDecl, outco
         }
     };
 
-    check(&decl.effects, outcome.own_emissions().collect(), &[own], &printer);
+    check(&decl.effects, outcome.emits.iter().collect(), &[own], &printer);
     for effect in &decl.effects {
         let EffectDecl::Also(at, written) = effect else { continue };
         let Some(also) = outcome.also.iter().find(|also| also.at == *at) else { continue };

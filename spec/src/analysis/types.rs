@@ -2,12 +2,11 @@
 
 use super::scope::{BASES, GlobalScope};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields};
-use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, SealDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::foreign_words;
-use crate::internal::{RustType, TypeOrigin};
-use crate::ir::{EntityId, Field, IntRange, Name, Payload, System, Type, TypeDef, TypeKind};
+use crate::ir::{EntityId, Field, IntRange, Limit, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::source::MAX_NESTING;
 use selvedge_instant::millis::LONGEST;
 
@@ -24,10 +23,12 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
         .iter()
         .map(|decl| TypeDef {
             name: decl.name.clone(),
-            docs: origin(decl).docs(&decl.attributes.docs),
-            kind: kind(&decl.name, &decl.kind, scope, styles),
-            is_duration: matches!(&decl.kind, TypeDeclKind::Newtype(base, _) if is_duration(base, scope)),
-            length: text_length(decl, scope),
+            docs: decl.attributes.docs.clone(),
+            derives: decl.attributes.derives.clone(),
+            is_public: scope.is_public(&decl.name, |seal| &seal.public_types),
+            rust: decl.rust.clone(),
+            is_rust_integer: decl.is_rust_integer,
+            kind: kind(decl, scope, styles),
             states_of: None,
         })
         .collect();
@@ -36,9 +37,11 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
     let duration = TypeDef {
         name: Name { text: TypeDef::DURATION.to_owned(), at: context.name.at },
         docs: "A length of time, in milliseconds.".to_owned(),
-        kind: TypeKind::Newtype(Type::Int, Some(DURATIONS)),
-        is_duration: true,
-        length: None,
+        derives: Vec::new(),
+        is_public: false,
+        rust: None,
+        is_rust_integer: false,
+        kind: TypeKind::Newtype(Type::Int, Limit::Duration(DURATIONS)),
         states_of: None,
     };
     let end = context.service_types();
@@ -46,11 +49,6 @@ pub(super) fn types(context: &Context, scope: &GlobalScope<'_>, styles: &WireSty
 
     finite(&defs, scope);
     defs
-}
-
-fn origin(decl: &TypeDecl) -> TypeOrigin<'_> {
-    let Some(rust) = &decl.rust else { return TypeOrigin::Declared };
-    TypeOrigin::Rust(RustType { path: &rust.path, examples: rust.examples.iter().map(String::as_str).collect() })
 }
 
 /// The enum of an entity's states.
@@ -62,9 +60,11 @@ fn state_type(context: &Context, entity: EntityId, styles: &WireStyles) -> TypeD
     TypeDef {
         name: Name { text: format!("{}State", decl.name), at: decl.name.at },
         docs: format!("The state of a row of `{}`.", decl.name),
+        derives: Vec::new(),
+        is_public: false,
+        rust: None,
+        is_rust_integer: false,
         kind: TypeKind::Enum(variants.collect()),
-        is_duration: false,
-        length: None,
         states_of: Some(entity),
     }
 }
@@ -74,12 +74,7 @@ fn is_text(reference: &TypeRef) -> bool {
 }
 
 /// Checks the range of a newtype of `String`.
-fn text_length(decl: &TypeDecl, scope: &GlobalScope<'_>) -> Option<IntRange> {
-    let TypeDeclKind::Newtype(base, Some(range)) = &decl.kind else { return None };
-    if !is_text(base) {
-        return None;
-    }
-
+fn text_length(decl: &TypeDecl, range: &RangeDecl, scope: &GlobalScope<'_>) -> Option<IntRange> {
     let length = int_range(&decl.name, (&Type::Int, false), *range, scope)?;
     if length.low < 0 || !(1..=MAX_CHARACTERS).contains(&length.high) {
         let message = format!("`{}` cannot have {} to {} characters", decl.name, length.low, length.high);
@@ -95,11 +90,15 @@ fn is_duration(reference: &TypeRef, scope: &GlobalScope<'_>) -> bool {
     matches!(reference, TypeRef::Named(name) if name.text == TypeDef::DURATION && !scope.types.contains(&name.text))
 }
 
-fn kind(name: &Name, decl: &TypeDeclKind, scope: &GlobalScope<'_>, styles: &WireStyles) -> TypeKind {
-    match decl {
+fn kind(decl: &TypeDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> TypeKind {
+    let name = &decl.name;
+    match &decl.kind {
         TypeDeclKind::External(home) => TypeKind::External(home.clone()),
         TypeDeclKind::Record(decls) => TypeKind::Record(fields(decls, scope, styles.record_fields)),
-        TypeDeclKind::Newtype(base, range) => newtype(name, base, range.filter(|_| !is_text(base)), scope),
+        TypeDeclKind::Newtype(base, Some(range)) if is_text(base) => {
+            TypeKind::Newtype(Type::String, text_length(decl, range, scope).map_or(Limit::None, Limit::Length))
+        }
+        TypeDeclKind::Newtype(base, range) => newtype(name, base, *range, scope),
         TypeDeclKind::Enum(variants, whole) => {
             check_variants(name, variants, *whole, scope);
             TypeKind::Enum(variants.clone())
@@ -111,7 +110,7 @@ fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &Global
     if is_duration(base, scope) {
         scope.duration();
         let range = range.and_then(|range| int_range(name, (&Type::Int, true), range, scope));
-        return TypeKind::Newtype(Type::Int, range.or(Some(DURATIONS)));
+        return TypeKind::Newtype(Type::Int, Limit::Duration(range.unwrap_or(DURATIONS)));
     }
     let base = match type_of(base, scope) {
         Some(Type::Named(_) | Type::Ref(_)) => {
@@ -123,7 +122,7 @@ fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &Global
         base => base.unwrap_or(Type::String),
     };
     let range = range.and_then(|range| int_range(name, (&base, false), range, scope));
-    TypeKind::Newtype(base, range)
+    TypeKind::Newtype(base, range.map_or(Limit::None, Limit::Range))
 }
 
 /// Checks the range of a newtype: its base must be `Int` or `Duration`, and it must not be empty.
@@ -203,13 +202,20 @@ fn typed_field(decl: &FieldDecl, ty: Type, style: WireStyle) -> Field {
     Field { name: decl.name.clone(), ty, optional: decl.optional, wire, docs, column: None }
 }
 
-/// Events or errors.
-pub(super) fn payloads(decls: &[PayloadDecl], scope: &GlobalScope<'_>, style: WireStyle) -> Vec<Payload> {
+/// Events or errors. `marked` selects the names of the public ones.
+pub(super) fn payloads(
+    decls: &[PayloadDecl],
+    scope: &GlobalScope<'_>,
+    style: WireStyle,
+    marked: fn(&SealDecl) -> &[String],
+) -> Vec<Payload> {
     decls
         .iter()
         .map(|decl| Payload {
             name: decl.name.clone(),
             docs: decl.attributes.docs.clone(),
+            derives: decl.attributes.derives.clone(),
+            is_public: scope.is_public(&decl.name, marked),
             fields: fields(&decl.fields, scope, style),
             is_internal: decl.is_internal,
             is_unordered: decl.is_unordered,

@@ -50,7 +50,7 @@ fn view(
         filter,
         fields,
         freshness: freshness(decl, scope),
-        actor: scope.actor(&decl.actors),
+        by: scope.actors(&decl.actors),
         query: None,
     };
 

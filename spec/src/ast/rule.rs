@@ -1,12 +1,13 @@
 //! Rules in the syntax tree.
 
 use super::{Attributes, ConditionDecl};
-use crate::ir::{Name, RuleKind};
+use crate::ir::{Name, RuleKind, RuleOrigin};
 
 #[derive(Debug)]
 pub(crate) struct RuleDecl {
     pub(crate) attributes: Attributes,
     pub(crate) name: Name,
+    pub(crate) origin: RuleOrigin,
     pub(crate) kind: RuleKind,
     /// The bounds named by `within`. Empty means all bounds.
     pub(crate) within: Vec<Name>,

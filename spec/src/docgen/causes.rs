@@ -29,9 +29,7 @@ impl<'a> Causes<'a> {
                 let changes = outcome.changes(command.entity).zip(related);
                 for (change, also) in changes.filter(|(change, _)| change.entity == entity) {
                     let list = match change.effect {
-                        Effect::Create | Effect::CreateIn(_) => {
-                            causes.create.entry(system.entity(entity).created_in(change.effect)).or_default()
-                        }
+                        Effect::Create(initial) => causes.create.entry(*initial).or_default(),
                         Effect::Move(taken) => &mut causes.moves[taken.0],
                         Effect::Delete => &mut causes.delete,
                         Effect::Update | Effect::Keep | Effect::Reject { .. } => continue,

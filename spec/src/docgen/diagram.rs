@@ -2,7 +2,6 @@
 
 use super::causes::Causes;
 use super::transitions::{sources, transition_label};
-use crate::internal::is_machine;
 use crate::ir::{Command, Entity, EntityId, Move, MoveId, OutcomeId, StateId, System};
 
 /// The representation of moves and deletions that start in every state.
@@ -103,7 +102,7 @@ impl<'a> Draft<'a> {
     }
 
     fn finish(mut self) -> Diagram {
-        if is_machine(self.system) {
+        if self.system.is_machine() {
             self.machine();
         } else {
             self.create();
@@ -119,7 +118,7 @@ impl<'a> Draft<'a> {
     /// Adds an edge for each transition that can be taken, also if it keeps the state.
     fn machine(&mut self) {
         let from = self.pseudo(NodeKind::Start, "");
-        self.edges.push(Edge { from, to: self.entity.initial.0, step: Some("new".to_owned()), takers: Vec::new() });
+        self.edges.push(Edge { from, to: self.entity.initial[0].0, step: Some("new".to_owned()), takers: Vec::new() });
         for command in &self.system.commands[1..] {
             let written = command.outcome_ids().skip(usize::from(command.due.is_some()));
             written.filter(|id| !command.outcome(*id).is_rejection()).for_each(|id| self.transition(command, id));

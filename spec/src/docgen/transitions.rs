@@ -2,15 +2,6 @@
 
 use crate::ir::{Command, Expr, OutcomeId, Presence, Root, Slot, StateId, Step, System};
 use crate::print::Printer;
-use crate::spelling::{pascal, snake};
-
-/// Returns the name of the transitions that a command stands for: `send_end` for `SendEnd`.
-#[must_use]
-pub fn transition_name(system: &System, command: &Command) -> String {
-    // A move has the exact spelling. The first move of a command has no number.
-    let mut moves = system.entity(command.entity).moves.iter().map(|it| &it.name.text);
-    moves.find(|name| pascal(name) == command.name.text).cloned().unwrap_or_else(|| snake(&command.name.text))
-}
 
 /// Returns `name [guard]`, without the tests that the source of an arrow implies. One without a guard that another precedes
 /// has `[else]`.
@@ -31,7 +22,7 @@ pub fn transition_label(system: &System, command: &Command, id: OutcomeId) -> St
         _ => parts.push(printer.expr(&Expr::All(tests))),
     }
 
-    let name = transition_name(system, command);
+    let name = command.written.text.clone();
     if parts.is_empty() { name } else { format!("{name} [{}]", without_input_prefix(&parts.join(" when "))) }
 }
 

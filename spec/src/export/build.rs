@@ -227,7 +227,7 @@ impl MachineBuilder<'_> {
         let (params, inputs) = self.params(command, index)?;
         let translated = command.outcomes.iter().map(|outcome| self.branch(index, outcome, (&params, &inputs), rules));
         let branches = translated.collect::<Result<_, _>>()?;
-        let actor = system.actor_of(command).map(|actor| actor.name.text.clone());
+        let actor = system.actor_list(&command.by);
         let (table, rows) = (command.entity.0, self.named_rows(command, index));
         Ok(Procedure { name, command: command.name.text.clone(), actor, table, rows, params, branches })
     }

@@ -45,8 +45,9 @@ impl MachineBuilder<'_> {
             sets: _,
             clears: _,
             also,
+            role: _,
+            written_sources: _,
             emits: _,
-            more_emits: _,
         } = outcome;
         let place = format!("{}.{name}", command.name);
         let row = RowRef { table: command.entity.0, which: RowSelector::Addressed };
@@ -152,8 +153,8 @@ impl MachineBuilder<'_> {
             Effect::Delete => {
                 return Ok((0..self.tables[table].columns.len()).map(|column| (column, Term::Absent)).collect());
             }
-            Effect::Create | Effect::CreateIn(_) => {
-                _ = writes.insert(STATE, self.states[table][entity.created_in(change.effect).0].clone());
+            Effect::Create(initial) => {
+                _ = writes.insert(STATE, self.states[table][initial.0].clone());
             }
             Effect::Move(id) => _ = writes.insert(STATE, self.states[table][entity.move_(*id).to.0].clone()),
             Effect::Update => {}
@@ -177,7 +178,7 @@ impl MachineBuilder<'_> {
     /// `move run, also Operation[...] create`
     fn describe_effect(&self, own: EntityId, outcome: &Outcome) -> String {
         let effect = |entity: EntityId, effect: &Effect| match effect {
-            Effect::Create | Effect::CreateIn(_) => "create".to_owned(),
+            Effect::Create(_) => "create".to_owned(),
             Effect::Move(id) => format!("move {}", self.system.entity(entity).move_(*id).name),
             Effect::Update => "update".to_owned(),
             Effect::Keep => "keep".to_owned(),

@@ -1,9 +1,9 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
-use crate::internal::{KnownType, RustType};
+use crate::internal::KnownType;
 use crate::ir::{
-    Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Payload, Presence, Slot, StateId, System, Type,
-    TypeDef, TypeKind, View,
+    Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Limit, Payload, Presence, RustType, Slot, StateId,
+    System, Type, TypeDef, TypeKind, View,
 };
 use serde_json::{Map, Value, json};
 
@@ -48,7 +48,7 @@ impl Schema<'_> {
         let Self { system, .. } = self;
         let mut defs = Map::new();
         for def in &system.types {
-            defs.insert(format!("type.{}", def.name), documented(self.definition(def), &def.docs));
+            defs.insert(format!("type.{}", def.name), documented(self.definition(def), &def.description()));
         }
         for entity in &system.entities {
             defs.insert(format!("row.{}", entity.name), documented(self.row(entity), &entity.docs));
@@ -74,12 +74,12 @@ impl Schema<'_> {
 
     pub(super) fn definition(&self, def: &TypeDef) -> Value {
         match &def.kind {
-            _ if let Some(length) = def.length => limited_text(length),
-            _ if let Some(rust) = RustType::of_def(def) => rust_type(&rust),
-            TypeKind::Newtype(_, Some(IntRange { low, high })) => {
+            TypeKind::Newtype(_, Limit::Length(length)) => limited_text(*length),
+            _ if let Some(rust) = &def.rust => rust_type(rust),
+            TypeKind::Newtype(_, Limit::Range(IntRange { low, high }) | Limit::Duration(IntRange { low, high })) => {
                 json!({ "type": "integer", "minimum": low, "maximum": high })
             }
-            TypeKind::Newtype(base, None) => self.ty(base),
+            TypeKind::Newtype(base, Limit::None) => self.ty(base),
             TypeKind::Enum(variants) => {
                 json!({ "enum": variants.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>() })
             }
@@ -286,7 +286,7 @@ pub(super) fn limited_text(IntRange { low, high }: IntRange) -> Value {
 }
 
 /// The schema of a Rust type. Only the type itself knows all its values, so the schema may accept more.
-fn rust_type(rust: &RustType<'_>) -> Value {
+fn rust_type(rust: &RustType) -> Value {
     let mut schema = if rust.is_comparable() {
         json!({ "type": "string", "examples": [rust.fitted_text("a")] })
     } else {
@@ -294,7 +294,7 @@ fn rust_type(rust: &RustType<'_>) -> Value {
         json!({ "examples": examples })
     };
 
-    match KnownType::of_path(rust.path) {
+    match KnownType::of_path(&rust.path) {
         Some(KnownType::Uuid) => schema["format"] = json!("uuid"),
         Some(KnownType::Decimal) => schema["type"] = json!(["string", "number"]),
         Some(KnownType::F32 | KnownType::F64) => schema["type"] = json!("number"),

@@ -1,7 +1,7 @@
 //! Prepares a system for other model checkers, which have neither messages nor clocks.
 
 use super::Unexportable;
-use crate::ir::{Expr, Inbox, Name, Root, Rule, RuleBody, RuleKind, System};
+use crate::ir::{Expr, Inbox, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, System};
 use crate::without_clocks::{NeedsClocks, WithoutClocks};
 use std::collections::BTreeSet;
 
@@ -40,6 +40,7 @@ fn with_messages(system: &System) -> Result<System, Unexportable> {
         system.rules.push(Rule {
             name: Name { text: format!("a message for {} is beyond the bound", command.name), at: command.name.at },
             docs: String::new(),
+            origin: RuleOrigin::Declared,
             kind: RuleKind::Never,
             within: Vec::new(),
             body: RuleBody::World(Expr::Quantified { all: false, entity: inbox.keys, body: has_lost }),

@@ -3,10 +3,9 @@
 use super::Parsed;
 use super::cursor::Cursor;
 use super::rust_types::rust_path;
-use crate::ast::{Allow, Attributes};
+use crate::ast::{Allow, Attributes, SealDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::extras::{Extras, Seal};
 use crate::ir::{Name, SpanId};
 use proc_macro2::Delimiter;
 use std::cell::Cell;
@@ -14,16 +13,16 @@ use std::cell::Cell;
 /// The attributes that only change the generated Rust. Whoever can use one takes it out.
 #[derive(Default)]
 pub(super) struct RustAttributes {
-    pub(super) sealed: Option<(SpanId, Seal)>,
+    pub(super) sealed: Option<(SpanId, SealDecl)>,
     pub(super) derives: Vec<Name>,
 }
 
 impl RustAttributes {
-    /// Gives the derives to the generated type of this name, each once.
-    pub(super) fn derive_for(&mut self, name: &str, extras: &mut Extras) {
+    /// Moves the derives to the attributes of an item, each once.
+    pub(super) fn move_derives_to(&mut self, item: &mut Attributes) {
         for path in std::mem::take(&mut self.derives) {
-            if !extras.derives.iter().any(|(ty, known)| ty == name && known.text == path.text) {
-                extras.derives.push((name.to_owned(), path));
+            if item.derives.iter().all(|known| known.text != path.text) {
+                item.derives.push(path);
             }
         }
     }
@@ -91,12 +90,12 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
 }
 
 /// Nothing or `(serde)`, after `sealed`
-fn seal(cursor: &mut Cursor<'_>) -> Parsed<Seal> {
-    let Some(options) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(Seal::default()) };
+fn seal(cursor: &mut Cursor<'_>) -> Parsed<SealDecl> {
+    let Some(options) = cursor.take_group(Delimiter::Parenthesis) else { return Ok(SealDecl::default()) };
     let mut inside = Cursor::inside(cursor.parser(), &options);
     inside.word("serde")?;
     inside.end("`)`")?;
-    Ok(Seal { has_wire_form: true, ..Seal::default() })
+    Ok(SealDecl { has_wire_form: true, ..SealDecl::default() })
 }
 
 fn push_doc_line(docs: &mut String, line: &str) {

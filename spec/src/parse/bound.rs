@@ -7,8 +7,7 @@ use crate::ast::{
     Attributes, BoundDecl, BoundEntry, ConstantDecl, DomainDecl, FirstRowDecl, Operand, RuleBodyDecl, RuleDecl,
     StartDecl,
 };
-use crate::internal::until_name;
-use crate::ir::{Name, RuleKind, SpanId};
+use crate::ir::{Name, Rule, RuleKind, RuleOrigin, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
 /// `bound name { subject: domain; without Command; until condition; start { rows } ... }`
@@ -46,11 +45,18 @@ pub(super) fn bound(cursor: &mut Cursor<'_>, attributes: Attributes, rules: &mut
 
 /// `until condition`. It becomes a `reach` rule, so that a check also shows that some run gets there.
 fn until(cursor: &mut Cursor<'_>, bound: &Name) -> Parsed<RuleDecl> {
-    let name = Name { text: until_name(bound), at: cursor.word("until")? };
+    let name = Name { text: Rule::until_name(bound), at: cursor.word("until")? };
     let body = RuleBodyDecl::World(condition::condition(cursor)?);
     let attributes =
         Attributes { docs: "Some run has to reach the `until` of the bound.".to_owned(), ..Attributes::default() };
-    Ok(RuleDecl { attributes, name, kind: RuleKind::Reach, within: vec![bound.clone()], body })
+    Ok(RuleDecl {
+        attributes,
+        name,
+        origin: RuleOrigin::Until,
+        kind: RuleKind::Reach,
+        within: vec![bound.clone()],
+        body,
+    })
 }
 
 /// `without Hire, Leave`

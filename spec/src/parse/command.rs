@@ -11,7 +11,7 @@ use crate::ast::{
 };
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::ir::{ListEdit, Name, SpanId};
+use crate::ir::{ListEdit, Name, Role, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
 pub(super) const EFFECTS: [&str; 9] = ["create", "move", "keep", "delete", "set", "clear", "emit", "reject", "also"];
@@ -59,7 +59,8 @@ pub(super) fn command(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
 
     let whole = parser.problems() == before;
     bindings::end_command(parser, whole);
-    Ok(CommandDecl { attributes, name, inputs, entity, key, actors, due, from, reads, lets, outcomes, whole })
+    let written = name.clone();
+    Ok(CommandDecl { attributes, name, written, inputs, entity, key, actors, due, from, reads, lets, outcomes, whole })
 }
 
 /// `by actor, actor`, if it is next.
@@ -125,7 +126,8 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
             guard_at,
             effects,
             impossible: Some(claim),
-            is_implicit: false,
+            role: Role::Impossible,
+            sources: None,
             whole: true,
         });
     }
@@ -134,7 +136,17 @@ fn outcome(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<OutcomeDec
     let row = PathDecl::own_row(name.at);
     let effects = parser.parse_each(cursor.split(','), |piece| effect(piece, &row));
     let whole = parser.problems() == before;
-    Ok(OutcomeDecl { attributes, name, guard, guard_at, effects, impossible: None, is_implicit: false, whole })
+    Ok(OutcomeDecl {
+        attributes,
+        name,
+        guard,
+        guard_at,
+        effects,
+        impossible: None,
+        role: Role::Declared,
+        sources: None,
+        whole,
+    })
 }
 
 /// `when condition =>` or `otherwise =>`. Returns the condition and its location.

@@ -42,7 +42,7 @@ pub(super) fn declare_error(context: &mut Context) {
 
     let docs = "The command met a case that is declared as impossible, and changed nothing.".to_owned();
     context.errors.push(PayloadDecl {
-        attributes: Attributes { docs, allows: Vec::new() },
+        attributes: Attributes { docs, ..Attributes::default() },
         name: Name { text: ERROR.to_owned(), at: outcome.effects[0].location() },
         is_internal: false,
         is_unordered: false,

@@ -7,8 +7,7 @@ use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDe
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::foreign_words;
-use crate::internal::actor_list_name;
-use crate::ir::{Name, RuleKind};
+use crate::ir::RuleKind;
 use crate::spelling::nearest;
 
 /// The keywords of all items.
@@ -98,16 +97,8 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         "table" => context.tables.push(table::table(cursor)?),
         "error" => context.errors.push(types::error(cursor, attributes)?),
         "event" => context.events.push(types::event(cursor, attributes)?),
-        "command" => {
-            let command = command::command(cursor, attributes)?;
-            declare_actor_list(&command.actors, context);
-            context.commands.push(command);
-        }
-        "view" => {
-            let view = view::view(cursor, attributes)?;
-            declare_actor_list(&view.actors, context);
-            context.views.push(view);
-        }
+        "command" => context.commands.push(command::command(cursor, attributes)?),
+        "view" => context.views.push(view::view(cursor, attributes)?),
         "bound" => context.bounds.push(bound::bound(cursor, attributes, &mut context.rules)?),
         "always" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Always)?),
         "never" => context.rules.push(rule::rule(cursor, attributes, RuleKind::Never)?),
@@ -124,28 +115,26 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
         }
     }
 
-    if let Some(name) = derivable_type(meant.unwrap_or(&word), context) {
-        rust.derive_for(&name, &mut context.extras);
+    if let Some(item) = derivable_item(meant.unwrap_or(&word), context) {
+        rust.move_derives_to(item);
     }
     rust.refuse(cursor);
     Ok(())
 }
 
-/// The generated type that gets the derives of the last item with this keyword.
+/// The attributes of the last item with this keyword, if it can have derives.
 ///
 /// Rows and types with restricted values get none, because derived code sees their private fields.
-fn derivable_type(keyword: &str, context: &Context) -> Option<String> {
-    let name = match keyword {
+fn derivable_item<'c>(keyword: &str, context: &'c mut Context) -> Option<&'c mut Attributes> {
+    Some(match keyword {
         "newtype" if matches!(context.types.last()?.kind, TypeDeclKind::Newtype(_, Some(_))) => return None,
-        "newtype" | "enum" | "record" => &context.types.last()?.name,
-        // In a machine, these can share a name with each other and with a type.
-        "event" => return Some(format!("event {}", context.events.last()?.name)),
-        "error" => return Some(format!("error {}", context.errors.last()?.name)),
-        "command" => return Some(format!("command {}", context.commands.last()?.name)),
-        "entity" => return Some(format!("{}State", context.entities.last()?.name)),
+        "newtype" | "enum" | "record" => &mut context.types.last_mut()?.attributes,
+        "event" => &mut context.events.last_mut()?.attributes,
+        "error" => &mut context.errors.last_mut()?.attributes,
+        "command" => &mut context.commands.last_mut()?.attributes,
+        "entity" => &mut context.entities.last_mut()?.attributes,
         _ => return None,
-    };
-    Some(name.text.clone())
+    })
 }
 
 /// `supplied name: Type;` or `supplied name: Type isolates;`
@@ -157,13 +146,4 @@ fn supplied(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<SuppliedD
 /// `actor name;`
 fn actor(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<ActorDecl> {
     Ok(ActorDecl { attributes, name: cursor.name("an actor")? })
-}
-
-/// Declares a list of several actors at its first use, so that those of the service precede the outside ones.
-fn declare_actor_list(members: &[Name], context: &mut Context) {
-    let [first, _, ..] = members else { return };
-    let text = actor_list_name(members);
-    if context.actors.iter().all(|actor| actor.name.text != text) {
-        context.actors.push(ActorDecl { attributes: Attributes::default(), name: Name { text, at: first.at } });
-    }
 }

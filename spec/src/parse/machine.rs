@@ -19,20 +19,20 @@ use super::cursor::Cursor;
 use super::recovery::is_punct;
 use super::transition::{refuse_dropped_inputs, refuse_unwritten_fields, transition};
 use super::{Parsed, Parser, bindings, command, entity, outside, types};
-use crate::ast::{AssignDecl, Attributes, Context, EntityDecl, FieldDecl, LetDecl, ValueDecl};
+use crate::ast::{AssignDecl, Attributes, Context, EntityDecl, FieldDecl, LetDecl, MachineDecl, SealDecl, ValueDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::extras::{Seal, ShortForm};
 use crate::spelling::snake;
 use parts::{Parts, after_attributes};
 use proc_macro2::Delimiter;
 
 /// The parts between the braces of `machine Name { ... }`.
-pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Option<Seal>) {
+pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Option<SealDecl>) {
     let parser = cursor.parser();
     parser.is_machine.set(true);
-    let docs = Attributes { docs: context.attributes.docs.clone(), allows: Vec::new() };
-    let mut entity = entity::without_members(context.name.clone(), docs);
+    let docs = context.attributes.docs.clone();
+    let derives = std::mem::take(&mut context.attributes.derives);
+    let mut entity = entity::without_members(context.name.clone(), Attributes { docs, allows: Vec::new(), derives });
     context.name.text = snake(&entity.name.text);
 
     let name_of_self = rules::name_of_self(cursor.rest());
@@ -57,15 +57,14 @@ pub(super) fn machine(cursor: &mut Cursor<'_>, context: &mut Context, seal: Opti
 
     let state_fields = parser.state_data.borrow().required_fields();
     context.entities.push(entity);
-    context.extras.machine =
-        Some(ShortForm { declares_key, transitions, state_fields, seal, rules_from_creation, name_of_self });
+    context.machine = Some(MachineDecl { declares_key, state_fields, seal, rules_from_creation, name_of_self });
 }
 
 /// Adds the fields, states and groups to the entity. Returns the initial values.
 fn all_members(
     members: Vec<Cursor<'_>>,
     entity: &mut EntityDecl,
-    seal: &mut Option<Seal>,
+    seal: &mut Option<SealDecl>,
     parser: &Parser<'_>,
 ) -> Vec<AssignDecl> {
     let mut initial_values = Vec::new();
@@ -86,7 +85,7 @@ fn part(
     cursor: &mut Cursor<'_>,
     entity: &mut EntityDecl,
     initial_values: &mut Vec<AssignDecl>,
-    seal: &mut Option<Seal>,
+    seal: &mut Option<SealDecl>,
 ) -> Parsed<()> {
     if after_attributes(cursor.rest()).get(1).is_some_and(|second| is_punct(second, ':')) {
         let (field, value) = variable(cursor)?;
@@ -128,7 +127,7 @@ fn variable(cursor: &mut Cursor<'_>) -> Parsed<(FieldDecl, Option<ValueDecl>)> {
 }
 
 /// `initial Idle` or `Body { len: u16, bytes: List<u8> = [] }`
-fn state_with_fields(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, seal: &mut Option<Seal>) -> Parsed<()> {
+fn state_with_fields(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, seal: &mut Option<SealDecl>) -> Parsed<()> {
     let parser = cursor.parser();
     let state = entity::state(cursor)?;
     let name = state.name.clone();

@@ -52,7 +52,6 @@ mod wire;
 use crate::ast::{Context, Operand};
 use crate::code::Code;
 use crate::diagnostics::{Problem, Sink, Spans};
-use crate::extras::Extras;
 use crate::ir::{Name, SpanId};
 use crate::name_map::{NameMap, NameSet};
 use crate::source::MAX_NESTING;
@@ -233,13 +232,13 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
         bounds: Vec::new(),
         rules: Vec::new(),
         outside: None,
-        extras: Extras::default(),
+        machine: None,
     };
 
     let parser = cursor.parser();
     let mut inside = Cursor::inside(parser, &body);
     if is_machine {
-        rust.derive_for(&format!("{}State", context.name), &mut context.extras);
+        rust.move_derives_to(&mut context.attributes);
         machine::machine(&mut inside, &mut context, rust.sealed.take().map(|(_, seal)| seal));
     } else {
         let items = std::iter::from_fn(|| inside.next_item()).collect();

@@ -5,7 +5,7 @@ use super::{Parsed, condition, operand};
 use crate::ast::{Attributes, ConditionDecl, FairDecl, Quantifier, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::ir::{ListQuery, Name, RuleKind, SpanId};
+use crate::ir::{ListQuery, Name, RuleKind, RuleOrigin, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
 /// `always name: condition;`, `never name: step of Entity: condition;`
@@ -20,7 +20,7 @@ pub(super) fn rule(cursor: &mut Cursor<'_>, attributes: Attributes, kind: RuleKi
         Some(_) => RuleBodyDecl::Step(step(cursor, is_every_step)?),
         None => RuleBodyDecl::World(condition::condition(cursor)?),
     };
-    Ok(RuleDecl { attributes, name, kind, within, body })
+    Ok(RuleDecl { attributes, name, origin: RuleOrigin::Declared, kind, within, body })
 }
 
 /// `of Entity by Command.outcome: condition`, after `step`
@@ -76,7 +76,14 @@ fn every(cursor: &mut Cursor<'_>) -> Parsed<RuleDecl> {
         }
     };
     let name = Name { text: format!("every_{what}"), at };
-    Ok(RuleDecl { attributes: Attributes::default(), name, kind: RuleKind::Reach, within: Vec::new(), body })
+    Ok(RuleDecl {
+        attributes: Attributes::default(),
+        name,
+        origin: RuleOrigin::Declared,
+        kind: RuleKind::Reach,
+        within: Vec::new(),
+        body,
+    })
 }
 
 /// `eventually name under fair Command: all row in Entity: premise leads to goal;`
@@ -86,7 +93,7 @@ pub(super) fn eventually(cursor: &mut Cursor<'_>, attributes: Attributes) -> Par
     let fair = fairness(cursor)?;
     cursor.punct(":")?;
     let body = RuleBodyDecl::Run(RunDecl { fair, ..run(cursor)? });
-    Ok(RuleDecl { attributes, name, kind: RuleKind::Eventually, within, body })
+    Ok(RuleDecl { attributes, name, origin: RuleOrigin::Declared, kind: RuleKind::Eventually, within, body })
 }
 
 /// `under fair Command, strongly fair Command.outcome`

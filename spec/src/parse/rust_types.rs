@@ -2,11 +2,11 @@
 
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
-use crate::ast::{Attributes, Context, RangeDecl, RustTypeDecl, TypeDecl, TypeDeclKind, TypeRef};
+use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::{KnownType, RustType, is_narrowed_integer, rust_integer_range, sort};
-use crate::ir::{Name, SpanId};
+use crate::internal::{KnownType, is_narrowed_integer, rust_integer_range, sort};
+use crate::ir::{Name, RustType, SpanId};
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -49,8 +49,13 @@ impl Parser<'_> {
             let range = rust_integer_range(&name.text);
             let range = range.map(|(low, high)| RangeDecl { at: name.at, low, high, is_duration: false });
             let kind = TypeDeclKind::Newtype(named_type("Int", name.at), range);
-            context.extras.rust_integers.push(name.text.clone());
-            context.types.push(TypeDecl { attributes: Attributes::default(), name, kind, rust: None });
+            context.types.push(TypeDecl {
+                attributes: Attributes::default(),
+                name,
+                kind,
+                rust: None,
+                is_rust_integer: true,
+            });
         }
     }
 }
@@ -73,24 +78,20 @@ pub(super) fn rust_type(cursor: &mut Cursor<'_>, attributes: Attributes, context
         has_more = cursor.take_punct(",").is_some();
     }
 
-    let mut rust = RustType { path: &path.text, examples: declared.iter().map(String::as_str).collect() };
-    if declared.is_empty() {
-        let known = KnownType::of_path(rust.path).ok_or_else(|| missing_example(&path))?;
-        rust.examples = known.examples().to_vec();
-        if known.is_infallible() {
-            context.extras.infallible_types.push(name.text.clone());
-        }
+    let mut rust = RustType { path: path.text.clone(), examples: declared, is_infallible: false };
+    if rust.examples.is_empty() {
+        let known = KnownType::of_path(&rust.path).ok_or_else(|| missing_example(&path))?;
+        rust.examples = known.examples().iter().map(|example| (*example).to_owned()).collect();
+        rust.is_infallible = known.is_infallible();
     }
     check_examples(&rust, path.at)?;
 
     let kind = if rust.is_comparable() {
         TypeDeclKind::Newtype(named_type("String", path.at), None)
     } else {
-        TypeDeclKind::External(path.text.clone())
+        TypeDeclKind::External(path.text)
     };
-    let examples = rust.examples.iter().map(|example| (*example).to_owned()).collect();
-    let rust = Some(RustTypeDecl { path: path.text, examples });
-    context.types.push(TypeDecl { attributes, name, kind, rust });
+    context.types.push(TypeDecl { attributes, name, kind, rust: Some(rust), is_rust_integer: false });
     Ok(())
 }
 
@@ -133,7 +134,7 @@ fn missing_example(path: &Name) -> Problem {
     Problem::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }
 
-fn check_examples(rust: &RustType<'_>, at: SpanId) -> Parsed<()> {
+fn check_examples(rust: &RustType, at: SpanId) -> Parsed<()> {
     let has_digits = rust.examples.iter().any(|example| example.contains(RustType::DIGITS));
     let has_other_equality = ["Decimal", "f32", "f64"].iter().any(|name| rust.path.ends_with(name));
 

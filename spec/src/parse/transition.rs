@@ -186,7 +186,7 @@ fn input(cursor: &mut Cursor<'_>, machine: &EntityDecl, stored: &mut Vec<AssignD
 
 /// A required input with the type of a field.
 pub(super) fn input_for(field: &FieldDecl, name: Name) -> FieldDecl {
-    let attributes = Attributes { docs: field.attributes.docs.clone(), allows: Vec::new() };
+    let attributes = Attributes { docs: field.attributes.docs.clone(), ..Attributes::default() };
     FieldDecl { attributes, name, ty: field.ty.clone(), optional: false, wire: field.wire.clone() }
 }
 

@@ -151,7 +151,7 @@ pub(super) fn newtype(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed
         None => None,
     };
     inside.end("`)`")?;
-    Ok(TypeDecl { attributes, name, kind: wrapping(ty, range, cursor.parser())?, rust: None })
+    Ok(TypeDecl { attributes, name, kind: wrapping(ty, range, cursor.parser())?, rust: None, is_rust_integer: false })
 }
 
 /// Reads a newtype of `u8` in a machine as one of `Int in 0..=255`.
@@ -212,14 +212,14 @@ pub(super) fn enum_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<T
         Ok((piece.name("a variant")?, attributes.docs))
     });
     let whole = parser.problems() == before;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Enum(variants, whole), rust: None })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Enum(variants, whole), rust: None, is_rust_integer: false })
 }
 
 /// `record Name { field: Type, ... }`
 pub(super) fn record(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<TypeDecl> {
     let name = cursor.name("a type")?;
     let fields = fields(cursor, Delimiter::Brace)?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Record(fields), rust: None })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::Record(fields), rust: None, is_rust_integer: false })
 }
 
 /// `external Name = "other.context.Name";`
@@ -227,7 +227,7 @@ pub(super) fn external(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parse
     let name = cursor.name("a type")?;
     cursor.punct("=")?;
     let home = cursor.text("the type's full name in its own context, in quotes")?;
-    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home), rust: None })
+    Ok(TypeDecl { attributes, name, kind: TypeDeclKind::External(home), rust: None, is_rust_integer: false })
 }
 
 /// `event Name { field: Type, ... }` or `event Name internal unordered { field: Type, ... }`

@@ -1,7 +1,6 @@
 //! Formats conditions with the minimal number of parentheses.
 
 use super::{Printer, bound_name};
-use crate::internal::StepOrigin;
 use crate::ir::{
     Arithmetic, Due, EntityId, Expr, Literal, Path, Root, Rows, RuleBody, RunBody, StateId, StepBody, Time,
 };
@@ -90,7 +89,7 @@ impl Printer<'_> {
         // The analysis wraps each divisor that is no constant in `max(divisor, 1)`.
         let right = match (operator, right) {
             (Arithmetic::Div | Arithmetic::Rem, Expr::Arithmetic(Arithmetic::Max, divisor, one))
-                if **one == Expr::Literal(Literal::Int(1)) =>
+                if !self.shows_least_divisor && **one == Expr::Literal(Literal::Int(1)) =>
             {
                 divisor
             }
@@ -158,10 +157,8 @@ impl Printer<'_> {
             }
         }
 
-        let (every, condition) = match StepOrigin::of(body) {
-            StepOrigin::Step => ("", &body.condition),
-            StepOrigin::EveryStep(claim) => ("every ", claim),
-        };
+        let every = if body.covers_absent { "every " } else { "" };
+        let condition = body.written_condition();
         format!("{every}step of {}{by}: {}", self.system.entity(body.entity).name, printer.expr(condition))
     }
 

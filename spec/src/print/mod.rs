@@ -14,9 +14,9 @@ mod view;
 pub use fact::{int_set, presence};
 pub(crate) use outcome::stored_value;
 
-use crate::internal::is_actor_list;
 use crate::ir::{
-    Bound, Command, EntityId, Field, IntRange, Literal, Path, Root, Slot, Step, System, Type, TypeDef, TypeId, TypeKind,
+    Bound, Command, EntityId, Field, IntRange, Limit, Literal, Path, Root, Slot, Step, System, Type, TypeDef, TypeId,
+    TypeKind,
 };
 use selvedge_instant::millis::DurationText;
 
@@ -39,6 +39,8 @@ pub struct Printer<'a> {
     elements: Vec<Option<&'a Type>>,
     /// True if `div_euclid` and `rem_euclid` are written as `/` and `%`.
     omits_rounding: bool,
+    /// True if the `max(divisor, 1)` around a divisor is written.
+    shows_least_divisor: bool,
 }
 
 impl<'a> Printer<'a> {
@@ -54,7 +56,15 @@ impl<'a> Printer<'a> {
             first_row: None,
             elements: Vec::new(),
             omits_rounding: false,
+            shows_least_divisor: false,
         }
+    }
+
+    /// Writes the `max(divisor, 1)` of each division, for a condition that may lack the guard that keeps its divisor
+    /// positive.
+    #[must_use]
+    pub fn with_least_divisors(self) -> Self {
+        Self { shows_least_divisor: true, ..self }
     }
 
     /// Writes every division with `/` or `%`, for a text whose hash is stored.
@@ -120,12 +130,13 @@ impl<'a> Printer<'a> {
 
     /// Does the same as [`Printer::wrapped`] for any newtype, also one of `Duration`: `Duration in 1s..=1h`.
     #[must_use]
-    pub fn base_of(&self, def: &TypeDef, base: &Type, range: Option<IntRange>) -> String {
-        match range {
-            Some(range) if def.is_duration && !def.is_built_in() => {
+    pub fn base_of(&self, def: &TypeDef, base: &Type, limit: Limit) -> String {
+        match limit {
+            Limit::Duration(range) if !def.is_built_in() => {
                 format!("Duration in {}..={}", duration(range.low), duration(range.high))
             }
-            _ => self.wrapped(base, range.or(def.length)),
+            Limit::Range(range) | Limit::Length(range) | Limit::Duration(range) => self.wrapped(base, Some(range)),
+            Limit::None => self.wrapped(base, None),
         }
     }
 
@@ -135,12 +146,7 @@ impl<'a> Printer<'a> {
         let delays = self.system.commands.iter().zip(&bound.delay);
         let delays =
             delays.filter_map(|(command, delay)| Some(format!("{}.delay: {}", command.name, duration((*delay)?))));
-        let skews = self
-            .system
-            .actors
-            .iter()
-            .zip(&bound.skew)
-            .filter(|(actor, skew)| **skew > 0 && !is_actor_list(&actor.name));
+        let skews = self.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
         delays.chain(skews.map(|(actor, skew)| format!("{}.skew: {}", actor.name, duration(*skew)))).collect()
     }
 
@@ -169,7 +175,7 @@ impl<'a> Printer<'a> {
                 _ => format!("#{index}"),
             },
             Literal::Newtype(id, base) => match **base {
-                Literal::Int(millis) if self.system.type_def(*id).is_duration => duration(millis),
+                Literal::Int(millis) if self.system.type_def(*id).is_duration() => duration(millis),
                 _ => self.literal(base),
             },
             Literal::Record(id, values) => {

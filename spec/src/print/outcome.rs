@@ -24,7 +24,7 @@ impl Printer<'_> {
         if let Effect::Reject { error, payload } = &outcome.effect {
             phrases.push(format!("reject {}", self.filled(&self.system.errors[error.0], payload, outcome, full)));
         }
-        for emission in outcome.own_emissions() {
+        for emission in &outcome.emits {
             let event = &self.system.events[emission.event.0];
             phrases.push(format!("emit {}", self.filled(event, &emission.payload, outcome, full)));
         }
@@ -65,8 +65,8 @@ impl Printer<'_> {
         let Change { entity, effect, sets, clears } = change;
         let entity = self.system.entity(entity);
         let mut phrases = match effect {
-            Effect::Create => vec!["create".to_owned()],
-            Effect::CreateIn(state) => vec![format!("create in {}", entity.state(*state).name)],
+            Effect::Create(state) if entity.is_only_initial(*state) => vec!["create".to_owned()],
+            Effect::Create(state) => vec![format!("create in {}", entity.state(*state).name)],
             Effect::Move(id) => vec![format!("move {}", entity.move_(*id).name)],
             Effect::Keep => vec!["keep".to_owned()],
             Effect::Delete => vec!["delete".to_owned()],

@@ -9,7 +9,7 @@ impl Printer<'_> {
     pub fn view_head(&self, view: &View) -> String {
         let parameters: Vec<_> = view.query.iter().flat_map(|it| &it.parameters).map(|it| self.field(it)).collect();
         let parameters = if parameters.is_empty() { String::new() } else { format!("({})", parameters.join(", ")) };
-        let actor = view.actor.map_or(String::new(), |id| format!(" by {}", self.system.actors[id.0].name));
+        let actor = self.system.actor_list(&view.by).map_or(String::new(), |actors| format!(" by {actors}"));
         format!("view {}{parameters} of {}{actor}", view.name, self.system.entity(view.entity).name)
     }
 

@@ -40,8 +40,7 @@ struct StandIns<'a> {
 impl StandIns<'_> {
     fn outcome(&self, entity: EntityId, outcome: &mut Outcome) -> Replaced {
         self.assignments(entity, &mut outcome.sets)?;
-        self.emissions(outcome.emits.as_mut_slice())?;
-        self.emissions(&mut outcome.more_emits)?;
+        self.emissions(&mut outcome.emits)?;
         if let Effect::Reject { error, payload } = &mut outcome.effect {
             self.record(&self.system.errors[error.0].fields, payload)?;
         }
@@ -108,9 +107,9 @@ impl StandIns<'_> {
     fn integer_of(&self, ty: &Type) -> i64 {
         match ty {
             Type::Ref(entity) => self.integer_of(self.system.identity(*entity)),
-            Type::Named(id) if let TypeKind::Newtype(base, range) = &self.system.type_def(*id).kind => {
+            Type::Named(id) if let TypeKind::Newtype(base, limit) = &self.system.type_def(*id).kind => {
                 let integer = self.integer_of(base);
-                range.map_or(integer, |range| integer.clamp(range.low, range.high))
+                limit.range().map_or(integer, |range| integer.clamp(range.low, range.high))
             }
             _ => 0,
         }

@@ -16,9 +16,8 @@ pub(super) fn without_clocks(system: &System, fields: &TimedFields, declared: &[
     let deadlines_pass = !names_time_beyond_clock(system);
     let timers =
         (0..system.commands.len()).map(CommandId).filter(|id| deadlines_pass && fires_in_the_end(system, fields, *id));
-    let weak = |command| Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
 
-    declared.iter().filter(remains).cloned().chain(timers.map(weak)).collect()
+    declared.iter().filter(remains).cloned().chain(timers.map(Fairness::weak)).collect()
 }
 
 fn stays_fair(system: &System, fields: &TimedFields, command: &Command) -> bool {
@@ -68,7 +67,7 @@ fn may_be_postponed(system: &System, id: CommandId, due: &Due) -> bool {
         Effect::Update if is_addressed => {
             entity.state_ids().filter(has_timer).any(|state| command.answers.states[state.0].contains(&outcome))
         }
-        Effect::Create | Effect::CreateIn(_) | Effect::Delete => false,
+        Effect::Create(_) | Effect::Delete => false,
         _ => true,
     };
 
@@ -90,6 +89,5 @@ fn has_timed_guard(fields: &TimedFields, command: &Command, outcome: &Outcome) -
 /// Returns true if an outcome always creates or deletes the addressed row, or gives it another state.
 fn leaves_state(system: &System, command: &Command, outcome: &Outcome) -> bool {
     let taken = outcome.taken_move().map(|id| system.entity(command.entity).move_(id));
-    matches!(outcome.effect, Effect::Create | Effect::CreateIn(_) | Effect::Delete)
-        || taken.is_some_and(|it| !it.from.contains(&it.to))
+    matches!(outcome.effect, Effect::Create(_) | Effect::Delete) || taken.is_some_and(|it| !it.from.contains(&it.to))
 }

@@ -3,8 +3,8 @@
 use selvedge_spec::interpret::{Input, Row, StepResult, Value, World, apply};
 use selvedge_spec::ir::{
     Answers, Assignment, Bound, Command, CommandId, Comparison, Effect, Emission, Entity, EntityId, ErrorId, EventId,
-    Expr, Field, FieldId, Freshness, Literal, Move, MoveId, Name, Outcome, Path, Payload, Root, Slot, SpanId, State,
-    StateId, Step, System, Type, TypeDef, TypeId, TypeKind, ValueExpr, View, ViewField,
+    Expr, Field, FieldId, Form, Freshness, Limit, Literal, Move, MoveId, Name, Outcome, Path, Payload, Role, Root,
+    Slot, SpanId, State, StateId, Step, System, Type, TypeDef, TypeId, TypeKind, ValueExpr, View, ViewField,
 };
 use std::collections::BTreeSet;
 
@@ -62,6 +62,7 @@ pub(crate) fn desk() -> System {
         clock_start: selvedge_spec::ir::CLOCK_START,
         boundary: None,
         declared: None,
+        form: Form::Context,
     }
 }
 
@@ -69,7 +70,7 @@ fn types() -> Vec<TypeDef> {
     let note =
         vec![field("text", Type::String), Field { wire: "writtenAt".to_owned(), ..optional("at", Type::Timestamp) }];
     let kinds = [
-        ("Number", TypeKind::Newtype(Type::String, None)),
+        ("Number", TypeKind::Newtype(Type::String, Limit::None)),
         ("Note", TypeKind::Record(note)),
         ("Color", TypeKind::Enum(vec![(name("Red"), String::new()), (name("Blue"), String::new())])),
         ("Elsewhere", TypeKind::External("other.Elsewhere".to_owned())),
@@ -79,8 +80,10 @@ fn types() -> Vec<TypeDef> {
             name: name(text),
             docs: String::new(),
             kind,
-            is_duration: false,
-            length: None,
+            derives: Vec::new(),
+            is_public: false,
+            rust: None,
+            is_rust_integer: false,
             states_of: None,
         })
         .into()
@@ -102,8 +105,8 @@ fn ticket() -> Entity {
         fields,
         states: vec![state("Open"), state("Closed")],
         groups: Vec::new(),
-        initial: OPEN,
-        more_initial: Vec::new(),
+        initial: vec![OPEN],
+        derives: Vec::new(),
         resettable: None,
         table: None,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
@@ -115,8 +118,8 @@ fn file() -> Command {
     let filed = Outcome {
         guard: Some(Expr::Exists(Root::Row, false)),
         sets: vec![set(LEVEL, input(1))],
-        emits: Some(Emission { event: FILED, payload: vec![input(0), input(1)] }),
-        ..outcome("filed", Effect::Create)
+        emits: vec![Emission { event: FILED, payload: vec![input(0), input(1)] }],
+        ..outcome("filed", Effect::Create(OPEN))
     };
     let inputs = vec![number(), field("level", Type::Int), optional("text", Type::String)];
     command("File", inputs, vec![filed, outcome("known", Effect::Keep)])
@@ -126,7 +129,7 @@ fn answer() -> Command {
     let answered = Outcome {
         guard: Some(Expr::In(Root::Row, BTreeSet::from([OPEN]))),
         sets: vec![set(NOTE, ValueExpr::Record(TypeId(1), vec![input(1), input(2)]))],
-        emits: Some(Emission { event: ANSWERED, payload: vec![input(0), input(1), input(2)] }),
+        emits: vec![Emission { event: ANSWERED, payload: vec![input(0), input(1), input(2)] }],
         ..outcome("answered", Effect::Move(MoveId(0)))
     };
     let inputs = vec![number(), field("text", Type::String), optional("at", Type::Timestamp)];
@@ -142,7 +145,7 @@ fn reopen() -> Command {
     let reopened = Outcome {
         guard: Some(Expr::All(vec![Expr::In(Root::Row, BTreeSet::from([CLOSED])), text_is_no])),
         clears: vec![NOTE],
-        emits: Some(Emission { event: REOPENED, payload: vec![input(0)] }),
+        emits: vec![Emission { event: REOPENED, payload: vec![input(0)] }],
         ..outcome("reopened", Effect::Move(MoveId(1)))
     };
     command("Reopen", vec![number()], vec![missing(), reopened, outcome("stays", Effect::Keep)])
@@ -161,7 +164,7 @@ fn view() -> View {
         filter: Some(Expr::In(Root::Row, BTreeSet::from([OPEN]))),
         fields: vec![column(Slot::State, "resting"), column(Slot::Key, "no"), column(Slot::Field(LEVEL), "level")],
         freshness: Freshness::ReadYourWrites,
-        actor: None,
+        by: Vec::new(),
         query: None,
     }
 }
@@ -211,7 +214,15 @@ fn number() -> Field {
 }
 
 pub(crate) fn payload(text: &str, fields: Vec<Field>) -> Payload {
-    Payload { name: name(text), docs: String::new(), fields, is_internal: false, is_unordered: false }
+    Payload {
+        name: name(text),
+        docs: String::new(),
+        derives: Vec::new(),
+        is_public: false,
+        fields,
+        is_internal: false,
+        is_unordered: false,
+    }
 }
 
 pub(crate) fn move_(text: &str, from: StateId, to: StateId) -> Move {
@@ -227,7 +238,10 @@ pub(crate) fn command(text: &str, inputs: Vec<Field>, outcomes: Vec<Outcome>) ->
         entity: TICKET,
         key_input: 0,
         key_parts: Vec::new(),
-        actor: None,
+        written: name(text),
+        derives: Vec::new(),
+        is_public: false,
+        by: Vec::new(),
         due: None,
         from: None,
         reads: Vec::new(),
@@ -248,8 +262,9 @@ pub(crate) fn outcome(text: &str, effect: Effect) -> Outcome {
         sets: Vec::new(),
         clears: Vec::new(),
         also: Vec::new(),
-        emits: None,
-        more_emits: Vec::new(),
+        emits: Vec::new(),
+        role: Role::Declared,
+        written_sources: None,
     }
 }
 

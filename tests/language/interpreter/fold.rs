@@ -1,8 +1,8 @@
 //! Folding: an event alone is enough to rebuild its row, or the error names what is missing.
 
 use super::desk::{
-    ANSWER, ANSWERED, FILE, FILED, LEVEL, NOTE, REOPEN, REOPENED, closed, desk, input, int, move_, open, outcome, path,
-    set, taken, text, world,
+    ANSWER, ANSWERED, FILE, FILED, LEVEL, NOTE, OPEN, REOPEN, REOPENED, closed, desk, input, int, move_, open, outcome,
+    path, set, taken, text, world,
 };
 use selvedge_spec::interpret::{FoldError, Row, Value, event_key, fold, fold_kept};
 use selvedge_spec::ir::{
@@ -56,7 +56,7 @@ fn an_event_is_impossible_where_no_outcome_that_emits_it_answers() {
 #[test]
 fn an_event_that_lacks_a_written_field_is_an_error() {
     let mut system = desk();
-    let emission = system.commands[ANSWER.0].outcomes[1].emits.as_mut().expect("an event");
+    let emission = system.commands[ANSWER.0].outcomes[1].emits.first_mut().expect("an event");
     emission.payload[1] = ValueExpr::Literal(Literal::Text("no".to_owned()));
     let expected = FoldError::NotCarried {
         event: "Answered".to_owned(),
@@ -71,7 +71,7 @@ fn a_record_may_be_carried_whole_or_field_by_field() {
     let mut system = desk();
     let note = ValueExpr::Record(TypeId(1), vec![input(1), input(2)]);
     system.commands[ANSWER.0].outcomes[1].emits =
-        Some(Emission { event: ANSWERED, payload: vec![input(0), note, ValueExpr::Absent] });
+        vec![Emission { event: ANSWERED, payload: vec![input(0), note, ValueExpr::Absent] }];
     let record = Some(Value::Record([text("no"), None].into()));
     let answered = [text("a"), record, None];
     assert_eq!(folded(&system, Some(&open(1)), ANSWERED, &answered), Ok(Some(closed(Some("no")))));
@@ -79,7 +79,7 @@ fn a_record_may_be_carried_whole_or_field_by_field() {
     let outcome = &mut system.commands[ANSWER.0].outcomes[1];
     let part = |index| ValueExpr::Path(path(Root::Input, vec![Step::Input(1), Step::Field(index)]));
     outcome.sets = vec![set(NOTE, ValueExpr::Record(TypeId(1), vec![part(0), part(1)]))];
-    outcome.emits = Some(Emission { event: ANSWERED, payload: vec![input(0), input(1), ValueExpr::Absent] });
+    outcome.emits = vec![Emission { event: ANSWERED, payload: vec![input(0), input(1), ValueExpr::Absent] }];
     assert_eq!(folded(&system, Some(&open(1)), ANSWERED, &answered), Ok(Some(closed(Some("no")))));
 }
 
@@ -114,7 +114,7 @@ fn with_a_second_reopening(effect: Outcome) -> System {
 
 #[test]
 fn two_outcomes_with_one_event_must_agree() {
-    let emits = Some(Emission { event: REOPENED, payload: vec![input(0)] });
+    let emits = vec![Emission { event: REOPENED, payload: vec![input(0)] }];
     let stay = Outcome { emits: emits.clone(), ..outcome("stayed", Effect::Move(MoveId(2))) };
     let expected = "`Reopened` does not tell whether `Reopen.reopened` or `Reopen.stayed` answered, and they leave \
                     different rows";
@@ -130,12 +130,12 @@ fn a_constant_in_the_payload_distinguishes_outcomes() {
     let level = |value| ValueExpr::Literal(Literal::Int(value));
     let again = Outcome {
         sets: vec![set(LEVEL, level(8))],
-        emits: Some(Emission { event: FILED, payload: vec![input(0), level(8)] }),
-        ..outcome("again", Effect::Create)
+        emits: vec![Emission { event: FILED, payload: vec![input(0), level(8)] }],
+        ..outcome("again", Effect::Create(OPEN))
     };
     let mut system = desk();
     system.commands[FILE.0].outcomes[0].sets = vec![set(LEVEL, level(7))];
-    system.commands[FILE.0].outcomes[0].emits = Some(Emission { event: FILED, payload: vec![input(0), level(7)] });
+    system.commands[FILE.0].outcomes[0].emits = vec![Emission { event: FILED, payload: vec![input(0), level(7)] }];
     system.commands[FILE.0].outcomes.insert(1, again);
     for value in [7, 8] {
         assert_eq!(folded(&system, None, FILED, &[text("a"), int(value)]), Ok(Some(open(value))));
@@ -146,7 +146,7 @@ fn a_constant_in_the_payload_distinguishes_outcomes() {
 fn the_key_can_come_from_the_row() {
     let mut system = desk();
     let key = ValueExpr::Path(path(Root::Row, vec![Step::Slot(Slot::Key)]));
-    system.commands[REOPEN.0].outcomes[1].emits = Some(Emission { event: REOPENED, payload: vec![key] });
+    system.commands[REOPEN.0].outcomes[1].emits = vec![Emission { event: REOPENED, payload: vec![key] }];
     assert_eq!(event_key(&system, TICKET, REOPENED, &[text("a")]), Ok(Value::text("a")));
     assert_eq!(folded(&system, Some(&closed(Some("no"))), REOPENED, &[text("a")]), Ok(Some(open(1))));
 }
@@ -154,7 +154,7 @@ fn the_key_can_come_from_the_row() {
 #[test]
 fn an_event_without_a_key_is_an_error() {
     let mut system = desk();
-    system.commands[FILE.0].outcomes[0].emits.as_mut().expect("an event").payload[0] =
+    system.commands[FILE.0].outcomes[0].emits.first_mut().expect("an event").payload[0] =
         ValueExpr::Literal(Literal::Text("a".to_owned()));
     let expected = Err(FoldError::NoIdentity { event: "Filed".to_owned() });
     assert_eq!(event_key(&system, TICKET, FILED, &[text("a"), int(1)]), expected);

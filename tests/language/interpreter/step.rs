@@ -75,7 +75,7 @@ fn payloads_and_sets_read_the_row_before_the_change() {
     let stored = |field| ValueExpr::Path(path(Root::Row, vec![Step::Slot(field)]));
     let answered = &mut system.commands[ANSWER.0].outcomes[1];
     answered.sets = vec![set(LEVEL, ValueExpr::Literal(selvedge_spec::ir::Literal::Int(0)))];
-    answered.emits = Some(Emission { event: EventId(0), payload: vec![stored(Slot::Key), stored(Slot::Field(LEVEL))] });
+    answered.emits = vec![Emission { event: EventId(0), payload: vec![stored(Slot::Key), stored(Slot::Field(LEVEL))] }];
     let (step, row) = taken(&system, &world(&system, [open(7)]), ANSWER, vec![text("a"), text("no"), None]);
     assert_eq!(step.event, Some((EventId(0), vec![text("a"), int(7)])));
     assert_eq!(row.expect("a row").fields[LEVEL.0], int(0));
@@ -102,7 +102,7 @@ fn an_invalid_declaration_is_an_error_with_a_position() {
     refused(&system, vec![open(1)], REOPEN, "Reopen: no outcome answers");
     system.commands[DESTROY.0].outcomes.remove(0);
     refused(&system, vec![], DESTROY, "Destroy.destroyed: it changes a row that does not exist");
-    system.commands[DESTROY.0].outcomes[0].effect = Effect::Create;
+    system.commands[DESTROY.0].outcomes[0].effect = Effect::Create(OPEN);
     refused(&system, vec![open(1)], DESTROY, "Destroy.destroyed: it creates a row that exists");
     system.commands[DESTROY.0].outcomes[0].effect = Effect::Move(MoveId(1));
     refused(&system, vec![open(1)], DESTROY, "Destroy.destroyed: its move does not start in the state of the row");

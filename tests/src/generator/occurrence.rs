@@ -1,11 +1,9 @@
 //! Finds the constructs in a checked declaration. It knows nothing of how the generator writes them.
 
 use super::Construct;
-use selvedge_spec::internal::StepOrigin;
-use selvedge_spec::internal::{RustType, forbids_outcome};
 use selvedge_spec::ir::{
     Arithmetic, Command, Comparison, Effect, Entity, EntityId, Expr, Field, Literal, Outcome, Path, RelatedChange,
-    Root, RuleBody, RunBody, Slot, Step, System, Target, Time, Type, TypeKind, ValueExpr,
+    Root, Rule, RuleBody, RunBody, RustType, Slot, Step, System, Target, Time, Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeSet;
 
@@ -72,7 +70,7 @@ impl<'a> Survey<'a> {
             Construct::Scalars => self.stores(|ty| {
                 matches!(ty, Type::Bool | Type::String)
                     || system.text_length(ty).is_some()
-                    || RustType::of(system, ty).is_some_and(|rust| rust.is_comparable())
+                    || RustType::of(system, ty).is_some_and(RustType::is_comparable)
                     || matches!(self.kind(ty), Some(TypeKind::Enum(_)))
             }),
             Construct::Documents => self.stores(|ty| {
@@ -112,17 +110,19 @@ impl<'a> Survey<'a> {
             Construct::MessageDelays => self.limits_delay(|command| command.from.is_some()),
             Construct::InternalEvents => system.events.iter().any(|event| event.is_internal),
             Construct::UnorderedMessages => self.messages().iter().any(|event| system.events[*event].is_unordered),
-            Construct::InitialStates => system.changes().any(|change| matches!(change.effect, Effect::CreateIn(_))),
-            Construct::TextLimits => system.types.iter().any(|def| def.length.is_some()),
+            Construct::InitialStates => system.changes().any(|change| {
+                change.effect.created_state().is_some_and(|state| !system.entity(change.entity).is_only_initial(state))
+            }),
+            Construct::TextLimits => system.types.iter().any(|def| def.length().is_some()),
             Construct::TextLengths => commands.any(|command| self.measures_text(command)),
             Construct::StateParameters => system.types.iter().any(|def| def.states_of.is_some()),
             Construct::FollowedReferences => system.views.iter().any(|view| view.related().is_some()),
             Construct::BuiltAddresses => commands.any(|command| !command.key_parts.is_empty()),
-            Construct::RustTypes => system.types.iter().any(|def| RustType::of_def(def).is_some()),
+            Construct::RustTypes => system.types.iter().any(|def| def.rust.is_some()),
             Construct::ConditionalAlso => self.changes().any(ends_with_key),
-            Construct::Impossible => system.rules.iter().any(forbids_outcome),
+            Construct::Impossible => system.rules.iter().any(Rule::forbids_outcome),
             Construct::EveryStep => {
-                system.rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(body) if matches!(StepOrigin::of(body), StepOrigin::EveryStep(_))))
+                system.rules.iter().any(|rule| matches!(&rule.body, RuleBody::Step(body) if body.covers_absent))
             }
             Construct::Until => system.rules.iter().any(|rule| rule.end_of_runs().is_some()),
             Construct::Calendar => self.mentions(|part| matches!(part, Expr::Time(Time::Months(..) | Time::Next(..)))),
@@ -162,7 +162,7 @@ impl<'a> Survey<'a> {
 
     fn is_wide(&self, ty: &Type) -> bool {
         match self.kind(ty) {
-            Some(TypeKind::Newtype(Type::Int, range)) => range.is_none_or(|it| it.high - it.low >= FEW_NUMBERS),
+            Some(TypeKind::Newtype(Type::Int, limit)) => limit.range().is_none_or(|it| it.high - it.low >= FEW_NUMBERS),
             _ => *ty == Type::Int,
         }
     }
@@ -184,7 +184,7 @@ impl<'a> Survey<'a> {
     /// Counts those of them that the commands of an entity emit.
     fn messages_of(&self, entity: EntityId) -> usize {
         let outcomes = self.system.commands_on(entity).flat_map(|(_, command)| &command.outcomes);
-        let emitted: BTreeSet<usize> = outcomes.flat_map(Outcome::own_emissions).map(|it| it.event.0).collect();
+        let emitted: BTreeSet<usize> = outcomes.flat_map(|outcome| &outcome.emits).map(|it| it.event.0).collect();
         emitted.intersection(&self.messages()).count()
     }
 
@@ -269,8 +269,7 @@ fn acts_with_and_without_row(command: &Command) -> bool {
 
 fn is_advanced(rule: &RunBody) -> bool {
     let is_plain = rule.entity.is_some() && rule.premise.is_some() && rule.nested.is_empty() && !rule.forever;
-    !is_plain
-        || rule.fair.iter().any(|it| it.strong || it.any_row || it.outcome.is_some() || !it.alternatives.is_empty())
+    !is_plain || rule.fair.iter().any(|it| it.strong || it.any_row || !matches!(it.of[..], [(_, None)]))
 }
 
 /// Returns true for `also each x in E: condition && x.id == key`, to which an `also` with a condition is translated.

@@ -54,7 +54,7 @@ impl PlaceUsage<'_> {
 
         let outcomes = outcomes_on(system, entity);
         for rebuilt in &outcomes {
-            match &rebuilt.outcome.emits {
+            match rebuilt.outcome.emits.first() {
                 // The rule compares the row before the step with the row after it.
                 None if rebuilt.is_checked => self.compare_writes(entity, rebuilt.outcome),
                 // The rule compares the payloads of two steps, and then what these steps write.
@@ -109,7 +109,7 @@ fn can_be_mistaken(outcome: &RebuiltOutcome<'_>, all: &[RebuiltOutcome<'_>]) -> 
 fn differ_behind_one_event(first: &RebuiltOutcome<'_>, second: &RebuiltOutcome<'_>) -> bool {
     let left = first.outcome;
     let right = second.outcome;
-    let (Some(left_event), Some(right_event)) = (&left.emits, &right.emits) else { return false };
+    let (Some(left_event), Some(right_event)) = (left.emits.first(), right.emits.first()) else { return false };
 
     // Values name inputs by index, so they compare only if the key is at the same index in both commands.
     let writes_alike = first.command.key_input == second.command.key_input

@@ -100,7 +100,7 @@ fn field_storing(outcome: &Outcome, source: &Path) -> Option<FieldId> {
 /// because it then names no row at all.
 fn is_written_once(system: &System, entity: EntityId, field: FieldId) -> bool {
     system.changes().filter(|change| change.entity == entity).all(|change| match change.effect {
-        Effect::Create | Effect::CreateIn(_) => true,
+        Effect::Create(_) => true,
         // After a deletion, a new row with the same key can get another value.
         Effect::Delete => false,
         Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Reject { .. } => {

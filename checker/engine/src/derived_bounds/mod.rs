@@ -34,8 +34,8 @@ use crate::report::Report;
 use crate::report::internal::{with_bound, with_system};
 use crate::verdict::Verdict;
 use exhaustive::has_every_run;
-use selvedge_spec::internal::{searched_condition, until_name};
-use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type};
+use selvedge_spec::internal::searched_condition;
+use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, Type};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
@@ -56,12 +56,13 @@ impl BoundSketch {
         let mut derived = with_entries(setting, &self.entries)?;
         let Some(clients_stop) = &self.last_world else { return Some(derived) };
 
-        // Clients stop at the `until` of a bound. That is encoded as a `reach` rule with a special name.
+        // Clients stop at the `until` of a bound. A rule says that some run gets there.
         let mut system = derived.declaration.system.as_declared().clone();
         derived.clients_stop = Some(Printer::new(&system).expr(clients_stop));
         system.rules.push(Rule {
-            name: Name { text: until_name(&derived.bound().name), at: system.name.at },
+            name: Name { text: Rule::until_name(&derived.bound().name), at: system.name.at },
             docs: String::new(),
+            origin: RuleOrigin::Until,
             kind: RuleKind::Reach,
             within: vec![system.bounds.len() - 1],
             body: RuleBody::World(clients_stop.clone()),
@@ -99,7 +100,7 @@ impl DerivedBound {
         }
 
         // A declared `until` must be reached.
-        let until = until_name(name);
+        let until = Rule::until_name(name);
         let is_reached = report.rules.iter().any(|rule| rule.name == until && rule.verdict == Verdict::Holds);
         Some(if is_reached { self.entries_with_until() } else { self.entries.clone() })
     }

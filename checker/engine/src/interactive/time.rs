@@ -13,7 +13,7 @@ use crate::support::Instant;
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{Rule, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{Rule, RuleBody, RuleKind, RuleOrigin, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -89,7 +89,14 @@ impl Session {
     fn task_to_reach(&self, body: RuleBody) -> Task {
         let mut system = System::clone(&self.task.system);
         let name = system.name.clone();
-        system.rules = vec![Rule { name, docs: String::new(), kind: RuleKind::Reach, within: Vec::new(), body }];
+        system.rules = vec![Rule {
+            name,
+            docs: String::new(),
+            origin: RuleOrigin::Declared,
+            kind: RuleKind::Reach,
+            within: Vec::new(),
+            body,
+        }];
 
         Task {
             system: Arc::new(system),

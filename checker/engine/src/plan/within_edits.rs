@@ -9,7 +9,6 @@ use crate::report::Report;
 use crate::report::internal::Omissions;
 use crate::rules::{Builtin, RuleInfo, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::ir::{SpanId, System};
 
 /// The lines that an author has to write.
@@ -94,7 +93,7 @@ fn written_claims(system: &System, rule: &RuleInfo) -> Option<Vec<(SpanId, Strin
     }
 
     let declared = system.rules.iter().find(|declared| declared.name.text == rule.name)?;
-    let words = if forbids_outcome(declared) {
+    let words = if declared.forbids_outcome() {
         "=> impossible".to_owned()
     } else {
         format!("{} {}", declared.kind.keyword(), declared.name)

@@ -3,7 +3,7 @@
 
 use selvedge_spec::internal::values;
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, Field, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, Field, Limit, System, Type, TypeKind};
 use serde_json::json;
 
 /// Boundary values of arithmetic and comparisons.
@@ -104,7 +104,9 @@ impl Draw {
             Type::Int => Value::Int(self.pick(&[1, 2])),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => fitted(system, ty, self.identity(system, base)),
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => {
+                    fitted(system, ty, self.identity(system, base))
+                }
                 _ => self.value(system, ty),
             },
             _ => self.value(system, ty),
@@ -135,8 +137,8 @@ impl Draw {
             Type::List(item) => Value::List(self.elements(system, item).into()),
             Type::Ref(entity) => self.identity(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(base, None) => fitted(system, ty, self.value(system, base)),
-                TypeKind::Newtype(_, Some(range)) => {
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => fitted(system, ty, self.value(system, base)),
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
                     Value::Int(self.pick(&[range.low, range.high, range.low.midpoint(range.high)]))
                 }
                 TypeKind::Enum(variants) => Value::Variant(self.below(variants.len())),

@@ -9,7 +9,6 @@ use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, describe_pat
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, Ruling, TimerRule};
 use crate::state_graph::PathStep;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::forbids_outcome;
 use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
 
 /// The advice for `eventually a implies b`, which is met before `a` has ever held.
@@ -165,7 +164,7 @@ impl SearchedRule<'_> {
             }
             NoCounterexample => {
                 // The rule that stands for an `impossible` outcome holds even if its command never answers.
-                let needs_exercise = !is_builtin && !self.declared_in(self.system()).is_some_and(forbids_outcome);
+                let needs_exercise = !is_builtin && !self.declared_in(self.system()).is_some_and(Rule::forbids_outcome);
                 if needs_exercise && self.ruling().exercised == 0 { Verdict::Vacuous } else { Verdict::Holds }
             }
         }

@@ -189,7 +189,7 @@ impl Evaluator<'_> {
             let RuleBody::Step(body) = &rule.body else { continue };
             // Any answer of a command exercises the rule against its `impossible` outcome. Otherwise a check would go
             // on searching for a step with that outcome.
-            if body.command == Some(step.reply.command) && selvedge_spec::internal::forbids_outcome(rule) {
+            if body.command == Some(step.reply.command) && rule.forbids_outcome() {
                 self.graph.exercise(RuleId::declared(index), step.witness.world);
             }
 

@@ -63,7 +63,7 @@ impl Evaluator<'_> {
                 });
             }
             // The comparison with the interpreter covers the events and the other rows of such an outcome.
-            Effect::Keep if step.outcome.emits.is_some() || !step.outcome.also.is_empty() => {}
+            Effect::Keep if !step.outcome.emits.is_empty() || !step.outcome.also.is_empty() => {}
             Effect::Keep => {
                 self.check(Builtin::KeepsChangeNothing, step.witness, is_unchanged, || step.describe_change("keeps"));
             }
@@ -75,7 +75,7 @@ impl Evaluator<'_> {
                     format!("the row is still in {place} after `{}`", step.outcome.wire)
                 });
             }
-            Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update => {}
+            Effect::Create(_) | Effect::Move(_) | Effect::Update => {}
         }
     }
 
@@ -104,7 +104,7 @@ impl Evaluator<'_> {
         let after = step.state_after();
         let entity = self.system.entity(step.entity);
         let is_declared = match (&step.outcome.effect, before) {
-            (Effect::Create | Effect::CreateIn(_), None) => after == Some(entity.created_in(&step.outcome.effect)),
+            (Effect::Create(initial), None) => after == Some(*initial),
             (Effect::Move(id), Some(from)) => {
                 let declared = entity.move_(*id);
                 declared.from.contains(&from) && after == Some(declared.to)

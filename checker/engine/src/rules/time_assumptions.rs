@@ -18,11 +18,11 @@ impl TimeAssumptions {
     /// Reads the assumptions of the bound with this index. If there is no such bound, nothing is assumed.
     pub(crate) fn new(system: &System, bound: usize) -> Self {
         let bound = system.bounds.get(bound);
-        let skews = system.commands.iter().map(|command| match (bound, command.actor) {
+        let skews = system.commands.iter().map(|command| match bound {
+            Some(bound) => bound.skew_of(&command.by),
             // A command without an actor reads the true time.
-            (_, None) => 0,
-            (None, Some(_)) => CLOCK_END,
-            (Some(bound), Some(actor)) => bound.skew.get(actor.0).copied().unwrap_or(0),
+            None if command.by.is_empty() => 0,
+            None => CLOCK_END,
         });
         let skews: Vec<i64> = skews.collect();
 

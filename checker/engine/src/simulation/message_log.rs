@@ -115,8 +115,8 @@ impl MessageLog {
             fields,
             states: vec![state],
             groups: Vec::new(),
-            initial: StateId(0),
-            more_initial: Vec::new(),
+            initial: vec![StateId(0)],
+            derives: Vec::new(),
             resettable: None,
             moves: Vec::new(),
             facts: vec![Some(unknown)],
@@ -177,7 +177,7 @@ impl MessageLog {
                 values.into_iter().enumerate().map(|(index, value)| Assignment { field: FieldId(index), value, at });
             outcome.also.push(RelatedChange {
                 target: Target::One(row.clone()),
-                effect: Effect::Create,
+                effect: Effect::Create(StateId(0)),
                 sets: sets.collect(),
                 clears: Vec::new(),
                 emits: Vec::new(),
@@ -223,7 +223,7 @@ fn emissions_of(system: &System, event: EventId) -> impl Iterator<Item = Emitted
 /// Finds an event in an outcome. If the event sends a command, the analysis allows it only once in an outcome, and
 /// never within `also each`.
 fn emitted_by<'o>(command: &Command, outcome: &'o Outcome, event: EventId) -> Option<EmittedBy<'o>> {
-    if let Some(emission) = outcome.own_emissions().find(|emission| emission.event == event) {
+    if let Some(emission) = outcome.emits.iter().find(|emission| emission.event == event) {
         return Some(EmittedBy { emission, entity: command.entity, key: input(command.key_input) });
     }
 

@@ -5,7 +5,6 @@ use crate::report::bound_values::assumed_values;
 use crate::report::{Extent, Report, RuleReport, instant_text};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::is_actor_list;
 use selvedge_spec::ir::{Bound, CLOCK_START};
 use selvedge_spec::print::{Printer, duration};
 
@@ -50,13 +49,7 @@ impl Report {
 
     /// Describes the skew of each declared actor. An actor that stands for several after `by` is not named again.
     fn skews(&self, bound: &Bound) -> impl Iterator<Item = String> {
-        let skewed = self
-            .declaration
-            .system
-            .actors
-            .iter()
-            .zip(&bound.skew)
-            .filter(|(actor, skew)| **skew > 0 && !is_actor_list(&actor.name));
+        let skewed = self.declaration.system.actors.iter().zip(&bound.skew).filter(|(_, skew)| **skew > 0);
         skewed.map(|(actor, skew)| format!("the clock of {} is off by at most {}", actor.name, duration(*skew)))
     }
 

@@ -4,7 +4,6 @@ use crate::report::Report;
 use crate::report::demands::Demands;
 use crate::rules::Builtin;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::ExemptionOrigin;
 use selvedge_spec::ir::{ExemptPart, System};
 
 /// A command, or a part of a built-in rule, about which the check says nothing.
@@ -43,14 +42,12 @@ impl Report {
 fn exemptions(system: &System) -> Vec<LeftOutClaim> {
     let mut all = Vec::new();
     for exemption in &system.exemptions {
-        match ExemptionOrigin::of(system, exemption) {
-            // The translation of a machine adds this exemption for an outcome that the author has not written.
-            ExemptionOrigin::Implicit => continue,
-            ExemptionOrigin::Declared => {}
-        }
         let part = match exemption.part {
             ExemptPart::System => system.name.text.clone(),
             ExemptPart::Event(event) => system.events[event.0].name.text.clone(),
+            ExemptPart::Outcome(command, outcome) if system.command(command).outcome(outcome).role.is_implicit() => {
+                continue;
+            }
             ExemptPart::Outcome(command, outcome) => {
                 let command = system.command(command);
                 format!("{}.{}", command.name, command.outcome(outcome).name)

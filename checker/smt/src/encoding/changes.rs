@@ -134,11 +134,8 @@ impl SmtScript<'_> {
         let declared = places.system.entity(entity);
         let mut writes = Vec::new();
         match change.effect {
-            Effect::Create | Effect::CreateIn(_) => {
-                writes.extend([
-                    (RowFunction::Exists, TRUE.to_owned()),
-                    (RowFunction::State, declared.created_in(change.effect).0.to_string()),
-                ]);
+            Effect::Create(initial) => {
+                writes.extend([(RowFunction::Exists, TRUE.to_owned()), (RowFunction::State, initial.0.to_string())]);
                 // A new row has no optional value, unless an assignment below overrides this.
                 for place in places.entities[entity.0].iter() {
                     writes.push((RowFunction::Has(place), FALSE.to_owned()));

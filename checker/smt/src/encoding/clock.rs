@@ -98,6 +98,5 @@ impl SmtScript<'_> {
 
 /// Returns the greatest error that some bound allows the clock of a command's actor. Without an actor, there is none.
 fn greatest_skew(system: &System, command: &Command) -> i64 {
-    let Some(actor) = command.actor else { return 0 };
-    system.bounds.iter().filter_map(|bound| bound.skew.get(actor.0)).copied().max().unwrap_or(0)
+    system.bounds.iter().map(|bound| bound.skew_of(&command.by)).max().unwrap_or(0)
 }

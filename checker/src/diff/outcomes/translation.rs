@@ -37,9 +37,21 @@ enum TargetOrder {
 impl<'a> Translator<'a> {
     /// Translates an outcome of a command that addresses a row of `entity`.
     pub(super) fn result(&self, entity: EntityId, outcome: &Outcome) -> Result<NormalResult<'a>, Gap> {
-        let Outcome { effect, sets, clears, also, emits, more_emits, guard: _, wire: _, name: _, docs: _, guard_at: _ } =
-            outcome;
-        let addressed = self.row_result(Change { entity, effect, sets, clears }, emits.iter().chain(more_emits))?;
+        let Outcome {
+            effect,
+            sets,
+            clears,
+            also,
+            emits,
+            guard: _,
+            wire: _,
+            name: _,
+            docs: _,
+            guard_at: _,
+            role: _,
+            written_sources: _,
+        } = outcome;
+        let addressed = self.row_result(Change { entity, effect, sets, clears }, emits)?;
         let error = match effect {
             Effect::Reject { error: id, payload } => {
                 Some(self.payload(&self.versions.old.errors, &self.source.errors[id.0], payload)?)
@@ -87,7 +99,7 @@ impl<'a> Translator<'a> {
         let old_id = self.entity(source_id)?;
         let source_entity = self.source.entity(source_id);
         let (existence, source_state) = match effect {
-            Effect::Create | Effect::CreateIn(_) => (Existence::Created, Some(source_entity.created_in(effect))),
+            Effect::Create(initial) => (Existence::Created, Some(*initial)),
             Effect::Move(taken) => (Existence::Unchanged, Some(source_entity.move_(*taken).to)),
             Effect::Update | Effect::Keep | Effect::Reject { .. } => (Existence::Unchanged, None),
             Effect::Delete => (Existence::Deleted, None),

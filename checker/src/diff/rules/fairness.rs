@@ -34,7 +34,7 @@ struct NormalFairness {
 
 impl NormalFairness {
     fn new(system: &System, fair: &Fairness) -> Self {
-        let Fairness { strong, any_row, command: _, outcome: _, alternatives: _ } = fair;
+        let Fairness { strong, any_row, of: _ } = fair;
         let steps = fair.commands().map(|step| step_name(system, step)).collect();
         Self { is_strong: *strong, steps, any_row: *any_row }
     }

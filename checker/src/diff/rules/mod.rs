@@ -13,17 +13,16 @@ use super::proof::{ProofResult, ScopedCondition};
 use super::{Paired, VersionComparison, Versions};
 use fairness::compare_fairness;
 use normal::NormalRule;
-use selvedge_spec::internal::RuleOrigin;
-use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind};
+use selvedge_spec::ir::{EntityId, Rule, RuleBody, RuleKind, RuleOrigin};
 use selvedge_spec::print::Printer;
 
 pub(super) fn compare<'a>(comparison: &mut VersionComparison<'a>, rule: &Paired<'a, Rule>, notes: &mut Notes) {
     let versions @ Versions { old, new } = comparison.versions;
-    let Rule { name, kind, body, within: _, docs: _ } = rule.item();
-    match RuleOrigin::of(rule.item()) {
+    let Rule { name, kind, body, origin, within: _, docs: _ } = rule.item();
+    match origin {
         RuleOrigin::Declared => {}
         // The end of a bound is no promise.
-        RuleOrigin::Until(_) => return,
+        RuleOrigin::Until => return,
         // The outcome itself is compared with its command.
         RuleOrigin::Impossible => {
             if let Paired::Both(before, after) = *rule {

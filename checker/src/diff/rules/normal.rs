@@ -52,7 +52,8 @@ impl NormalRule {
                 conditions.push(condition);
                 RuleFrame::World
             }
-            RuleBody::Step(StepBody { entity, command, outcome, needs, condition }) => {
+            // `needs` and the condition show whether absent rows are covered.
+            RuleBody::Step(StepBody { entity, command, outcome, needs, condition, covers_absent: _ }) => {
                 translator = translator.on(*entity);
                 if let Some(command) = command {
                     translator = translator.in_command(system.command(*command))?;

@@ -6,7 +6,7 @@ use super::super::session::WebSession;
 use selvedge_engine::state_graph::Delivery;
 use selvedge_engine::support::numbers::plural;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
-use selvedge_spec::internal::{is_machine, transition_label};
+use selvedge_spec::internal::transition_label;
 use selvedge_spec::interpret::{self, RowChange, StepResult, Value, World};
 use selvedge_spec::ir::{Command, EntityId, MoveId, System};
 
@@ -126,7 +126,7 @@ fn row_transitions<'s>(
 ) -> Vec<RowTransition<'s>> {
     let outcome = command.outcome(step.outcome);
     let transition = |entity: EntityId, key: &Value, change: &'s RowChange, taken: Option<MoveId>| {
-        let label = if !is_machine(system) {
+        let label = if !system.is_machine() {
             taken.map(|id| system.entity(entity).move_(id).wire.clone())
         } else if outcome.is_rejection() {
             None

@@ -26,7 +26,7 @@ pub(super) fn changes_of_rows<'o>(cone: &Cone<'_>, index: usize, outcome: &'o Ou
     let entity = cone.union.system.commands[index].entity;
     let change = Change { entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
 
-    let messages = outcome.own_emissions().filter(is_wanted).collect();
+    let messages = outcome.emits.iter().filter(is_wanted).collect();
     let mut parts = vec![ChangeOfRows { change, target: None, messages }];
     for also in &outcome.also {
         let messages = also.emits.iter().filter(is_wanted).collect();
@@ -54,7 +54,7 @@ fn is_message(cone: &Cone<'_>, index: usize, emission: &Emission) -> bool {
 fn is_relevant(cone: &Cone<'_>, change: Change<'_>) -> bool {
     let has = |slot| cone.has(change.entity, slot);
     let has_relevant_effect = match change.effect {
-        Effect::Create | Effect::CreateIn(_) | Effect::Delete => has(Slot::Key),
+        Effect::Create(_) | Effect::Delete => has(Slot::Key),
         Effect::Move(_) => has(Slot::State),
         Effect::Update | Effect::Keep | Effect::Reject { .. } => false,
     };

@@ -146,9 +146,7 @@ impl SliceWriter<'_, '_> {
 
         let effect = match change.effect {
             Effect::Move(id) => format!("{:?}", self.union.system.entity(change.entity).move_(*id).to),
-            Effect::Create | Effect::CreateIn(_) => {
-                format!("Create {:?}", self.union.system.entity(change.entity).created_in(change.effect))
-            }
+            Effect::Create(state) => format!("Create {state:?}"),
             // These leave the row in its state. What an update writes is listed below.
             Effect::Update | Effect::Keep | Effect::Reject { .. } => "Keep".to_owned(),
             Effect::Delete => "Delete".to_owned(),

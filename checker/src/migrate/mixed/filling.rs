@@ -23,8 +23,8 @@ pub(super) fn keeps_rows(union: &Union<'_>, conversion: &RowConversion) -> bool 
     let is_kept = |field: FieldId| conversion.sources[field.0].is_some();
     let is_satisfied = |field: FieldId| new.field(field).optional || is_kept(field) || filled.contains(&field);
 
-    let old_initial = union.old.entity(conversion.old).initial;
-    let has_initial_state = conversion.states[old_initial.0] == Some(new.initial);
+    let old_initial = union.old.entity(conversion.old).initial[0];
+    let has_initial_state = conversion.states[old_initial.0] == Some(new.initial[0]);
     let fills_only_new_fields = !filled.iter().copied().any(is_kept);
     let has_every_required_field = (0..conversion.sources.len()).map(FieldId).all(is_satisfied);
     has_initial_state && union.keeps_states(conversion) && fills_only_new_fields && has_every_required_field

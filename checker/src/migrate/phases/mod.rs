@@ -266,14 +266,13 @@ fn without_messages(command: &mut Command) {
     command.reads.clear();
     // An actor matters only for its clock.
     if !command.reads_clock() {
-        command.actor = None;
+        command.by.clear();
     }
     for outcome in &mut command.outcomes {
         if outcome.is_rejection() {
             outcome.effect = Effect::Keep;
         }
-        outcome.emits = None;
-        outcome.more_emits.clear();
+        outcome.emits.clear();
         outcome.also.iter_mut().for_each(|also| also.emits.clear());
     }
 }

@@ -27,7 +27,9 @@ use crate::migrate::backfill;
 use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
 use selvedge_spec::internal::not;
-use selvedge_spec::ir::{CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RunBody, SpanId, StepBody};
+use selvedge_spec::ir::{
+    CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, RunBody, SpanId, StepBody,
+};
 
 impl Phases<'_> {
     /// A rule of the new version, restricted to the time from the migration step on.
@@ -89,8 +91,7 @@ impl Phases<'_> {
         let mut restricted = self.while_new_code_runs(run);
         let gates = self.gates_of_new_code();
         for fair in &mut restricted.fair {
-            fair.outcome = fair.outcome.map(|declared| gates.shift(declared));
-            for (_, outcome) in &mut fair.alternatives {
+            for (_, outcome) in &mut fair.of {
                 *outcome = outcome.map(|declared| gates.shift(declared));
             }
         }
@@ -115,18 +116,16 @@ impl Phases<'_> {
 
     /// The fairness that each run has: a new timer that stays due fires, and the migration does not stop halfway.
     fn fairness_of_migration(&self) -> Vec<Fairness> {
-        let weak =
-            |command| Fairness { strong: false, command, outcome: None, alternatives: Vec::new(), any_row: false };
         let new_timers = self.union.timers.iter().filter(|timer| !self.union.is_old(timer.command));
-        let mut fair: Vec<_> = new_timers.map(|timer| weak(CommandId(timer.command))).collect();
+        let mut fair: Vec<_> = new_timers.map(|timer| Fairness::weak(CommandId(timer.command))).collect();
 
         let advance = advance_command(self.union);
-        fair.push(weak(advance));
+        fair.push(Fairness::weak(advance));
         // With a backfill, the phase can go round `Both`, `Written`, `Converted` for ever, and so keeps advancing. The
         // old code stops by the outcome `switched`. That is enabled in `Both`, but not throughout the loop, so it needs
         // strong fairness.
         if self.union.has_backfill() {
-            fair.push(Fairness { strong: true, outcome: Some(SWITCHED_OUTCOME), ..weak(advance) });
+            fair.push(Fairness { strong: true, of: vec![(advance, Some(SWITCHED_OUTCOME))], any_row: false });
         }
         fair
     }
@@ -173,5 +172,5 @@ impl Phases<'_> {
 pub(in crate::migrate) fn always(name: &str, when: Expr, claim: Expr) -> Rule {
     let name = Name { text: name.to_owned(), at: SpanId::default() };
     let body = RuleBody::World(Expr::Implies(when.into(), claim.into()));
-    Rule { name, docs: String::new(), kind: RuleKind::Always, within: Vec::new(), body }
+    Rule { name, docs: String::new(), origin: RuleOrigin::Declared, kind: RuleKind::Always, within: Vec::new(), body }
 }

@@ -57,6 +57,8 @@ fn union_with_new_events(union: &Union<'_>) -> Option<System> {
     let error = Payload {
         name: new.name.clone(),
         docs: String::new(),
+        derives: Vec::new(),
+        is_public: false,
         fields: Vec::new(),
         is_internal: false,
         is_unordered: false,

@@ -19,7 +19,7 @@ impl<'a> Renumber<'a> {
         let mut command = old.clone();
         command.entity = self.ids.entity_in_union(old.entity);
         // The old actors follow the new ones.
-        command.actor = old.actor.map(|actor| ActorId(self.union.new.actors.len() + actor.0));
+        command.by = old.by.iter().map(|actor| ActorId(self.union.new.actors.len() + actor.0)).collect();
         for input in &mut command.inputs {
             input.ty = self.ty(&input.ty);
         }
@@ -40,7 +40,7 @@ impl<'a> Renumber<'a> {
         outcome.guard = outcome.guard.as_ref().map(|guard| self.expr(guard));
         self.rewrite_effect(addressed, &mut outcome.effect);
         self.rewrite_writes(addressed, &mut outcome.sets, &mut outcome.clears);
-        for emission in outcome.emits.iter_mut().chain(&mut outcome.more_emits) {
+        for emission in &mut outcome.emits {
             self.rewrite_emission(emission);
         }
         for also in &mut outcome.also {
@@ -71,11 +71,7 @@ impl<'a> Renumber<'a> {
     fn rewrite_effect(&self, entity: EntityId, effect: &mut Effect) {
         match effect {
             Effect::Move(id) => *id = self.ids.move_in_union(entity, *id),
-            // A plain `Create` would mean the initial state of the new version.
-            Effect::Create | Effect::CreateIn(_) => {
-                let old_state = self.union.old.entity(entity).created_in(effect);
-                *effect = Effect::CreateIn(self.ids.state_in_union(entity, old_state));
-            }
+            Effect::Create(state) => *state = self.ids.state_in_union(entity, *state),
             Effect::Update | Effect::Keep | Effect::Delete | Effect::Reject { .. } => {}
         }
     }
@@ -125,8 +121,7 @@ impl<'a> Renumber<'a> {
 
         run.entity = run.entity.map(|entity| self.ids.entity_in_union(entity));
         for fair in &mut run.fair {
-            fair.command = self.command_id(fair.command);
-            for (command, _) in &mut fair.alternatives {
+            for (command, _) in &mut fair.of {
                 *command = self.command_id(*command);
             }
         }

@@ -21,7 +21,7 @@ use selvedge_engine::unbounded::internal::RunEffort;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::internal::{compare, implies};
 use selvedge_spec::ir::{
-    CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, Sides, StepBody, System,
+    CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, Sides, StepBody, System,
 };
 
 const UNPROVED: &str = "no induction proves that the new timers advance for old rows";
@@ -116,12 +116,14 @@ fn advancing_timers(system: &System) -> Vec<Rule> {
                 command: Some(CommandId(index)),
                 outcome: Some(outcome),
                 needs: Sides::BOTH,
+                covers_absent: false,
                 condition: condition.clone(),
             };
             let name = Name { text: TimerRule::TimersAdvance.name().to_owned(), at: command.name.at };
             rules.push(Rule {
                 name,
                 docs: String::new(),
+                origin: RuleOrigin::Declared,
                 kind: RuleKind::Always,
                 within: Vec::new(),
                 body: RuleBody::Step(step),

@@ -13,7 +13,7 @@ use super::types::TypeMerger;
 use super::{Union, as_old};
 use crate::migrate::MigrateOptions;
 use crate::migrate::time::UnionTimer;
-use selvedge_spec::ir::{Entity, EntityId, Field, FieldId, State, StateId, System};
+use selvedge_spec::ir::{Entity, EntityId, Field, FieldId, Form, State, StateId, System};
 use selvedge_sql_schema::{DefaultValue, RowConversion};
 
 impl<'a> Union<'a> {
@@ -41,6 +41,7 @@ fn place_old_items(old: &System, new: &System, conversions: &[RowConversion]) ->
     // The union begins with the types, entities, actors and commands of the new version. Its name, its supplied values
     // and its `clock_start` are those of the new version alone.
     let mut system = System {
+        form: Form::Context,
         declared: None,
         boundary: None,
         events: Vec::new(),

@@ -8,7 +8,7 @@
 //! ```
 
 use super::ids::TypePlace;
-use selvedge_spec::internal::{Lengths, TypeOrigin, range};
+use selvedge_spec::internal::{Lengths, range};
 use selvedge_spec::ir::{Field, IntRange, System, Type, TypeDef, TypeId, TypeKind};
 
 pub(super) struct TypeMerger<'a> {
@@ -127,10 +127,8 @@ fn is_json(system: &System, ty: &Type) -> bool {
 
 /// Returns true for two newtypes with the same numbers or the same texts.
 fn is_same_newtype(old: &TypeDef, new: &TypeDef) -> bool {
-    let (TypeKind::Newtype(old_base, old_range), TypeKind::Newtype(base, range)) = (&old.kind, &new.kind) else {
+    let (TypeKind::Newtype(old_base, old_limit), TypeKind::Newtype(base, limit)) = (&old.kind, &new.kind) else {
         return false;
     };
-    matches!(base, Type::Int | Type::String)
-        && (old_base, old_range, old.length, old.is_duration) == (base, range, new.length, new.is_duration)
-        && TypeOrigin::of(old) == TypeOrigin::of(new)
+    matches!(base, Type::Int | Type::String) && (old_base, old_limit) == (base, limit) && old.rust == new.rust
 }

@@ -89,9 +89,9 @@ impl<S: Store> Rows<S> {
     }
 
     /// The actor that issues a command, if the declaration names one.
-    pub(super) fn actor(&self, number: CommandNumber) -> Option<&str> {
+    pub(super) fn actor(&self, number: CommandNumber) -> Option<String> {
         let command = self.system.command(self.command(number).id);
-        self.system.actor_of(command).map(|actor| actor.name.as_str())
+        self.system.actor_list(&command.by)
     }
 
     /// The number of different commands.

@@ -49,6 +49,7 @@ impl<C: Controller> Loop<C> {
         for command in &self.others {
             let number = rows.intern_command(command)?;
             let actor = rows.actor(number);
+            let actor = actor.as_deref();
             if actor == Some(self.agent) {
                 return Err(format!("{command:?} is the controller's, and happens only where it decides so"));
             }
@@ -65,7 +66,7 @@ impl<C: Controller> Loop<C> {
         command: &CommandOf<C>,
     ) -> Result<CommandNumber, String> {
         let number = rows.intern_command(command)?;
-        match rows.actor(number) {
+        match rows.actor(number).as_deref() {
             Some(actor) if actor == self.agent => Ok(number),
             actor => Err(format!(
                 "the controller issues {command:?}, which {} issues and not `{}`",

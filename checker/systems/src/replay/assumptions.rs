@@ -226,11 +226,11 @@ impl<'a> Pending<'a> {
 
     /// The greatest delay of a command with the skew of its actor, if every bound limits it.
     fn delay(&self, command: CommandId) -> Option<i64> {
-        let actor = self.system.command(command).actor;
+        let by = &self.system.command(command).by;
         let mut greatest = None;
         for bound in &self.system.bounds {
             let delay = bound.delay[command.0]?;
-            let skew = actor.map_or(0, |actor| bound.skew[actor.0]);
+            let skew = bound.skew_of(by);
             greatest = greatest.max(Some(delay + skew));
         }
         greatest

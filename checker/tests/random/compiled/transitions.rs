@@ -44,7 +44,7 @@ pub(super) fn taken(system: &System, accepting: &[&Outcome], is_sealed: bool) ->
         "put_any_lamp(store, next)"
     };
 
-    let events = |outcome: &Outcome| outcome.own_emissions().map(|emission| emission.event).collect::<Vec<_>>();
+    let events = |outcome: &Outcome| outcome.emits.iter().map(|emission| emission.event).collect::<Vec<_>>();
     let first = events(accepting[0]);
     let (pattern, list) = match first.len() {
         _ if accepting.iter().any(|outcome| events(outcome) != first) => ("(next, output)", "output"),

@@ -6,7 +6,9 @@ use selvedge_checker::logs::TraceOptions;
 use selvedge_engine::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, Expr, Field, Outcome, Rule, RuleBody, RuleKind, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    CommandId, EntityId, Expr, Field, Limit, Outcome, Rule, RuleBody, RuleKind, System, Type, TypeKind,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -244,7 +246,9 @@ fn values(system: &System, field: &Field) -> Option<Vec<Value>> {
         _ if ["id", "other"].contains(&field.name.as_str()) && field.ty == *system.identity(EntityId(0)) => {
             keys(system, EntityId(0))
         }
-        (Type::Named(id), _) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => {
+        (Type::Named(id), _)
+            if let TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) = system.type_def(*id).kind =>
+        {
             if range.low.abs_diff(range.high) > 10 {
                 return None;
             }

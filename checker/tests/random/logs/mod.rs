@@ -146,7 +146,7 @@ fn assert_same_delays(system: &System, run: &Run, found: &Traced, context: &str,
 
     for (index, command) in system.commands.iter().enumerate() {
         let Some(delay) = bound.delay[index] else { continue };
-        let limit = delay + command.actor.map_or(0, |actor| bound.skew[actor.0]);
+        let limit = delay + bound.skew_of(&command.by);
         let lateness = run.lateness.get(&CommandId(index)).copied().unwrap_or(0);
         let subject = format!("the delay of `{}`", command.name);
         let entry = found.checklist.entries().iter().find(|entry| entry.subject == subject);

@@ -8,7 +8,6 @@ use super::hints::{Hints, column_option};
 use super::key_column::may_be_key;
 use super::layout::{RowKey, Unassigned};
 use super::log::Log;
-use selvedge_spec::internal::has_added_key;
 use selvedge_spec::ir::Field;
 
 /// Decides what identifies the rows of a machine. `columns` are those that were found for its `key`.
@@ -43,7 +42,7 @@ fn hint_at_several_machines(log: &Log, key: &Field, column: &LogColumn, hints: &
     );
 
     // A machine that declares no key gets one that is an integer.
-    let declares_no_key = has_added_key(log.reading.system);
+    let declares_no_key = log.reading.system.has_added_key();
     let needs_key_of_text = declares_no_key && !column.mostly(|text| text.parse::<i64>().is_ok());
     let may_number_lines = declares_no_key && column.is_called("id") && !column.repeats();
     if needs_key_of_text {

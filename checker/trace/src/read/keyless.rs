@@ -8,7 +8,6 @@ use super::members::{Member, Members, Quotes, parsed};
 use super::reading::Reading;
 use super::spelling::is_field;
 use super::table;
-use selvedge_spec::internal::{has_added_key, is_machine};
 use selvedge_spec::ir::{Field, Type};
 
 /// The key of the only machine.
@@ -29,7 +28,7 @@ impl<'a> ImpliedKey<'a> {
         let system = reading.system;
         let field = &system.entities.first()?.key;
         let is_waived = reading.mapping.denies_column(field.name.as_str());
-        if !is_machine(system) || (reading.mapping.names_column_of(field) && !is_waived) {
+        if !system.is_machine() || (reading.mapping.names_column_of(field) && !is_waived) {
             return None;
         }
 
@@ -38,7 +37,7 @@ impl<'a> ImpliedKey<'a> {
             Type::String => "\"0\"",
             _ => return None,
         };
-        Some(Self { reading, field, json, is_optional: is_waived || has_added_key(system) })
+        Some(Self { reading, field, json, is_optional: is_waived || system.has_added_key() })
     }
 
     /// Adds the key to a line that has a record without one, and returns true then. `follows_keyless_lines` is true if

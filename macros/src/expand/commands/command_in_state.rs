@@ -195,7 +195,7 @@ fn guard_in(state: Option<StateId>, guard: &Expr, scope: &Scope<'_>) -> Expr {
 }
 
 fn has_state_fields(scope: &Scope<'_>) -> bool {
-    scope.extras.machine.as_ref().is_some_and(|machine| !machine.state_fields.is_empty())
+    scope.system.machine().is_some_and(|machine| !machine.state_fields.is_empty())
 }
 
 /// Decides `is some` where the facts of a state do. Decoding checks these facts, so every row has them.
@@ -203,7 +203,7 @@ fn without_implied_tests(guard: &Expr, state: StateId, scope: &Scope<'_>) -> Exp
     let entity = &scope.system.entities[0];
     if let Expr::Is(path, true) = guard
         && let (Root::Row, [Step::Slot(Slot::Field(id))]) = (&path.root, &path.steps[..])
-        && scope.extras.machine.as_ref().is_some_and(|machine| machine.owners(&entity.field(*id).name.text).is_some())
+        && scope.system.machine().is_some_and(|machine| machine.state_fields.contains(id))
         && entity.facts[state.0].as_ref().is_some_and(|facts| facts.fields[id.0].presence == Presence::Present)
     {
         return Expr::All(Vec::new());
@@ -238,5 +238,5 @@ pub(crate) fn error_struct(outcome: &Outcome, scope: &Scope<'_>) -> TokenStream 
 
 /// The variant of the first event that an outcome emits.
 pub(crate) fn event_variant(outcome: &Outcome, scope: &Scope<'_>) -> Option<Ident> {
-    outcome.emits.as_ref().map(|emission| scope.ident(&scope.system.events[emission.event.0].name))
+    outcome.emits.first().map(|emission| scope.ident(&scope.system.events[emission.event.0].name))
 }

@@ -11,7 +11,7 @@ pub(crate) fn transition_table(id: EntityId, scope: &Scope<'_>) -> String {
     let mut table = format!("# Transitions\n\n| from | {} | guard | to |\n|---|---|---|---|\n", scope.command_noun());
     let mut add_line = |from: &str, command: &Command, outcome: &Outcome, effect: &Effect| {
         let guard = guard(command, outcome, scope).replace('|', "\\|");
-        table += &format!("| {from} | `{}` | {guard} | {} |\n", scope.written_name(command), target(entity, effect));
+        table += &format!("| {from} | `{}` | {guard} | {} |\n", command.written.as_str(), target(entity, effect));
     };
 
     for command in &scope.system.commands {
@@ -56,7 +56,7 @@ fn sources(entity: &Entity, command: &Command, outcome: OutcomeId) -> String {
 
 fn target(entity: &Entity, effect: &Effect) -> String {
     match effect {
-        Effect::Create | Effect::CreateIn(_) => format!("`{}`", entity.state(entity.created_in(effect)).name),
+        Effect::Create(initial) => format!("`{}`", entity.state(*initial).name),
         Effect::Move(id) => format!("`{}`", entity.state(entity.move_(*id).to).name),
         Effect::Keep | Effect::Update => "the same state".to_owned(),
         Effect::Delete => "no row".to_owned(),

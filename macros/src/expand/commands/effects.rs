@@ -12,8 +12,8 @@ use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::ir::{
-    Assignment, Command, Effect, Emission, Entity, Expr, Field, ListEdit, Outcome, Path, Root, Slot, Step, Type,
-    TypeKind, ValueExpr,
+    Assignment, Command, Effect, Emission, Entity, Expr, Field, ListEdit, Outcome, Path, Root, Slot, StateId, Step,
+    Type, TypeKind, ValueExpr,
 };
 use std::collections::BTreeMap;
 
@@ -70,7 +70,7 @@ fn payload(outcome: &Outcome) -> impl Iterator<Item = &ValueExpr> {
 
 /// The struct of the addressed row's event, or the tuple of several. `root` is the prefix of paths to the root.
 pub(super) fn event_type(outcome: &Outcome, root: &TokenStream, scope: &Scope<'_>) -> TokenStream {
-    let idents = outcome.own_emissions().map(|emission| scope.event_type(&scope.system.events[emission.event.0]));
+    let idents = outcome.emits.iter().map(|emission| scope.event_type(&scope.system.events[emission.event.0]));
     one_or_tuple(&idents.map(|ident| quote!(#root #ident)).collect::<Vec<_>>())
 }
 
@@ -123,7 +123,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
         self.count_uses(outcome);
         let row = self.scope.row_type(self.entity);
         let method = effect_method(outcome, self.scope);
-        let emits = outcome.emits.is_some();
+        let emits = !outcome.emits.is_empty();
         let now = self.scope.now(outcome.values_read_clock()).parameter;
         let (event_type, event) = self.expand_payload(outcome);
 
@@ -144,8 +144,8 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
                     quote!(#[inline] fn #method(self #now, row: &mut #row) { #changes })
                 }
             }
-            Effect::Create | Effect::CreateIn(_) => {
-                let new_row = self.expand_new_row(outcome);
+            Effect::Create(initial) => {
+                let new_row = self.expand_new_row(outcome, *initial);
                 if emits {
                     quote! {
                         fn #method(self #now) -> (#row, #event_type) { let event = #event; let row = #new_row; (row, event) }
@@ -213,7 +213,7 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
             let ident = self.scope.error_type(declared);
             return (quote!(#ident), self.expand_struct_literal(&ident, &declared.fields, payload));
         }
-        let values: Vec<_> = outcome.own_emissions().map(|emission| self.expand_event(emission)).collect();
+        let values: Vec<_> = outcome.emits.iter().map(|emission| self.expand_event(emission)).collect();
         (event_type(outcome, &quote!(), self.scope), one_or_tuple(&values))
     }
 
@@ -257,10 +257,10 @@ impl<'a, 's> OutcomeExpander<'a, 's> {
     }
 
     /// The struct literal of a new row.
-    fn expand_new_row(&mut self, outcome: &Outcome) -> TokenStream {
+    fn expand_new_row(&mut self, outcome: &Outcome, state: StateId) -> TokenStream {
         let row = self.scope.row_type(self.entity);
         let state_enum = self.scope.state_enum(self.entity);
-        let initial = self.scope.ident(&self.entity.state(self.entity.created_in(&outcome.effect)).name);
+        let initial = self.scope.ident(&self.entity.state(state).name);
         let key = self.scope.ident(&self.entity.key.name);
         let key_value = self.expand_value(&self.key(), &self.entity.key);
         // The literal evaluates its fields in declared order, so the uses of inputs are counted in that order.

@@ -149,8 +149,8 @@ fn command_is_illegal(id: CommandId, command: &Command, state: StateId, scope: &
     let state_name = &entity.state(state).name.text;
     let described = scope.describe_state(entity, state);
     let legal = scope.system.commands_on(command.entity).filter(|(id, _)| is_callable(*id, state, scope));
-    let legal = list_names(legal.map(|(_, command)| scope.written_name(command)));
-    let name = scope.written_name(command);
+    let legal = list_names(legal.map(|(_, command)| command.written.as_str()));
+    let name = command.written.as_str();
     let noun = scope.command_noun();
     UnimplementedTrait {
         state,
@@ -171,7 +171,7 @@ fn describe_legal_states(id: CommandId, command: &Command, scope: &Scope<'_>) ->
         let creates = first.effect.creates() || accepting.any(|one| one.effect.creates());
         if creates { "where there is no row yet" } else { "where there is no row" }
     });
-    let name = scope.written_name(command);
+    let name = command.written.as_str();
     match (states.is_empty(), absent) {
         (false, None) => format!("`{name}` is legal in {names}"),
         (false, Some(absent)) => format!("`{name}` is legal in {names}, and {absent}"),
@@ -226,7 +226,7 @@ pub(crate) fn expand_accepts_traits(id: EntityId, scope: &Scope<'_>) -> TokenStr
     let entity = scope.system.entity(id);
     let expand_trait = |(id, command): (CommandId, &Command)| {
         let ident = scope.accepts_trait(command);
-        let name = scope.written_name(command);
+        let name = command.written.as_str();
         let noun = scope.command_noun();
         let docs = docs("", &format!("A state in which `{name}` is a legal {noun}."));
         let message = format!("`{name}` is not a legal {noun} in state `{{Self}}`");

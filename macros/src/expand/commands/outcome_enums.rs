@@ -50,8 +50,8 @@ fn expand_variant(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scope
         quote!(#docs #field: #ty,)
     });
     let root = scope.root_from_state();
-    let event = outcome.emits.as_ref().map(|_| {
-        let (field, text) = if outcome.more_emits.is_empty() {
+    let event = outcome.emits.first().map(|_| {
+        let (field, text) = if outcome.emits.len() == 1 {
             (quote!(event), "The emitted event.")
         } else {
             (quote!(events), "The emitted events.")
@@ -68,7 +68,7 @@ fn expand_variant(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scope
 
 fn describe_effect(outcome: &Outcome, command: &CommandInState<'_>) -> String {
     match &outcome.effect {
-        Effect::Create | Effect::CreateIn(_) => format!("creates the `{}`", command.entity.name),
+        Effect::Create(_) => format!("creates the `{}`", command.entity.name),
         Effect::Move(id) => {
             let mv = command.entity.move_(*id);
             format!("moves to `{}` (`{}`)", command.entity.state(mv.to).name, mv.wire)
@@ -78,7 +78,7 @@ fn describe_effect(outcome: &Outcome, command: &CommandInState<'_>) -> String {
             let names = written.map(|id| command.entity.field(id).name.as_str());
             format!("changes {} and leaves the state as it is", list_names(names))
         }
-        Effect::Keep if outcome.emits.is_some() => "leaves the row as it is".to_owned(),
+        Effect::Keep if !outcome.emits.is_empty() => "leaves the row as it is".to_owned(),
         Effect::Keep => "changes nothing".to_owned(),
         Effect::Delete => "deletes the row".to_owned(),
         Effect::Reject { .. } => "rejects".to_owned(),
@@ -91,8 +91,8 @@ fn expand_row_type(outcome: &Outcome, command: &CommandInState<'_>, scope: &Scop
     let root = scope.root_from_state();
     let state = |id: StateId| scope.ident(&command.entity.state(id).name);
     match (&outcome.effect, command.state) {
-        (Effect::Create | Effect::CreateIn(_), _) => {
-            let initial = state(command.entity.created_in(&outcome.effect));
+        (Effect::Create(initial), _) => {
+            let initial = state(*initial);
             let holder = scope.box_argument(command.entity, &root).into_iter();
             Some(quote!(#root #typed_row<super::#initial #(, #holder)*>))
         }

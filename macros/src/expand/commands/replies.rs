@@ -95,14 +95,14 @@ pub(super) fn expand_reply_conversion(command: &CommandInState<'_>, scope: &Scop
 
 /// The field of a typed outcome that has the value of the variable `event`, for a pattern or a literal.
 pub(crate) fn event_member(outcome: &Outcome) -> Option<TokenStream> {
-    outcome.emits.as_ref().map(|_| if outcome.more_emits.is_empty() { quote!(event,) } else { quote!(events: event,) })
+    outcome.emits.first().map(|_| if outcome.emits.len() <= 1 { quote!(event,) } else { quote!(events: event,) })
 }
 
 /// The member of an outcome's variant that holds the row. It has the name of the entity, unless the events have that.
 pub(crate) fn row_member(entity: &Entity, outcome: &Outcome, scope: &Scope<'_>) -> Ident {
     let name = scope.snake(&entity.name);
-    let of_events = if outcome.more_emits.is_empty() { "event" } else { "events" };
-    if outcome.emits.is_some() && name == of_events { format_ident!("row") } else { name }
+    let of_events = if outcome.emits.len() <= 1 { "event" } else { "events" };
+    if !outcome.emits.is_empty() && name == of_events { format_ident!("row") } else { name }
 }
 
 /// `Reply::accepted(..)` with the events of the addressed row, which are in the variable `event`.
@@ -112,8 +112,8 @@ pub(crate) fn expand_accepted(command: &Command, outcome: &Outcome, scope: &Scop
     let Some(variant) = event_variant(outcome, scope) else {
         return quote!(#reply::accepted(#outcome_enum::#flat, ::core::option::Option::None));
     };
-    let first = if outcome.more_emits.is_empty() { quote!(event) } else { quote!(event.0) };
-    let others = (1..=outcome.more_emits.len()).map(Literal::usize_unsuffixed);
+    let first = if outcome.emits.len() <= 1 { quote!(event) } else { quote!(event.0) };
+    let others = (1..outcome.emits.len()).map(Literal::usize_unsuffixed);
     quote! {
         #reply::accepted(#outcome_enum::#flat, ::core::option::Option::Some(#event_enum::#variant(#first)))
             #(.with_event(::core::option::Option::None, event.#others))*

@@ -33,7 +33,7 @@ impl Signature {
 
     /// `transmit(channel: u8)`.
     pub(crate) fn of_transition(command: &Command, scope: &Scope<'_>) -> Self {
-        Self::with_fields(scope.written_name(command), command, scope)
+        Self::with_fields(command.written.as_str(), command, scope)
     }
 
     /// `do_ship(courier: String)`. There is none if a field or another command has its name.

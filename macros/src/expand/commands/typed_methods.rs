@@ -76,7 +76,7 @@ pub(super) fn legal_commands<'a>(id: EntityId, state: Option<StateId>, scope: &S
 /// The documentation from the declaration, then the possible outcomes.
 fn method_docs(states: &[&CommandInState<'_>], scope: &Scope<'_>) -> Docs {
     let command = states[0];
-    let name = scope.written_name(command.command);
+    let name = command.command.written.as_str();
     let place = describe_states(states);
     let outcomes = outcome_list(command, scope);
     let has_errors = !command.rejecting().is_empty();
@@ -160,7 +160,7 @@ fn expand_method_outcome(outcome: &Outcome, command: &CommandInState<'_>, scope:
     let now = now_argument(outcome);
     let answer = command.expand_answer(outcome, &quote!(&self.row), scope);
 
-    let (statement, value) = match (&outcome.effect, outcome.emits.is_some()) {
+    let (statement, value) = match (&outcome.effect, !outcome.emits.is_empty()) {
         (Effect::Move(_), true) => (
             quote!(let event = input.#effect(#now &mut self.row);),
             quote!(#path { #field: #typed_row::of(self.row), #event }),
@@ -240,12 +240,12 @@ fn expand_function_outcome(outcome: &Outcome, command: &CommandInState<'_>, scop
     let event = event_member(outcome);
     let now = now_argument(outcome);
 
-    let value = match (&outcome.effect, outcome.emits.is_some()) {
-        (Effect::Create | Effect::CreateIn(_), true) => quote! {{
+    let value = match (&outcome.effect, !outcome.emits.is_empty()) {
+        (Effect::Create(_), true) => quote! {{
             let (row, event) = input.#effect(#now );
             #outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(row)), #event }
         }},
-        (Effect::Create | Effect::CreateIn(_), false) => {
+        (Effect::Create(_), false) => {
             quote!(#outcome_enum::#variant { #field: #root #typed_row::of(#private::Box::new(input.#effect(#now ))) })
         }
         (_, true) => {

@@ -20,7 +20,6 @@ use ordered_types::ordered_types;
 use proc_macro2::{Ident, Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote, quote_spanned};
 use selvedge_spec::Spans;
-use selvedge_spec::internal::Extras;
 use selvedge_spec::ir::{Command, Entity, Field, Name, Outcome, SpanId, System, Type, TypeId, TypeKind};
 use selvedge_spec::spelling::{pascal, snake};
 use std::collections::BTreeSet;
@@ -36,7 +35,6 @@ pub(crate) struct Runtime {
 /// The declaration, the source locations of its names, and the path to the runtime crate.
 pub(crate) struct Scope<'a> {
     pub(crate) system: &'a System,
-    pub(crate) extras: &'a Extras,
     pub(crate) names: AddedNames,
     pub(crate) has_allocator: bool,
     krate: CachedTokens,
@@ -49,13 +47,12 @@ pub(crate) struct Scope<'a> {
 }
 
 impl<'a> Scope<'a> {
-    pub(crate) fn new(system: &'a System, extras: &'a Extras, spans: &'a Spans, runtime: &Runtime) -> Self {
+    pub(crate) fn new(system: &'a System, spans: &'a Spans, runtime: &Runtime) -> Self {
         let krate = &runtime.path;
         let derives = quote!(::core::clone::Clone, ::core::fmt::Debug, ::core::cmp::PartialEq, ::core::hash::Hash);
         Self {
             system,
-            extras,
-            names: AddedNames::new(system, extras.machine.as_ref().and(system.entities.first())),
+            names: AddedNames::new(system, system.machine().and(system.entities.first())),
             has_allocator: runtime.has_allocator,
             krate: CachedTokens::new(krate.clone()),
             private: CachedTokens::new(quote!(#krate::__private)),

@@ -1,9 +1,9 @@
-//! Names that depend on more than the checked declaration: those of machines, of Rust types and of derives.
+//! The names of the methods of machines, of Rust types and of derives.
 
 use super::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{Command, Entity, Field, SpanId, TypeId};
+use selvedge_spec::ir::{Command, Entity, Field, Name, SpanId, TypeId};
 use selvedge_spec::spelling::snake;
 
 /// The traits that every generated data type has without being asked.
@@ -12,17 +12,12 @@ const IMPLEMENTED: [&str; 7] = ["Clone", "Debug", "PartialEq", "Eq", "Hash", "Se
 impl Scope<'_> {
     /// True if the declaration has the short form.
     pub(crate) fn is_machine(&self) -> bool {
-        self.extras.machine.is_some()
+        self.system.is_machine()
     }
 
     /// The word for a command in messages and documentation.
     pub(crate) fn command_noun(&self) -> &'static str {
         if self.is_machine() { "transition" } else { "command" }
-    }
-
-    /// The name of a command as its author wrote it.
-    pub(crate) fn written_name<'n>(&'n self, command: &'n Command) -> &'n str {
-        self.extras.machine.as_ref().map_or(command.name.as_str(), |machine| machine.written_name(&command.name))
     }
 
     /// True for the command that creates a machine.
@@ -60,23 +55,27 @@ impl Scope<'_> {
     pub(crate) fn getter(&self, entity: &Entity, field: &Field) -> Ident {
         let name = &field.name.text;
         let is_own_method = ["new", "of", "row", "into_row", "into_any"].contains(&name.as_str());
-        match &self.extras.machine {
-            Some(machine) if is_own_method || machine.transitions.contains(name) => {
-                self.unreserved_method(entity, &format!("get_{name}"))
-            }
-            _ => self.ident(&field.name),
+        let is_transition = self.system.commands.iter().any(|command| command.written.text == *name);
+        if self.is_machine() && (is_own_method || is_transition) {
+            self.unreserved_method(entity, &format!("get_{name}"))
+        } else {
+            self.ident(&field.name)
         }
     }
 
     /// True for a type that stands for a Rust integer, such as `u8`.
     pub(crate) fn is_rust_integer(&self, id: TypeId) -> bool {
-        self.extras.is_rust_integer(&self.system.type_def(id).name)
+        self.system.type_def(id).is_rust_integer
     }
 
     /// The import that a module needs to read Rust integers.
     pub(crate) fn expand_integer_import(&self) -> TokenStream {
         let private = self.private();
-        if self.extras.rust_integers.is_empty() { quote!() } else { quote!(use #private::Integer as _;) }
+        if self.system.types.iter().any(|def| def.is_rust_integer) {
+            quote!(use #private::Integer as _;)
+        } else {
+            quote!()
+        }
     }
 
     /// The tokens of a Rust path in the declaration, at its location.
@@ -94,7 +93,7 @@ impl Scope<'_> {
     pub(crate) fn expand_derive_imports(&self) -> TokenStream {
         let mut known = [IMPLEMENTED.as_slice(), &["Copy", "Default", "PartialOrd", "Ord"]].concat();
         let mut tokens = TokenStream::new();
-        for (_, path) in &self.extras.derives {
+        for path in self.all_derives() {
             if !path.text.contains("::") && !known.contains(&path.as_str()) {
                 known.push(path.as_str());
                 let name = self.rust_path(&path.text, path.at);
@@ -104,16 +103,25 @@ impl Scope<'_> {
         tokens
     }
 
+    fn all_derives(&self) -> impl Iterator<Item = &Name> {
+        let system = self.system;
+        let of_types = system.types.iter().map(|def| &def.derives);
+        let of_entities = system.entities.iter().map(|entity| &entity.derives);
+        let of_payloads = system.errors.iter().chain(&system.events).map(|payload| &payload.derives);
+        let of_commands = system.commands.iter().map(|command| &command.derives);
+        of_types.chain(of_entities).chain(of_payloads).chain(of_commands).flatten()
+    }
+
     /// The declared derives of a generated type, without the traits that it has anyway.
-    pub(crate) fn declared_derives(&self, ty: &impl ToString, is_copy: bool, is_ordered: bool) -> TokenStream {
+    pub(crate) fn declared_derives(&self, derives: &[Name], is_copy: bool, is_ordered: bool) -> TokenStream {
         let mut tokens = TokenStream::new();
-        for (name, path) in &self.extras.derives {
+        for path in derives {
             let is_implemented = match path.text.rsplit(':').next().unwrap_or_default() {
                 "Copy" => is_copy,
                 "PartialOrd" | "Ord" => is_ordered,
                 last => IMPLEMENTED.contains(&last),
             };
-            if !is_implemented && ty.to_string().trim_start_matches("r#") == name {
+            if !is_implemented {
                 let path = self.rust_path(&path.text, path.at);
                 tokens.extend(quote!(#[derive(#path)]));
             }

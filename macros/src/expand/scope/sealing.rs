@@ -3,12 +3,11 @@
 use super::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::internal::Seal;
-use selvedge_spec::ir::{Command, Entity, Field};
+use selvedge_spec::ir::{Command, Entity, Field, Seal, Slot};
 
 impl<'a> Scope<'a> {
     pub(crate) fn seal(&self) -> Option<&'a Seal> {
-        self.extras.machine.as_ref()?.seal.as_ref()
+        self.system.machine()?.seal.as_ref()
     }
 
     pub(crate) fn is_sealed(&self) -> bool {
@@ -25,20 +24,24 @@ impl<'a> Scope<'a> {
     }
 
     pub(crate) fn field_visibility(&self, field: &Field) -> TokenStream {
-        self.public_if(|seal| seal.public_fields.contains(&field.name.text))
+        self.public_if(|seal| {
+            let machine = &self.system.entities[0];
+            let fields = seal
+                .public_fields
+                .iter()
+                .map(|slot| if let Slot::Field(id) = slot { machine.field(*id) } else { &machine.key });
+            fields.map(|public| &public.name.text).any(|name| *name == field.name.text)
+        })
     }
 
     /// The visibility of a method that can take each of these transitions.
     pub(crate) fn transition_visibility(&self, commands: &[&Command]) -> TokenStream {
-        let mut names = commands.iter().map(|command| self.written_name(command).to_owned());
-        self.public_if(|seal| names.all(|name| seal.public_transitions.contains(&name)))
+        self.public_if(|_| commands.iter().all(|command| command.is_public))
     }
 
     /// True if typed rows implement `Clone`. A copy of a state outlives the transition that leaves it.
     pub(crate) fn can_clone(&self, entity: &Entity) -> bool {
-        let owner = format!("{}State", entity.name);
-        let mut derives = self.extras.derives.iter().filter(|(ty, _)| *ty == owner);
-        !self.is_sealed() || derives.any(|(_, path)| path.text.rsplit(':').next() == Some("Clone"))
+        !self.is_sealed() || entity.derives.iter().any(|path| path.text.rsplit(':').next() == Some("Clone"))
     }
 
     /// The traits that an enum over typed rows derives, besides `Hash`.

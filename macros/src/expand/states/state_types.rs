@@ -11,7 +11,7 @@ pub(crate) fn expand_state_enum(entity: &Entity, scope: &Scope<'_>) -> TokenStre
     let ident = scope.state_enum(entity);
     let docs = docs("", &format!("The state of a `{}`.", entity.name));
     let states = entity.states.iter().map(|state| (scope.ident(&state.name), state.wire.as_str(), state.docs.as_str()));
-    let derives = scope.declared_derives(&ident, true, true);
+    let derives = scope.declared_derives(&entity.derives, true, true);
     expand_unit_enum(&ident, &docs, &derives, states.collect::<Vec<_>>().as_slice(), scope)
 }
 

@@ -33,7 +33,7 @@ pub(super) fn expand_transition(id: CommandId, scope: &Scope<'_>) -> TokenStream
     let error = error_type(scope);
     let errors = "# Errors\nIf no such transition applies, or it rejects the call. Nothing changes then.";
     let docs =
-        docs(&command.docs, &format!("Takes the transition `{}` in place.\n\n{errors}", scope.written_name(command)));
+        docs(&command.docs, &format!("Takes the transition `{}` in place.\n\n{errors}", command.written.as_str()));
     quote! {
         #docs
         #[inline]

@@ -14,7 +14,8 @@ use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
 use selvedge_spec::internal::{StoredTotal, stored_totals};
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, RelatedChange, Target,
+    Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, RelatedChange, StateId,
+    Target,
 };
 
 /// `fn execute_switch(&mut self, input: Switch) -> Reply`.
@@ -69,7 +70,7 @@ fn expand_outcome<'a>(
         return quote!(Reply::rejected(Outcome::#flat, Error::#error(#payload)));
     }
 
-    let read_event = outcome.emits.iter().map(|_| quote!(let event = #payload;));
+    let read_event = outcome.emits.first().into_iter().map(|_| quote!(let event = #payload;));
     let own = RowChange::of_named_row(outcome, command, scope);
     let others = outcome.also.iter().enumerate().map(|(index, also)| RowChange::of_other_rows(index, also, scope));
     let changes: Vec<_> = own.into_iter().chain(others).collect();
@@ -233,8 +234,8 @@ impl<'a> RowChange<'a> {
         let state_enum = scope.state_enum(self.entity);
 
         match self.effect {
-            Effect::Create | Effect::CreateIn(_) => {
-                let row = self.expand_new_row(scope);
+            Effect::Create(initial) => {
+                let row = self.expand_new_row(*initial, scope);
                 quote!(self.#rows.insert(#private::Box::new(#row));)
             }
             Effect::Move(_) | Effect::Update => {
@@ -259,10 +260,10 @@ impl<'a> RowChange<'a> {
     }
 
     /// The struct literal of a new row.
-    fn expand_new_row(&self, scope: &Scope<'_>) -> TokenStream {
+    fn expand_new_row(&self, state: StateId, scope: &Scope<'_>) -> TokenStream {
         let row = scope.row_type(self.entity);
         let state_enum = scope.state_enum(self.entity);
-        let initial = scope.ident(&self.entity.state(self.entity.created_in(self.effect)).name);
+        let initial = scope.ident(&self.entity.state(state).name);
         let key_field = scope.ident(&self.entity.key.name);
         let key = self.key_variable();
         let fields = self.entity.fields.iter().enumerate().map(|(index, field)| {

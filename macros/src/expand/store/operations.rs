@@ -4,7 +4,6 @@ use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::interface::{self, Action, UrlForm, UrlParameter};
-use selvedge_spec::internal::actor_names;
 
 /// The items of `impl Served`.
 pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
@@ -18,7 +17,7 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
             Action::Row(view) => (quote!(Row), view.entity),
         };
         let entity = system.entity(entity).name.as_str();
-        let actor = actor_names(system, operation.actor).first().copied();
+        let actor = system.actor_names(operation.by).first().copied();
         let actor = actor.map_or(quote!(None), |actor| quote!(Some(#actor)));
         let parameters = operation.parameters.iter().map(|UrlParameter { path, form, .. }| {
             let is_text = *form == UrlForm::Text;
@@ -53,7 +52,7 @@ pub(super) fn expand_operations(scope: &Scope<'_>) -> TokenStream {
 fn expand_permitted_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let mut arms = Vec::new();
     for operation in interface::operations(scope.system) {
-        let actors = actor_names(scope.system, operation.actor);
+        let actors = scope.system.actor_names(operation.by);
         if actors.len() > 1 {
             let path = operation.path();
             arms.push(quote!(#path => &[#(#actors),*],));

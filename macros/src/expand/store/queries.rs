@@ -10,7 +10,7 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
-use selvedge_spec::internal::{RelatedTest, StoredSearch, actor_names, is_searched, stored_searches};
+use selvedge_spec::internal::{RelatedTest, StoredSearch, is_searched, stored_searches};
 use selvedge_spec::ir::{Comparison, Path, Slot, View};
 use selvedge_spec::storage::{self, SortKind, SortedValue, StoredQuery};
 
@@ -193,7 +193,7 @@ fn expand_query_layout(view: &View, stored: &StoredQuery<'_>, scope: &Scope<'_>)
     let (krate, private, system, query) = (scope.krate(), scope.private(), scope.system, stored.query);
     let entity = system.entity(view.entity);
     let (name, table, sql_view, ident) = (view.name.as_str(), view.entity.0, &stored.name, query_struct(view, scope));
-    let actor = actor_names(system, view.actor).first().copied();
+    let actor = system.actor_names(&view.by).first().copied();
     let actor = actor.map_or_else(|| quote!(None), |name| quote!(Some(#name)));
 
     let parameters = query.parameters.iter().filter(|it| system.supplier(it).is_none()).map(|it| {

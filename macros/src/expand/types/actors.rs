@@ -5,7 +5,6 @@ use crate::expand::scope::{Scope, docs};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use selvedge_spec::NameSet;
-use selvedge_spec::internal::{actor_names, declared_actors};
 use selvedge_spec::spelling::pascal;
 
 /// `impl Authorize for Command`. Only the trait names the enum, because programs may have an `Actor` of their own.
@@ -13,12 +12,11 @@ pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let (krate, system) = (scope.krate(), scope.system);
     system.actors.first()?;
     // The variants keep the declared names if Pascal case would make some of them equal or invalid.
-    let (mut names, mut seen) =
-        (declared_actors(system).map(|(_, actor)| pascal(actor.name.as_str())), NameSet::default());
+    let (mut names, mut seen) = (system.actors.iter().map(|actor| pascal(actor.name.as_str())), NameSet::default());
     let are_valid = names.all(|name| name.starts_with(char::is_alphabetic) && name != "Self" && seen.insert(name));
     let variant = |name| if are_valid { scope.pascal(name) } else { scope.ident(name) };
     let variants: Vec<_> =
-        declared_actors(system).map(|(_, it)| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
+        system.actors.iter().map(|it| (variant(&it.name), it.name.as_str(), it.docs.as_str())).collect();
     let actor_enum =
         expand_unit_enum(&format_ident!("Actor"), &docs("", "A declared actor."), &quote!(), &variants, scope);
 
@@ -26,8 +24,7 @@ pub(crate) fn expand_actors(scope: &Scope<'_>) -> Option<TokenStream> {
     let mut further = Vec::new();
     for command in &system.commands {
         let ident = scope.ident(&command.name);
-        let names = actor_names(system, command.actor).into_iter();
-        let mut actors = names.filter_map(|name| variants.iter().find(|it| it.1 == name)).map(|it| &it.0);
+        let mut actors = command.by.iter().map(|id| &variants[id.0].0);
         let first = actors.next().map_or_else(|| quote!(None), |actor| quote!(Some(Actor::#actor)));
         arms.push(quote!(Self::#ident(_) => ::core::option::Option::#first,));
         further.extend(actors.map(|actor| quote!((Self::#ident(_), Actor::#actor))));

@@ -12,8 +12,7 @@ pub(crate) mod wire_form;
 use crate::expand::scope::{Docs, Scope, docs, docs_or, order_derives};
 use proc_macro2::{Ident, Literal, TokenStream};
 use quote::{ToTokens, quote};
-use selvedge_spec::internal::RustType;
-use selvedge_spec::ir::{Field, IntRange, Name, Type, TypeDef, TypeId, TypeKind};
+use selvedge_spec::ir::{Field, IntRange, Limit, Name, Type, TypeDef, TypeId, TypeKind};
 use struct_field::StructField;
 use tuple_struct::{FieldAccess, expand_tuple_struct};
 
@@ -26,11 +25,11 @@ pub(crate) fn expand_types(scope: &Scope<'_>) -> TokenStream {
 fn expand_type(id: TypeId, def: &TypeDef, scope: &Scope<'_>) -> TokenStream {
     match &def.kind {
         _ if def.is_built_in() || def.states_of.is_some() || scope.is_rust_integer(id) => TokenStream::new(),
-        _ if let Some(rust) = RustType::of_def(def) => rust_type::expand_wrapper(def, &rust, scope),
-        _ if let Some(length) = def.length => expand_limited_text(id, def, length, scope),
-        TypeKind::Newtype(_, Some(range)) if def.is_duration => ranged_int::expand_ranged_duration(def, *range, scope),
-        TypeKind::Newtype(base, None) => expand_newtype(id, def, base, scope),
-        TypeKind::Newtype(_, Some(range)) => ranged_int::expand_ranged_int(id, def, *range, scope),
+        _ if let Some(rust) = &def.rust => rust_type::expand_wrapper(def, rust, scope),
+        TypeKind::Newtype(_, Limit::Length(length)) => expand_limited_text(id, def, *length, scope),
+        TypeKind::Newtype(_, Limit::Duration(range)) => ranged_int::expand_ranged_duration(def, *range, scope),
+        TypeKind::Newtype(base, Limit::None) => expand_newtype(id, def, base, scope),
+        TypeKind::Newtype(_, Limit::Range(range)) => ranged_int::expand_ranged_int(id, def, *range, scope),
         TypeKind::Enum(variants) => expand_enum(def, variants, scope),
         TypeKind::Record(fields) => expand_record(id, def, fields, scope),
         TypeKind::External(path) => expand_external_type(def, path, scope),
@@ -50,7 +49,7 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
     let methods = expand_newtype_methods(base, &ty, scope);
     let display = has_display(base, scope).then(|| expand_newtype_display(&ident));
     let wire_form = wire_form::expand_newtype_form(&ident, &ty, scope);
-    let declared = scope.declared_derives(&ident, scope.is_copy(base), scope.is_ordered(id));
+    let declared = scope.declared_derives(&def.derives, scope.is_copy(base), scope.is_ordered(id));
     let attributes = quote!(#docs #[derive(#derives, #copy #order)] #declared);
     let item = expand_tuple_struct(&attributes, &ident, FieldAccess::Caller, &ty);
     quote! {
@@ -156,7 +155,7 @@ fn expand_enum(def: &TypeDef, variants: &[(Name, String)], scope: &Scope<'_>) ->
     let ident = scope.ident(&def.name);
     let docs = docs_or(&def.docs, &format!("The declared enum `{}`.", def.name));
     let variants = variants.iter().map(|(name, docs)| (scope.ident(name), name.text.as_str(), docs.as_str()));
-    let derives = scope.declared_derives(&ident, true, true);
+    let derives = scope.declared_derives(&def.derives, true, true);
     expand_unit_enum(&ident, &docs, &derives, variants.collect::<Vec<_>>().as_slice(), scope)
 }
 
@@ -192,7 +191,7 @@ fn expand_record(id: TypeId, def: &TypeDef, fields: &[Field], scope: &Scope<'_>)
     });
     let docs = docs_or(&def.docs, &format!("The declared record `{}`.", def.name));
     let ident = scope.ident(&def.name);
-    let declared = scope.declared_derives(&ident, false, scope.is_ordered(id));
+    let declared = scope.declared_derives(&def.derives, false, scope.is_ordered(id));
     expand_struct(&ident, &quote!(#docs #order #declared), &StructField::list(fields, scope), scope)
 }
 

@@ -18,26 +18,19 @@ pub(crate) fn expand_inputs(scope: &Scope<'_>) -> TokenStream {
 fn expand_input(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let outcomes = list_names(command.outcomes.iter().map(|outcome| outcome.wire.as_str()));
     let description = format!("The input of the command `{}`. Its outcomes are {outcomes}.", command.name);
-    expand_payload(
-        &scope.input_type(command),
-        &format!("command {}", command.name),
-        &command.docs,
-        &description,
-        &command.inputs,
-        scope,
-    )
+    expand_payload(&scope.input_type(command), &command.derives, &command.docs, &description, &command.inputs, scope)
 }
 
 fn expand_payload(
     ident: &Ident,
-    item: &str,
+    derives: &[Name],
     declared_docs: &str,
     description: &str,
     fields: &[Field],
     scope: &Scope<'_>,
 ) -> TokenStream {
     let docs = docs(declared_docs, description);
-    let derives = scope.declared_derives(&item, false, false);
+    let derives = scope.declared_derives(derives, false, false);
     expand_struct(ident, &quote!(#docs #derives), &StructField::list(fields, scope), scope)
 }
 
@@ -50,14 +43,7 @@ pub(crate) fn expand_events(scope: &Scope<'_>) -> TokenStream {
         });
         let emitters = list_names(emitters.iter().map(String::as_str));
         let description = format!("The event `{}`, emitted by {emitters}.", event.name);
-        expand_payload(
-            &scope.event_type(event),
-            &format!("event {}", event.name),
-            &event.docs,
-            &description,
-            &event.fields,
-            scope,
-        )
+        expand_payload(&scope.event_type(event), &event.derives, &event.docs, &description, &event.fields, scope)
     };
     system.events.iter().map(expand_event).collect()
 }
@@ -72,14 +58,8 @@ pub(crate) fn expand_errors(scope: &Scope<'_>) -> TokenStream {
         );
         let reporters = list_names(reporters.iter().map(String::as_str));
         let description = format!("The error `{}`, reported by {reporters}.", error.name);
-        let data = expand_payload(
-            &scope.error_type(error),
-            &format!("error {}", error.name),
-            &error.docs,
-            &description,
-            &error.fields,
-            scope,
-        );
+        let data =
+            expand_payload(&scope.error_type(error), &error.derives, &error.docs, &description, &error.fields, scope);
         let display = expand_error_display(error, scope);
         quote!(#data #display)
     };

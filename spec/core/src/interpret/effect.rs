@@ -25,8 +25,8 @@ pub(super) fn effect<E>(
     let row = match (change.effect, before) {
         (Effect::Keep | Effect::Reject { .. }, _) => return Ok(RowChange::Unchanged),
         (Effect::Delete, Some(_)) => return Ok(RowChange::Deleted),
-        (Effect::Create | Effect::CreateIn(_), None) => {
-            Row { key: key.clone(), state: entity.created_in(change.effect), fields: vec![None; entity.fields.len()] }
+        (Effect::Create(initial), None) => {
+            Row { key: key.clone(), state: *initial, fields: vec![None; entity.fields.len()] }
         }
         (Effect::Move(id), Some(row)) => {
             let taken = entity.move_(*id);
@@ -36,7 +36,7 @@ pub(super) fn effect<E>(
             Row { state: taken.to, ..row.clone() }
         }
         (Effect::Update, Some(row)) => row.clone(),
-        (Effect::Create | Effect::CreateIn(_), Some(_)) | (Effect::Move(_) | Effect::Update | Effect::Delete, None) => {
+        (Effect::Create(_), Some(_)) | (Effect::Move(_) | Effect::Update | Effect::Delete, None) => {
             return Err(EffectError::Presence);
         }
     };

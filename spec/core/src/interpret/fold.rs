@@ -152,7 +152,7 @@ fn emissions<'a>(
         system.commands.iter().flat_map(|command| command.outcomes.iter().map(move |outcome| (command, outcome)));
     outcomes.flat_map(move |(command, outcome)| {
         let related = outcome.also.iter().map(|also| (also.emits.first(), Some(&also.target)));
-        let firsts = std::iter::once((outcome.emits.as_ref(), None)).chain(related);
+        let firsts = std::iter::once((outcome.emits.first(), None)).chain(related);
         firsts.zip(outcome.changes(command.entity)).filter_map(move |((first, target), change)| {
             let sources = &first.filter(|first| first.event == event && change.entity == entity)?.payload;
             let row = match target {

@@ -2,7 +2,7 @@
 
 use super::{EvalError, Input, Value};
 use crate::internal::Lengths;
-use crate::ir::{Command, Field, System, Type, TypeKind};
+use crate::ir::{Command, Field, Limit, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
 ///
@@ -28,7 +28,9 @@ pub fn admits(system: &System, ty: &Type, value: &Value) -> bool {
             items.iter().all(|value| admits(system, item, value))
         }
         (Type::Named(id), value) => match (&system.type_def(*id).kind, value) {
-            (TypeKind::Newtype(_, Some(range)), Value::Int(number)) => range.contains(*number),
+            (TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)), Value::Int(number)) => {
+                range.contains(*number)
+            }
             (_, Value::Text(text)) => system.text_length(ty).is_none_or(|length| length.admits(text)),
             (TypeKind::Newtype(base, _), value) => admits(system, base, value),
             (TypeKind::Record(fields), Value::Record(values)) => {

@@ -192,8 +192,8 @@ fn perform(
 ) -> Result<StepResult, EvalError> {
     let own = Change { entity: result.entity, effect: &outcome.effect, sets: &outcome.sets, clears: &outcome.clears };
     result.change = change_row(system, own, &result.key, before, scope)?;
-    result.event = outcome.emits.as_ref().map(|emission| emit(system, emission, scope)).transpose()?;
-    for emission in &outcome.more_emits {
+    result.event = outcome.emits.first().map(|emission| emit(system, emission, scope)).transpose()?;
+    for emission in outcome.emits.iter().skip(1) {
         result.more_events.push(RowEvent { row: None, event: emit(system, emission, scope)? });
     }
     result.others = related_changes(system, outcome, (result.entity, &result.key), scope, &mut result.more_events)?;

@@ -3,7 +3,7 @@
 //! A declaration that names no instant behaves alike whenever it starts, so [`CLOCK_START`] does for it. One that names
 //! an instant may behave differently before it, and a run that starts earlier can wait for any later start.
 
-use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, Type, ValueExpr};
+use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, Type, TypeDef, ValueExpr};
 use crate::internal::{CLOCK_END, constants_in, outcome_conditions, rule_conditions};
 use selvedge_instant::Instant;
 
@@ -168,7 +168,7 @@ impl System {
 
         // Durations can come from inputs, and add up over many steps. Then no instant is too far away to matter, and
         // only a start before that of every real clock, in 2024, has all real runs.
-        let has_durations = self.types.iter().any(|def| def.is_duration);
+        let has_durations = self.types.iter().any(TypeDef::is_duration);
         if has_durations || named.uses_months || named.shift > 0 {
             limit = limit.min(CLOCK_START);
         }

@@ -1,21 +1,12 @@
-//! Commands, actors and outcomes.
+//! Commands and outcomes.
 
 use super::{
     ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
-    OutcomeId, Path, Root, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
+    OutcomeId, Path, Role, Root, Sources, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
 };
 use crate::internal::inserted;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-
-/// An actor, which issues commands.
-#[derive(Clone, Debug)]
-pub struct Actor {
-    /// The name.
-    pub name: Name,
-    /// The documentation comment.
-    pub docs: String,
-}
 
 /// A command with all of its outcomes.
 #[derive(Clone, Debug)]
@@ -24,6 +15,12 @@ pub struct Command {
     pub name: Name,
     /// The documentation comment.
     pub docs: String,
+    /// The name as its author wrote it. In a machine, that is `send_end` for `SendEnd`, and `new` for `New`.
+    pub written: Name,
+    /// The paths in `#[derive(...)]`.
+    pub derives: Vec<Name>,
+    /// True if it is marked `pub` in a sealed machine.
+    pub is_public: bool,
     /// The inputs.
     pub inputs: Vec<Field>,
     /// The entity of the addressed row.
@@ -33,8 +30,8 @@ pub struct Command {
     /// The declared inputs from which the key is built after `on`, one for each of its fields. `inputs` has the whole
     /// key in their place. Empty if one input names the row.
     pub key_parts: Vec<Field>,
-    /// The actor that issues the command. `None` is any actor.
-    pub actor: Option<ActorId>,
+    /// The actors that may issue the command, in written order. Without any, every actor may.
+    pub by: Vec<ActorId>,
     /// The timer that sends the command.
     pub due: Option<Due>,
     /// The event whose delivery sends the command.
@@ -73,14 +70,15 @@ impl Command {
             name: self.name.clone(),
             docs: String::new(),
             wire: String::new(),
+            role: Role::Declared,
+            written_sources: None,
             guard: Some(guard),
             guard_at: self.name.at,
             effect: Effect::Keep,
             sets: Vec::new(),
             clears: Vec::new(),
             also: Vec::new(),
-            emits: None,
-            more_emits: Vec::new(),
+            emits: Vec::new(),
         };
         Self { outcomes: vec![outcome], due: None, inbox: None, ..self.clone() }
     }
@@ -120,6 +118,10 @@ pub struct Outcome {
     pub docs: String,
     /// The name on the wire and in reports.
     pub wire: String,
+    /// The reason why the command has it.
+    pub role: Role,
+    /// The states before the arrow, if it stands for a transition of a machine. The guard tests them too.
+    pub written_sources: Option<Sources>,
     /// The guard. `None` is `otherwise`.
     pub guard: Option<Expr>,
     /// The location of the guard.
@@ -132,10 +134,8 @@ pub struct Outcome {
     pub clears: Vec<FieldId>,
     /// The changes of other rows in the same step, in declared order.
     pub also: Vec<RelatedChange>,
-    /// The first event of the addressed row.
-    pub emits: Option<Emission>,
-    /// Its other events, in declared order.
-    pub more_emits: Vec<Emission>,
+    /// The events of the addressed row, in declared order.
+    pub emits: Vec<Emission>,
 }
 
 impl Outcome {
@@ -150,20 +150,15 @@ impl Outcome {
         self.own_sources().chain(self.also.iter().flat_map(RelatedChange::sources))
     }
 
-    /// The events of the addressed row.
-    pub fn own_emissions(&self) -> impl Iterator<Item = &Emission> {
-        self.emits.iter().chain(&self.more_emits)
-    }
-
     /// The events of all rows.
     pub fn emissions(&self) -> impl Iterator<Item = &Emission> {
-        self.own_emissions().chain(self.also.iter().flat_map(|also| &also.emits))
+        self.emits.iter().chain(self.also.iter().flat_map(|also| &also.emits))
     }
 
-    /// Returns true if the outcome declares other events than [`emits`](Self::emits).
+    /// Returns true if the outcome declares other events than the first of the addressed row.
     #[must_use]
     pub fn has_more_events(&self) -> bool {
-        !self.more_emits.is_empty() || self.also.iter().any(|also| !also.emits.is_empty())
+        self.emits.len() > 1 || self.also.iter().any(|also| !also.emits.is_empty())
     }
 
     /// The value expressions outside `also`: no row is bound in them.
@@ -172,7 +167,7 @@ impl Outcome {
             Effect::Reject { payload, .. } => payload.as_slice(),
             _ => &[],
         };
-        let emitted = self.own_emissions().flat_map(|emission| &emission.payload);
+        let emitted = self.emits.iter().flat_map(|emission| &emission.payload);
         self.sets.iter().map(|set| &set.value).chain(emitted).chain(reported)
     }
 
@@ -201,8 +196,8 @@ impl Outcome {
 /// The main effect on a row.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Creates the row in the only initial state.
-    Create,
+    /// Creates the row in this state.
+    Create(StateId),
     /// Executes a move.
     Move(MoveId),
     /// Sets or clears fields and leaves the state as it is.
@@ -218,15 +213,19 @@ pub enum Effect {
         /// One value for each field of the error, in declared order.
         payload: Vec<ValueExpr>,
     },
-    /// Creates the row in this state.
-    CreateIn(StateId),
 }
 
 impl Effect {
     /// Returns true if the effect creates the row.
     #[must_use]
     pub fn creates(&self) -> bool {
-        matches!(self, Self::Create | Self::CreateIn(_))
+        matches!(self, Self::Create(_))
+    }
+
+    /// The state of the new row, if the effect creates one.
+    #[must_use]
+    pub fn created_state(&self) -> Option<StateId> {
+        if let Self::Create(state) = self { Some(*state) } else { None }
     }
 }
 

@@ -98,7 +98,7 @@ impl ValueExpr {
 impl Outcome {
     pub(super) fn edit_paths(&mut self, edit: &mut EditPath<'_>) {
         let mut values: Vec<&mut ValueExpr> = self.sets.iter_mut().map(|set| &mut set.value).collect();
-        values.extend(self.emits.iter_mut().chain(&mut self.more_emits).flat_map(|emission| &mut emission.payload));
+        values.extend(self.emits.iter_mut().flat_map(|emission| &mut emission.payload));
         if let Effect::Reject { payload, .. } = &mut self.effect {
             values.extend(payload);
         }

@@ -10,6 +10,8 @@ pub struct Entity {
     pub name: Name,
     /// The documentation comment.
     pub docs: String,
+    /// The paths in `#[derive(...)]`, which the enum of its states gets.
+    pub derives: Vec<Name>,
     /// The key.
     pub key: Field,
     /// The stored fields, without the key.
@@ -18,10 +20,8 @@ pub struct Entity {
     pub states: Vec<State>,
     /// The named groups of states.
     pub groups: Vec<StateGroup>,
-    /// The first initial state.
-    pub initial: StateId,
-    /// The other initial states, in declared order.
-    pub more_initial: Vec<StateId>,
+    /// The initial states, in declared order. There is at least one.
+    pub initial: Vec<StateId>,
     /// The claim `resettable`, if the entity has it.
     pub resettable: Option<Resettable>,
     /// The permitted transitions.
@@ -77,21 +77,16 @@ impl Entity {
         (0..self.states.len()).map(StateId)
     }
 
-    /// The initial states, in declared order.
-    pub fn initial_states(&self) -> impl Iterator<Item = StateId> {
-        std::iter::once(self.initial).chain(self.more_initial.iter().copied())
-    }
-
     /// Returns true for an initial state.
     #[must_use]
     pub fn is_initial(&self, state: StateId) -> bool {
-        self.initial_states().any(|initial| initial == state)
+        self.initial.contains(&state)
     }
 
-    /// The state of the new row after an effect that [creates](Effect::creates) one.
+    /// Returns true if no other state is initial. A plain `create` then means this one.
     #[must_use]
-    pub fn created_in(&self, effect: &Effect) -> StateId {
-        if let Effect::CreateIn(state) = effect { *state } else { self.initial }
+    pub fn is_only_initial(&self, state: StateId) -> bool {
+        self.initial == [state]
     }
 
     /// Returns true if a move leads from `from` to `to`.
@@ -105,7 +100,7 @@ impl Entity {
 #[must_use]
 pub fn entered_state(entity: &Entity, effect: &Effect) -> Option<StateId> {
     match effect {
-        Effect::Create | Effect::CreateIn(_) => Some(entity.created_in(effect)),
+        Effect::Create(initial) => Some(*initial),
         Effect::Move(id) => Some(entity.move_(*id).to),
         Effect::Update | Effect::Keep | Effect::Delete | Effect::Reject { .. } => None,
     }
@@ -213,5 +208,5 @@ pub struct IntSet {
 /// The names of the initial states for a message: `` `A` or `B` ``.
 #[must_use]
 pub fn initial_names(entity: &Entity) -> String {
-    entity.initial_states().map(|state| format!("`{}`", entity.state(state).name)).collect::<Vec<_>>().join(" or ")
+    entity.initial.iter().map(|state| format!("`{}`", entity.state(*state).name)).collect::<Vec<_>>().join(" or ")
 }

@@ -4,6 +4,7 @@
 //! `Spans` table, because spans of the compiler cannot be sent to another thread. In a valid
 //! [`System`] every id is in range and every name is resolved.
 
+mod actor;
 pub(crate) mod aggregate;
 pub(crate) mod binders;
 pub(crate) mod bound_size;
@@ -13,6 +14,7 @@ pub(crate) mod command;
 pub(crate) mod constants;
 mod edit_paths;
 mod expr;
+mod form;
 pub(crate) mod influence;
 mod int_set;
 pub(crate) mod known_type;
@@ -20,11 +22,11 @@ pub(crate) mod lifecycle;
 mod list;
 mod literal;
 mod messages;
-pub(crate) mod origin;
 mod outside;
 mod query;
 mod reads;
 pub(crate) mod records;
+mod role;
 mod rule;
 pub(crate) mod rust_type;
 mod start;
@@ -33,12 +35,13 @@ mod table;
 pub(crate) mod text;
 pub(crate) mod time;
 pub(crate) mod types;
+mod view;
 mod walk;
 
-pub use command::{
-    Actor, Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr,
-};
+pub use actor::Actor;
+pub use command::{Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr};
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
+pub use form::{Form, Machine, Seal, Sources};
 pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
@@ -46,16 +49,19 @@ pub use messages::Inbox;
 pub(crate) use messages::{OPEN, WAITING};
 pub use outside::{Boundary, Trigger};
 pub use query::{Query, Selector, SortKey};
+pub use role::Role;
 pub use rule::{
-    ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, Freshness, NestedPremise, Rule, RuleBody,
-    RuleKind, RunBody, Sides, StepBody, TIMER_RULES, View, ViewField,
+    ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, NestedPremise, Rule, RuleBody, RuleKind,
+    RuleOrigin, RunBody, Sides, StepBody, TIMER_RULES,
 };
+pub use rust_type::RustType;
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
 pub use supplied::{Supplied, SuppliedPart};
 pub use table::{ColumnMapping, SqlType, TableMapping};
 pub use time::{CLOCK_START, Due, Time};
-pub use types::{Field, IntRange, Payload, Type, TypeDef, TypeKind};
+pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind};
+pub use view::{Freshness, View, ViewField};
 pub use walk::ChildRole;
 
 /// Names of earlier releases, which stay valid.
@@ -135,6 +141,8 @@ pub struct System {
     pub version: Option<String>,
     /// The documentation comment above the context.
     pub docs: String,
+    /// The form in which the declaration is written.
+    pub form: Form,
     /// The actors, in declared order.
     pub actors: Vec<Actor>,
     /// The values that the server supplies, in declared order.
@@ -173,6 +181,7 @@ impl Clone for System {
             name: self.name.clone(),
             version: self.version.clone(),
             docs: self.docs.clone(),
+            form: self.form.clone(),
             actors: self.actors.clone(),
             supplied: self.supplied.clone(),
             types: self.types.clone(),
@@ -202,12 +211,6 @@ impl System {
     #[must_use]
     pub fn entity(&self, id: EntityId) -> &Entity {
         &self.entities[id.0]
-    }
-
-    /// The actor that issues a command. `None` is any actor.
-    #[must_use]
-    pub fn actor_of(&self, command: &Command) -> Option<&Actor> {
-        command.actor.map(|id| &self.actors[id.0])
     }
 
     /// The type with this id.

@@ -1,7 +1,6 @@
-//! Views, bounds and rules.
+//! Bounds and rules.
 
-use super::origin::RuleOrigin;
-use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Root, Slot, Start};
+use super::{CommandId, EntityId, EventId, Expr, Literal, Name, OutcomeId, Root, Start};
 
 /// The names of the checker's built-in rules, in its order. Declared rules cannot have these names.
 pub const BUILTIN_RULES: [&str; 19] = [
@@ -52,46 +51,6 @@ pub enum ExemptPart {
     Event(EventId),
     /// One outcome.
     Outcome(CommandId, OutcomeId),
-}
-
-/// A view: a projection of one entity.
-#[derive(Clone, Debug)]
-pub struct View {
-    /// The name.
-    pub name: Name,
-    /// The documentation comment.
-    pub docs: String,
-    /// The entity.
-    pub entity: EntityId,
-    /// The condition that selects rows; it reads the row as [`Root::Row`](super::Root::Row). `None` selects every row.
-    /// It lacks the parts that read a parameter: see [`Query::selectors`](super::Query::selectors).
-    pub filter: Option<Expr>,
-    /// The columns, in order.
-    pub fields: Vec<ViewField>,
-    /// The guarantee about updates.
-    pub freshness: Freshness,
-    /// The actor that may read the view. `None` is any actor.
-    pub actor: Option<super::ActorId>,
-    /// The parameters and the order, if the view is read in pages.
-    pub query: Option<super::Query>,
-}
-
-/// One column of a view.
-#[derive(Clone, Debug)]
-pub struct ViewField {
-    /// The column of the row.
-    pub slot: Slot,
-    /// The name on the wire.
-    pub wire: String,
-}
-
-/// The guarantee about updates of a view.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Freshness {
-    /// The view is up to date for every reader as soon as the command returns.
-    ReadYourWrites,
-    /// The view is updated later.
-    Eventual,
 }
 
 /// A bound: finite domains for all inputs.
@@ -151,6 +110,8 @@ pub struct Rule {
     pub name: Name,
     /// The documentation comment.
     pub docs: String,
+    /// The written form from which the rule comes.
+    pub origin: RuleOrigin,
     /// The kind of rule.
     pub kind: RuleKind,
     /// The bounds to which the claim is limited, as indices into [`System::bounds`](super::System::bounds). Empty if it
@@ -158,6 +119,17 @@ pub struct Rule {
     pub within: Vec<usize>,
     /// The condition.
     pub body: RuleBody,
+}
+
+/// The written form from which a rule comes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RuleOrigin {
+    /// A rule.
+    Declared,
+    /// `until` in a bound. The rule `reach BOUND.until within BOUND` says that some run gets there.
+    Until,
+    /// `=> impossible`. The rule says that the outcome never answers, so it is not vacuous if it applies to no step.
+    Impossible,
 }
 
 /// The kind of a rule.
@@ -185,10 +157,19 @@ impl Rule {
     /// Returns the condition after `until`, if this is the rule `reach BOUND.until within BOUND` that stands for it.
     #[must_use]
     pub fn end_of_runs(&self) -> Option<&Expr> {
-        match RuleOrigin::of(self) {
-            RuleOrigin::Until(end) => Some(end),
-            RuleOrigin::Declared | RuleOrigin::Impossible => None,
-        }
+        if let (RuleOrigin::Until, RuleBody::World(end)) = (self.origin, &self.body) { Some(end) } else { None }
+    }
+
+    /// Returns true for the rule against an `impossible` outcome.
+    #[must_use]
+    pub fn forbids_outcome(&self) -> bool {
+        self.origin == RuleOrigin::Impossible
+    }
+
+    /// Returns the name of the rule for the `until` of a bound.
+    #[must_use]
+    pub fn until_name(bound: &Name) -> String {
+        format!("{bound}.until")
     }
 
     /// The entity and the condition of a rule that each row must keep by itself. A table can have a constraint for it.
@@ -227,7 +208,10 @@ pub struct StepBody {
     pub outcome: Option<OutcomeId>,
     /// The sides of a step on which the row must exist for the condition to be evaluated.
     pub needs: Sides,
-    /// The condition.
+    /// True for `every step of`, which also judges the steps in which the row is absent on a side.
+    pub covers_absent: bool,
+    /// The condition. With `covers_absent`, it has a premise that lets the written one read the row: see
+    /// [`StepBody::written_condition`].
     pub condition: Expr,
 }
 
@@ -257,6 +241,21 @@ impl Sides {
 }
 
 impl StepBody {
+    /// The condition after the colon, without the premise about the sides on which the row exists.
+    #[must_use]
+    pub fn written_condition(&self) -> &Expr {
+        match &self.condition {
+            Expr::Implies(_, claim) if self.covers_absent => claim,
+            Expr::All(parts)
+                if self.covers_absent
+                    && let [_, claim] = &parts[..] =>
+            {
+                claim
+            }
+            condition => condition,
+        }
+    }
+
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
@@ -332,19 +331,21 @@ pub struct Fairness {
     /// True for strong fairness: the command must be executed if it is enabled again and again. With weak fairness it
     /// must be executed only if it stays enabled.
     pub strong: bool,
-    /// The command.
-    pub command: CommandId,
-    /// The outcome to which the assumption is restricted.
-    pub outcome: Option<OutcomeId>,
-    /// The commands and outcomes after `||`.
-    pub alternatives: Vec<(CommandId, Option<OutcomeId>)>,
+    /// The commands between the `||`, each with the outcome to which it is restricted. There is at least one.
+    pub of: Vec<(CommandId, Option<OutcomeId>)>,
     /// True for one assumption about all rows together, false for one about each row.
     pub any_row: bool,
 }
 
 impl Fairness {
+    /// Weak fairness of one command, for each row.
+    #[must_use]
+    pub fn weak(command: CommandId) -> Self {
+        Self { strong: false, of: vec![(command, None)], any_row: false }
+    }
+
     /// All commands of the assumption, each with the outcome to which it is restricted.
     pub fn commands(&self) -> impl Iterator<Item = (CommandId, Option<OutcomeId>)> {
-        std::iter::once((self.command, self.outcome)).chain(self.alternatives.iter().copied())
+        self.of.iter().copied()
     }
 }

@@ -4,9 +4,8 @@
 //! knows all its values. Tools know its examples, and everything about a [`KnownType`].
 
 use super::known_type::KnownType;
-use super::origin::TypeOrigin;
 use super::text::number_of;
-use super::{System, Type, TypeDef};
+use super::{System, Type};
 use std::ops::RangeInclusive;
 
 /// The numbers that [`RustType::fitted_text`] puts in place of [`RustType::DIGITS`]. None has a leading zero, which some
@@ -15,11 +14,13 @@ const MADE_UP_DIGITS: RangeInclusive<u32> = 19_904..=40_895;
 
 /// A type of the user's program.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RustType<'a> {
+pub struct RustType {
     /// The type as Rust spells it.
-    pub path: &'a str,
+    pub path: String,
     /// At least one value, as canonical JSON without a backquote.
-    pub examples: Vec<&'a str>,
+    pub examples: Vec<String>,
+    /// True if every value is known to have JSON.
+    pub is_infallible: bool,
 }
 
 /// The values that a default, a conversion or a bound puts into a Rust type.
@@ -28,7 +29,7 @@ pub enum Entering<'a> {
     /// One value, as canonical JSON.
     Json(&'a str),
     /// Any value of a Rust type, or of a type of the language if there is none.
-    AnyOf(Option<&'a RustType<'a>>),
+    AnyOf(Option<&'a RustType>),
 }
 
 /// The answer to whether a Rust type accepts something. The worse answer is the greater.
@@ -42,27 +43,18 @@ pub enum Legality {
     Illegal,
 }
 
-impl<'a> RustType<'a> {
+impl RustType {
     /// The part of an example in whose place tools put five digits.
     pub const DIGITS: &'static str = "#####";
 
-    /// Returns the Rust type that a declared type stands for.
-    #[must_use]
-    pub fn of_def(def: &'a TypeDef) -> Option<Self> {
-        match TypeOrigin::of(def) {
-            TypeOrigin::Declared => None,
-            TypeOrigin::Rust(rust) => Some(rust),
-        }
-    }
-
     /// Returns the Rust type that the values of a type have.
     #[must_use]
-    pub fn of(system: &'a System, ty: &Type) -> Option<Self> {
+    pub fn of<'a>(system: &'a System, ty: &Type) -> Option<&'a Self> {
         if let Type::Ref(entity) = ty {
             return Self::of(system, system.identity(*entity));
         }
         let Type::Named(id) = ty else { return None };
-        Self::of_def(system.type_def(*id))
+        system.type_def(*id).rust.as_ref()
     }
 
     /// Returns true if tools can make up many different values, as they must for a type that is compared.
@@ -88,7 +80,7 @@ impl<'a> RustType<'a> {
         if self.is_comparable() {
             return format!("\"{}\"", self.fitted_text(&index.to_string()));
         }
-        self.beyond_examples(index).unwrap_or_else(|| self.examples[index % self.examples.len()].to_owned())
+        self.beyond_examples(index).unwrap_or_else(|| self.examples[index % self.examples.len()].clone())
     }
 
     /// Returns the value of a known type that the fewest other types accept, as JSON.
@@ -119,7 +111,7 @@ impl<'a> RustType<'a> {
 
     /// Returns the type that the path names, unless an example shows that it means another.
     fn known(&self) -> Option<KnownType> {
-        let known = KnownType::of_path(self.path)?;
+        let known = KnownType::of_path(&self.path)?;
         let agrees = if self.is_comparable() {
             known.legality(&self.nth_json(0)) == Legality::Legal
         } else {
@@ -144,7 +136,7 @@ impl<'a> RustType<'a> {
 
     fn is_example(&self, json: &str) -> bool {
         if !self.is_comparable() {
-            return self.examples.contains(&json);
+            return self.examples.iter().any(|example| example == json);
         }
         // Other digits may be illegal, as 99999 is in the place of a port.
         let digits = unquoted(json).and_then(|text| self.digits_in(text));
@@ -159,8 +151,8 @@ impl<'a> RustType<'a> {
         if is_number { digits.parse().ok() } else { None }
     }
 
-    fn around_digits(&self) -> Option<(&'a str, &'a str)> {
-        let [example] = self.examples[..] else { return None };
+    fn around_digits(&self) -> Option<(&str, &str)> {
+        let [example] = &self.examples[..] else { return None };
         if example.contains('\\') {
             return None;
         }

@@ -1,6 +1,5 @@
 //! Texts of limited length. A character is a Unicode scalar value, as in JSON Schema, `PostgreSQL` and `SQLite`.
 
-use super::rust_type::RustType;
 use super::{IntRange, Literal, System, Type, TypeId};
 
 /// The first of the 20,992 ideographs that stand for texts which are too long.
@@ -12,7 +11,7 @@ impl System {
     pub fn text_length(&self, ty: &Type) -> Option<IntRange> {
         match ty {
             Type::Ref(entity) => self.text_length(self.identity(*entity)),
-            Type::Named(id) => self.type_def(*id).length,
+            Type::Named(id) => self.type_def(*id).length(),
             _ => None,
         }
     }
@@ -75,9 +74,9 @@ pub(super) fn number_of(text: &str) -> u32 {
 /// Makes a constant of a newtype from one that a tool has made up for its base type.
 #[must_use]
 pub fn made_up(system: &System, id: TypeId, base: Literal) -> Literal {
-    let base = match (system.type_def(id).length, base) {
+    let base = match (system.type_def(id).length(), base) {
         (Some(length), Literal::Text(text)) => Literal::Text(length.fitted(&text)),
-        (_, Literal::Text(text)) if let Some(rust) = RustType::of_def(system.type_def(id)) => {
+        (_, Literal::Text(text)) if let Some(rust) = &system.type_def(id).rust => {
             Literal::Text(rust.fitted_text(&text))
         }
         (_, base) => base,

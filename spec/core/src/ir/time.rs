@@ -190,7 +190,7 @@ impl System {
     #[must_use]
     pub fn is_duration(&self, ty: &Type) -> bool {
         match ty {
-            Type::Named(id) => self.type_def(*id).is_duration,
+            Type::Named(id) => self.type_def(*id).is_duration(),
             Type::Ref(entity) => self.is_duration(self.identity(*entity)),
             _ => false,
         }

@@ -1,6 +1,6 @@
 //! Types and fields.
 
-use super::{ColumnMapping, EntityId, Name, System, TypeId};
+use super::{ColumnMapping, EntityId, Name, RustType, System, TypeId};
 
 /// A declared type.
 #[derive(Clone, Debug)]
@@ -9,12 +9,16 @@ pub struct TypeDef {
     pub name: Name,
     /// The documentation comment.
     pub docs: String,
+    /// The paths in `#[derive(...)]`.
+    pub derives: Vec<Name>,
+    /// True if it is marked `pub` in a sealed machine.
+    pub is_public: bool,
+    /// The Rust type after `type Name =`. `kind` is then a newtype of `String` or an external type.
+    pub rust: Option<RustType>,
+    /// True for a newtype that stands for the Rust integer of its name, such as `u8`.
+    pub is_rust_integer: bool,
     /// The kind, with its details.
     pub kind: TypeKind,
-    /// True for `Duration` and its newtypes. Each is a newtype of `Int` with a range, and counts milliseconds.
-    pub is_duration: bool,
-    /// The least and the greatest number of characters, for a newtype of `String` that limits them.
-    pub length: Option<IntRange>,
     /// The entity, if this is the enum of its states that a view takes as a parameter. The variants have their wire names.
     pub states_of: Option<EntityId>,
 }
@@ -23,24 +27,68 @@ impl TypeDef {
     /// The name of the built-in type of durations.
     pub const DURATION: &'static str = "Duration";
 
+    /// The documentation comment, followed by a sentence about the Rust type if there is one.
+    #[must_use]
+    pub fn description(&self) -> String {
+        let Some(RustType { path, examples, .. }) = &self.rust else { return self.docs.clone() };
+        let examples = examples.join("` or `");
+        format!("{}\n\nThe Rust type `{path}`, with values like `{examples}`.", self.docs).trim_start().to_owned()
+    }
+
     /// Returns true for `Duration`. It follows the declared types if the declaration uses it.
     #[must_use]
     pub fn is_built_in(&self) -> bool {
-        self.is_duration && self.name.text == Self::DURATION
+        self.is_duration() && self.name.text == Self::DURATION
+    }
+
+    /// Returns true for `Duration` and its newtypes.
+    #[must_use]
+    pub fn is_duration(&self) -> bool {
+        matches!(self.kind, TypeKind::Newtype(_, Limit::Duration(_)))
+    }
+
+    /// The least and the greatest number of characters, for a newtype of `String` that limits them.
+    #[must_use]
+    pub fn length(&self) -> Option<IntRange> {
+        if let TypeKind::Newtype(_, Limit::Length(length)) = self.kind { Some(length) } else { None }
     }
 }
 
 /// The kind of a declared type.
 #[derive(Clone, Debug)]
 pub enum TypeKind {
-    /// `newtype Name(Base);`: not interchangeable with its base type. A newtype of `Int` can have a range.
-    Newtype(Type, Option<IntRange>),
+    /// `newtype Name(Base);`: not interchangeable with its base type.
+    Newtype(Type, Limit),
     /// `enum Name { A, B }`: the variants with their documentation.
     Enum(Vec<(Name, String)>),
     /// `record Name { field: Type, ... }`.
     Record(Vec<Field>),
     /// `external Name = "other.context.Name";`: a type of another context. Its values are any JSON.
     External(String),
+}
+
+/// The limit of a newtype on the values of its base type.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    /// It has all of them.
+    None,
+    /// The range of a newtype of `Int`.
+    Range(IntRange),
+    /// The least and the greatest number of characters in a newtype of `String`.
+    Length(IntRange),
+    /// The range of `Duration` or of a newtype of it, in milliseconds. The base type is `Int`.
+    Duration(IntRange),
+}
+
+impl Limit {
+    /// The range of the integers, also if they are milliseconds.
+    #[must_use]
+    pub fn range(self) -> Option<IntRange> {
+        match self {
+            Self::Range(range) | Self::Duration(range) => Some(range),
+            Self::None | Self::Length(_) => None,
+        }
+    }
 }
 
 /// The range of a newtype: `newtype Weight(Int in 1..=10000);`. It is never empty.
@@ -65,7 +113,11 @@ impl IntRange {
 pub fn range(system: &System, ty: &Type) -> IntRange {
     match ty {
         Type::Ref(entity) => range(system, system.identity(*entity)),
-        Type::Named(id) if let TypeKind::Newtype(_, Some(range)) = system.type_def(*id).kind => range,
+        Type::Named(id)
+            if let TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) = system.type_def(*id).kind =>
+        {
+            range
+        }
         _ => IntRange { low: i64::MIN, high: i64::MAX },
     }
 }
@@ -118,6 +170,10 @@ pub struct Payload {
     pub name: Name,
     /// The documentation comment.
     pub docs: String,
+    /// The paths in `#[derive(...)]`.
+    pub derives: Vec<Name>,
+    /// True if it is marked `pub` in a sealed machine.
+    pub is_public: bool,
     /// The fields.
     pub fields: Vec<Field>,
     /// True for an event that a service leaves out of its responses.

@@ -8,7 +8,7 @@ pub use id::{PerPlace, PlaceId, PlaceRange};
 
 use crate::internal::PathRoots;
 use crate::interpret::{Row, Value};
-use crate::ir::{CommandId, EntityId, Field, FieldId, Path, Slot, StateId, Step, System, Type, TypeKind};
+use crate::ir::{CommandId, EntityId, Field, FieldId, Limit, Path, Slot, StateId, Step, System, Type, TypeKind};
 use jiff::Timestamp;
 
 /// The message for code that only a search which depends on a list would reach.
@@ -231,8 +231,10 @@ pub fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
         Type::String | Type::Json | Type::List(_) | Type::Set(_) => (ValueSort::Unordered, whole),
         Type::Ref(entity) => sort_of(system, system.identity(*entity)),
         Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) => (ValueSort::Int, (range.low.into(), range.high.into())),
-            TypeKind::Newtype(base, None) => sort_of(system, base),
+            TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
+                (ValueSort::Int, (range.low.into(), range.high.into()))
+            }
+            TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => sort_of(system, base),
             TypeKind::Enum(variants) => (ValueSort::Enum, (0, variants.len().max(1) as i128 - 1)),
             TypeKind::Record(_) => (ValueSort::Record, (1, 1)),
             TypeKind::External(_) => (ValueSort::Unordered, whole),

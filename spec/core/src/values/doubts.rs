@@ -1,8 +1,8 @@
 //! Finds the parts of a given value that a Rust type may refuse.
 
-use crate::internal::{Entering, Legality, RustType};
+use crate::internal::{Entering, Legality};
 use crate::interpret::Value;
-use crate::ir::{System, Type, TypeKind};
+use crate::ir::{RustType, System, Type, TypeKind};
 
 /// A value of a Rust type that is not known to be legal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,6 +48,6 @@ fn doubt<'a>(system: &'a System, ty: &Type, json: String) -> Option<Doubt<'a>> {
     let rust = RustType::of(system, ty)?;
     match rust.legality(Entering::Json(&json)) {
         Legality::Legal => None,
-        legality @ (Legality::Unknown | Legality::Illegal) => Some(Doubt { legality, path: rust.path, json }),
+        legality @ (Legality::Unknown | Legality::Illegal) => Some(Doubt { legality, path: &rust.path, json }),
     }
 }

@@ -10,9 +10,9 @@ mod doubts;
 
 pub use doubts::{Doubt, doubts};
 
-use crate::internal::{Lengths, RustType};
+use crate::internal::Lengths;
 use crate::interpret::Value;
-use crate::ir::{Field, System, Type, TypeKind};
+use crate::ir::{Field, RustType, System, Type, TypeKind};
 use crate::places::{EXAMPLE_INSTANT, SECOND, ValueSort, sort_of};
 use jiff::Timestamp;
 use std::collections::BTreeSet;

@@ -99,7 +99,7 @@ impl<'a> Walk<'a> {
         for outcome in &command.outcomes {
             outcome.guard.iter().for_each(|guard| self.expr(guard));
             self.assignments(command.entity, &outcome.sets);
-            outcome.own_emissions().for_each(|emission| self.emission(emission));
+            outcome.emits.iter().for_each(|emission| self.emission(emission));
 
             for also in &outcome.also {
                 match &also.target {

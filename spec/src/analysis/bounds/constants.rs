@@ -2,7 +2,7 @@
 
 use super::BoundResolver;
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
-use crate::ir::{Literal, Name, SpanId, Type, TypeId, TypeKind};
+use crate::ir::{Limit, Literal, Name, SpanId, Type, TypeId, TypeKind};
 use crate::spelling::quoted;
 use selvedge_core::internal::sort_by;
 
@@ -14,7 +14,7 @@ impl BoundResolver<'_> {
             (Type::Json, _) => self.json(constant).map(Literal::Json),
             (Type::Named(id), _) => match (&self.system.type_def(*id).kind, constant) {
                 (TypeKind::External(_), _) => self.json(constant).map(Literal::Json),
-                (TypeKind::Newtype(base, None), _) if self.system.text_length(ty).is_none() => {
+                (TypeKind::Newtype(base, Limit::None), _) => {
                     Some(Literal::Newtype(*id, Box::new(self.constant(constant, base)?)))
                 }
                 (TypeKind::Record(_), ConstantDecl::Record(name, fields)) => self.record_constant(*id, name, fields),

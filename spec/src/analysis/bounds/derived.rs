@@ -1,8 +1,8 @@
 //! Keys and values for the entities and inputs that a bound does not name.
 
 use super::{BoundResolver, Values, with_absence};
-use crate::internal::{Lengths, RustType, range};
-use crate::ir::{Comparison, Field, IntRange, Literal, Type, TypeKind};
+use crate::internal::{Lengths, range};
+use crate::ir::{Comparison, Field, IntRange, Literal, RustType, Type, TypeKind};
 use selvedge_instant::Instant;
 
 /// A range with at most this many values gives all of them.

@@ -3,7 +3,7 @@
 use super::{BoundResolver, MAX_GENERATED, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
 use crate::internal::{Oversize, made_up, single_values};
-use crate::ir::{Command, Entity, Field, Literal, Name, SpanId, Type, TypeKind};
+use crate::ir::{Command, Entity, Field, Limit, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
 
@@ -104,11 +104,13 @@ impl BoundResolver<'_> {
                 Some(Literal::Text(char::from(letter).to_string()))
             }
             Type::Named(id) => match &self.system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => {
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
                     let key = range.low.checked_add(index).filter(|key| range.contains(*key))?;
                     Some(Literal::Newtype(*id, Box::new(Literal::Int(key))))
                 }
-                TypeKind::Newtype(base, None) => Some(made_up(self.system, *id, self.nth_key(index, base)?)),
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => {
+                    Some(made_up(self.system, *id, self.nth_key(index, base)?))
+                }
                 TypeKind::Record(fields) => self.nth_record(index, *id, fields),
                 _ => None,
             },
@@ -257,8 +259,9 @@ impl BoundResolver<'_> {
             Type::Int => Some((low..=high).map(Literal::Int).collect()),
             Type::Ref(entity) => self.numbers(self.system.identity(*entity), low, high),
             Type::Named(id) => match &self.system.type_def(*id).kind {
-                TypeKind::Newtype(base, range) => {
-                    let (least, most) = range.map_or((low, high), |range| (low.max(range.low), high.min(range.high)));
+                TypeKind::Newtype(base, limit) => {
+                    let (least, most) =
+                        limit.range().map_or((low, high), |range| (low.max(range.low), high.min(range.high)));
                     let numbers = self.numbers(base, least, most)?;
                     Some(numbers.into_iter().map(|number| Literal::Newtype(*id, Box::new(number))).collect())
                 }

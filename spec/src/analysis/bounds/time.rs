@@ -2,9 +2,8 @@
 
 use super::{BoundResolver, Values};
 use crate::ast::{DomainDecl, LiteralDecl, Operand};
-use crate::internal::{declared_actors, permits};
 use crate::ir::{
-    ActorId, Arithmetic, Command, Effect, Expr, Literal, Lookup, Name, Root, SpanId, Step, Target, Type, TypeKind,
+    Arithmetic, Command, Effect, Expr, Limit, Literal, Lookup, Name, Root, SpanId, Step, Target, Type, TypeKind,
 };
 use selvedge_instant::Instant;
 
@@ -25,7 +24,7 @@ impl BoundResolver<'_> {
             let mut created = Vec::new();
             for (command, domains) in commands.iter().zip(&*inputs) {
                 for also in command.outcomes.iter().flat_map(|outcome| &outcome.also) {
-                    if let (Target::One(lookup), Effect::Create | Effect::CreateIn(_)) = (&also.target, &also.effect)
+                    if let (Target::One(lookup), Effect::Create(_)) = (&also.target, &also.effect)
                         && lookup.entity == timer.entity
                     {
                         created.extend(self.possible_keys(lookup, domains));
@@ -58,7 +57,9 @@ impl BoundResolver<'_> {
 
         let Type::Named(id) = self.system.identity(lookup.entity) else { return Vec::new() };
         match &self.system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(range)) if range.high.abs_diff(range.low) < MAX_TIMER_KEYS => {
+            TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range))
+                if range.high.abs_diff(range.low) < MAX_TIMER_KEYS =>
+            {
                 (range.low..=range.high).map(|key| Literal::Newtype(*id, Box::new(Literal::Int(key)))).collect()
             }
             _ => Vec::new(),
@@ -92,18 +93,10 @@ impl BoundResolver<'_> {
         Some(delay)
     }
 
-    /// `replica.skew: 3s`, for each actor. A list of actors has the worst clock of its members.
+    /// `replica.skew: 3s`, for each actor.
     pub(super) fn skews(&self) -> Vec<i64> {
-        let mut skews = vec![0; self.system.actors.len()];
-        for (id, actor) in declared_actors(self.system) {
-            let Some((_, stated)) = self.assumption(&actor.name, "skew") else { continue };
-            for (index, skew) in skews.iter_mut().enumerate() {
-                if permits(self.system, Some(ActorId(index)), id) {
-                    *skew = stated.max(*skew);
-                }
-            }
-        }
-        skews
+        let stated = self.system.actors.iter().map(|actor| self.assumption(&actor.name, "skew"));
+        stated.map(|entry| entry.map_or(0, |(_, skew)| skew)).collect()
     }
 
     fn assumption(&self, owner: &Name, word: &str) -> Option<(SpanId, i64)> {

@@ -6,7 +6,7 @@ use crate::ast::{CommandDecl, DueDecl, KeyDecl};
 use crate::code::Code;
 use crate::diagnostics::Problem;
 use crate::internal::{compare, not};
-use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Root, Time};
+use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Role, Root, Time};
 
 /// Resolves the timer of a command. Returns `None` after reporting an error.
 pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>) -> Option<Due> {
@@ -17,8 +17,7 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
     if let Some(input) =
         command.inputs.iter().find(|input| !matches!(&command.key, KeyDecl::Input(key) if key.text == input.name.text))
     {
-        let message =
-            format!("a timer sends `{}`, so nobody gives it `{}`", local.scope.written_name(&command.name), input.name);
+        let message = format!("a timer sends `{}`, so nobody gives it `{}`", command.written, input.name);
         return refuse(input.name.at, message, "keep the value in a field of the row");
     }
     let mut local = local.clone();
@@ -62,13 +61,14 @@ pub(super) fn not_due(due: &Due, styles: &WireStyles) -> Outcome {
         name: Name { text: "not_due".to_owned(), at: due.at },
         docs: String::new(),
         wire: styles.outcomes.spell("not_due"),
+        role: Role::NotDue,
+        written_sources: None,
         guard: Some(Expr::Any(reasons)),
         guard_at: due.at,
         effect: Effect::Keep,
         sets: Vec::new(),
         clears: Vec::new(),
         also: Vec::new(),
-        emits: None,
-        more_emits: Vec::new(),
+        emits: Vec::new(),
     }
 }

@@ -144,19 +144,19 @@ pub(super) fn creation(effects: &SortedEffects<'_>, id: EntityId, local: &LocalS
             return None;
         }
         taken.to
-    } else if entity.more_initial.is_empty() {
-        entity.initial
+    } else if let [only] = entity.initial[..] {
+        only
     } else {
         let message = format!("a row of `{}` can start in {}", entity.name, initial_names(entity,));
         bad_effect(
             local.scope,
             *at,
             message,
-            &format!("say which, as in `create in {}`", entity.state(entity.initial).name),
+            &format!("say which, as in `create in {}`", entity.state(entity.initial[0]).name),
         );
         return None;
     };
-    Some(if entity.initial_states().eq([state]) { Effect::Create } else { Effect::CreateIn(state) })
+    Some(Effect::Create(state))
 }
 
 /// Finds a move of an entity.

@@ -8,6 +8,7 @@ mod sender;
 mod writes;
 
 use super::conditions::LocalScope;
+use super::machine;
 use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use super::types::fields;
@@ -66,7 +67,7 @@ fn command(
     let entity = scope.entity(&decl.entity)?;
     let key = key::KeyResolver { decl, entity, world: LocalScope::world(system, scope, members) };
     let key::KeyedInputs { inputs, key_input, key_parts } = key.resolve(inputs, styles.command_inputs)?;
-    let actor = scope.actor(&decl.actors);
+    let by = scope.actors(&decl.actors);
 
     let elsewhere = elsewhere(decl, system, members, entity);
     let named = Inputs::new(&inputs).with_key_parts(key_input, &key_parts);
@@ -100,11 +101,14 @@ fn command(
     let mut command = Command {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
+        written: decl.written.clone(),
+        derives: decl.attributes.derives.clone(),
+        is_public: scope.is_public(&decl.written, |seal| &seal.public_transitions),
         inputs,
         entity,
         key_input,
         key_parts,
-        actor,
+        by,
         due,
         from: None,
         reads,
@@ -171,18 +175,19 @@ fn unguarded(decl: &OutcomeDecl, here: &LocalScope<'_>, styles: &WireStyles, who
         writes::all_set(&decl.name, entity, &effects_by_kind, here);
     }
     let also = related_changes::related_changes(decl, &effects_by_kind, &sources);
-    let mut emits = effects::emissions(&effects_by_kind, &sources)?.into_iter();
+    let emits = effects::emissions(&effects_by_kind, &sources)?;
     Some(Outcome {
         name: decl.name.clone(),
         docs: decl.attributes.docs.clone(),
         wire: styles.outcomes.spell(&decl.name.text),
+        role: decl.role,
+        written_sources: decl.sources.as_ref().map(|from| machine::sources(from, here.system.entity(entity))),
         guard: None,
         guard_at: decl.guard_at,
         effect: effect?,
         sets: sets?,
         clears,
         also: also?,
-        emits: emits.next(),
-        more_emits: emits.collect(),
+        emits,
     })
 }

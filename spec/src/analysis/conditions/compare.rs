@@ -8,8 +8,7 @@ use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::{Edit, Problem};
 use crate::foreign_words;
-use crate::internal::RustType;
-use crate::ir::{Comparison, Expr, Name, Path, Root, Slot, SpanId, Step, Type, TypeDef, TypeKind};
+use crate::ir::{Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind};
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
 const MAX_FIELDS: usize = 64;

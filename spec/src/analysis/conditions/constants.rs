@@ -4,8 +4,8 @@ use super::LocalScope;
 use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::{Lengths, RustType};
-use crate::ir::{IntRange, Literal, Name, SpanId, Type, TypeId, TypeKind};
+use crate::internal::Lengths;
+use crate::ir::{IntRange, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
 use crate::print::duration;
 use selvedge_instant::Instant;
 
@@ -29,12 +29,12 @@ impl LocalScope<'_> {
             }
             (_, Type::Named(id)) => match &self.system.type_def(*id).kind {
                 TypeKind::Enum(variants) => self.variant(operand, *id, variants),
-                TypeKind::Newtype(_, Some(range)) if self.system.is_duration(ty) => {
+                TypeKind::Newtype(_, Limit::Duration(range)) => {
                     Some(Literal::Newtype(*id, Box::new(Literal::Int(self.duration_in(operand, ty, *range)?))))
                 }
-                TypeKind::Newtype(base, range) => {
+                TypeKind::Newtype(base, limit) => {
                     let inner = self.literal(operand, base)?;
-                    self.check_range(operand, &inner, *range)?;
+                    self.check_range(operand, &inner, limit.range())?;
                     self.check_length(operand, &inner, *id)?;
                     Some(Literal::Newtype(*id, Box::new(inner)))
                 }
@@ -87,7 +87,7 @@ impl LocalScope<'_> {
     /// Checks that a constant text has a length that its newtype allows.
     fn check_length(&self, operand: &Operand, constant: &Literal, id: TypeId) -> Option<()> {
         let def = self.system.type_def(id);
-        match (def.length, constant) {
+        match (def.length(), constant) {
             (Some(length @ IntRange { low, high }), Literal::Text(text)) if !length.admits(text) => {
                 let found = IntRange::length_of(text);
                 let message = format!("a `{}` has {low} to {high} characters, and this text has {found}", def.name);

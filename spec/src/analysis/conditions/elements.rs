@@ -4,8 +4,7 @@ use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::RustType;
-use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, SpanId, Type};
+use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, RustType, SpanId, Type};
 use selvedge_core::internal::Binder;
 
 impl LocalScope<'_> {

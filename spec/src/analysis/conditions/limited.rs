@@ -57,7 +57,12 @@ impl LocalScope<'_> {
         let limited = match decl.overflow {
             Overflow::Saturate => number.saturated(limits),
             // Rust would wrap at another number.
-            Overflow::Wrap if is_narrowed_integer(&name) && self.scope.extras.rust_integers.contains(&name) => None,
+            Overflow::Wrap
+                if is_narrowed_integer(&name)
+                    && self.system.types.iter().any(|def| def.is_rust_integer && def.name.text == name) =>
+            {
+                None
+            }
             Overflow::Wrap => number.wrapped(limits),
         };
         let help = "saturate, take a remainder with `%`, or choose a type of at most 32 bits";

@@ -112,7 +112,7 @@ impl LocalScope<'_> {
 
     /// Returns true for `u8` and the like. Unlike a newtype, they measure nothing, so they can be factors and divisors.
     pub(in crate::analysis) fn is_rust_integer(&self, unit: &Unit) -> bool {
-        matches!(unit, Unit::Of(Type::Named(id)) if self.scope.extras.is_rust_integer(&self.system.type_def(*id).name))
+        matches!(unit, Unit::Of(Type::Named(id)) if self.system.type_def(*id).is_rust_integer)
     }
 
     fn no_number<T>(&self, at: SpanId, what: &str) -> Option<T> {

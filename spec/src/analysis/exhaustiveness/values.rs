@@ -1,6 +1,6 @@
 //! Samples of a variable: enough values for every possible order relative to the values with which it is compared.
 
-use crate::ir::{IntRange, IntSet, Known, Literal, System, Type, TypeKind};
+use crate::ir::{IntRange, IntSet, Known, Limit, Literal, System, Type, TypeKind};
 use selvedge_core::internal::sort;
 use selvedge_instant::Instant;
 
@@ -20,8 +20,10 @@ pub(super) struct Boundaries<'m> {
 pub(super) fn possible(system: &System, ty: &Type, known: Known) -> Known {
     match ty {
         Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(_, Some(IntRange { low, high })) => Known::Int(IntSet { ranges: vec![(*low, *high)] }),
-            TypeKind::Newtype(base, None) => possible(system, base, known),
+            TypeKind::Newtype(_, Limit::Range(IntRange { low, high }) | Limit::Duration(IntRange { low, high })) => {
+                Known::Int(IntSet { ranges: vec![(*low, *high)] })
+            }
+            TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => possible(system, base, known),
             _ => known,
         },
         Type::Ref(entity) => possible(system, system.identity(*entity), known),

@@ -52,8 +52,7 @@ const NAMED_FACTORS: usize = 4;
 
 fn too_many(command: &Command, cases: &TooManyCases, scope: &GlobalScope<'_>) {
     let TooManyCases { count, factors } = cases;
-    let message =
-        format!("the guards of `{}` distinguish {count} cases, too many to examine", scope.written_name(&command.name));
+    let message = format!("the guards of `{}` distinguish {count} cases, too many to examine", command.written);
     let named: Vec<String> =
         factors.iter().take(NAMED_FACTORS).map(|(name, size)| format!("`{name}` ({size})")).collect();
     let others = match factors.len().saturating_sub(NAMED_FACTORS) {
@@ -77,7 +76,7 @@ fn shadowed(command: &Command, answers: &Answers, scope: &GlobalScope<'_>) {
     let mut never = unreachable.map(|(outcome, _)| &outcome.name);
     let Some(first) = never.next() else { return };
     if scope.is_machine() {
-        let message = format!("this transition `{}` is never taken", scope.written_name(&command.name));
+        let message = format!("this transition `{}` is never taken", command.written);
         let help = "its guard is never true, or those above it apply first: move it up, or remove it";
         return scope.report(Problem::new(Code::OutcomeShadowed, first.at, message).help(help));
     }
@@ -98,9 +97,7 @@ fn misplaced(entity: &Entity, command: &Command, answers: &Answers) -> Option<Pr
         let (outcome, states) = (command.outcome(id), &answering[id.0]);
         let is_absent = answers.absent.binary_search(&id).is_ok();
         match outcome.effect {
-            Effect::Create | Effect::CreateIn(_) => {
-                states.first().map(|state| creates_again(&outcome.name, &entity.state(*state).name))
-            }
+            Effect::Create(_) => states.first().map(|state| creates_again(&outcome.name, &entity.state(*state).name)),
             Effect::Move(_) | Effect::Update | Effect::Delete if is_absent => Some(needs_row(&outcome.name)),
             // A guard such as `!in Open` is often written with rows in mind.
             Effect::Keep if is_absent && !outcome.guard.as_ref().is_none_or(tests_presence) => {

@@ -121,7 +121,7 @@ fn successors(system: &System, id: CommandId, reads: &GuardReads<'_>, place: Opt
         let Some(before) = rest else { break };
         let outcome = command.outcome(id);
         let target = match outcome.effect {
-            Effect::Create | Effect::CreateIn(_) => Some(entity.created_in(&outcome.effect)),
+            Effect::Create(initial) => Some(initial),
             Effect::Move(id) => Some(entity.move_(id).to),
             Effect::Update => place,
             _ => None,

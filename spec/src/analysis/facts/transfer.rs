@@ -13,7 +13,7 @@ pub(super) fn facts_after(system: &System, command: &Command, outcome: OutcomeId
     let entity = system.entity(command.entity);
     let outcome = command.outcome(outcome);
     let mut fields: Vec<Fact> = match outcome.effect {
-        Effect::Create | Effect::CreateIn(_) => entity.fields.iter().map(|_| absent()).collect(),
+        Effect::Create(_) => entity.fields.iter().map(|_| absent()).collect(),
         _ => env.row.clone(),
     };
     write(entity, (&outcome.sets, &outcome.clears), &mut fields, &|path| env.fact(path));
@@ -30,9 +30,7 @@ pub(super) fn related_change(
 ) -> Option<(StateId, Facts)> {
     let entity = system.entity(also.entity());
     let (target, mut fields) = match (&also.effect, place) {
-        (Effect::Create | Effect::CreateIn(_), None) => {
-            (entity.created_in(&also.effect), entity.fields.iter().map(|_| absent()).collect())
-        }
+        (Effect::Create(initial), None) => (*initial, entity.fields.iter().map(|_| absent()).collect()),
         (Effect::Move(taken), Some(state)) if entity.move_(*taken).from.contains(&state) => {
             (entity.move_(*taken).to, entity.facts[state.0].as_ref()?.fields.clone())
         }

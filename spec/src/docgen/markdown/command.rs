@@ -3,7 +3,6 @@
 use super::comment::inline;
 use super::table::{Table, code, codes};
 use super::{differing, in_list_item, paragraph};
-use crate::internal::{actor_names, declared_actors, permits};
 use crate::ir::{Command, CommandId, Effect, Entity, EntityId, Outcome, OutcomeId, StateId, System};
 use crate::print::Printer;
 use std::fmt::Write as _;
@@ -28,11 +27,11 @@ fn actors(out: &mut String, system: &System) {
         return;
     }
     let mut table = Table::new(["Issued by", "Commands", "Meaning"]);
-    for (id, actor) in declared_actors(system) {
-        let issued = system.commands.iter().filter(|it| it.actor.is_some() && permits(system, it.actor, id));
+    for (id, actor) in system.actors_with_ids() {
+        let issued = system.commands.iter().filter(|it| it.by.contains(&id));
         table.row([code(actor.name.as_str()), codes(issued.map(|it| it.name.as_str())), inline(&actor.docs)]);
     }
-    let by_anybody = codes(system.commands.iter().filter(|it| it.actor.is_none()).map(|it| it.name.as_str()));
+    let by_anybody = codes(system.commands.iter().filter(|it| it.by.is_empty()).map(|it| it.name.as_str()));
     if !by_anybody.is_empty() {
         table.row(["anybody".to_owned(), by_anybody, String::new()]);
     }
@@ -80,7 +79,7 @@ fn section(out: &mut String, system: &System, command: &Command) {
     let signature = format!("{}({})", command.name, inputs.join(", "));
     let key = code(command.inputs[command.key_input].name.as_str());
     let entity_name = code(entity.name.as_str());
-    let actors: Vec<_> = actor_names(system, command.actor).into_iter().map(code).collect();
+    let actors: Vec<_> = system.actor_names(&command.by).into_iter().map(code).collect();
     let by = if actors.is_empty() { String::new() } else { format!(" {} issues it.", actors.join(" or ")) };
     let timer =
         command.due.as_ref().map_or(String::new(), |due| format!(" A timer sends it: {}.", code(&printer.due(due))));
@@ -155,8 +154,10 @@ fn row_effect(entity: &Entity, outcome: &Outcome, printer: &Printer<'_>) -> Stri
         (Effect::Move(id), Some(first)) => {
             format!("{first} to {}", code(entity.state(entity.move_(*id).to).name.as_str()))
         }
-        (Effect::Create, Some(first)) => format!("{first} in {}", code(entity.state(entity.initial).name.as_str())),
-        (Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete, Some(first)) => first,
+        (Effect::Create(state), Some(first)) if entity.is_only_initial(*state) => {
+            format!("{first} in {}", code(entity.state(*state).name.as_str()))
+        }
+        (Effect::Create(_) | Effect::Update | Effect::Keep | Effect::Delete, Some(first)) => first,
     };
     std::iter::once(first).chain(phrases).collect::<Vec<_>>().join(", ")
 }

@@ -31,10 +31,9 @@ fn birth_and_death(out: &mut String, system: &System, id: EntityId) {
     let key = code(&Printer::new(system).field(&entity.key));
     let _ = writeln!(out, "- Identified by {key}.");
 
-    let creations = system.changes().filter(|change| change.entity == id && change.effect.creates());
-    for state in creations.map(|change| entity.created_in(change.effect)).collect::<BTreeSet<_>>() {
-        let created =
-            changing(system, id, |change| change.effect.creates() && entity.created_in(change.effect) == state);
+    let changes = system.changes().filter(|change| change.entity == id);
+    for state in changes.filter_map(|change| change.effect.created_state()).collect::<BTreeSet<_>>() {
+        let created = changing(system, id, |change| change.effect.created_state() == Some(state));
         let _ = writeln!(out, "- Created in {} by {created}.", code(entity.state(state).name.as_str()));
     }
     let deleted = changing(system, id, |change| matches!(change.effect, Effect::Delete));

@@ -19,8 +19,8 @@ pub(super) fn write(out: &mut String, system: &System) {
     for declared in &system.types {
         let name = code(declared.name.as_str());
         match &declared.kind {
-            TypeKind::Newtype(base, range) => {
-                wrapped.row([name, code(&printer.base_of(declared, base, *range)), inline(&declared.docs)]);
+            TypeKind::Newtype(base, limit) => {
+                wrapped.row([name, code(&printer.base_of(declared, base, *limit)), inline(&declared.description())]);
             }
             TypeKind::Enum(variants) => {
                 let meaning =
@@ -28,7 +28,7 @@ pub(super) fn write(out: &mut String, system: &System) {
                 enums.row([name, codes(variants.iter().map(|(name, _)| name.as_str())), meaning]);
             }
             TypeKind::Record(fields) => record(&mut records, &printer, declared, fields),
-            TypeKind::External(home) => external.row([name, code(home), inline(&declared.docs)]),
+            TypeKind::External(home) => external.row([name, code(home), inline(&declared.description())]),
         }
     }
     for table in [wrapped, enums, records, external] {

@@ -2,7 +2,6 @@
 
 use super::table::{Table, code, codes};
 use super::{differing, paragraph};
-use crate::internal::actor_names;
 use crate::ir::{Field, Freshness, Slot, System, View};
 use crate::print::Printer;
 use std::fmt::Write as _;
@@ -39,8 +38,8 @@ fn view_section(out: &mut String, system: &System, view: &View) {
     };
     let _ = writeln!(out, "{rows}, {order}; {freshness}.\n");
 
-    if view.actor.is_some() {
-        let _ = writeln!(out, "Read by {}.\n", codes(actor_names(system, view.actor).into_iter()));
+    if !view.by.is_empty() {
+        let _ = writeln!(out, "Read by {}.\n", codes(system.actor_names(&view.by).into_iter()));
     }
     let parameters: Vec<_> = view.query.iter().flat_map(|it| &it.parameters).map(|it| printer.field(it)).collect();
     if !parameters.is_empty() {

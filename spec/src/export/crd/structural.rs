@@ -3,7 +3,7 @@
 use super::super::Unexportable;
 use super::super::schema::documented;
 use crate::export::schema::limited_text;
-use crate::ir::{Entity, Field, IntRange, System, Type, TypeId, TypeKind};
+use crate::ir::{Entity, Field, IntRange, Limit, System, Type, TypeId, TypeKind};
 use serde_json::{Map, Value, json};
 
 /// Writes types as structural schemas.
@@ -49,11 +49,11 @@ impl Structural<'_> {
         }
         around.push(id);
         let schema = match &def.kind {
-            _ if let Some(length) = def.length => limited_text(length),
-            TypeKind::Newtype(_, Some(IntRange { low, high })) => {
+            TypeKind::Newtype(_, Limit::Length(length)) => limited_text(*length),
+            TypeKind::Newtype(_, Limit::Range(IntRange { low, high }) | Limit::Duration(IntRange { low, high })) => {
                 json!({ "type": "integer", "format": "int64", "minimum": low, "maximum": high })
             }
-            TypeKind::Newtype(base, None) => self.ty(base, around)?,
+            TypeKind::Newtype(base, Limit::None) => self.ty(base, around)?,
             TypeKind::Enum(variants) => {
                 json!({ "type": "string", "enum": variants.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>() })
             }
@@ -61,7 +61,7 @@ impl Structural<'_> {
             TypeKind::External(_) => any(),
         };
         around.pop();
-        Ok(documented(schema, &def.docs))
+        Ok(documented(schema, &def.description()))
     }
 
     fn record(&self, fields: &[Field], around: &mut Vec<TypeId>) -> Result<Value, Unexportable> {

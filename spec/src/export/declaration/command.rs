@@ -2,7 +2,6 @@
 
 use super::json_object::{JsonObject, list};
 use super::{DeclarationWriter, state_name};
-use crate::internal::actor_names;
 use crate::ir::{Command, Effect, Entity, ErrorId, EventId, Outcome, OutcomeId};
 use crate::print::Printer;
 use serde_json::{Map, Value};
@@ -16,7 +15,7 @@ impl DeclarationWriter<'_> {
             .with("inputs", self.fields(&command.inputs))
             .with("key", command.inputs[command.key_input].name.as_str())
             .with_some("key_parts", (!command.key_parts.is_empty()).then(|| self.fields(&command.key_parts)))
-            .with_actors(&actor_names(self.system, command.actor))
+            .with_actors(&self.system.actor_names(&command.by))
             .with_some("sender", printer.sender(command))
             .with_some("outside", self.system.is_outside(command.entity).then_some(true))
             .with_some("timer", command.due.as_ref().map(|due| printer.due(due)))
@@ -31,10 +30,10 @@ impl DeclarationWriter<'_> {
             .with("wire", outcome.wire.as_str())
             .with_some("when", outcome.guard.as_ref().map(|guard| printer.expr(guard)))
             .with("effects", printer.effects_in_full(outcome))
-            .with_some("event", outcome.emits.as_ref().map(|emission| event(emission.event)));
+            .with_some("event", outcome.emits.first().map(|emission| event(emission.event)));
         match &outcome.effect {
-            Effect::Create => object.with("effect", "create"),
-            Effect::CreateIn(state) => object.with("effect", "create").with("state", state_name(entity, *state)),
+            Effect::Create(state) if entity.is_only_initial(*state) => object.with("effect", "create"),
+            Effect::Create(state) => object.with("effect", "create").with("state", state_name(entity, *state)),
             Effect::Move(id) => object.with("effect", "move").with("move", entity.move_(*id).name.as_str()),
             Effect::Update => object.with("effect", "update"),
             Effect::Keep => object.with("effect", "keep"),

@@ -5,7 +5,6 @@
 mod command;
 mod json_object;
 
-use crate::internal::{actor_names, declared_actors};
 use crate::ir::{
     Bound, Entity, EntityId, Facts, Field, Freshness, Payload, Rule, Slot, Start, State, StateId, System, TypeDef,
     TypeKind, View,
@@ -25,7 +24,7 @@ pub fn declaration(system: &System) -> Value {
     JsonObject::named(&system.name, &system.docs)
         .with("selvedge", SHAPE)
         .with_some("version", system.version.as_deref())
-        .with("actors", list(declared_actors(system), |(_, actor)| JsonObject::named(&actor.name, &actor.docs)))
+        .with("actors", list(&system.actors, |actor| JsonObject::named(&actor.name, &actor.docs)))
         .with_some("supplied", (!system.supplied.is_empty()).then(|| writer.supplied()))
         .with_some("tenant", system.tenant().map(|tenant| tenant.field.name.as_str()))
         .with("types", list(&system.types, |def| writer.type_def(def)))
@@ -47,14 +46,14 @@ struct DeclarationWriter<'a> {
 
 impl DeclarationWriter<'_> {
     fn type_def(&self, def: &TypeDef) -> JsonObject {
-        let object = JsonObject::named(&def.name, &def.docs);
+        let object = JsonObject::named(&def.name, &def.description());
         match &def.kind {
-            TypeKind::Newtype(base, range) => object
+            TypeKind::Newtype(base, limit) => object
                 .with("kind", "newtype")
                 .with("base", self.printer.ty(base))
-                .with_some("unit", def.is_duration.then_some("ms"))
-                .with_some("length", def.length.map(|range| json!({ "low": range.low, "high": range.high })))
-                .with_some("range", range.map(|range| json!({ "low": range.low, "high": range.high }))),
+                .with_some("unit", def.is_duration().then_some("ms"))
+                .with_some("length", def.length().map(|range| json!({ "low": range.low, "high": range.high })))
+                .with_some("range", limit.range().map(|range| json!({ "low": range.low, "high": range.high }))),
             TypeKind::Enum(variants) => object
                 .with("kind", "enum")
                 .with("variants", list(variants, |(name, docs)| JsonObject::named(name, docs))),
@@ -97,10 +96,10 @@ impl DeclarationWriter<'_> {
         JsonObject::named(&entity.name, &entity.docs)
             .with("key", self.field(&entity.key))
             .with("fields", self.fields(&entity.fields))
-            .with("initial", state_name(entity, entity.initial))
+            .with("initial", state_name(entity, entity.initial[0]))
             .with_some(
                 "more_initial",
-                (!entity.more_initial.is_empty()).then(|| list(&entity.more_initial, |id| state_name(entity, *id))),
+                (entity.initial.len() > 1).then(|| list(&entity.initial[1..], |id| state_name(entity, *id))),
             )
             .with("resettable", entity.is_resettable())
             .with_some("resettable_within", limited_to.map(|within| self.bound_names(within)))
@@ -142,7 +141,7 @@ impl DeclarationWriter<'_> {
             .with("fields", fields)
             .with("fresh", fresh)
             .with_some("rows", self.printer.view_condition(view))
-            .with_actors(&actor_names(self.system, view.actor))
+            .with_actors(&self.system.actor_names(&view.by))
             .with_some("parameters", view.query.as_ref().map(|query| self.fields(&query.parameters)))
             .with_some("order", view.query.as_ref().map(|_| self.printer.view_order(view)))
     }

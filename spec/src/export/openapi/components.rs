@@ -31,7 +31,7 @@ pub(super) fn schemas(system: &System, operations: &[Operation<'_>]) -> Map<Stri
     schemas.insert("problem".to_owned(), problems::schema());
     for (index, def) in system.types.iter().enumerate() {
         if request.lacks_tenant(&Type::Named(TypeId(index))) {
-            schemas.insert(format!("request.{}", def.name), documented(request.definition(def), &def.docs));
+            schemas.insert(format!("request.{}", def.name), documented(request.definition(def), &def.description()));
         }
     }
     for operation in operations {
@@ -118,7 +118,7 @@ fn reply(schema: &Schema<'_>, command: &Command, outcome: &Outcome) -> Value {
     properties.insert("outcome".to_owned(), json!({ "const": outcome.wire }));
     let mut required = vec!["command".to_owned(), "outcome".to_owned()];
     let is_shown = |emission: &Emission| !schema.system.events[emission.event.0].is_internal;
-    let payload = match (&outcome.effect, &outcome.emits) {
+    let payload = match (&outcome.effect, outcome.emits.first()) {
         (Effect::Reject { error, .. }, _) => Some(("error", &schema.system.errors, error.0)),
         (_, Some(emission)) if is_shown(emission) => Some(("event", &schema.system.events, emission.event.0)),
         _ => None,
@@ -128,7 +128,7 @@ fn reply(schema: &Schema<'_>, command: &Command, outcome: &Outcome) -> Value {
         properties.insert(key.to_owned(), reference(&format!("{key}.{name}")));
         required.push(key.to_owned());
     }
-    if outcome.emissions().skip(usize::from(outcome.emits.is_some())).any(is_shown) {
+    if outcome.emissions().skip(usize::from(!outcome.emits.is_empty())).any(is_shown) {
         properties.insert("more_events".to_owned(), schema.more_events());
     }
     documented(closed(properties, &required), &outcome.docs)

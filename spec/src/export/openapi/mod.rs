@@ -8,7 +8,6 @@ use super::Unexportable;
 use super::required::with_required_fields;
 use super::schema::{Schema, SchemaUse, documented};
 use crate::interface::{Action, Operation, UrlForm, UrlParameter, operations};
-use crate::internal::{actor_names, declared_actors, permits};
 use crate::ir::{ActorId, Command, System};
 use components::{COMPONENTS, reference};
 use serde_json::{Map, Value, json};
@@ -26,8 +25,8 @@ pub fn openapi(system: &System) -> Result<Value, Unexportable> {
 /// # Errors
 /// As [`openapi`], and if no actor has the name.
 pub fn openapi_for_actor(system: &System, actor: &str) -> Result<Value, Unexportable> {
-    let Some((id, _)) = declared_actors(system).find(|(_, declared)| declared.name.text == actor) else {
-        let names: Vec<_> = declared_actors(system).map(|(_, actor)| format!("`{}`", actor.name)).collect();
+    let Some((id, _)) = system.actors_with_ids().find(|(_, declared)| declared.name.text == actor) else {
+        let names: Vec<_> = system.actors.iter().map(|actor| format!("`{}`", actor.name)).collect();
         let remedy = if names.is_empty() {
             "it declares none".to_owned()
         } else {
@@ -50,7 +49,7 @@ fn describe(whole: &System, actor: Option<ActorId>) -> Result<Value, Unexportabl
     refuse_names(system)?;
     let system = &with_required_fields(system);
     let mut operations = operations(system);
-    operations.retain(|operation| actor.is_none_or(|actor| permits(whole, operation.actor, actor)));
+    operations.retain(|operation| actor.is_none_or(|actor| actor.is_permitted(operation.by)));
     let paths: Map<_, _> = operations.iter().map(|operation| (operation.path(), path(system, operation))).collect();
     let info = documented(json!({ "title": system.name.text, "version": version }), &system.docs);
     let mut description = json!({
@@ -116,7 +115,7 @@ fn path(system: &System, operation: &Operation<'_>) -> Value {
     if !parameters.is_empty() {
         described["parameters"] = parameters.into();
     }
-    let actors = actor_names(system, operation.actor);
+    let actors = system.actor_names(operation.by);
     if let Some(first) = actors.first() {
         described["x-actor"] = (*first).into();
     }

@@ -16,8 +16,7 @@ use crate::ast::{
 };
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::internal::ADDED_KEY_DOCS;
-use crate::ir::{Name, SpanId};
+use crate::ir::{Name, Role, SpanId};
 use crate::parse::cursor::Cursor;
 use crate::parse::rust_types::named_type;
 use crate::parse::transition::{Transition, input_for};
@@ -26,6 +25,9 @@ use crate::spelling::{pascal, snake};
 
 /// The outcome that answers where no transition applies.
 const REFUSED: &str = "refused";
+
+/// The documentation of the key that a machine gets if it declares none.
+const ADDED_KEY_DOCS: &str = "The number that tells machines apart in a store. `new` gives each the number 0.";
 
 /// Adds the commands to the context, and the key and the moves to the entity. Returns the names of the transitions.
 pub(super) fn translate(
@@ -60,15 +62,16 @@ fn added_key(entity: &EntityDecl, transitions: &[Transition], at: SpanId) -> Fie
     let fields = || entity.fields.iter().chain(transitions.iter().flat_map(|transition| &transition.inputs));
     let text = numbered("instance", &|text| fields().any(|field| field.name.text == text));
 
-    let attributes = Attributes { docs: ADDED_KEY_DOCS.to_owned(), allows: Vec::new() };
+    let attributes = Attributes { docs: ADDED_KEY_DOCS.to_owned(), ..Attributes::default() };
     FieldDecl { attributes, name: name(text, at), ty: named_type("Int", at), optional: false, wire: None }
 }
 
 /// A command that has only the key as its input, and no outcome.
-fn empty_command(name: Name, entity: &EntityDecl, key: &FieldDecl) -> CommandDecl {
+fn empty_command(written: Name, entity: &EntityDecl, key: &FieldDecl) -> CommandDecl {
     CommandDecl {
         attributes: Attributes::default(),
-        name,
+        name: name(pascal(&written.text), written.at),
+        written,
         inputs: vec![input_for(key, key.name.clone())],
         entity: entity.name.clone(),
         key: KeyDecl::Input(key.name.clone()),
@@ -90,7 +93,8 @@ fn outcome(name: Name, guard: Option<ConditionDecl>, effects: Vec<EffectDecl>) -
         guard,
         effects,
         impossible: None,
-        is_implicit: false,
+        role: Role::Declared,
+        sources: None,
         whole: true,
     }
 }
@@ -99,7 +103,7 @@ fn outcome(name: Name, guard: Option<ConditionDecl>, effects: Vec<EffectDecl>) -
 fn constructor(entity: &EntityDecl, key: &FieldDecl, mut values: Vec<AssignDecl>, parser: &Parser<'_>) -> CommandDecl {
     let at = entity.name.at;
     let initial = entity.states.iter().find(|state| state.is_initial);
-    let mut command = empty_command(name("New", at), entity, key);
+    let mut command = empty_command(name("new", at), entity, key);
     for field in &entity.fields {
         let assignment = if field.optional {
             initial.and_then(|state| parser.state_data.borrow().initial_assignment(&state.name, &field.name))
@@ -140,13 +144,14 @@ fn add_transition(
         check_same_deadline(&written, due.as_ref(), first)?;
         first
     } else {
-        let mut command = CommandDecl { due, ..empty_command(name(pascal(&written.text), at), entity, key) };
+        let mut command = CommandDecl { due, ..empty_command(written.clone(), entity, key) };
         command.attributes.docs.clone_from(&attributes.docs);
         command.inputs.extend(inputs);
         names.push(written.text.clone());
         commands.push_mut(command)
     };
 
+    let sources = Some(from.clone());
     if let Some(to) = to {
         let move_name = name(numbered(&written.text, &|text| entity.moves.iter().any(|it| it.name.text == text)), at);
         effects.insert(0, EffectDecl::Move(at, move_name.clone()));
@@ -154,7 +159,7 @@ fn add_transition(
     } else if effects.iter().all(|effect| matches!(effect, EffectDecl::Emit(..))) {
         effects.insert(0, EffectDecl::Keep(at));
     }
-    command.outcomes.push(OutcomeDecl { attributes, ..outcome(name(outcome_name, at), Some(guard), effects) });
+    command.outcomes.push(OutcomeDecl { attributes, sources, ..outcome(name(outcome_name, at), Some(guard), effects) });
     Ok(())
 }
 
@@ -225,7 +230,7 @@ fn add_refusals(machine: &Name, at: SpanId, context: &mut Context) {
     for command in context.commands.iter_mut().filter(|command| command.due.is_none()) {
         let reject = EffectDecl::Reject(at, error.clone(), Vec::new());
         let refusal = outcome(name(REFUSED, command.name.at), None, vec![reject]);
-        command.outcomes.push(OutcomeDecl { is_implicit: true, ..refusal });
+        command.outcomes.push(OutcomeDecl { role: Role::Refused, ..refusal });
     }
 
     let attributes = Attributes::default();

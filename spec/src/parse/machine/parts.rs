@@ -1,8 +1,8 @@
 //! Splits a machine into its parts, which can come in any order.
 
+use crate::ast::SealDecl;
 use crate::code::Code;
 use crate::diagnostics::Problem;
-use crate::extras::Seal;
 use crate::parse::cursor::{Cursor, without_raw};
 use crate::parse::items;
 use crate::parse::outside::CHECKS;
@@ -25,11 +25,11 @@ pub(super) struct Parts<'a> {
     /// The rules and the bounds.
     pub(super) checks: Vec<Cursor<'a>>,
     /// Has the names of the parts from which a `pub` was taken.
-    pub(super) seal: Option<Seal>,
+    pub(super) seal: Option<SealDecl>,
 }
 
 impl<'a> Parts<'a> {
-    pub(super) fn split(cursor: &mut Cursor<'a>, mut seal: Option<Seal>) -> Self {
+    pub(super) fn split(cursor: &mut Cursor<'a>, mut seal: Option<SealDecl>) -> Self {
         let mut parts = Self::default();
         while !cursor.is_empty() {
             if let Some(seal) = take_pub(cursor, seal.as_mut()) {
@@ -69,7 +69,7 @@ impl<'a> Parts<'a> {
 }
 
 /// Removes a `pub` from behind the attributes of the next part. Returns the seal if there was one.
-pub(super) fn take_pub<'s>(cursor: &mut Cursor<'_>, seal: Option<&'s mut Seal>) -> Option<&'s mut Seal> {
+pub(super) fn take_pub<'s>(cursor: &mut Cursor<'_>, seal: Option<&'s mut SealDecl>) -> Option<&'s mut SealDecl> {
     let part @ [TokenTree::Ident(word), TokenTree::Ident(_), ..] = after_attributes(cursor.rest()) else { return None };
     if word != "pub" {
         return None;
@@ -95,7 +95,7 @@ fn take_constructor(cursor: &mut Cursor<'_>) -> bool {
 }
 
 /// Adds the name of the next part to the public ones.
-fn note_public(cursor: &Cursor<'_>, seal: &mut Seal) {
+fn note_public(cursor: &Cursor<'_>, seal: &mut SealDecl) {
     let part = after_attributes(cursor.rest()).split(|token| is_punct(token, ';')).next().unwrap_or_default();
     let (names, name) = match part {
         [_, name, ..] if item_keyword(part).is_some_and(|word| TYPES.contains(&word)) => (&mut seal.public_types, name),

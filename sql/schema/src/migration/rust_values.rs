@@ -6,9 +6,9 @@
 use super::rows::{DefaultValue, RowConversion};
 use super::{Problem, ProblemKind};
 use selvedge_spec::internal::values::{Doubt, doubts};
-use selvedge_spec::internal::{Entering, Legality, RustType};
+use selvedge_spec::internal::{Entering, Legality};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Field, System, Type};
+use selvedge_spec::ir::{Field, RustType, System, Type};
 use selvedge_spec::print::Printer;
 
 /// Refuses a default of which some part is illegal for its Rust type.
@@ -20,10 +20,10 @@ pub(super) fn refuse_illegal(system: &System, ty: &Type, value: &Value) -> Resul
 }
 
 /// Returns the Rust type of a reader, unless it is known to accept every value of the writer's type.
-pub(super) fn doubtful_reader<'a>(writer: (&System, &Type), reader: (&'a System, &Type)) -> Option<RustType<'a>> {
+pub(super) fn doubtful_reader<'a>(writer: (&System, &Type), reader: (&'a System, &Type)) -> Option<&'a RustType> {
     let written = RustType::of(writer.0, writer.1);
     let read = RustType::of(reader.0, reader.1)?;
-    if read.legality(Entering::AnyOf(written.as_ref())) == Legality::Legal { None } else { Some(read) }
+    if read.legality(Entering::AnyOf(written)) == Legality::Legal { None } else { Some(read) }
 }
 
 /// Lists the kept columns and the defaults that a Rust type is not known to accept.

@@ -2,8 +2,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use selvedge_spec::internal::RustType;
-use selvedge_spec::ir::{Entity, Expr, Field, Path, Root, System, Time, ValueExpr};
+use selvedge_spec::ir::{Entity, Expr, Field, Path, Root, RustType, System, Time, ValueExpr};
 use std::collections::BTreeSet;
 
 listed_enum! {

@@ -4,9 +4,8 @@
 
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
-use selvedge_spec::internal::compute;
 use selvedge_spec::interpret::{Scope, World};
-use selvedge_spec::ir::{Arithmetic, Expr, Literal, System};
+use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::print::Printer;
 
 impl<'a> Prover<'_, 'a> {
@@ -28,7 +27,7 @@ impl<'a> Prover<'_, 'a> {
         let system = self.setting.system_with_logs;
         let Some(condition) = claim.condition() else { return };
         let condition = without_constant_comparisons(system, &condition);
-        let text = Printer::new(system).expr(&with_written_limits(&condition));
+        let text = Printer::new(system).with_least_divisors().expr(&condition);
 
         // Hidden entities log the emitted messages. A declaration cannot speak of them, so such a rule is a comment.
         let read_entities = claim.entities().unwrap_or_default();
@@ -54,17 +53,4 @@ fn without_constant_comparisons(system: &System, condition: &Expr) -> Expr {
         return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
     }
     condition.map_children(|child, _| without_constant_comparisons(system, child))
-}
-
-/// Makes the printer write the `max(divisor, 1)` of each division, since a guess may lack the guard that keeps its divisor
-/// positive. The printer hides one such `max`: it writes `x / max(d, 1)` as `x / d`. So this adds a second one.
-fn with_written_limits(expr: &Expr) -> Expr {
-    match expr.map_children(|child, _| with_written_limits(child)) {
-        Expr::Arithmetic(operation @ (Arithmetic::Div | Arithmetic::Rem), dividend, divisor)
-            if matches!(*divisor, Expr::Arithmetic(Arithmetic::Max, ..)) =>
-        {
-            compute(operation, *dividend, compute(Arithmetic::Max, *divisor, Expr::Literal(Literal::Int(1))))
-        }
-        other => other,
-    }
 }

@@ -28,14 +28,15 @@ impl Assumption {
         let mut all = Vec::new();
         for fair in rule.fair {
             // Steps on other rows can satisfy an assumption about any row.
-            if fair.any_row || system.command(fair.command).entity != rule.entity {
+            let (first, _) = fair.of[0];
+            if fair.any_row || system.command(first).entity != rule.entity {
                 continue;
             }
             let enabling = Enabling::of_assumption(system, fair);
             let executes = step.is_answered_by(|command, outcome| covers(fair, command, outcome));
             // With a deadline, a strong assumption counts as weak, which only admits more runs.
             let is_strong = fair.strong && enabling.deadlines.is_empty();
-            all.push(Self { command: fair.command, is_strong, executes, enabling });
+            all.push(Self { command: first, is_strong, executes, enabling });
         }
         for timer in rule.timers() {
             let executes = step.is_answered_by(|command, outcome| command == timer && outcome != Due::NOT_DUE);

@@ -117,9 +117,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
                 let strong = random.below(2) == 0;
                 (random.below(3) > 0).then_some(Fairness {
                     strong,
-                    command: CommandId(command),
-                    outcome: None,
-                    alternatives: Vec::new(),
+                    of: vec![(CommandId(command), None)],
                     any_row: false,
                 })
             })
@@ -147,8 +145,7 @@ fn a_shortest_lasso_is_found_exactly_if_one_exists() {
 #[test]
 fn a_search_ends_when_its_time_is_over() {
     let mut random = Random(11);
-    let assumptions =
-        [Fairness { strong: true, command: CommandId(0), outcome: None, alternatives: Vec::new(), any_row: false }];
+    let assumptions = [Fairness { strong: true, of: vec![(CommandId(0), None)], any_row: false }];
     let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 3]);
     let mut ended = 0;
     let mut complete = 0;
@@ -195,8 +192,7 @@ fn an_invalid_lasso_is_rejected() {
     let parts: [&dyn WorldGraph; 1] = [&states];
     let budget = SearchBudget::new(&|| None, 1);
     let graph = ProductGraph::new(&parts, &budget).unwrap();
-    let assumptions =
-        [Fairness { strong: false, command: CommandId(1), outcome: None, alternatives: Vec::new(), any_row: false }];
+    let assumptions = [Fairness { strong: false, of: vec![(CommandId(1), None)], any_row: false }];
     let constraints = FairnessConstraints::new(&assumptions, &[Some(0); 2]);
     let obligations =
         Obligations { pending: vec![true; 3], starts: vec![true, false, false], ..Obligations::unfulfillable(3) };

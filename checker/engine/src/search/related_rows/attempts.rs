@@ -117,6 +117,6 @@ fn named_rows(task: &Task) -> BTreeSet<RowKey> {
 fn created_by_input(change: &RelatedChange) -> Option<(EntityId, usize)> {
     let Target::One(Lookup { entity, key }) = &change.target else { return None };
     let (Root::Input, [Step::Input(index)]) = (&key.root, key.steps.as_slice()) else { return None };
-    let creates = matches!(change.effect, Effect::Create | Effect::CreateIn(_));
+    let creates = matches!(change.effect, Effect::Create(_));
     if creates { Some((*entity, *index)) } else { None }
 }

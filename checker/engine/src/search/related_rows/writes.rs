@@ -53,10 +53,10 @@ impl Grounder<'_> {
         let entity = self.system.entity(change.entity);
         let column = |slot| GroundOp::Column(identity, slot);
         let mut values = match change.effect {
-            Effect::Create | Effect::CreateIn(_) => vec![
+            Effect::Create(initial) => vec![
                 (GroundOp::Exists(identity), GroundTerm::TRUE),
                 (column(Slot::Key), self.terms.value(Some(self.identities.key_value(identity).clone()))),
-                (column(Slot::State), self.state(entity.created_in(change.effect))),
+                (column(Slot::State), self.state(*initial)),
             ],
             Effect::Move(id) => vec![(column(Slot::State), self.state(entity.move_(*id).to))],
             // Terms read the other columns only if the row exists.

@@ -36,9 +36,9 @@ fn add_ranges_of_type<'s>(
     variable: ZoneVariable,
 ) {
     while let Type::Named(type_id) = ty
-        && let TypeKind::Newtype(base, range) = &system.type_def(*type_id).kind
+        && let TypeKind::Newtype(base, limit) = &system.type_def(*type_id).kind
     {
-        if let Some(range) = range {
+        if let Some(range) = limit.range() {
             constraints.extend(range_constraints(variable, range.low, range.high));
         }
         ty = base;

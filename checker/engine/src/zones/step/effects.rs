@@ -110,17 +110,15 @@ impl SymbolicStep<'_, '_> {
                 after.remove(change.entity, key);
                 return Ok(());
             }
-            (Effect::Create | Effect::CreateIn(_), None) => Row {
-                key: key.clone(),
-                state: entity.created_in(change.effect),
-                fields: vec![None; entity.fields.len()],
-            },
+            (Effect::Create(initial), None) => {
+                Row { key: key.clone(), state: *initial, fields: vec![None; entity.fields.len()] }
+            }
             (Effect::Move(id), Some(row)) if entity.move_(*id).from.contains(&row.state) => {
                 self.result.observations.push(Observation::Move(change.entity.0, *id));
                 Row { state: entity.move_(*id).to, ..row.clone() }
             }
             (Effect::Update, Some(row)) => row.clone(),
-            (Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
+            (Effect::Create(_) | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
                 return Err(NoValue::Meaningless);
             }
         };

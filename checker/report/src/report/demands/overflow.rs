@@ -14,7 +14,7 @@ const FAR: i128 = i8::MAX as i128;
 /// computes.
 pub(super) fn guards_against_overflow(system: &System, command: &Command, id: OutcomeId) -> bool {
     let outcome = command.outcome(id);
-    if outcome.changes_rows() || outcome.emits.is_some() {
+    if outcome.changes_rows() || !outcome.emits.is_empty() {
         return false;
     }
 

@@ -47,9 +47,11 @@ fn row_change(entity: &Entity, outcome: &Outcome, effects: &[String]) -> String 
     let to = match &outcome.effect {
         Effect::Reject { .. } => return "unchanged".to_owned(),
         Effect::Move(id) => format!(" to {}", text(&entity.state(entity.move_(*id).to).name.text)),
-        Effect::Create => format!(" in {}", text(&entity.state(entity.initial).name.text)),
+        Effect::Create(state) if entity.is_only_initial(*state) => {
+            format!(" in {}", text(&entity.state(*state).name.text))
+        }
         // The printed effect `create in Paid` names its state already.
-        Effect::CreateIn(_) | Effect::Update | Effect::Keep | Effect::Delete => String::new(),
+        Effect::Create(_) | Effect::Update | Effect::Keep | Effect::Delete => String::new(),
     };
     let mut lines = effects.iter().map(|effect| code(effect));
     let printed_first = lines.next().unwrap_or_default();

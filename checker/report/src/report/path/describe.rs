@@ -184,7 +184,7 @@ fn without_outcome(command: String, wire: serde_json::Value, error: &str) -> Ste
 
 /// The actor that issues a command.
 fn actor(system: &System, id: CommandId) -> Option<String> {
-    system.actor_of(system.command(id)).map(|actor| actor.name.text.clone())
+    system.actor_list(&system.command(id).by)
 }
 
 fn move_name(entity: &Entity, outcome: &Outcome) -> Option<String> {

@@ -5,13 +5,12 @@
 use crate::declaration::Declaration;
 use crate::report::RuleReport;
 use crate::rules::{Builtin, TimerRule};
-use selvedge_spec::internal::{is_machine, transition_name};
 use selvedge_spec::ir::{Command, Outcome, System};
 
 /// Returns what a rule says, and its detail.
 pub(super) fn claim_and_detail(declaration: &Declaration, rule: &RuleReport) -> (String, String) {
     let system = &*declaration.system;
-    if is_machine(system)
+    if system.is_machine()
         && let Some(claim) = claim_about_transitions(&rule.name)
         && let Some(missing) = rule.detail.strip_prefix("never reached: ")
     {
@@ -41,13 +40,13 @@ fn claim_about_transitions(rule_name: &str) -> Option<&'static str> {
 /// after the last step, `retry` is due no later than before
 /// ```
 fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
-    if !is_machine(system) || rule.name != TimerRule::TimersAdvance.name() {
+    if !system.is_machine() || rule.name != TimerRule::TimersAdvance.name() {
         return None;
     }
     let (_, after_outcome) = rule.detail.split_once("`, `")?;
     let (name, rest) = after_outcome.split_once('`')?;
     let command = system.commands.iter().find(|command| command.name.text == name)?;
-    Some(format!("after the last step, `{}`{rest}", transition_name(system, command)))
+    Some(format!("after the last step, `{}`{rest}", command.written))
 }
 
 /// Returns `ack (line 12)` for the outcome `Ack.closed` or the move `ack_2` of a machine, and `ack (line 12) in Open`
@@ -55,7 +54,7 @@ fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
 #[must_use]
 pub fn written_part(declaration: &Declaration, part: &str) -> Option<String> {
     let system = &*declaration.system;
-    if !is_machine(system) {
+    if !system.is_machine() {
         return None;
     }
 
@@ -63,7 +62,7 @@ pub fn written_part(declaration: &Declaration, part: &str) -> Option<String> {
     system.commands.iter().find_map(|command| {
         let outcome = command.outcomes.iter().find(|outcome| is_named(system, command, outcome, name))?;
         let (line, _) = declaration.line(outcome.name.at);
-        Some(format!("{} (line {line}){state}", transition_name(system, command)))
+        Some(format!("{} (line {line}){state}", command.written))
     })
 }
 

@@ -7,7 +7,6 @@ use crate::report::phrases::{describe_run, describe_start};
 use crate::report::{Report, RuleReport};
 use crate::rules::Builtin;
 use crate::verdict::Verdict;
-use selvedge_spec::internal::is_machine;
 
 const REMARK_INDENT: usize = INDENT + 4;
 
@@ -89,6 +88,6 @@ fn remedy_for_unreached_outcome(report: &Report) -> String {
     } else {
         "Some bound has to send the commands after `without`. Add one, widen this one"
     };
-    let part = if is_machine(&report.declaration.system) { "transition" } else { "outcome" };
+    let part = if report.declaration.system.is_machine() { "transition" } else { "outcome" };
     format!("{remedy}, or write {allow} before the {part}.")
 }

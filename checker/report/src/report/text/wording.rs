@@ -8,8 +8,7 @@
 
 use crate::report::StepReport;
 use crate::report::phrases::{short_step, step_result};
-use selvedge_spec::internal::{has_added_key, is_implicit_refusal, is_machine, transition_name};
-use selvedge_spec::ir::{CommandId, Due, System};
+use selvedge_spec::ir::{CommandId, System};
 
 /// The words for the steps of one path.
 pub(super) struct Wording<'a> {
@@ -23,14 +22,14 @@ impl<'a> Wording<'a> {
         let mut keys = path.iter().map(|step| &step.row).filter(|key| !key.is_empty());
         let first = keys.next();
         let has_first_rows = system.bounds.iter().any(|bound| !bound.start.is_empty());
-        Self { system, hides_key: has_added_key(system) && !has_first_rows && keys.all(|key| Some(key) == first) }
+        Self { system, hides_key: system.has_added_key() && !has_first_rows && keys.all(|key| Some(key) == first) }
     }
 
     /// Returns the command of a step, if that is a call of a machine, and the text after its `(`.
     fn transition<'s>(&self, step: &'s StepReport) -> Option<(CommandId, &'s str)> {
         let (name, inputs) = step.command.split_once('(')?;
         let index = self.system.commands.iter().position(|command| command.name.text == name)?;
-        if is_machine(self.system) { Some((CommandId(index), inputs)) } else { None }
+        if self.system.is_machine() { Some((CommandId(index), inputs)) } else { None }
     }
 
     pub(super) fn call(&self, step: &StepReport) -> String {
@@ -39,13 +38,12 @@ impl<'a> Wording<'a> {
             // The key is the first input.
             inputs = inputs.split_once(", ").map_or(")", |(_, others)| others);
         }
-        format!("{}({inputs}", transition_name(self.system, self.system.command(id)))
+        format!("{}({inputs}", self.system.command(id).written)
     }
 
     /// The step in a word or two.
     pub(super) fn short(&self, step: &StepReport) -> String {
-        self.transition(step)
-            .map_or_else(|| short_step(step), |(id, _)| transition_name(self.system, self.system.command(id)))
+        self.transition(step).map_or_else(|| short_step(step), |(id, _)| self.system.command(id).written.text.clone())
     }
 
     pub(super) fn result(&self, step: &StepReport) -> String {
@@ -57,12 +55,12 @@ impl<'a> Wording<'a> {
         let StepReport { from, to, late: None, skew_ms: None, .. } = step else { return None };
         let (id, _) = self.transition(step)?;
         let command = self.system.command(id);
-        let outcome = command.outcome_ids().find(|outcome| command.outcome(*outcome).wire == step.outcome)?;
-        if is_implicit_refusal(self.system, id, outcome) || (command.due.is_some() && outcome == Due::NOT_DUE) {
+        let outcome = command.outcomes.iter().find(|outcome| outcome.wire == step.outcome)?;
+        if outcome.role.is_implicit() {
             return Some(format!("no transition applies in {from}"));
         }
 
-        let change = if command.outcome(outcome).effect.creates() {
+        let change = if outcome.effect.creates() {
             format!("starts in {to}")
         } else if from == to {
             format!("stays {to}")

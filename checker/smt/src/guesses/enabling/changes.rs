@@ -25,7 +25,7 @@ pub(super) fn changes_of(system: &System, command: &Command, id: OutcomeId) -> V
         Effect::Move(taken) => vec![not(Expr::In(Root::Row, [entity.move_(taken).to].into()))],
         Effect::Update => Vec::new(),
         // The conditions are about an existing row, and these effects change none.
-        Effect::Create | Effect::CreateIn(_) | Effect::Keep | Effect::Reject { .. } => return Vec::new(),
+        Effect::Create(_) | Effect::Keep | Effect::Reject { .. } => return Vec::new(),
     };
 
     let is_set = |field| outcome.sets.iter().any(|set| set.field == field);

@@ -47,7 +47,7 @@ impl<'s> RowTuple<'s> {
                     clauses.push(step.into_transition());
                 }
                 // A creation starts from no row, so no invariant of the row could help to exclude a violation.
-                Effect::Create | Effect::CreateIn(_) => clauses.push(step.into_transition()),
+                Effect::Create(_) => clauses.push(step.into_transition()),
                 Effect::Keep | Effect::Reject { .. } => clauses.extend(violations(goal, &step, &declared)),
                 // No row results. A violation by the deletion gets no clause, which can only make the guess too weak.
                 Effect::Delete => {}

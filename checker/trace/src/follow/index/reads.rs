@@ -67,7 +67,7 @@ impl Reads {
         let is_read = |slot| self.slots.contains(&(change.entity, slot));
         let mut fields = change.sets.iter().map(|set| set.field).chain(change.clears.iter().copied());
         match change.effect {
-            Effect::Create | Effect::CreateIn(_) | Effect::Delete => self.entities.contains(&change.entity),
+            Effect::Create(_) | Effect::Delete => self.entities.contains(&change.entity),
             Effect::Move(_) if is_read(Slot::State) => true,
             _ => fields.any(|field| is_read(Slot::Field(field))),
         }

@@ -13,7 +13,7 @@ use super::row::{Possibility, SymbolicRow};
 use super::term::{Term, Variable, VariableDomain};
 use crate::line::Window;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Comparison, Entity, Fact, Field, Known, Presence, System, Type, TypeKind};
+use selvedge_spec::ir::{Comparison, Entity, Fact, Field, Known, Limit, Presence, System, Type, TypeKind};
 
 const FIRST_NEW: u32 = 1 << 16;
 const LENGTH_OFFSET: u32 = 1 << 31;
@@ -74,8 +74,10 @@ impl<'a> Variables<'a> {
             Type::Json | Type::List(_) | Type::Set(_) => VariableDomain::Opaque,
             Type::Ref(entity) => return self.value(system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => VariableDomain::Int(range.low, range.high),
-                TypeKind::Newtype(base, None) => return self.value(base),
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => {
+                    VariableDomain::Int(range.low, range.high)
+                }
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => return self.value(base),
                 TypeKind::Enum(variants) => VariableDomain::Enum(variants.len()),
                 TypeKind::External(_) => VariableDomain::Opaque,
                 TypeKind::Record(fields) => {

@@ -56,8 +56,7 @@ impl Tolerance {
 
 /// The greatest skew that a bound states for the actor of a command.
 fn greatest_skew(system: &System, command: CommandId) -> i64 {
-    let Some(actor) = system.command(command).actor else { return 0 };
-    system.bounds.iter().map(|bound| bound.skew[actor.0]).max().unwrap_or(0)
+    system.bounds.iter().map(|bound| bound.skew_of(&system.command(command).by)).max().unwrap_or(0)
 }
 
 /// The instant of a line, rounded down as a clock is.

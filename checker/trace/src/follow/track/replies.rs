@@ -14,8 +14,9 @@ pub(super) fn replies(step: &TermEvaluator, outcome: &Outcome, reply: &Reply) ->
     // The events of the addressed row name no row, and come first.
     let addressed_count = reply.more_events.iter().take_while(|more| more.row.is_none()).count();
     let (addressed, related) = reply.more_events.split_at(addressed_count);
-    emits(step, outcome.emits.as_slice(), reply.event.iter())
-        .and(|| emits(step, &outcome.more_emits, addressed.iter().map(|more| &more.event)))
+    let (first, others) = outcome.emits.split_at(outcome.emits.len().min(1));
+    emits(step, first, reply.event.iter())
+        .and(|| emits(step, others, addressed.iter().map(|more| &more.event)))
         .and(|| related_events(step, outcome, related))
         .and(|| match (&outcome.effect, &reply.error) {
             (Effect::Reject { error, payload }, Some((found, values))) if error == found => {

@@ -6,7 +6,6 @@ use crate::follow::explain::Explainer;
 use crate::follow::index::IndexPlans;
 use crate::follow::judge::{Judge, Watched};
 use crate::options::TraceOptions;
-use selvedge_spec::internal::is_machine;
 use selvedge_spec::ir::System;
 use std::cell::Cell;
 use std::ops::Range;
@@ -88,7 +87,7 @@ impl<'a> TraceSetup<'a> {
             purpose,
             are_other_rows_unknown: purpose == SearchPurpose::EachRow || options.hides_steps(),
             reads_one_row: options.reordered == 0 && !reads_other_rows(explainer, judge),
-            is_machine: is_machine(explainer.system),
+            is_machine: explainer.system.is_machine(),
             tries_left: FIRST_TRIES.into(),
             first_command: Cell::new(None),
             has_lost_line: false.into(),

@@ -3,8 +3,7 @@
 
 use super::Tracker;
 use crate::line::{LogLine, LogRecord};
-use selvedge_spec::internal::is_implicit_refusal;
-use selvedge_spec::ir::{CommandId, Due};
+use selvedge_spec::ir::CommandId;
 
 /// The command `New` of a machine.
 const NEW: CommandId = CommandId(0);
@@ -21,10 +20,10 @@ impl Tracker<'_> {
 
         // A store rejects commands for a machine that it does not have yet.
         let key = exchange.key(setup.system);
-        let is_refused = exchange.reply.as_ref().is_some_and(|reply| {
-            is_implicit_refusal(setup.system, reply.command, reply.outcome)
-                || (setup.system.command(reply.command).due.is_some() && reply.outcome == Due::NOT_DUE)
-        });
+        let is_refused = exchange
+            .reply
+            .as_ref()
+            .is_some_and(|reply| setup.system.command(reply.command).outcome(reply.outcome).role.is_implicit());
         if self.habits.shows_creations || is_refused || !self.knowledge.is_absent(exchange.entity, key) {
             return;
         }

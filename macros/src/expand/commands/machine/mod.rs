@@ -18,7 +18,7 @@ use targets::NextState;
 
 /// `Radio::new(fields)` and `Radio::new_with(carried, fields)`, if the declaration is a machine.
 pub(super) fn expand_constructors(scope: &Scope<'_>) -> Option<TokenStream> {
-    let machine = scope.extras.machine.as_ref()?;
+    let machine = scope.system.machine()?;
     let krate = scope.krate();
     let private = scope.private();
     let command = &scope.system.commands[0];
@@ -26,7 +26,7 @@ pub(super) fn expand_constructors(scope: &Scope<'_>) -> Option<TokenStream> {
     let entity = scope.system.entity(command.entity);
     let typed_row = scope.ident(&entity.name);
     let row = scope.row_type(entity);
-    let initial = scope.state_type(entity, entity.created_in(&created.effect));
+    let initial = scope.state_type(entity, entity.initial[0]);
 
     let Signature { mut names, mut types, .. } = Signature::of_transition(command, scope);
     let mut key = quote!(0);
@@ -130,7 +130,7 @@ impl<'a> Success<'a> {
     fn new(command: &CommandInState<'a>, scope: &Scope<'_>) -> Option<Self> {
         let outcomes = command.transitions();
         let first = *outcomes.first()?;
-        let events = |outcome: &'a Outcome| outcome.own_emissions().map(|emission| emission.event);
+        let events = |outcome: &'a Outcome| outcome.emits.iter().map(|emission| emission.event);
         let sample = outcomes.iter().all(|other| events(other).eq(events(first))).then_some(first);
         Some(Self { next: NextState::new(command, scope), sample })
     }
@@ -138,7 +138,7 @@ impl<'a> Success<'a> {
     fn expand_type(&self, scope: &Scope<'_>) -> TokenStream {
         let next = self.next.expand_type(scope);
         let output = match self.sample {
-            Some(Outcome { emits: None, .. }) => return next,
+            Some(outcome) if outcome.emits.is_empty() => return next,
             Some(outcome) => event_type(outcome, &quote!(), scope),
             None => output_type(scope),
         };
@@ -148,7 +148,7 @@ impl<'a> Success<'a> {
     fn expand_value(&self, outcome: &Outcome, scope: &Scope<'_>) -> TokenStream {
         let next = self.next.expand_value(outcome, scope);
         let output = match self.sample {
-            Some(Outcome { emits: None, .. }) => return next,
+            Some(outcome) if outcome.emits.is_empty() => return next,
             Some(_) => quote!(event),
             None => expand_output(Some(outcome), scope),
         };

@@ -10,7 +10,7 @@ use selvedge_spec::ir::{Command, Outcome, Payload};
 /// The greatest number of events of one transition.
 pub(crate) fn most_events(scope: &Scope<'_>) -> usize {
     let outcomes = scope.system.commands.iter().flat_map(|command| &command.outcomes);
-    outcomes.map(|outcome| outcome.own_emissions().count()).max().unwrap_or(0)
+    outcomes.map(|outcome| outcome.emits.len()).max().unwrap_or(0)
 }
 
 /// The type that fits the events of every transition: `()`, `Option<TcpEvent>` or an iterator.
@@ -27,7 +27,7 @@ pub(crate) fn output_type(scope: &Scope<'_>) -> TokenStream {
 /// The events of an outcome, which are in the variable `event`, as a value of that type.
 pub(crate) fn expand_output(outcome: Option<&Outcome>, scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
-    let count = outcome.map_or(0, |outcome| outcome.own_emissions().count());
+    let count = outcome.map_or(0, |outcome| outcome.emits.len());
     let slot = |index: usize| {
         let member = Literal::usize_unsuffixed(index);
         match count {
@@ -107,7 +107,7 @@ pub(crate) fn expand_error_enum(scope: &Scope<'_>) -> Option<TokenStream> {
 /// The error for a call to which no transition applies in the variable `state`.
 pub(crate) fn expand_refusal(command: &Command, scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
-    let name = scope.written_name(command);
+    let name = command.written.as_str();
     let refusal = quote!(#private::typed::refused(#name, state.name()));
     let Some(error_enum) = &scope.names.transition_error else { return refusal };
     let variant = refused_variant(scope);

@@ -1,6 +1,6 @@
 //! The JSON type of a declared type. Newtypes and references have that of their base type or key.
 
-use crate::ir::{Field, IntRange, Name, State, System, Type, TypeKind};
+use crate::ir::{Field, IntRange, Limit, Name, State, System, Type, TypeKind};
 
 #[derive(Clone, Copy)]
 pub(super) enum WireType<'a> {
@@ -29,9 +29,9 @@ impl<'a> WireType<'a> {
             Type::Set(item) => Self::Set(item),
             Type::Ref(entity) => Self::new(system, system.identity(*entity)),
             Type::Named(id) => match &system.type_def(*id).kind {
-                TypeKind::Newtype(_, Some(range)) => Self::Int(Some(*range)),
-                TypeKind::Newtype(Type::String, None) => Self::Text(system.text_length(ty)),
-                TypeKind::Newtype(base, None) => Self::new(system, base),
+                TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) => Self::Int(Some(*range)),
+                TypeKind::Newtype(Type::String, Limit::None | Limit::Length(_)) => Self::Text(system.text_length(ty)),
+                TypeKind::Newtype(base, Limit::None | Limit::Length(_)) => Self::new(system, base),
                 TypeKind::Enum(variants) => Self::Variant(variants),
                 TypeKind::Record(fields) => Self::Record(fields),
                 TypeKind::External(_) => Self::Any,

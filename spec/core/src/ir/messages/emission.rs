@@ -33,7 +33,7 @@ struct RowEvents<'a> {
 /// The analysis refuses an event that has a command within `also each`.
 fn events_by_row<'a>(command: &Command, outcome: &'a Outcome) -> Vec<RowEvents<'a>> {
     let key = ValueExpr::Path(input(command.key_input));
-    let mut rows = vec![RowEvents { entity: command.entity, key, events: outcome.own_emissions().collect() }];
+    let mut rows = vec![RowEvents { entity: command.entity, key, events: outcome.emits.iter().collect() }];
 
     for also in &outcome.also {
         let Target::One(lookup) = &also.target else { continue };

@@ -10,7 +10,7 @@
 
 use super::hidden::field;
 use crate::internal::sort;
-use crate::ir::{Bound, CommandId, EntityId, Fact, Known, Literal, Presence, System, Type, TypeKind};
+use crate::ir::{Bound, CommandId, EntityId, Fact, Known, Limit, Literal, Presence, System, Type, TypeKind};
 
 /// The most values of an input that get homes. Homes distinguish them, and with more, symmetry reduction saves as much.
 const MAX_VALUES: usize = 4;
@@ -91,7 +91,7 @@ fn possible_values(system: &System, bound: &Bound, id: CommandId, input: usize) 
             bound.keys[entity].clone()
         }
         Type::Named(id) => match &system.type_def(*id).kind {
-            TypeKind::Newtype(Type::Int, Some(range)) => {
+            TypeKind::Newtype(Type::Int, Limit::Range(range) | Limit::Duration(range)) => {
                 // One value too many is enough for `choose_inputs` to skip the input.
                 let numbers = (range.low..=range.high).take(MAX_VALUES + 1);
                 numbers.map(|number| Literal::Newtype(*id, Box::new(Literal::Int(number)))).collect()

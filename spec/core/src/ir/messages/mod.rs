@@ -32,12 +32,12 @@ mod transaction;
 pub(crate) use hidden::{OPEN, WAITING};
 pub(crate) use mailbox::QueueFields;
 
-use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, RuleBody, StateId, System};
+use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, Role, RuleBody, StateId, System};
 use crate::internal::{all, any, not};
 use mailbox::{Mailbox, Outbox};
 use std::sync::Arc;
 
-/// The name of the outcome that stands for no step. No declared name has a space.
+/// The name of the outcome that stands for no step.
 const NO_MESSAGE: &str = "no message";
 
 /// The messages of a command with `from`.
@@ -101,7 +101,7 @@ impl Command {
     /// a transaction is open, and after a message was lost.
     #[must_use]
     pub fn lacks_message(&self, outcome: OutcomeId) -> bool {
-        outcome.0 + 1 == self.outcomes.len() && self.outcome(outcome).name.text == NO_MESSAGE
+        self.outcome(outcome).role == Role::Idle
     }
 
     /// Lets the outcomes answer only under a condition, and adds one that stands for no step.
@@ -113,7 +113,8 @@ impl Command {
         let last = OutcomeId(self.outcomes.len());
         let idle = self.with_only_guard(condition.clone()).outcomes.remove(0);
         let name = hidden::named(NO_MESSAGE, self.name.at);
-        self.outcomes.push(Outcome { name, wire: NO_MESSAGE.to_owned(), guard: None, effect: Effect::Keep, ..idle });
+        let wire = NO_MESSAGE.to_owned();
+        self.outcomes.push(Outcome { name, wire, role: Role::Idle, guard: None, effect: Effect::Keep, ..idle });
         self.answers.states.iter_mut().chain([&mut self.answers.absent]).for_each(|answers| answers.push(last));
     }
 }
@@ -169,12 +170,11 @@ impl System {
 
 /// Lists the assumptions that each message is delivered in the end. The commands of one transaction count as one.
 fn fair_deliveries(mailbox: &Mailbox) -> Vec<Fairness> {
-    let fair = |command, alternatives| Fairness { strong: false, command, outcome: None, alternatives, any_row: false };
-    let mut assumptions: Vec<_> = mailbox.called().map(|receiver| fair(receiver.command, Vec::new())).collect();
+    let mut assumptions: Vec<_> = mailbox.called().map(|receiver| Fairness::weak(receiver.command)).collect();
 
-    let mut routed = mailbox.routed().map(|receiver| (receiver.command, None));
-    if let Some((first, _)) = routed.next() {
-        assumptions.push(fair(first, routed.collect()));
+    let routed: Vec<_> = mailbox.routed().map(|receiver| (receiver.command, None)).collect();
+    if !routed.is_empty() {
+        assumptions.push(Fairness { strong: false, of: routed, any_row: false });
     }
     assumptions
 }

@@ -92,7 +92,7 @@ fn forecast(delivery: Delivery<'_>, receiver: &Receiver, declared: &System) -> F
         let guard = outcome.guard.as_ref().map_or(constant(true), |it| on_slot(it, command, &slot, receiver));
         // Each command reads the clock anew, so the others may have run at an instant at which this guard differs.
         let depends_on_clock = guard.reads_clock()
-            && (command.actor.is_some() || others.iter().any(|it| it.reads_clock() || it.actor.is_some()));
+            && (!command.by.is_empty() || others.iter().any(|it| it.reads_clock() || !it.by.is_empty()));
         let is_stable = !depends_on_clock && !others.iter().any(|other| may_change(other, &guard));
         reads_clock |= guard.reads_clock();
 
@@ -172,9 +172,7 @@ fn writes(change: Change<'_>, column: Option<Slot>) -> bool {
         (Effect::Keep | Effect::Reject { .. }, _)
         | (Effect::Move(_) | Effect::Update, Some(Slot::Key))
         | (Effect::Update, Some(Slot::State)) => false,
-        (Effect::Create | Effect::CreateIn(_) | Effect::Delete, _)
-        | (_, None)
-        | (Effect::Move(_), Some(Slot::State)) => true,
+        (Effect::Create(_) | Effect::Delete, _) | (_, None) | (Effect::Move(_), Some(Slot::State)) => true,
         (_, Some(Slot::Field(field))) => {
             change.clears.contains(&field) || change.sets.iter().any(|it| it.field == field)
         }

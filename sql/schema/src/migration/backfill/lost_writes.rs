@@ -23,7 +23,7 @@ impl Source {
         let writes_field = written.any(|field| Some(*field) == self.field);
         change.entity == self.entity
             && match change.effect {
-                Effect::Create | Effect::CreateIn(_) | Effect::Delete => !self.is_own,
+                Effect::Create(_) | Effect::Delete => !self.is_own,
                 Effect::Move(_) => writes_field || self.field.is_none(),
                 Effect::Update => writes_field,
                 Effect::Keep | Effect::Reject { .. } => false,

@@ -5,9 +5,8 @@ use super::{Counts, verdict};
 use crate::support::declare;
 use fastrand::Rng;
 use selvedge_checker::engine::verdict::Verdict;
-use selvedge_spec::internal::RustType;
 use selvedge_spec::interpret::{Value, World};
-use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
+use selvedge_spec::ir::{EntityId, Field, RustType, System, Type, TypeKind};
 use selvedge_tests::generator::Drawn;
 use std::collections::BTreeMap;
 

@@ -25,7 +25,7 @@ pub(super) fn with_values<'s>(system: &'s System, command: CommandId, values: &[
         outcome.guard = outcome.guard.as_ref().map(|guard| known.replaced(guard));
 
         let mut values: Vec<_> = outcome.sets.iter_mut().map(|set| &mut set.value).collect();
-        values.extend(outcome.emits.iter_mut().chain(&mut outcome.more_emits).flat_map(|it| &mut it.payload));
+        values.extend(outcome.emits.iter_mut().flat_map(|it| &mut it.payload));
         if let Effect::Reject { payload, .. } = &mut outcome.effect {
             values.extend(payload);
         }

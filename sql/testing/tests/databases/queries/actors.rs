@@ -78,6 +78,6 @@ fn a_command_has_the_worst_clock_of_its_actors() {
     .system;
 
     let bound = &system.bounds[0];
-    assert_eq!(bound.skew[system.commands[0].actor.unwrap().0], 2000);
+    assert_eq!(bound.skew_of(&system.commands[0].by), 2000);
     assert_eq!(Printer::new(&system).assumptions(bound), ["a.skew: 1s", "b.skew: 2s"]);
 }

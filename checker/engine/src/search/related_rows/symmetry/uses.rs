@@ -110,7 +110,10 @@ impl<'a> ValueUses<'a> {
             outcomes,
             docs: _,
             inputs: _,
-            actor: _,
+            by: _,
+            written: _,
+            derives: _,
+            is_public: _,
             from: _,
             inbox: _,
             answers: _,
@@ -125,10 +128,22 @@ impl<'a> ValueUses<'a> {
     }
 
     fn outcome(&mut self, entity: EntityId, outcome: &'a Outcome, scope: &UseScope<'a>) {
-        let Outcome { guard, effect, sets, also, emits, more_emits, name: _, docs: _, wire: _, guard_at: _, clears: _ } =
-            outcome;
+        let Outcome {
+            guard,
+            effect,
+            sets,
+            also,
+            emits,
+            name: _,
+            docs: _,
+            wire: _,
+            role: _,
+            written_sources: _,
+            guard_at: _,
+            clears: _,
+        } = outcome;
         guard.iter().for_each(|guard| self.condition(guard, scope));
-        self.change(entity, effect, sets, emits.iter().chain(more_emits), scope);
+        self.change(entity, effect, sets, emits, scope);
         also.iter().for_each(|also| self.related_change(also, scope));
     }
 
@@ -161,8 +176,7 @@ impl<'a> ValueUses<'a> {
     ) {
         let system = self.system;
         match effect {
-            Effect::Create | Effect::CreateIn(_) | Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Delete => {
-            }
+            Effect::Create(_) | Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Delete => {}
             Effect::Reject { error, payload } => {
                 let record = self.sorts.add_record(system, &system.errors[error.0].fields);
                 self.copy_fields(&record, payload, scope);
@@ -179,7 +193,7 @@ impl<'a> ValueUses<'a> {
     }
 
     fn view(&mut self, view: &'a View, checks_code: bool) {
-        let View { name, entity, filter, query, actor: _, docs: _, fields: _, freshness: _ } = view;
+        let View { name, entity, filter, query, by: _, docs: _, fields: _, freshness: _ } = view;
         let scope = self.scope(name.as_str(), Some(*entity), None);
         filter.iter().for_each(|filter| self.condition(filter, &scope));
 
@@ -203,10 +217,10 @@ impl<'a> ValueUses<'a> {
     }
 
     fn rule(&mut self, rule: &'a Rule) {
-        let Rule { name, body, docs: _, kind: _, within: _ } = rule;
+        let Rule { name, body, docs: _, origin: _, kind: _, within: _ } = rule;
         match body {
             RuleBody::World(body) => self.condition(body, &self.scope(name.as_str(), None, None)),
-            RuleBody::Step(StepBody { entity, command, condition, outcome: _, needs: _ }) => {
+            RuleBody::Step(StepBody { entity, command, condition, outcome: _, needs: _, covers_absent: _ }) => {
                 self.condition(condition, &self.scope(name.as_str(), Some(*entity), *command));
             }
             // Liveness rules are checked without the reduction, and rules about coverage read no value.

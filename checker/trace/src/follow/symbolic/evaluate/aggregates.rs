@@ -16,7 +16,7 @@ use crate::follow::knowledge::Knowledge;
 use crate::follow::symbolic::junction::Junction;
 use selvedge_spec::internal::Aggregate;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, Expr, Path, Root, Slot, Step, Type, TypeKind};
+use selvedge_spec::ir::{EntityId, Expr, Limit, Path, Root, Slot, Step, Type, TypeKind};
 use std::collections::BTreeMap;
 
 /// The part of an index that an aggregate needs.
@@ -179,7 +179,11 @@ impl<'a> TermEvaluator<'a> {
             let Step::Field(index) = step else { return None };
             current = self.named_kind(&fields[*index].ty)?;
         }
-        if let TypeKind::Newtype(_, Some(range)) = current { Some(range.low) } else { None }
+        if let TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) = current {
+            Some(range.low)
+        } else {
+            None
+        }
     }
 
     fn named_kind(&self, ty: &Type) -> Option<&'a TypeKind> {

@@ -39,7 +39,7 @@ impl<'a> TermEvaluator<'a> {
         let entity = system.entity(change.entity);
         match (change.effect, from) {
             (Effect::Keep | Effect::Reject { .. }, _) | (Effect::Update, Some(_)) => from == to,
-            (Effect::Create | Effect::CreateIn(_), None) => to == Some(entity.created_in(change.effect)),
+            (Effect::Create(initial), None) => to == Some(*initial),
             (Effect::Delete, Some(_)) => to.is_none(),
             (Effect::Move(id), Some(from)) => {
                 to == Some(entity.move_(*id).to) && entity.move_(*id).from.contains(&from)

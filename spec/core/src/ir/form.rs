@@ -1,0 +1,66 @@
+//! The two forms of a declaration: `context` and `machine`.
+
+use super::{FieldId, Slot, StateId, System};
+use std::collections::BTreeSet;
+
+/// The form in which a declaration is written.
+#[derive(Clone, Debug)]
+pub enum Form {
+    /// `context`.
+    Context,
+    /// `machine`. It has one entity. Its first command creates the row, and the others are its transitions.
+    Machine(Machine),
+}
+
+/// The facts that only a machine has.
+#[derive(Clone, Debug)]
+pub struct Machine {
+    /// False if the parser has added the key.
+    pub declares_key: bool,
+    /// The fields that are declared in states, and are never absent there.
+    pub state_fields: BTreeSet<FieldId>,
+    /// Present after `#[sealed]`.
+    pub seal: Option<Seal>,
+}
+
+/// `#[sealed]`: other crates may use only the parts of a machine that are marked `pub`.
+#[derive(Clone, Debug)]
+pub struct Seal {
+    /// True after `#[sealed(serde)]`.
+    pub has_wire_form: bool,
+    /// The key and the fields that are marked `pub`. Types, events, errors and commands have `is_public`.
+    pub public_fields: BTreeSet<Slot>,
+}
+
+/// The states from which a transition of a machine starts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Sources {
+    /// `any`.
+    Any,
+    /// The named states, with the members of the named groups.
+    Named(BTreeSet<StateId>),
+}
+
+impl System {
+    /// The machine, if the declaration has that form.
+    #[must_use]
+    pub fn machine(&self) -> Option<&Machine> {
+        match &self.form {
+            Form::Context => None,
+            Form::Machine(machine) => Some(machine),
+        }
+    }
+
+    /// Returns true if the declaration is a machine.
+    #[must_use]
+    pub fn is_machine(&self) -> bool {
+        self.machine().is_some()
+    }
+
+    /// Returns true for a machine that declares no key. Only the wording of reports and the reading of logs may depend on
+    /// that.
+    #[must_use]
+    pub fn has_added_key(&self) -> bool {
+        self.machine().is_some_and(|machine| !machine.declares_key)
+    }
+}

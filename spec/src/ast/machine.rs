@@ -1,0 +1,55 @@
+//! The parts of a machine that its translation to a context does not have.
+
+/// A declaration in the short form. Its first command creates the row, and the others are its transitions.
+#[derive(Clone, Debug)]
+pub(crate) struct MachineDecl {
+    /// False if the parser has added the key.
+    pub(crate) declares_key: bool,
+    /// The fields of states that are never absent there, each with these states.
+    pub(crate) state_fields: Vec<(String, Vec<String>)>,
+    /// Present after `#[sealed]`.
+    pub(crate) seal: Option<SealDecl>,
+    /// The names of the `eventually` rules without a written premise, which start when a machine is created.
+    pub(crate) rules_from_creation: Vec<String>,
+    /// The variable that stands for `self` in the rules.
+    pub(crate) name_of_self: String,
+}
+
+impl MachineDecl {
+    /// Puts `self` back into the code that a message quotes.
+    pub(crate) fn with_self(&self, message: &str) -> String {
+        let ends_word = |letter: char| !letter.is_alphanumeric() && letter != '_';
+        let mut restored = String::new();
+        let mut is_code = false;
+        for word in message.split_inclusive(ends_word) {
+            match word.strip_prefix(&self.name_of_self) {
+                Some(end) if is_code && end.starts_with(ends_word) => restored.extend(["self", end]),
+                _ => restored.push_str(word),
+            }
+            is_code ^= word.ends_with('`');
+        }
+        restored
+    }
+
+    /// Returns the states that have a field, if it is one that is never absent there.
+    pub(crate) fn owners(&self, field: &str) -> Option<&[String]> {
+        self.state_fields.iter().find(|(name, _)| name == field).map(|(_, states)| &states[..])
+    }
+}
+
+/// The parts of a sealed machine that other crates may use.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SealDecl {
+    /// True after `#[sealed(serde)]`.
+    pub(crate) has_wire_form: bool,
+    /// The transitions that are marked `pub`, and `new` after `pub new;`.
+    pub(crate) public_transitions: Vec<String>,
+    /// The same for fields.
+    pub(crate) public_fields: Vec<String>,
+    /// The same for types.
+    pub(crate) public_types: Vec<String>,
+    /// The same for events.
+    pub(crate) public_events: Vec<String>,
+    /// The same for errors.
+    pub(crate) public_errors: Vec<String>,
+}
