@@ -11,7 +11,7 @@ use selvedge_engine::checklist::{Checklist, EntryId, Finding};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::verdict::Verdict;
 use selvedge_spec::ir::{Entity, Field, System};
-use selvedge_sql_schema::internal::unknown_values;
+use selvedge_sql_schema::__private::unknown_values;
 use selvedge_sql_schema::{Migration, Problem, ProblemKind};
 
 /// The entries with which each checklist begins.

@@ -99,6 +99,7 @@ impl Record {
     }
 
     /// The kind of the record and its UID. A later record with the same ones replaces this one.
+    #[cfg(feature = "durable")]
     pub(super) fn identity(&self) -> (&'static str, &str) {
         match self {
             Self::Space { uid, .. } => ("space", uid.as_str()),

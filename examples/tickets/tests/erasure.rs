@@ -20,6 +20,11 @@ fn an_erased_text_leaves_the_database_and_its_command_does_not_run_again(program
     ));
     eventually("the message is set aside", || program.metric("messages_set_aside") == Some(1.0));
 
+    // A database can have keys that are erased and not hidden.
+    program.sql(
+        "INSERT INTO selvedge_requests (system, key, command, reply) VALUES ('acme.tickets', 'forgotten too', 'null', 'null')",
+    );
+
     let erased = program.subcommand(&["erase", "Booking", &booking]);
     assert!(!erased.status.success(), "a message waits");
     assert_eq!(

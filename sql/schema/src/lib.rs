@@ -34,6 +34,6 @@ pub use migration::{
 
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
-pub mod internal {
+pub mod __private {
     pub use crate::migration::unknown_values;
 }
