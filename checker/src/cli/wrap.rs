@@ -1,7 +1,7 @@
 //! Breaks long lines between words.
 
 use anstream::adapter::strip_str;
-use selvedge_engine::report::internal::wrap_words;
+use selvedge_report::report::wrap_words;
 
 /// The additional indentation of the lines that continue a broken one.
 const HANGING_INDENT: usize = 2;

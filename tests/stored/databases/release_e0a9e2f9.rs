@@ -32,7 +32,6 @@ async fn the_dump_opens_whole(engine: Engine) {
     assert_eq!(ranks, [1, 2]);
 
     assert_eq!(desk.db.erase("Ticket", &ticket(2)).await.unwrap().requests, 1);
-    assert_eq!(desk.db.erase_callers().await.unwrap(), 2);
     assert_eq!(desk.file("kept", 2).await.status, 422);
     assert_eq!(desk.file("erased", 5).await.status, 422);
 

@@ -61,6 +61,7 @@ pub use text::claims::written_part;
 pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
 pub use text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
 pub use text::{Style, overview, text};
+pub use wrapping::wrap_words;
 pub use time::{instant_text, skew_text};
 
 use crate::EngineChoice;

@@ -167,7 +167,7 @@ impl SavedPath {
     /// # Errors
     /// If the file has another format, or if `rule` does not select exactly one path.
     pub fn read(bytes: &[u8], rule: Option<&str>) -> Result<Self, String> {
-        let text = selvedge_engine::declaration::decode_text(bytes).map_err(|problem| format!("it {problem}"))?;
+        let text = selvedge_report::declaration::decode_text(bytes).map_err(|problem| format!("it {problem}"))?;
         let json: Json = serde_json::from_str(&text).map_err(|error| format!("it is not JSON: {error}"))?;
 
         let neither = "it is neither a report of `selvedge check --format json` nor a path saved in the explorer";
