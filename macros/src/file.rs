@@ -4,8 +4,7 @@ use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
 use selvedge_spec::diagnostics::render_plain_lex_error;
-use selvedge_spec::internal::{Examined, examine, render_plain_problem};
-use selvedge_spec::{Spans, source};
+use selvedge_spec::{examine, render_plain, Spans, source};
 use std::path::Path;
 use std::{env, fs};
 
@@ -62,8 +61,8 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
 /// The result contains no tokens, which would not outlive [`with_line_numbers`].
 fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
     let found = source::declarations(text, false).map_err(|error| render_plain_lex_error(&error, text, path))?;
-    let Examined { analysis, problems, .. } = examine(found.into_iter().collect(), true);
-    let messages = problems.iter().map(|problem| render_plain_problem(problem, &analysis.spans, text, path)).collect();
+    let analysis = examine(found.into_iter().collect(), true);
+    let messages = analysis.diagnostics.iter().map(|problem| render_plain(problem, &analysis.spans, text, path)).collect();
     Ok((analysis.system, messages))
 }
 

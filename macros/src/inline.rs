@@ -3,17 +3,16 @@
 use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::internal::{Examined, Problem, examine};
-use selvedge_spec::{Analysis, Spans};
+use selvedge_spec::{Analysis, Diagnostic, examine, Spans};
 
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.
 pub(crate) fn expand_inline(declaration: TokenStream, runtime: &Runtime) -> TokenStream {
-    let Examined { analysis: Analysis { system, spans, .. }, problems, .. } = examine(declaration, true);
-    let expand_error = |error: &Problem| compile_error(spans.span(error.at), &render_message(error, &spans));
-    let errors: TokenStream = problems.iter().map(expand_error).collect();
+    let Analysis { system, spans, diagnostics, .. } = examine(declaration, true);
+    let expand_error = |error: &Diagnostic| compile_error(spans.span(error.at), &render_message(error, &spans));
+    let errors: TokenStream = diagnostics.iter().map(expand_error).collect();
     match &system {
-        Some(system) if problems.is_empty() => expand::expand(system, &spans, runtime),
+        Some(system) if diagnostics.is_empty() => expand::expand(system, &spans, runtime),
         Some(system) => {
             let skeleton = expand::expand_skeleton(system, &spans, runtime);
             quote!(#errors #skeleton)
@@ -23,7 +22,7 @@ pub(crate) fn expand_inline(declaration: TokenStream, runtime: &Runtime) -> Toke
 }
 
 /// Renders the error with its help and the line of a related declaration.
-fn render_message(problem: &Problem, spans: &Spans) -> String {
+fn render_message(problem: &Diagnostic, spans: &Spans) -> String {
     let first = format!("{} [{}]", problem.message, problem.code);
     let help = problem.help.iter().map(|help| format!("help: {help}"));
     let related = problem.related.iter();

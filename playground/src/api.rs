@@ -7,16 +7,15 @@
 use crate::expand::Runtime;
 use crate::inline::expand_inline;
 use quote::quote;
-use selvedge_spec::internal::{Examined, Problem, examine};
-use selvedge_spec::source;
+use selvedge_spec::{Diagnostic, examine, source};
 use syn::visit_mut::{self, VisitMut};
 use syn::{Attribute, Expr, ExprLit, Fields, FieldsNamed, ImplItem, Item, ItemImpl, Lit, Meta, Path, Type, Visibility};
 
 /// Lists the errors that the macro reports, each with its line. Unlike the checker, it refuses names that collide in Rust.
 pub(crate) fn macro_errors(text: &str) -> Vec<(usize, String)> {
     let Ok(declaration) = source::tokens(text) else { return Vec::new() };
-    let Examined { analysis, problems, .. } = examine(declaration, true);
-    let located = problems.into_iter().map(|Problem { at, message, help, .. }| {
+    let analysis = examine(declaration, true);
+    let located = analysis.diagnostics.into_iter().map(|Diagnostic { at, message, help, .. }| {
         let help = help.map_or(String::new(), |help| format!("\nhelp: {help}"));
         (analysis.spans.position(at).0, format!("the macro refuses this: {message}{help}"))
     });

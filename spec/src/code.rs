@@ -1,6 +1,4 @@
 //! Stable codes for all errors and lints, with the explanations that `selvedge explain` prints.
-//!
-//! This list is complete. Selvedge's own tools also print later codes, for which a diagnostic has the nearest of these.
 
 use std::fmt;
 
@@ -105,6 +103,8 @@ codes! {
         "A liveness rule assumes fairness of a command or outcome that never changes a row, or of a command with `from`, which is always fair. Such an assumption has no effect. Name the command that makes progress.";
     NoWayBack = "no_way_back", false,
         "The entity is `resettable`, but no moves lead from one of its states back to the initial one. Declare such a move, or declare the state `final`.";
+    NoBasis = "no_basis", false,
+        "A rule with `every step of` reads `basis`. It also judges the steps without a row, and these have no basis. Remove `every`.";
     UnknownLint = "unknown_lint", false,
         "`#[allow(...)]` contains an unknown code or the code of an error, gives no reason, or suppresses nothing.";
     UnreachableState = "unreachable_state", true,

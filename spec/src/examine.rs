@@ -1,32 +1,22 @@
 //! Reads a declaration: the parser, and then the analysis.
 
-use crate::diagnostics::{Problem, Sink, Spans};
+use crate::diagnostics::{Sink, Spans};
 use crate::{Analysis, analysis, ast, parse};
 use proc_macro2::TokenStream;
 
-/// The result of reading a declaration, with all that the released [`Analysis`] has no field for.
-#[derive(Debug)]
-#[non_exhaustive]
-pub struct Examined {
-    /// The part that programs get.
-    pub analysis: Analysis,
-    /// The problems from which the diagnostics of the analysis are derived.
-    pub problems: Vec<Problem>,
-}
-
 /// Parses and checks a declaration. `is_expanded` tells that Rust is made of it, in which its names must not collide.
 #[must_use]
-pub fn examine(tokens: TokenStream, is_expanded: bool) -> Examined {
+pub fn examine(tokens: TokenStream, is_expanded: bool) -> Analysis {
     examine_into(Sink::default(), tokens, is_expanded)
 }
 
 /// Works like [`examine`], but reports only errors: no lint, no unused `#[allow]`, and no `two_readings`.
 #[must_use]
-pub fn examine_without_lints(tokens: TokenStream, is_expanded: bool) -> Examined {
+pub fn examine_without_lints(tokens: TokenStream, is_expanded: bool) -> Analysis {
     examine_into(Sink::without_lints(), tokens, is_expanded)
 }
 
-fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined {
+fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Analysis {
     let spans = Spans::default();
     let parsed = parse::parse(tokens, &spans, &sink);
     let machine = parsed.as_ref().and_then(|(context, _)| context.machine.clone());
@@ -36,18 +26,17 @@ fn examine_into(sink: Sink, tokens: TokenStream, is_expanded: bool) -> Examined 
         (Some(system), uses)
     });
 
-    let mut problems = sink.into_problems();
-    ast::LetUse::relocate(&let_uses, &mut problems, &spans);
-    problems.sort_by_cached_key(|problem| spans.position(problem.at));
+    let mut diagnostics = sink.into_diagnostics();
+    ast::LetUse::relocate(&let_uses, &mut diagnostics, &spans);
+    diagnostics.sort_by_cached_key(|problem| spans.position(problem.at));
     // An error in a constant is found again wherever the constant is used.
-    problems.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
+    diagnostics.dedup_by(|later, first| (later.at, &later.message) == (first.at, &first.message));
     if let Some(machine) = &machine {
-        for problem in &mut problems {
+        for problem in &mut diagnostics {
             problem.message = machine.with_self(&problem.message);
             problem.help = problem.help.as_deref().map(|help| machine.with_self(help));
         }
     }
 
-    let diagnostics = problems.iter().map(Problem::released).collect();
-    Examined { analysis: Analysis { system, spans, uses, diagnostics }, problems }
+    Analysis { system, spans, uses, diagnostics }
 }

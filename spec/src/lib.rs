@@ -61,40 +61,19 @@ pub use code::Code;
 pub use diagnostics::{Diagnostic, Sink, Spans, render_plain, render_plain_lex_error};
 #[cfg(feature = "render")]
 pub use diagnostics::{render, render_lex_error};
-#[doc(hidden)]
+pub use examine::{examine, examine_without_lints};
 pub use name_map::NameSet;
 pub use references::References;
 #[cfg(feature = "checks")]
-pub use search_condition::{parse_row_condition, parse_search_condition};
+pub use search_condition::{parse_lemma, parse_row_condition, parse_search_condition};
 #[cfg(feature = "checks")]
 #[doc(inline)]
-pub use selvedge_core::interpret;
+pub use selvedge_core::{interpret, places, proof_scope, values};
 #[doc(inline)]
-pub use selvedge_core::ir;
+pub use selvedge_core::{ir, sort};
+#[cfg(feature = "checks")]
+pub use without_clocks::{NeedsClocks, WithoutClocks};
 
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    #[cfg(feature = "render")]
-    pub use crate::diagnostics::annotated::render_problems;
-    pub use crate::diagnostics::plain::render_plain_problem;
-    pub use crate::diagnostics::problem::{Problem, ProblemCode};
-    #[cfg(feature = "checks")]
-    pub use crate::docgen::transitions::transition_label;
-    pub use crate::examine::{Examined, examine, examine_without_lints};
-    #[cfg(feature = "checks")]
-    pub use crate::search_condition::parse_lemma;
-    pub use crate::storage::related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
-    pub use crate::storage::searches::{StoredSearch, stored_searches};
-    pub use crate::storage::totals::{
-        ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals, summing_notes,
-    };
-    #[cfg(feature = "checks")]
-    pub use crate::without_clocks::{NeedsClocks, WithoutClocks};
-    pub use selvedge_core::internal::*;
-}
-
-use examine::examine;
 use proc_macro2::TokenStream;
 
 /// The result of reading a declaration: the system as far as it could be resolved, and all problems.
@@ -127,11 +106,11 @@ impl Analysis {
 /// Parses and checks a declaration.
 #[must_use]
 pub fn declare(tokens: TokenStream) -> Analysis {
-    examine(tokens, true).analysis
+    examine(tokens, true)
 }
 
 /// Parses and checks a declaration of which no Rust is made. Its names may collide in Rust.
 #[must_use]
 pub fn declare_model(tokens: TokenStream) -> Analysis {
-    examine(tokens, false).analysis
+    examine(tokens, false)
 }

@@ -80,8 +80,8 @@ fn two_readings(declaration: TokenStream, condition: TokenStream, system: &Syste
     if let Some((context, condition)) = parse_condition(declaration, condition, &lenient) {
         crate::analysis::resolve_lemma(&context, &condition, system, &strict);
     }
-    let problems = [lenient, strict].into_iter().flat_map(Sink::into_problems);
-    problems.filter(|problem| problem.code == Code::TwoReadings.into()).map(|problem| problem.released()).collect()
+    let problems = [lenient, strict].into_iter().flat_map(Sink::into_diagnostics);
+    problems.filter(|problem| problem.code == Code::TwoReadings).collect()
 }
 
 /// Replaces `in emitted Paid` by `in emitted_Paid`.
@@ -115,7 +115,7 @@ fn resolve(declaration: TokenStream, condition: TokenStream) -> Result<Expr, Vec
     if has_semicolon(&condition) {
         return Err(wrong("a search takes one condition, without a `;`"));
     }
-    let declared = examine_without_lints(with_rule(declaration.clone(), condition.clone()), false).analysis;
+    let declared = examine_without_lints(with_rule(declaration.clone(), condition.clone()), false);
     let (system, _) = declared.into_valid().map_err(|declared| declared.diagnostics)?;
     let unclear = two_readings(declaration, condition, &system);
     if !unclear.is_empty() {

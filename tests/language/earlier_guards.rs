@@ -1,10 +1,9 @@
 //! Text that the guards before it make valid.
 
-use selvedge_spec::internal::{Examined, examine};
-use selvedge_spec::source;
+use selvedge_spec::{Analysis, examine, source};
 
 /// Examines a context whose command `Go` has these outcomes first.
-fn examined(outcomes: &str) -> Examined {
+fn examined(outcomes: &str) -> Analysis {
     let text = format!(
         "context shop {{
             newtype Cents(Int in 0..=100);
@@ -47,7 +46,7 @@ fn the_analysis_uses_just_the_guards_that_suffice() {
             "0",
         ),
     ] {
-        assert_eq!(examined(&outcomes.replace('#', enough)).problems, []);
-        assert_eq!(examined(&outcomes.replace('#', too_little)).problems.len(), 1, "{outcomes}");
+        assert_eq!(examined(&outcomes.replace('#', enough)).diagnostics, []);
+        assert_eq!(examined(&outcomes.replace('#', too_little)).diagnostics.len(), 1, "{outcomes}");
     }
 }

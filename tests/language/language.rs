@@ -3,8 +3,7 @@
 //! A block that opens with ` ```selvedge ` must be a valid declaration. With `refused CODE`, analysing it must give exactly
 //! one problem, with that code. A `fragment` only has to consist of Rust tokens.
 
-use selvedge_spec::internal::{ProblemCode, examine};
-use selvedge_spec::{Code, declare, source};
+use selvedge_spec::{Code, examine, declare, source};
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -40,11 +39,11 @@ fn run(block: &Block) -> Result<(), String> {
     if block.mark == ["fragment"] {
         return Ok(());
     }
-    let found = examine(tokens, true).problems;
+    let found = examine(tokens, true).diagnostics;
     let problems: Vec<_> = found.iter().map(|problem| format!("{}: {}", problem.code, problem.message)).collect();
     match block.mark[..] {
         [] if found.is_empty() => Ok(()),
-        ["refused", code] if ProblemCode::named(code).is_none() => Err(format!("no code is called `{code}`")),
+        ["refused", code] if Code::named(code).is_none() => Err(format!("no code is called `{code}`")),
         ["refused", code] if found.len() == 1 && found[0].code.name() == code => Ok(()),
         [] | ["refused", _] => Err(format!("marked {:?}, found {problems:?}", block.mark)),
         _ => Err(format!("unknown mark {:?}", block.mark)),
@@ -71,8 +70,8 @@ fn every_code_has_a_refused_block() {
         blocks.iter().filter(|block| block.mark[..].starts_with(&["refused"])).map(|block| block.mark[1]).collect();
     // An example with more than 128 brackets would not be readable. The test below covers it.
     let missing =
-        ProblemCode::all().filter(|code| *code != Code::NestingTooDeep.into() && !shown.contains(code.name()));
-    let missing: Vec<_> = missing.map(ProblemCode::name).collect();
+        Code::ALL.iter().copied().filter(|code| *code != Code::NestingTooDeep && !shown.contains(code.name()));
+    let missing: Vec<_> = missing.map(Code::name).collect();
     assert!(missing.is_empty(), "docs/reference/language.md has no refused block for: {}", missing.join(", "));
 }
 

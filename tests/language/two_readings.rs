@@ -1,10 +1,9 @@
 //! A text with two readings is refused, and the help spells out both.
 
-use selvedge_spec::internal::{Examined, examine, examine_without_lints};
+use selvedge_spec::{Analysis, examine, examine_without_lints, parse_row_condition, source};
 use selvedge_spec::ir::System;
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::timer_view;
-use selvedge_spec::{parse_row_condition, source};
 
 /// The command `Go` has the outcomes `#` first.
 const SHOP: &str = "context shop {
@@ -38,13 +37,13 @@ const METER: &str = "machine Meter {
     #
 }";
 
-fn examined(text: &str) -> Examined {
+fn examined(text: &str) -> Analysis {
     examine(source::tokens(text).unwrap(), true)
 }
 
 fn as_old_version(text: &str) -> System {
-    let Examined { analysis, problems, .. } = examine_without_lints(source::tokens(text).unwrap(), true);
-    assert_eq!(problems, [], "{text}");
+    let analysis = examine_without_lints(source::tokens(text).unwrap(), true);
+    assert_eq!(analysis.diagnostics, [], "{text}");
     analysis.system.unwrap()
 }
 
@@ -63,13 +62,13 @@ fn printed(system: &System) -> Vec<String> {
 #[track_caller]
 fn assert_two_readings(frame: &str, place: &str, unclear: &str, [old, other]: [&str; 2]) {
     let text = |spelling| frame.replace('#', place).replace('@', spelling);
-    let problems = examined(&text(unclear)).problems;
+    let problems = examined(&text(unclear)).diagnostics;
     let [problem] = &problems[..] else { panic!("{unclear}: {problems:?}") };
     let help = problem.help.as_deref().unwrap();
     assert!(problem.code.name() == "two_readings" && help.contains(old) && help.contains(other), "{problem:?}");
 
     for spelling in [old, other].into_iter().filter(|it| !it.is_empty()) {
-        assert_eq!(examined(&text(spelling)).problems, [], "{spelling}");
+        assert_eq!(examined(&text(spelling)).diagnostics, [], "{spelling}");
     }
     assert_eq!(printed(&as_old_version(&text(unclear))), printed(&as_old_version(&text(old))));
 }
@@ -110,7 +109,7 @@ fn a_constant_says_how_it_rounds_a_negative_dividend() {
         SHOP.replace('#', "met when input.a == K && input.b == 0 => keep;").replace("entity", "const K = #; entity");
     assert_two_readings(&frame, "@", "-7 / 2", ["(-7).div_euclid(2)", "-3"]);
     assert_two_readings(&frame, "@", "-7 % 5", ["(-7).rem_euclid(5)", "-2"]);
-    assert_eq!(examined(&frame.replace('#', "7 / 2 - 7 % 5")).problems, []);
+    assert_eq!(examined(&frame.replace('#', "7 / 2 - 7 % 5")).diagnostics, []);
 }
 
 #[test]
@@ -132,12 +131,12 @@ fn a_test_in_also_names_its_row() {
 
 #[test]
 fn any_does_not_leave_a_final_state() {
-    let problems = |from: &str| examined(&METER.replace('#', &format!("kill: {from} -> Off;"))).problems;
+    let problems = |from: &str| examined(&METER.replace('#', &format!("kill: {from} -> Off;"))).diagnostics;
     let help = problems("any").remove(0).help.unwrap();
     for states in ["{On, Scrapped, Off}", "{On, Off}"] {
         assert!(help.contains(states) && problems(states).is_empty(), "{help}");
     }
-    assert_eq!(examined(&METER.replace('#', "touch: any => set { n = 1 };")).problems, []);
+    assert_eq!(examined(&METER.replace('#', "touch: any => set { n = 1 };")).diagnostics, []);
 }
 
 #[test]
@@ -151,13 +150,13 @@ fn a_variant_belongs_to_the_enum_that_it_names() {
 #[test]
 fn no_number_is_negated() {
     for number in ["self.n", "(self.n + 1)", "self.n.abs()"] {
-        let problems = examined(&METER.replace('#', &format!("go: On when !{number} == 0;"))).problems;
+        let problems = examined(&METER.replace('#', &format!("go: On when !{number} == 0;"))).diagnostics;
         assert!(matches!(&problems[..], [only] if only.code.name() == "two_readings"), "{number}: {problems:?}");
     }
     assert_two_readings(METER, "go: On when @;", "!self.n < 0", ["!(self.n < 0)", ""]);
 
     for guard in ["!self.flag == true", "!matches!(self.n, 1) && self.n < 5", "!self.sizes.is_empty() && self.n < 5"] {
-        assert_eq!(examined(&METER.replace('#', &format!("go: On when {guard};"))).problems, [], "{guard}");
+        assert_eq!(examined(&METER.replace('#', &format!("go: On when {guard};"))).diagnostics, [], "{guard}");
     }
 }
 
@@ -188,7 +187,7 @@ fn a_dividend_that_can_be_negative_says_how_it_rounds() {
         ("sum(x for x in self.sizes) / 2", true),
         ("all x in self.sizes: x / 2", true),
     ] {
-        let problems = examined(&METER.replace('#', &format!("go(v: i8, b: u8): On when {guard} == 1;"))).problems;
+        let problems = examined(&METER.replace('#', &format!("go(v: i8, b: u8): On when {guard} == 1;"))).diagnostics;
         assert_eq!(problems.len(), usize::from(!is_clear), "{guard}: {problems:?}");
     }
 }

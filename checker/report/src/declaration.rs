@@ -15,10 +15,9 @@ pub use decoding::{NotText, decode_text};
 
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::internal::{Examined, Problem, examine, examine_without_lints, render_problems};
+use selvedge_spec::{examine, examine_without_lints, render, Analysis, source};
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
-use selvedge_spec::{Analysis, Spans, source};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -119,7 +118,7 @@ impl Declaration {
         let [tokens] = <[_; 1]>::try_from(found).map_err(|all| not_one_declaration(path, text, all.len()))?;
 
         // A `.life` file need not become Rust. If it does, the macro reports names that collide.
-        let Examined { analysis, problems, .. } = match lints {
+        let analysis = match lints {
             Lints::Refuse => examine(tokens, is_rust),
             Lints::Ignore => examine_without_lints(tokens, is_rust),
         };
@@ -132,7 +131,7 @@ impl Declaration {
                 omissions: Omissions::default(),
                 proof_text: Ok("".into()),
             }),
-            Err(invalid) => Err(RefusedDeclaration::of_problems(path, text, &invalid.spans, &problems, colour)),
+            Err(invalid) => Err(RefusedDeclaration::of_analysis(path, text, &invalid, colour)),
         }
     }
 
@@ -223,13 +222,8 @@ fn included_file(path: &str, text: &str) -> Option<String> {
 
 /// Renders all diagnostics, each with its source line, and their number at the end.
 pub fn render_diagnostics(path: &str, text: &str, declared: &Analysis, colour: bool) -> String {
-    let problems: Vec<_> = declared.diagnostics.iter().cloned().map(Problem::of).collect();
-    problems_with_count(path, text, &declared.spans, &problems, colour)
-}
-
-fn problems_with_count(path: &str, text: &str, spans: &Spans, problems: &[Problem], colour: bool) -> String {
-    let rendered = render_problems(spans, problems, text, path, colour, WIDTH);
-    let count = problems.len();
+    let rendered = render(&declared.spans, &declared.diagnostics, text, path, colour, WIDTH);
+    let count = declared.diagnostics.len();
     let noun = if count == 1 { "error" } else { "errors" };
     format!("{}\n\n{count} {noun} in `{path}`", rendered.trim_end())
 }

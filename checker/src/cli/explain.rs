@@ -9,7 +9,7 @@ use selvedge_engine::__private::rules::{Builtin, TimerRule};
 use selvedge_engine::declaration::CommandError;
 use selvedge_report::report::{Caption, Style, hazard_text};
 use selvedge_report::verdict::Exit;
-use selvedge_spec::internal::ProblemCode;
+use selvedge_spec::Code;
 use selvedge_spec::spelling::nearest;
 use selvedge_systems::examples::{caption_of, hazards, main_bounds};
 use std::fmt::Write as _;
@@ -58,7 +58,7 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
 /// Lists all names, each with its kind.
 fn index(hazards: &[ExampleHazard]) -> String {
     let mut list = String::new();
-    for code in ProblemCode::all() {
+    for code in Code::ALL.iter().copied() {
         let kind = if code.is_allowable() { "lint" } else { "error" };
         let _ = writeln!(list, "{:<26} {kind}", code.name());
     }
@@ -90,7 +90,7 @@ fn fixed_page(name: &str) -> Option<String> {
         return Some(format!("{name}\n\nA built-in rule for declarations with timers. {}\n", rule.says()));
     }
 
-    let code = ProblemCode::named(name)?;
+    let code = Code::named(name)?;
     let allow = if code.is_allowable() {
         format!("\nTo accept it, write `#[allow({code}, reason = \"...\")]` before the declared item.\n")
     } else {
@@ -101,7 +101,7 @@ fn fixed_page(name: &str) -> Option<String> {
 
 /// The error for a name without a page, with the most similar one.
 fn unknown(name: &str, hazards: &[ExampleHazard]) -> CommandError {
-    let mut known: Vec<&str> = ProblemCode::all().map(ProblemCode::name).chain(rule_names()).collect();
+    let mut known: Vec<&str> = Code::ALL.iter().copied().map(Code::name).chain(rule_names()).collect();
     known.extend(TERMS.iter().map(|(names, _)| names[0]));
     known.extend(hazards.iter().map(|hazard| hazard.name.as_str()));
 

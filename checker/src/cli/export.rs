@@ -10,7 +10,7 @@ use selvedge_engine::declaration::CommandError;
 use selvedge_report::declaration::decode_text;
 use selvedge_report::verdict::Exit;
 use selvedge_spec::export::{self, Unexportable};
-use selvedge_spec::internal::{filter_notes, loading_notes, summing_notes};
+use selvedge_spec::storage::{filter_notes, loading_notes, summing_notes};
 use selvedge_spec::ir::System;
 use selvedge_sql_schema::{Dialect, Script, adoption, audit};
 use serde_json::Value;

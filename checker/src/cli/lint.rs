@@ -9,9 +9,8 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::DeclarationError;
 use selvedge_report::report::Format;
 use selvedge_report::verdict::Exit;
-use selvedge_spec::internal::{Examined, examine};
+use selvedge_spec::{examine, Code, source};
 use selvedge_spec::ir::System;
-use selvedge_spec::{Code, source};
 
 #[derive(Debug, Args)]
 pub(super) struct LintArgs {
@@ -56,10 +55,10 @@ pub(super) fn lint(args: &LintArgs, targets: Targets<'_>) -> Result<Exit, Comman
 fn warn_of_macro_errors(declaration: &Declaration) {
     let Ok(tokens) = source::tokens(&declaration.text) else { return };
     let is_expanded = true;
-    let Examined { analysis, problems, .. } = examine(tokens, is_expanded);
+    let analysis = examine(tokens, is_expanded);
     // These are the codes of the checks that `is_expanded` adds: of the names and the traits of generated items.
-    let codes = [Code::NameCollision.into(), Code::TypeMismatch.into()];
-    for problem in problems.iter().filter(|problem| codes.contains(&problem.code)) {
+    let codes = [Code::NameCollision, Code::TypeMismatch];
+    for problem in analysis.diagnostics.iter().filter(|problem| codes.contains(&problem.code)) {
         let (line, column) = analysis.spans.position(problem.at);
         let help = problem.help.as_deref().unwrap_or_default();
         output::complain(&format!(

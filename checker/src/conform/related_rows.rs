@@ -10,7 +10,7 @@
 use super::guard_trace::evaluation;
 use super::instants::{shape, steps};
 use super::vectors::VectorSet;
-use selvedge_core::internal::deliveries;
+use selvedge_core::interpret::deliveries;
 use selvedge_engine::__private::unbounded::example_steps;
 use selvedge_spec::interpret::{self, Input, RowChange, StepResult, World};
 use selvedge_spec::ir::{Bound, CommandId, Literal, System, Type};

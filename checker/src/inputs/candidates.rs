@@ -3,7 +3,7 @@
 //! The guard `input.amount > 100` gives the candidate 100. Its neighbours 99 and 101 lie on both sides of the limit.
 
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::internal::values::{simplest, text};
+use selvedge_spec::values::{simplest, text};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Limit, System, Type, TypeKind};
 use std::collections::BTreeSet;

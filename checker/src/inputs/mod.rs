@@ -13,7 +13,7 @@ mod reads;
 pub(crate) use candidates::CandidateValues;
 
 use reads::GuardReads;
-use selvedge_spec::internal::values;
+use selvedge_spec::values;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{Command, Expr, Field, FieldId, Slot, Step, System, Type, TypeKind};
 use std::collections::BTreeSet;

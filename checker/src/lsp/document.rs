@@ -6,8 +6,7 @@
 use super::definitions::{Definition, definitions};
 use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation};
 use super::text::IndexedText;
-use selvedge_spec::Analysis;
-use selvedge_spec::internal::{Examined, Problem, examine};
+use selvedge_spec::{Analysis, Diagnostic, examine};
 use selvedge_spec::ir::{Outcome, SpanId, ValueExpr};
 use selvedge_spec::source::{self, LexError};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,17 +23,16 @@ pub(super) struct Document {
 /// One declaration of a document.
 struct AnalysedDeclaration {
     analysis: Analysis,
-    problems: Vec<Problem>,
     definitions: BTreeMap<SpanId, Definition>,
 }
 
 impl AnalysedDeclaration {
-    fn new(Examined { analysis, problems, .. }: Examined) -> Self {
+    fn new(analysis: Analysis) -> Self {
         let definitions = match &analysis.system {
             Some(system) => definitions(system, &analysis.uses),
             None => BTreeMap::new(),
         };
-        Self { analysis, problems, definitions }
+        Self { analysis, definitions }
     }
 }
 
@@ -83,10 +81,10 @@ impl Document {
     }
 
     /// The problems of all declarations, each with its analysis.
-    pub(super) fn problems(&self) -> impl Iterator<Item = (&Analysis, &Problem)> {
+    pub(super) fn problems(&self) -> impl Iterator<Item = (&Analysis, &Diagnostic)> {
         self.declarations
             .iter()
-            .flat_map(|declaration| declaration.problems.iter().map(|problem| (&declaration.analysis, problem)))
+            .flat_map(|declaration| declaration.analysis.diagnostics.iter().map(|problem| (&declaration.analysis, problem)))
     }
 
     /// The value expressions in the outcomes of all commands.
@@ -109,7 +107,7 @@ impl Document {
     }
 
     /// A problem of a declaration, as an editor gets it.
-    pub(super) fn published<'a>(&self, analysis: &Analysis, problem: &Problem, uri: &'a str) -> Diagnostic<'a> {
+    pub(super) fn published<'a>(&self, analysis: &Analysis, problem: &Diagnostic, uri: &'a str) -> Diagnostic<'a> {
         let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
         let related = problem.related.as_ref().map(|(at, label)| RelatedInformation {
             location: Location { uri, range: self.range(analysis, *at) },

@@ -26,7 +26,7 @@ use super::legal::{all_rows, field_has_type, field_path};
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
-use selvedge_spec::internal::{compare, not};
+use selvedge_spec::ir::build::{compare, not};
 use selvedge_spec::ir::{
     Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, Step, System, Target,
 };

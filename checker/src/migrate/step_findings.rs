@@ -11,12 +11,8 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_report::checklist::{Checklist, EntryId, Finding};
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{Entity, Field, System};
-<<<<<<< HEAD
-use selvedge_sql_schema::{Migration, Problem, ProblemKind, unknown_values};
-||||||| 7d0e64de
-=======
 use selvedge_sql_schema::__private::unknown_values;
->>>>>>> model
+use selvedge_sql_schema::{Migration, Problem, ProblemKind};
 
 /// The entries with which each checklist begins.
 #[derive(Clone, Copy)]

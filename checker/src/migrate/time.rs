@@ -11,7 +11,7 @@
 use super::bounds::{BoundChoice, bound_or_first};
 use super::legal::all_rows;
 use super::union::{CodeVersion, Union};
-use selvedge_spec::internal::{compare, compute, implies};
+use selvedge_spec::ir::build::{compare, compute, implies};
 use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
 use std::collections::BTreeMap;
 

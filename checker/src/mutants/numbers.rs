@@ -10,7 +10,7 @@
 //! ```
 
 use super::Variation;
-use selvedge_spec::internal::{compute, not};
+use selvedge_spec::ir::build::{compute, not};
 use selvedge_spec::ir::{Arithmetic, Expr, Literal, Time};
 use selvedge_spec::print::duration;
 

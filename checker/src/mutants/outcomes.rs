@@ -4,7 +4,7 @@
 //! list: it changes the guards to the same effect.
 
 use super::{Mutant, OutcomeRef, outcomes_of};
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Expr, Literal, Outcome, System};
 
 /// Every fault of this family.

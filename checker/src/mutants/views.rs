@@ -5,7 +5,7 @@
 
 use super::Mutant;
 use super::rewrite::{GuardRewrite, rewrites};
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Entity, Expr, Root, Slot, System, View};
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! The commands as a user runs them, each with a transcript of its output and exit code.
 
-mod added_codes;
+mod codes;
 mod advice;
 mod answer_first;
 mod conform;

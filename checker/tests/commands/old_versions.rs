@@ -1,8 +1,7 @@
 //! No lint refuses a declaration of the past, which nobody may be able to edit. Errors do.
 
 use super::support::{ROOT, Scratch, run_in};
-use selvedge_spec::internal::{ProblemCode, examine, examine_without_lints};
-use selvedge_spec::source;
+use selvedge_spec::{Code, examine, examine_without_lints, source};
 use std::process::Command;
 
 /// `Purge` escapes the rule, nothing reports `Lost`, and the attribute suppresses nothing.
@@ -78,13 +77,13 @@ fn each_lint_is_ignored_and_no_error() {
     for block in reference.split("```selvedge refused ").skip(1) {
         let (text, _) = block.split_once('\n').and_then(|(_, rest)| rest.split_once("```")).expect("a block");
         let Ok(tokens) = source::tokens(text) else { continue };
-        let problem = examine(tokens.clone(), true).problems.remove(0);
+        let problem = examine(tokens.clone(), true).diagnostics.remove(0);
 
         let is_lint = problem.code.is_allowable()
             || problem.code.name() == "two_readings"
             || problem.message.ends_with("does not occur here");
-        assert_eq!(examine_without_lints(tokens, true).problems.is_empty(), is_lint, "{text}");
+        assert_eq!(examine_without_lints(tokens, true).diagnostics.is_empty(), is_lint, "{text}");
         ignored.push(problem.code);
     }
-    assert!(ProblemCode::all().filter(|code| code.is_allowable()).all(|code| ignored.contains(&code)));
+    assert!(Code::ALL.iter().copied().filter(|code| code.is_allowable()).all(|code| ignored.contains(&code)));
 }

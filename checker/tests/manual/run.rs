@@ -4,8 +4,7 @@
 use crate::commands::support::SELVEDGE;
 use crate::manual::block::Block;
 use crate::manual::{commands, page};
-use selvedge_spec::internal::examine;
-use selvedge_spec::source;
+use selvedge_spec::{examine, source};
 use selvedge_tests::Scratch;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -160,7 +159,7 @@ fn declaration(block: &Block<'_>) -> Result<(), String> {
         return Ok(());
     }
     let found: Vec<_> =
-        examine(tokens, true).problems.into_iter().map(|found| (found.code.name(), found.message)).collect();
+        examine(tokens, true).diagnostics.into_iter().map(|found| (found.code.name(), found.message)).collect();
     match (words.as_slice(), found.as_slice()) {
         ([], []) => Ok(()),
         (["refused", code], [(found, _)]) if code == found => Ok(()),

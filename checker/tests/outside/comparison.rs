@@ -9,8 +9,7 @@ use selvedge_engine::__private::subject::{Interpreted, Opaque};
 use selvedge_engine::__private::task::Task;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
-use selvedge_spec::interpret::internal::{has_uncounted_copies, is_in_transaction};
-use selvedge_spec::interpret::{self, Scope, is_repeat};
+use selvedge_spec::interpret::{self, has_uncounted_copies, is_in_transaction, Scope, is_repeat};
 use selvedge_spec::ir::{Inbox, RuleBody, RuleKind, System};
 use std::sync::Arc;
 use std::time::Instant;
@@ -40,7 +39,7 @@ pub(super) fn agrees_with_queues(report: &Report) -> bool {
 
         let is_violated = rule(report, claim.name.as_str()).verdict == Verdict::Violated;
         // The queues show no rows within a transaction, where a constraint applies too.
-        let is_exact = is_exact && !(claim.row_constraint().is_some() && interpret::internal::has_transactions(system));
+        let is_exact = is_exact && !(claim.row_constraint().is_some() && interpret::has_transactions(system));
         assert!(is_broken == is_violated || (is_violated && !is_exact), "{} in {context}", claim.name);
     }
     added.is_none()

@@ -231,7 +231,7 @@ impl<'a> BruteForce<'a> {
             return None;
         }
         let restarts =
-            |other| command.fires(step.outcome) && interpret::internal::restarts_delay(system, &rows, sent, other);
+            |other| command.fires(step.outcome) && interpret::restarts_delay(system, &rows, sent, other);
         let goes_on = world.waited.iter().filter(|(other, _)| !restarts(other) && self.waits(&rows, world.now, other));
         let waited = goes_on.map(|(other, ticks)| (other.clone(), *ticks)).collect();
 
@@ -327,7 +327,7 @@ impl<'a> BruteForce<'a> {
         let is_done = |world: &usize| {
             // An open transaction only lets other commands wait.
             let is_waived = matches!(duty, Move::Progress(duty) if !self.enabled[*world].contains(duty))
-                && !interpret::internal::is_in_transaction(self.system, &self.worlds[*world].rows);
+                && !interpret::is_in_transaction(self.system, &self.worlds[*world].rows);
             self.moves[*world].iter().any(|(by, to)| set[*to] && (is_waived || by == duty))
         };
 

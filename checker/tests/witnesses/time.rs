@@ -5,7 +5,7 @@ use super::tools::Witnesses;
 use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 use std::sync::Arc;

@@ -8,7 +8,6 @@ mod strict;
 
 use selvedge::__private::Doc;
 use selvedge::wire::{self, WireError};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_path_to_error::Segment;
@@ -29,7 +28,7 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, WireError> {
 /// # Errors
 /// If the text is no JSON, or does not have the form of a `T`.
 pub fn from_str<T: DeserializeOwned>(text: &str) -> Result<T, WireError> {
-    Document(wire::from_str(text)?).read()
+    read(wire::from_str(text)?)
 }
 
 /// Reads a JSON value.
@@ -37,20 +36,12 @@ pub fn from_str<T: DeserializeOwned>(text: &str) -> Result<T, WireError> {
 /// # Errors
 /// If the value does not have the form of a `T`.
 pub fn from_value<T: DeserializeOwned>(value: &Value) -> Result<T, WireError> {
-    Document(Doc::from(value)).read()
+    read(Doc::from(value))
 }
 
-/// The result of any parser. Unlike a [`Value`], it keeps the order of keys, and those that occur twice.
-#[derive(Debug)]
-pub struct Document(Doc);
-
-impl Document {
-    /// Reads the document.
-    ///
-    /// # Errors
-    /// If it does not have the form of a `T`.
-    pub fn read<T: DeserializeOwned>(self) -> Result<T, WireError> {
-        serde_path_to_error::deserialize(Strict(self.0)).map_err(|error| {
+/// Reads a document. Unlike a [`Value`], that keeps the order of keys, and those that occur twice.
+fn read<T: DeserializeOwned>(document: Doc) -> Result<T, WireError> {
+        serde_path_to_error::deserialize(Strict(document)).map_err(|error| {
             let path = error.path().clone();
             path.iter().rev().fold(error.into_inner().0, |error, segment| match segment {
                 Segment::Seq { index } => error.at_index(*index),
@@ -59,13 +50,6 @@ impl Document {
             })
         })
     }
-}
-
-impl<'de> Deserialize<'de> for Document {
-    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Doc::deserialize(deserializer).map(Self)
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -166,7 +166,7 @@ fn common_variations_of_a_file_are_read() {
         plain.replace(":64", ":\" 64 \"").replace("true", "\"true\""),
         plain.replace("\"A=1\",", "\"A=1\", // the first\n").replace("\"HOME\"]", "\"HOME\",]"),
         plain.replace('\n', "\r\n"),
-        format!("// for the web\n/* all of it */ {plain}"),
+        format!("# for the web\n/* all of it */ {plain}"),
         format!("\u{feff}{plain}"),
     ];
     for text in written {

@@ -4,7 +4,7 @@ use super::facts::ABSENT_IN_OLD_ROWS;
 use super::scope::GlobalScope;
 use crate::ast::{Allow, Attributes, Context, TypeDeclKind};
 use crate::code::Code;
-use crate::diagnostics::{Problem, ProblemCode};
+use crate::diagnostics::Diagnostic;
 use crate::ir::ALLOWABLE_RULES;
 use crate::spelling::nearest;
 
@@ -17,18 +17,18 @@ pub(super) fn check(context: &Context, scope: &GlobalScope<'_>, ran: bool) {
     }
 }
 
-fn wrong(allow: &Allow, ran: bool) -> Option<Problem> {
+fn wrong(allow: &Allow, ran: bool) -> Option<Diagnostic> {
     let name = &allow.code;
-    let problem = |message: String| Problem::new(Code::UnknownLint, name.at, message);
+    let problem = |message: String| Diagnostic::new(Code::UnknownLint, name.at, message);
     let is_rule = ALLOWABLE_RULES.contains(&name.as_str()) || name.text == ABSENT_IN_OLD_ROWS;
-    let code = ProblemCode::named(&name.text);
+    let code = Code::named(&name.text);
 
     if name.text == "every_cell_reached" {
         let help = "write `#[allow(every_outcome_reached, reason = \"...\")]` before the outcome: it covers its cells";
         return Some(problem(format!("no lint is called `{name}`")).help(help));
     }
     if code.is_none() && !is_rule {
-        let lints = ProblemCode::all().filter(|code| code.is_allowable()).map(ProblemCode::name);
+        let lints = Code::ALL.iter().copied().filter(|code| code.is_allowable()).map(Code::name);
         let lints = lints.chain(ALLOWABLE_RULES).chain([ABSENT_IN_OLD_ROWS]);
         let help = nearest(&name.text, lints).map(|near| format!("did you mean `{near}`?"));
         return Some(problem(format!("no lint is called `{name}`")).maybe_help(help));

@@ -1,11 +1,8 @@
 //! The premise of a machine's `eventually ...: Q`, which each machine owes once, from its beginning.
 
 use crate::ast::MachineDecl;
-use crate::internal::{add_fields, all, any, compare, influencing_fields, operands};
-use crate::ir::{
-    Comparison, Effect, Elements, EntityId, Expr, Fairness, Field, FieldId, FirstRow, ListEdit, ListQuery, Literal,
-    Path, Root, RuleBody, RunBody, Slot, Step, System, Type, TypeKind, ValueExpr,
-};
+use crate::ir::{add_fields, influencing_fields, operands, Comparison, Effect, Elements, EntityId, Expr, Fairness, Field, FieldId, FirstRow, ListEdit, ListQuery, Literal, Path, Root, RuleBody, RunBody, Slot, Step, System, Type, TypeKind, ValueExpr};
+use crate::ir::build::{all, any, compare};
 use std::collections::BTreeSet;
 
 /// The only entity of a machine.

@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::Context;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Boundary, Command, System, TypeDef};
 
 /// Sets the boundary, drops `Duration` if it is unused and last, and reports everything that crosses the boundary.
@@ -28,13 +28,13 @@ pub(super) fn draw(context: &Context, system: &mut System, scope: &GlobalScope<'
         if let Some(item) = item.filter(|_| declared >= outside.start && !is_trigger(used))
             && scope.is_first_report(format!("item {item} crosses the boundary"))
         {
-            let problem = Problem::new(Code::CrossesBoundary, used, "the service uses an item that is outside it");
+            let problem = Diagnostic::new(Code::CrossesBoundary, used, "the service uses an item that is outside it");
             let help = "declare it in the service, or let an event bring the value to a command with `from`";
             scope.report(problem.related(declared, "the outside item").help(help));
         }
     }
     if boundary.entities == 0 && scope.problems() == 0 {
-        let problem = Problem::new(Code::CrossesBoundary, system.name.at, "the service has no entity of its own");
+        let problem = Diagnostic::new(Code::CrossesBoundary, system.name.at, "the service has no entity of its own");
         scope.report(problem.help("declare one that is not in an `outside` block"));
     }
     system.commands[commands..].iter().for_each(|command| check_outside_command(command, system, boundary, scope));
@@ -54,5 +54,5 @@ fn check_outside_command(command: &Command, system: &System, boundary: Boundary,
         return;
     };
     let message = format!("`{}` is outside the service, and {deed}, which is the service's", command.name);
-    scope.report(Problem::new(Code::CrossesBoundary, command.name.at, message).help(help));
+    scope.report(Diagnostic::new(Code::CrossesBoundary, command.name.at, message).help(help));
 }

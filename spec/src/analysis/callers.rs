@@ -7,7 +7,7 @@
 use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, FieldDecl, PayloadDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::interface::{Action, Operation, operations};
 use crate::ir::{
     ActorId, Command, Effect, EntityId, Expr, Lookup, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr,
@@ -42,7 +42,7 @@ fn roles<'a>(service: &'a System, operations: &[Operation<'_>]) -> Vec<&'a str> 
 }
 
 /// Reports a lint, unless one of these attributes allows it. They begin with those of the item that it points at.
-fn lint(scope: &GlobalScope<'_>, enclosing: &[&Attributes], problem: Problem) {
+fn lint(scope: &GlobalScope<'_>, enclosing: &[&Attributes], problem: Diagnostic) {
     let allows = |attributes: &&&Attributes| attributes.allows.iter().any(|it| it.code.text == problem.code.name());
     let nearest = enclosing.iter().find(allows).unwrap_or(&enclosing[0]);
     scope.lint(nearest, problem);
@@ -56,7 +56,7 @@ fn missing_actor(context: &Context, roles: &[&str], command: &Command, scope: &G
 
     let message = format!("`{}` has no `by`, so every caller may send it, even one without a role", command.name);
     let help = format!("name its actors before the outcomes, as in `by {}`", roles.join(", "));
-    let problem = Problem::new(Code::CommandWithoutActor, command.name.at, message).help(help);
+    let problem = Diagnostic::new(Code::CommandWithoutActor, command.name.at, message).help(help);
     lint(scope, &[&decl.attributes, &context.attributes], problem);
 }
 
@@ -83,7 +83,7 @@ fn hidden_fields(context: &Context, service: &System, command: &Command, outcome
             if payload.is_event {
                 remedies.push(format!("declare `event {name} internal`"));
             }
-            let problem = Problem::new(Code::HiddenFieldInReply, at, message)
+            let problem = Diagnostic::new(Code::HiddenFieldInReply, at, message)
                 .related(outcome.name.at, format!("in this reply of `{}`", command.name))
                 .help(format!("{}, show {hidden} in such a view", remedies.join(", ")));
             let enclosing =

@@ -7,7 +7,7 @@
 
 use super::scope::GlobalScope;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{CommandId, Entity, Name, SpanId, System, TypeKind};
 use crate::name_map::NameMap;
 use crate::spelling::{pascal, snake};
@@ -67,7 +67,7 @@ impl<'a> Namespace<'a> {
             return;
         }
         let message = format!("{what} and {other} are both `{rust}` in Rust");
-        let problem = Problem::new(Code::NameCollision, name.at, message);
+        let problem = Diagnostic::new(Code::NameCollision, name.at, message);
         self.scope.report(match at {
             Some(at) => problem.related(*at, "the other one").help("rename one of them"),
             None if rust == "Error" => problem.help("rename the declared one, for example to `Failed`"),

@@ -2,10 +2,7 @@
 
 use crate::ast::{Attributes, Context};
 use crate::code::Code;
-use crate::internal::entered_state;
-use crate::ir::{
-    ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, Role, StateId, System,
-};
+use crate::ir::{entered_state, ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, Role, StateId, System};
 
 /// The name of the rule that requires every outcome to answer some command.
 const EVERY_OUTCOME: &str = "every_outcome_reached";

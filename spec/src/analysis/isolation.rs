@@ -18,12 +18,8 @@
 use super::scope::GlobalScope;
 use crate::ast::Context;
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::Aggregate;
-use crate::ir::{
-    Assignment, Command, Comparison, Emission, EntityId, Expr, Literal, Outcome, Path, Root, SpanId, System, Target,
-    Type, ValueExpr,
-};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{Aggregate, Assignment, Command, Comparison, Emission, EntityId, Expr, Literal, Outcome, Path, Root, SpanId, System, Target, Type, ValueExpr};
 use crate::storage::{conjuncts, is_known_before, record_fields};
 
 /// Reports everything that could cross from one tenant to another. Requires a service without errors.
@@ -31,7 +27,7 @@ pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>)
     let Some(tenant) = system.tenant() else {
         let first = &context.supplied[0].field;
         let problem =
-            Problem::new(Code::NoIsolation, first.name.at, "no supplied value keeps the rows of callers apart");
+            Diagnostic::new(Code::NoIsolation, first.name.at, "no supplied value keeps the rows of callers apart");
         return scope.lint(&first.attributes, problem.help("write `isolates` after the type of the tenant"));
     };
     let name = &tenant.field.name;
@@ -44,8 +40,8 @@ pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>)
         let message =
             format!("the key of `{}` does not contain the `{name}`, so all callers share its rows", entity.name);
         match std::iter::once(&entity.key).chain(&entity.fields).find(|field| system.contains_tenant(&field.ty)) {
-            None => scope.lint(&decl.attributes, Problem::new(Code::SharedRows, entity.name.at, message).help(help)),
-            Some(field) => scope.report(Problem::new(Code::BreaksIsolation, field.name.at, message).help(help)),
+            None => scope.lint(&decl.attributes, Diagnostic::new(Code::SharedRows, entity.name.at, message).help(help)),
+            Some(field) => scope.report(Diagnostic::new(Code::BreaksIsolation, field.name.at, message).help(help)),
         }
     }
     for command in &system.commands {
@@ -70,7 +66,7 @@ struct IsolationCheck<'a> {
 
 impl IsolationCheck<'_> {
     fn refuse(&self, message: String, help: &str) -> Option<()> {
-        self.scope.report(Problem::new(Code::BreaksIsolation, self.at, message).help(help));
+        self.scope.report(Diagnostic::new(Code::BreaksIsolation, self.at, message).help(help));
         None
     }
 

@@ -6,9 +6,8 @@ use super::types::{contained_types, field};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_distinct_wire_names};
 use crate::ast::{ClaimDecl, Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::initial_names;
-use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{initial_names, Entity, Field, Move, Name, State, StateId, System, Type};
 use std::collections::BTreeSet;
 
 /// The entities, in declared order.
@@ -80,7 +79,7 @@ fn way_back(decl: &EntityDecl, entity: &Entity, scope: &GlobalScope<'_>) {
     if !stuck.is_empty() {
         let message = format!("no moves lead back to {} from {}", initial_names(entity,), stuck.join(", "));
         let help = "declare moves back, or that these states are `final`";
-        scope.report(Problem::new(Code::NoWayBack, at, message).help(help));
+        scope.report(Diagnostic::new(Code::NoWayBack, at, message).help(help));
     }
 }
 
@@ -89,7 +88,7 @@ fn reserved_columns(entity: &Entity, scope: &GlobalScope<'_>) {
     for field in std::iter::once(&entity.key).chain(&entity.fields) {
         if field.name.text == "state" || field.wire == "state" {
             let message = format!("`{}` would be the row's `state` on the wire, which holds its state", field.name);
-            scope.report(Problem::new(Code::ReservedName, field.name.at, message).help("choose another name"));
+            scope.report(Diagnostic::new(Code::ReservedName, field.name.at, message).help("choose another name"));
         }
     }
 }
@@ -98,12 +97,12 @@ fn key(decl: &EntityDecl, scope: &GlobalScope<'_>, style: WireStyle) -> Field {
     match &decl.key {
         None if decl.whole => {
             let message = format!("the entity `{}` has no key", decl.name);
-            let problem = Problem::new(Code::Syntax, decl.name.at, message);
+            let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
             scope.report(problem.help("declare what identifies a row: `key name: Type;`"));
         }
         Some(key) if key.optional => {
             let message = "an identity is never absent";
-            scope.report(Problem::new(Code::TypeMismatch, key.name.at, message).help("leave the `?` out"));
+            scope.report(Diagnostic::new(Code::TypeMismatch, key.name.at, message).help("leave the `?` out"));
         }
         _ => {}
     }
@@ -124,7 +123,7 @@ pub(super) fn keys_without_references(system: &mut System, scope: &GlobalScope<'
             continue;
         }
         let message = format!("the key of `{}` refers to rows", entity.name);
-        let problem = Problem::new(Code::RecursiveType, entity.key.name.at, message);
+        let problem = Diagnostic::new(Code::RecursiveType, entity.key.name.at, message);
         scope.report(problem.help("identify a row by a value of its own, and keep the reference in a field"));
         scope.poison_entity(&entity.name);
         system.entities[index].key.ty = Type::String;
@@ -135,7 +134,7 @@ fn initial_states(decl: &EntityDecl, scope: &GlobalScope<'_>) -> Vec<StateId> {
     let initial: Vec<_> = (0..decl.states.len()).filter(|index| decl.states[*index].is_initial).map(StateId).collect();
     if initial.is_empty() && decl.whole {
         let message = format!("no state of `{}` is `initial`", decl.name);
-        let problem = Problem::new(Code::Syntax, decl.name.at, message);
+        let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("say where a row starts: `states initial A, B;`"));
     }
     if initial.is_empty() { vec![StateId(0)] } else { initial }

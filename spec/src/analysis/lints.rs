@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::{Attributes, Context, EffectDecl, EntityDecl, OutcomeDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{
     CommandId, EntityId, Expr, Field, Name, Outcome, Path, Root, Slot, StateId, Step, System, Time, Type, TypeId,
     TypeKind, ValueExpr, View,
@@ -41,7 +41,7 @@ pub(super) fn check(context: &Context, system: &System, by_entity: &[Vec<Command
 }
 
 fn lint(scope: &GlobalScope<'_>, attributes: &Attributes, code: Code, name: &Name, message: String) {
-    scope.lint(attributes, Problem::new(code, name.at, message));
+    scope.lint(attributes, Diagnostic::new(code, name.at, message));
 }
 
 /// Reports moves that no outcome uses. If an entity has an incomplete command, its moves are not reported, because
@@ -71,7 +71,7 @@ pub(super) fn missing_causation(context: &Context, scope: &GlobalScope<'_>) {
         let is_taken = |name: &str| taken.is_some_and(|moves| moves.contains(name)) || scope.is_poisoned(name);
         for mv in decl.moves.iter().filter(|mv| !is_taken(mv.name.as_str())) {
             let message = format!("no outcome takes the move `{}`", mv.name);
-            let problem = Problem::new(Code::MissingCausation, mv.name.at, message);
+            let problem = Diagnostic::new(Code::MissingCausation, mv.name.at, message);
             scope.report(problem.help(if after_create.contains(mv.name.as_str()) {
                 format!("a new row takes no move: remove it, declare `initial {0}`, and write `create in {0}`", mv.to)
             } else {
@@ -101,7 +101,7 @@ fn dead_ends(system: &System, entity: EntityId, decl: &EntityDecl, scope: &Globa
     for (index, state) in decl.states.iter().enumerate() {
         if !state.is_final && !leave.contains(&StateId(index)) {
             let message = format!("no {} leaves the state `{}`", scope.noun("move"), state.name);
-            let problem = Problem::new(Code::DeadEndState, state.name.at, message);
+            let problem = Diagnostic::new(Code::DeadEndState, state.name.at, message);
             scope.lint(&state.attributes, problem.help(format!("write `final {}`", state.name)));
         }
     }
@@ -161,7 +161,7 @@ fn drifting_months(context: &Context, system: &System, scope: &GlobalScope<'_>) 
                 if matches!(&set.value, ValueExpr::Number(value) if value.contains(drifts)) {
                     let field = &system.entity(command.entity).field(set.field).name;
                     let message = format!("`{field}` drifts: after February, the 31st stays the 28th");
-                    let problem = Problem::new(Code::MonthDrift, set.at, message);
+                    let problem = Diagnostic::new(Code::MonthDrift, set.at, message);
                     scope.lint(
                         &decl.attributes,
                         problem.help("let the outcome count months from a field that does not change"),

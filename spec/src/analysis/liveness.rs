@@ -4,7 +4,7 @@ use super::conditions::LocalScope;
 use super::rules::find_outcome;
 use crate::ast::{FairDecl, RunDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Command, CommandId, Fairness, Name, NestedPremise, Outcome, OutcomeId, RunBody};
 use crate::name_map::NameMap;
 
@@ -60,7 +60,7 @@ fn fairness(decl: &FairDecl, local: &LocalScope<'_>) -> Option<Fairness> {
     let entity = |id| local.system.command(id).entity;
     if !decl.any_row && of.iter().any(|(other, _)| entity(*other) != entity(command)) {
         let message = "these commands address different entities, and fairness applies to each row";
-        let problem = Problem::new(Code::TypeMismatch, decl.commands[0].0.at, message);
+        let problem = Diagnostic::new(Code::TypeMismatch, decl.commands[0].0.at, message);
         local.scope.report(problem.help("add `on any row`, or write one assumption for each entity"));
         return None;
     }
@@ -81,7 +81,7 @@ fn action(name: &Name, outcome_name: Option<&Name>, local: &LocalScope<'_>) -> O
     };
     if command.from.is_some() {
         let message = format!("`{name}` comes from an event, and every rule assumes that events are delivered");
-        local.scope.report(Problem::new(Code::IdleFairness, name.at, message).help("remove this assumption"));
+        local.scope.report(Diagnostic::new(Code::IdleFairness, name.at, message).help("remove this assumption"));
         return None;
     }
     let sends = |outcome: &Outcome| outcome.emissions().any(|it| commands.iter().any(|next| next.comes_from(it.event)));
@@ -105,6 +105,6 @@ fn idle(name: &Name, outcome_name: Option<&Name>, command: &Command, local: &Loc
         None => (command.name.text.clone(), name.at),
     };
     let message = format!("`{name}` never changes a row, so nothing follows from its fairness");
-    let problem = Problem::new(Code::IdleFairness, at, message);
+    let problem = Diagnostic::new(Code::IdleFairness, at, message);
     local.scope.report(problem.help("name a command or outcome that creates, changes or deletes a row"));
 }

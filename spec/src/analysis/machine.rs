@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::{FromStates, MachineDecl, SealDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Entity, FieldId, Machine, Name, Seal, Slot, Sources, System};
 use std::collections::BTreeSet;
 
@@ -38,7 +38,7 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
     for command in &system.commands {
         for outcome in &command.outcomes {
             if outcome.relates_rows() {
-                let problem = Problem::new(Code::BadEffect, outcome.name.at, "a machine cannot read other machines");
+                let problem = Diagnostic::new(Code::BadEffect, outcome.name.at, "a machine cannot read other machines");
                 scope.report(problem.help("declare a `context` with an entity and commands"));
             }
         }

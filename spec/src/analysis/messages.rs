@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::Context;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Command, EventId, Outcome, System, Target};
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ pub(super) fn check_emissions(system: &System, scope: &GlobalScope<'_>) {
         if let Some(twice) = outcome.emissions().find(|it| events.contains(&it.event) && !seen.insert(it.event)) {
             let event = &system.events[twice.event.0].name;
             let message = format!("`{}` may emit `{event}` several times, and a command comes from it", outcome.name);
-            let problem = Problem::new(Code::BadTrigger, outcome.name.at, message);
+            let problem = Diagnostic::new(Code::BadTrigger, outcome.name.at, message);
             scope.report(problem.help("emit one event, and let its command change the rows with `also each`"));
         }
     }
@@ -35,7 +35,7 @@ pub(super) fn check_cycles(context: &Context, system: &System, scope: &GlobalSco
         }
         if from.event.is_some_and(|event| reached.contains(&event)) {
             let message = format!("`{}` leads to its own emission for ever, through `{}`", from.name, command.name);
-            let problem = Problem::new(Code::EndlessEvents, from.name.at, message);
+            let problem = Diagnostic::new(Code::EndlessEvents, from.name.at, message);
             scope.lint(&decl.attributes, problem.help("let an outcome accept the event without emitting"));
         }
     }

@@ -21,7 +21,7 @@ pub(crate) use list_length::longest_list;
 use super::ranges::Range;
 use super::scope::GlobalScope;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{
     Command, CommandId, Effect, Expr, Field, OutcomeId, RelatedChange, Root, SpanId, StateId, System, Target, Type,
     TypeKind, ValueExpr,
@@ -271,7 +271,7 @@ impl WrittenNumber<'_> {
             let test = if reads_row && may_be_absent { "present && " } else { "" };
             format!("let an outcome above answer `when {test}{value} {symbol} {end}`")
         };
-        scope.report(Problem::new(Code::OutOfRange, self.at, message).help(help));
+        scope.report(Diagnostic::new(Code::OutOfRange, self.at, message).help(help));
         true
     }
 }

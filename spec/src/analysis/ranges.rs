@@ -1,7 +1,6 @@
 //! Ranges of integers, with exact arithmetic in 128 bits.
 
-use crate::internal::range;
-use crate::ir::{Arithmetic, System, Type};
+use crate::ir::{range, Arithmetic, System, Type};
 use selvedge_instant::millis;
 
 /// An inclusive range.

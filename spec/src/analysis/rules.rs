@@ -7,7 +7,7 @@ use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use crate::ast::{Context, RuleBodyDecl, RuleDecl, StepDecl};
 use crate::code::Code;
-use crate::diagnostics::{Problem, ProblemCode};
+use crate::diagnostics::Diagnostic;
 use crate::ir::{
     BUILTIN_RULES, Command, CommandId, EntityId, Expr, Name, OutcomeId, Resettable, Rule, RuleBody, RuleKind, Sides,
     StepBody, System, TIMER_RULES,
@@ -19,7 +19,7 @@ pub(super) fn rules(context: &Context, scope: &GlobalScope<'_>, system: &System,
     let has_timers = system.has_timers();
     let is_builtin = |name: &str| BUILTIN_RULES.contains(&name) || (has_timers && TIMER_RULES.contains(&name));
     for name in context.rules.iter().map(|decl| &decl.name).filter(|name| is_builtin(name.as_str())) {
-        let problem = Problem::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
+        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("`{name}` is the name of a built-in rule"));
         scope.report(problem.help("choose another name: reports list both by name"));
     }
 
@@ -56,7 +56,7 @@ pub(super) fn resettable(context: &Context, scope: &GlobalScope<'_>, system: &mu
 /// Refuses an `until` that passing time can make false again.
 fn check_end_of_runs(end: &Rule, condition: &Expr, scope: &GlobalScope<'_>) {
     if condition.uses_time() {
-        let problem = Problem::new(Code::BadBound, end.name.at, "`until` cannot read the time");
+        let problem = Diagnostic::new(Code::BadBound, end.name.at, "`until` cannot read the time");
         scope.report(problem.help("name a row or a counter that the timer changes"));
     }
 }
@@ -74,7 +74,7 @@ fn rule(decl: &RuleDecl, scope: &GlobalScope<'_>, system: &System, members: &Mem
     };
     if decl.kind == RuleKind::Hazard && decl.attributes.docs.is_empty() {
         let message = format!("the hazard `{}` does not say what the danger is", decl.name);
-        let problem = Problem::new(Code::Syntax, decl.name.at, message);
+        let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
         scope.report(problem.help("describe it in a documentation comment: the report prints it"));
     }
     Some(Rule {
@@ -126,7 +126,7 @@ fn step_body(decl: &StepDecl, kind: RuleKind, local: &LocalScope<'_>) -> Option<
 
     let claim = local.condition(&decl.condition)?;
     if claim.reads_basis() {
-        let problem = Problem::new(ProblemCode::NoBasis, decl.entity.at, "a rule over every step cannot read `basis`");
+        let problem = Diagnostic::new(Code::NoBasis, decl.entity.at, "a rule over every step cannot read `basis`");
         scope.report(problem.help("remove `every`: a step without a row has no basis"));
     }
 

@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use super::types::contained_types;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, System, Type, TypeDef, TypeKind};
 
 pub(super) const HOW_TO_COMPARE: &str = "if its JSON is a text, mark five digits in it: `like \"user-#####\"`; \
@@ -18,7 +18,7 @@ pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
     let check = |what: &str, name: &Name, ty: &Type| {
         if let Some(def) = find_only_copied(system, ty) {
             let message = format!("the Rust type `{}` can only be copied, so it cannot be in {what}", def.name);
-            scope.report(Problem::new(Code::TypeMismatch, name.at, message).help(HOW_TO_COMPARE));
+            scope.report(Diagnostic::new(Code::TypeMismatch, name.at, message).help(HOW_TO_COMPARE));
         }
     };
     for entity in &system.entities {

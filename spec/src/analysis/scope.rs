@@ -2,7 +2,7 @@
 
 use crate::ast::{Allow, Attributes, Context, MachineDecl, PathDecl, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::{Problem, ProblemCode, Sink};
+use crate::diagnostics::{Diagnostic, Sink};
 use crate::foreign_words;
 use crate::ir::{ActorId, EntityId, ErrorId, EventId, Name, SpanId, Type, TypeDef, TypeId};
 use crate::name_map::{NameMap, NameSet};
@@ -88,7 +88,7 @@ impl<'a> GlobalScope<'a> {
             if is_word || BASES.iter().any(|(base, _)| *base == decl.name.text) {
                 let message = format!("`{}` is a type of the language", decl.name);
                 scope.report(
-                    Problem::new(Code::ReservedName, decl.name.at, message).help("choose another name for yours"),
+                    Diagnostic::new(Code::ReservedName, decl.name.at, message).help("choose another name for yours"),
                 );
             }
         }
@@ -130,7 +130,7 @@ impl<'a> GlobalScope<'a> {
         // A declared type may have this name as long as the built-in one is not needed.
         if let (false, Some((_, at))) = (self.uses_duration.replace(true), self.types.get(TypeDef::DURATION)) {
             let message = "`Duration` is a type of the language where a declaration has durations";
-            self.report(Problem::new(Code::ReservedName, *at, message).help("choose another name for yours"));
+            self.report(Diagnostic::new(Code::ReservedName, *at, message).help("choose another name for yours"));
         }
         self.duration
     }
@@ -139,7 +139,7 @@ impl<'a> GlobalScope<'a> {
         self.uses_duration.get()
     }
 
-    pub(super) fn report(&self, problem: Problem) {
+    pub(super) fn report(&self, problem: Diagnostic) {
         self.sink.add(problem);
     }
 
@@ -213,7 +213,7 @@ impl<'a> GlobalScope<'a> {
 
     pub(super) fn report_duplicate(&self, kind: &str, name: &Name, first: SpanId) {
         let message = format!("a second {kind} `{name}`");
-        self.report(Problem::new(Code::DuplicateName, name.at, message).related(first, "the first one"));
+        self.report(Diagnostic::new(Code::DuplicateName, name.at, message).related(first, "the first one"));
     }
 
     /// Finds a name. Returns `None` after reporting that it is unknown.
@@ -320,26 +320,26 @@ impl<'a> GlobalScope<'a> {
         };
         let message = format!("no {kind} is called `{name}`");
         let replacement = advice.map_or(near, |advice| advice.replacement);
-        self.report(Problem::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
+        self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
     }
 
     /// Reports a text that has two readings. The analysis goes on with the one that earlier releases gave it, so that
     /// `diff` and `migrate` can read an old version.
     pub(super) fn report_two_readings(&self, at: SpanId, message: String, help: String) {
         if !self.sink.ignores_lints() {
-            self.report(Problem::new(Code::TwoReadings, at, message).help(help));
+            self.report(Diagnostic::new(Code::TwoReadings, at, message).help(help));
         }
     }
 
     /// Reports a lint unless an attribute of the item allows it.
-    pub(super) fn lint(&self, attributes: &Attributes, problem: Problem) {
+    pub(super) fn lint(&self, attributes: &Attributes, problem: Diagnostic) {
         let code = problem.code;
         if let Some(allow) = attributes.allows.iter().find(|allow| allow.code.text == code.name()) {
             allow.used.set(true);
             return;
         }
         // An attribute with an unknown code was probably meant for this lint. It is reported itself.
-        let is_lint = |allow: &Allow| ProblemCode::named(&allow.code.text).is_some_and(ProblemCode::is_allowable);
+        let is_lint = |allow: &Allow| Code::named(&allow.code.text).is_some_and(Code::is_allowable);
         if self.sink.ignores_lints() || !attributes.allows.iter().all(is_lint) {
             return;
         }

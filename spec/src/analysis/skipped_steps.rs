@@ -7,7 +7,7 @@
 use super::scope::GlobalScope;
 use crate::ast::{Context, RuleBodyDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{
     Command, CommandId, Effect, Expr, Literal, OutcomeId, Root, RuleBody, RuleKind, StateId, StepBody, System, Target,
 };
@@ -43,7 +43,7 @@ pub(super) fn check(context: &Context, system: &System, scope: &GlobalScope<'_>)
                 "to judge {steps} too, write `every step of {}`, and test `{side} is some` before you read a field",
                 entity.name
             );
-            scope.lint(&decl.attributes, Problem::new(code, rule.name.at, message).help(help));
+            scope.lint(&decl.attributes, Diagnostic::new(code, rule.name.at, message).help(help));
         };
         if let Some(step) = escaping_deletion(system, body, harmless) {
             lint(Code::SkippedDeletion, step, ["delete", "deletions", "after"]);

@@ -3,7 +3,7 @@
 use super::scope::{DeclarationMap, GlobalScope};
 use crate::ast::GroupDecl;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, StateGroup, StateId};
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ impl StateNames {
     pub(super) fn one(&self, name: &Name, scope: &GlobalScope<'_>) -> Option<StateId> {
         if self.groups.contains(&name.text) {
             let problem =
-                Problem::new(Code::TypeMismatch, name.at, format!("`{name}` is a group, and a move ends in one state"));
+                Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is a group, and a move ends in one state"));
             scope.report(problem.help("name one of its states"));
             return None;
         }

@@ -5,7 +5,7 @@ use super::types::field;
 use super::wire_names::{WireStyles, check_distinct_fields};
 use crate::ast::Context;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Command, Field, Supplied, System, Type, TypeKind};
 use crate::print::Printer;
 
@@ -24,7 +24,7 @@ pub(super) fn values(
         match problem(&value, &values, system) {
             None => values.push(value),
             Some((message, help)) => {
-                scope.report(Problem::new(Code::BadSupplied, value.field.name.at, message).help(help));
+                scope.report(Diagnostic::new(Code::BadSupplied, value.field.name.at, message).help(help));
             }
         }
     }
@@ -63,7 +63,7 @@ pub(super) fn check_requests(system: &System, scope: &GlobalScope<'_>) {
         system.commands.iter().filter(|it| it.due.is_none() && it.from.is_none()).map(Command::declared_inputs);
     let views = system.views.iter().filter_map(|view| Some(view.query.as_ref()?.parameters.as_slice().into()));
     let refuse = |input: &Field, message, help: &str| {
-        scope.report(Problem::new(Code::BadSupplied, input.name.at, message).help(help));
+        scope.report(Diagnostic::new(Code::BadSupplied, input.name.at, message).help(help));
     };
     for inputs in commands.chain(views) {
         for input in inputs.iter() {

@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::{ColumnDecl, ColumnTypeDecl, Context, SpellingDecl, TableDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{ColumnMapping, Entity, Field, Name, SpanId, SqlType, System, TableMapping, TypeKind};
 use crate::storage::{self, MOST_NAME_BYTES, StoredType, record_fields, stored_type};
 use std::collections::BTreeMap;
@@ -37,7 +37,7 @@ struct Mapper<'a> {
 
 impl<'a> Mapper<'a> {
     fn refuse(&self, at: SpanId, message: String, help: &str) {
-        self.scope.report(Problem::new(Code::BadMapping, at, message).help(help));
+        self.scope.report(Diagnostic::new(Code::BadMapping, at, message).help(help));
     }
 
     fn entity(&self, entity: &'a Entity, decl: &TableDecl) -> Entity {

@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use super::types::contained_types;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{RustType, System, Type, TypeKind};
 
 pub(super) fn check(system: &System, scope: &GlobalScope<'_>) {
@@ -18,7 +18,7 @@ fn ordered_keys(system: &System, scope: &GlobalScope<'_>) {
     for entity in &system.entities {
         if contained_types(system, &entity.key.ty).into_iter().any(is_json) {
             let message = format!("the key of `{}` contains `Json`, which has no order", entity.name);
-            let problem = Problem::new(Code::TypeMismatch, entity.key.name.at, message);
+            let problem = Diagnostic::new(Code::TypeMismatch, entity.key.name.at, message);
             scope.report(problem.help("identify a row by a text, a number or a record, and keep the JSON in a field"));
         }
     }
@@ -29,7 +29,7 @@ fn derived_defaults(system: &System, scope: &GlobalScope<'_>) {
     let enums = system.types.iter().filter(|def| matches!(def.kind, TypeKind::Enum(_))).map(|def| &def.derives);
     for path in enums.chain(system.entities.iter().map(|entity| &entity.derives)).flatten() {
         if path.text == "Default" || path.text.ends_with("::default::Default") {
-            let problem = Problem::new(Code::TypeMismatch, path.at, "`Default` cannot be derived for an enum");
+            let problem = Diagnostic::new(Code::TypeMismatch, path.at, "`Default` cannot be derived for an enum");
             scope.report(problem.help("remove it here, and write `impl Default` after the declaration"));
         }
     }

@@ -4,7 +4,7 @@ use super::scope::{BASES, GlobalScope};
 use super::wire_names::{WireStyle, WireStyles, check_distinct_fields};
 use crate::ast::{Context, FieldDecl, PayloadDecl, RangeDecl, SealDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
 use crate::ir::{EntityId, Field, IntRange, Limit, Name, Payload, System, Type, TypeDef, TypeKind};
 use crate::source::MAX_NESTING;
@@ -79,7 +79,7 @@ fn text_length(decl: &TypeDecl, range: &RangeDecl, scope: &GlobalScope<'_>) -> O
     if length.low < 0 || !(1..=MAX_CHARACTERS).contains(&length.high) {
         let message = format!("`{}` cannot have {} to {} characters", decl.name, length.low, length.high);
         let help = format!("let the range begin at 0 or more, and end at 1 to {MAX_CHARACTERS}");
-        scope.report(Problem::new(Code::TypeMismatch, range.at, message).help(help));
+        scope.report(Diagnostic::new(Code::TypeMismatch, range.at, message).help(help));
         return None;
     }
     Some(length)
@@ -115,7 +115,7 @@ fn newtype(name: &Name, base: &TypeRef, range: Option<RangeDecl>, scope: &Global
     let base = match type_of(base, scope) {
         Some(Type::Named(_) | Type::Ref(_)) => {
             let message = format!("the newtype `{name}` wraps another declared type");
-            let problem = Problem::new(Code::TypeMismatch, name.at, message);
+            let problem = Diagnostic::new(Code::TypeMismatch, name.at, message);
             scope.report(problem.help("a newtype wraps `Bool`, `Int`, `String` or `Timestamp`"));
             Type::String
         }
@@ -149,7 +149,7 @@ fn int_range(
     } else {
         return Some(IntRange { low, high });
     };
-    scope.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+    scope.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
     None
 }
 
@@ -158,12 +158,12 @@ fn check_variants(name: &Name, variants: &[(Name, String)], whole: bool, scope: 
     for (variant, _) in variants {
         if matches!(variant.text.as_str(), "true" | "false" | "none") {
             let message = format!("`{variant}` is a value of the language, so it cannot be a variant");
-            scope.report(Problem::new(Code::ReservedName, variant.at, message).help("choose another name"));
+            scope.report(Diagnostic::new(Code::ReservedName, variant.at, message).help("choose another name"));
         }
     }
     if variants.is_empty() && whole {
         let message = format!("the enum `{name}` has no variant, so no value of it exists");
-        scope.report(Problem::new(Code::Syntax, name.at, message).help("declare a variant"));
+        scope.report(Diagnostic::new(Code::Syntax, name.at, message).help("declare a variant"));
     }
 }
 
@@ -241,7 +241,7 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
         return Some(Type::Named(scope.duration()));
     }
     if scope.entity_of_states(name).is_some() && !scope.is_poisoned(&name.text) {
-        let problem = Problem::new(Code::UnknownName, name.at, format!("only a parameter of a view can be a `{name}`"));
+        let problem = Diagnostic::new(Code::UnknownName, name.at, format!("only a parameter of a view can be a `{name}`"));
         scope.report(problem.help("declare an enum, or one command for each move"));
         return None;
     }
@@ -249,7 +249,7 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
     if let Some(advice) = foreign_words::base_type(&name.text).filter(|_| !scope.is_poisoned(&name.text))
         && let Some((right, base)) = BASES.iter().find(|(base, _)| Some(*base) == advice.replacement)
     {
-        let problem = Problem::new(Code::UnknownName, name.at, format!("no type is called `{name}`"));
+        let problem = Diagnostic::new(Code::UnknownName, name.at, format!("no type is called `{name}`"));
         scope.report(problem.help(advice.help).replacing(Some(right)));
         return Some(base.clone());
     }
@@ -267,7 +267,7 @@ pub(super) fn check_sets(system: &System, scope: &GlobalScope<'_>) {
         let Type::Set(item) = ty else { return };
         let is_base = matches!(system.underlying_type(item), Type::Bool | Type::Int | Type::String | Type::Timestamp);
         if !is_base && !matches!(system.underlying_kind(item), Some(TypeKind::Enum(_))) {
-            let problem = Problem::new(
+            let problem = Diagnostic::new(
                 Code::TypeMismatch,
                 name.at,
                 format!("the elements of the set `{name}` cannot be compared"),
@@ -319,14 +319,14 @@ fn finite(defs: &[TypeDef], scope: &GlobalScope<'_>) {
         }
         if depth[start] == Some(MAX_NESTING) {
             let message = format!("values of `{}` are nested more than {MAX_NESTING} deep", defs[start].name);
-            scope.report(Problem::new(Code::NestingTooDeep, defs[start].name.at, message));
+            scope.report(Diagnostic::new(Code::NestingTooDeep, defs[start].name.at, message));
         }
     }
 }
 
 fn report_cycle(name: &Name, scope: &GlobalScope<'_>) {
     let message = format!("`{name}` contains itself");
-    let problem = Problem::new(Code::RecursiveType, name.at, message);
+    let problem = Diagnostic::new(Code::RecursiveType, name.at, message);
     scope.report(problem.help("put a `List` in between"));
 }
 

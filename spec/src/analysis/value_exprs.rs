@@ -5,7 +5,7 @@ mod lists;
 use super::conditions::{LocalScope, Unit};
 use crate::ast::{AssignDecl, ConditionDecl, Operand, PathDecl, ValueDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Name, Path, Root, Slot, SpanId, Step, Time, Type, TypeId, TypeKind, ValueExpr};
 use crate::name_map::NameMap;
@@ -35,7 +35,7 @@ impl<'a> From<&'a Field> for TargetField<'a> {
 }
 
 impl ValueResolver<'_, '_> {
-    fn report(&self, diagnostic: Problem) {
+    fn report(&self, diagnostic: Diagnostic) {
         self.local.scope.report(diagnostic);
     }
 
@@ -74,7 +74,7 @@ impl ValueResolver<'_, '_> {
                 | Operand::Calendar(_)),
             ) => self.computed(operand, field.at, target),
             ValueDecl::Operand(Operand::Path(word)) if self.means_none(word.first(), target) => {
-                let problem = Problem::new(Code::UnknownName, word.first().at, "an absent value is `none`");
+                let problem = Diagnostic::new(Code::UnknownName, word.first().at, "an absent value is `none`");
                 self.report(problem.help("write `none`").replacing(Some("none")));
                 Some(ValueExpr::Absent)
             }
@@ -92,7 +92,7 @@ impl ValueResolver<'_, '_> {
 
     fn check_readable(&self, path: &PathDecl) -> Option<()> {
         if path.first().text == "self" && self.creates {
-            let problem = Problem::new(Code::RowMayBeAbsent, path.first().at, "there is no row yet");
+            let problem = Diagnostic::new(Code::RowMayBeAbsent, path.first().at, "there is no row yet");
             self.report(problem.help("take the value from `input`"));
             return None;
         }
@@ -108,7 +108,7 @@ impl ValueResolver<'_, '_> {
         if !fits {
             let (ty, found) = (self.local.type_name(wanted), number.unit.noun());
             let message = format!("`{}` is a `{ty}`, and this is {found}", target.name);
-            self.report(Problem::new(Code::TypeMismatch, at, message));
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message));
             return None;
         }
         self.local.agree(at, number.unit, self.local.unit(wanted))?;
@@ -116,7 +116,7 @@ impl ValueResolver<'_, '_> {
         number.expr.visit(&mut |part| tests_row |= matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
         if tests_row && number.expr.reads_elements() {
             let problem =
-                Problem::new(Code::TypeMismatch, at, "a value over a list cannot test the state of the addressed row");
+                Diagnostic::new(Code::TypeMismatch, at, "a value over a list cannot test the state of the addressed row");
             self.report(problem.help("test it in the guard, with one outcome for each case"));
             return None;
         }
@@ -127,7 +127,7 @@ impl ValueResolver<'_, '_> {
     /// Resolves a condition as a `Bool`.
     fn truth(&self, at: SpanId, decl: &ConditionDecl, target: &TargetField<'_>) -> Option<ValueExpr> {
         let refuse = |message: &str, help: &str| {
-            self.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
             None
         };
         if *target.ty != Type::Bool {
@@ -158,7 +158,7 @@ impl ValueResolver<'_, '_> {
 
     fn never_absent<T>(&self, at: SpanId, target: &TargetField<'_>) -> Option<T> {
         let message = format!("`{}` is never absent", target.name);
-        self.report(Problem::new(Code::TypeMismatch, at, message).help("give it a value"));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("give it a value"));
         None
     }
 
@@ -169,13 +169,13 @@ impl ValueResolver<'_, '_> {
             let message = format!("`{}` is a `{wanted}`, and this is a `{found}`", target.name);
             let are_integers = [ty, target.ty].into_iter().all(|ty| self.local.is_rust_integer(&self.local.unit(ty)));
             let help = if are_integers { Some(format!("convert it: `{wanted}(...)`")) } else { None };
-            self.report(Problem::new(Code::TypeMismatch, at, message).maybe_help(help));
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message).maybe_help(help));
             return None;
         }
         if optional && !target.optional && !self.local.known.is_some(&path) {
             let message = format!("`{}` is never absent, and this may be", target.name);
             let help = format!("require in the guard that it `is some`, or make it `{}: ...?`", target.name);
-            self.report(Problem::new(Code::MayBeAbsent, at, message).help(help));
+            self.report(Diagnostic::new(Code::MayBeAbsent, at, message).help(help));
             return None;
         }
         Some(ValueExpr::Path(path))
@@ -195,7 +195,7 @@ impl ValueResolver<'_, '_> {
     fn record(&self, at: SpanId, assigns: &[AssignDecl], target: &TargetField<'_>) -> Option<ValueExpr> {
         let Some((id, fields)) = self.record_type(target.ty) else {
             let message = format!("`{}` is a `{}`, not a record", target.name, self.local.type_name(target.ty));
-            self.report(Problem::new(Code::TypeMismatch, at, message));
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message));
             return None;
         };
 
@@ -223,7 +223,7 @@ impl ValueResolver<'_, '_> {
         let missing = fields.iter().zip(&values).find(|(field, value)| value.is_none() && !field.optional);
         if let Some((field, _)) = missing {
             let message = format!("`{}` lacks its field `{}`", self.local.type_name(target.ty), field.name);
-            self.report(Problem::new(Code::MissingPayload, at, message).help(format!("add `{} = ...`", field.name)));
+            self.report(Diagnostic::new(Code::MissingPayload, at, message).help(format!("add `{} = ...`", field.name)));
             return None;
         }
 
@@ -283,14 +283,14 @@ impl ValueResolver<'_, '_> {
         let Some((path, ty, optional)) = candidates.first() else {
             let message = format!("nothing here is called `{}`, which `{payload}` carries", target.name);
             let help = format!("write where it comes from: `{payload} {{ {} = ... }}`", target.name);
-            self.report(Problem::new(Code::MissingPayload, payload.at, message).help(help));
+            self.report(Diagnostic::new(Code::MissingPayload, payload.at, message).help(help));
             return None;
         };
         if let Some((_, other, _)) = candidates.iter().find(|(_, other, _)| !are_one(other, ty)) {
             let (a, b) = (self.local.type_name(ty), self.local.type_name(other));
             let message = format!("`{}` of `{payload}` could be the input's `{a}` or the row's `{b}`", target.name);
             let help = format!("write which: `{payload} {{ {0} = input.{0} }}`", target.name);
-            self.report(Problem::new(Code::AmbiguousPayload, payload.at, message).help(help));
+            self.report(Diagnostic::new(Code::AmbiguousPayload, payload.at, message).help(help));
             return None;
         }
         self.fits(path.clone(), ty, *optional, payload.at, target)

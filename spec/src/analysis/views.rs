@@ -7,7 +7,7 @@ use super::scope::GlobalScope;
 use super::wire_names::WireStyles;
 use crate::ast::{Context, ViewDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Entity, FieldId, Freshness, Name, Slot, System, View, ViewField};
 use crate::name_map::NameMap;
 
@@ -99,7 +99,7 @@ fn freshness(decl: &ViewDecl, scope: &GlobalScope<'_>) -> Freshness {
         None if !decl.whole => Freshness::ReadYourWrites,
         None => {
             let message = format!("the view `{}` does not say how soon it reflects a command", decl.name);
-            let problem = Problem::new(Code::Syntax, decl.name.at, message);
+            let problem = Diagnostic::new(Code::Syntax, decl.name.at, message);
             scope.report(problem.help("add `fresh read_your_writes;` or `fresh eventual;`"));
             Freshness::ReadYourWrites
         }

@@ -3,7 +3,7 @@
 use super::scope::GlobalScope;
 use crate::ast::WireSetting;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Field, Name, SpanId};
 use crate::name_map::NameMap;
 use crate::spelling::{camel, kebab, nearest, pascal, snake};
@@ -117,7 +117,7 @@ fn unknown_subject(words: &[Name], subject: &Name, scope: &GlobalScope<'_>) {
         None => format!("the settings are {}", SUBJECTS.map(|subject| format!("`{subject}`")).join(", ")),
     };
     let message = format!("the wire block has no setting `{subject}`");
-    scope.report(Problem::new(Code::UnknownName, at, message).help(help));
+    scope.report(Diagnostic::new(Code::UnknownName, at, message).help(help));
 }
 
 /// Reports fields of one object with equal wire names.
@@ -136,7 +136,7 @@ pub(super) fn check_distinct_wire_names<'f>(
         match seen.get(wire) {
             Some(first) if first.text != name.text => {
                 let message = format!("the {what} `{first}` and `{name}` are both `{wire}` on the wire");
-                let problem = Problem::new(Code::WireCollision, name.at, message);
+                let problem = Diagnostic::new(Code::WireCollision, name.at, message);
                 scope.report(problem.related(first.at, "the first one"));
             }
             Some(_) => {}

@@ -1,7 +1,7 @@
 //! `let` in the syntax tree. The parser has replaced each use by the expression.
 
 use super::{Attributes, ConditionDecl};
-use crate::diagnostics::{Problem, Spans};
+use crate::diagnostics::{Diagnostic, Spans};
 use crate::ir::{Name, SpanId};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -25,7 +25,7 @@ pub(crate) struct LetUse {
 
 impl LetUse {
     /// Moves each error in a copy to the use, unless the `let` itself or an earlier use has the same error.
-    pub(crate) fn relocate(uses: &[Self], problems: &mut Vec<Problem>, spans: &Spans) {
+    pub(crate) fn relocate(uses: &[Self], problems: &mut Vec<Diagnostic>, spans: &Spans) {
         let use_at = |at: SpanId| {
             let next = uses.get(uses.partition_point(|it| it.locations.end <= at))?;
             if next.locations.contains(&at) { Some(&next.name) } else { None }

@@ -1,7 +1,7 @@
 //! Diagnostics with annotated source lines, in the style of rustc.
 
 use super::excerpt::Lines;
-use crate::diagnostics::{Diagnostic, Problem, Spans};
+use crate::diagnostics::{Diagnostic, Spans};
 use crate::source::{LexError, byte_range};
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snippet};
 use std::ops::Range;
@@ -10,23 +10,16 @@ use std::ops::Range;
 ///
 /// `text` is the source text, `path` its name, and `width` the number of columns of the terminal.
 #[must_use]
-pub fn render(spans: &Spans, diagnostics: &[Diagnostic], text: &str, path: &str, colour: bool, width: usize) -> String {
-    let problems: Vec<_> = diagnostics.iter().cloned().map(Problem::of).collect();
-    render_problems(spans, &problems, text, path, colour, width)
-}
-
-/// Does the same as [`render`] for problems.
-#[must_use]
-pub fn render_problems(
+pub fn render(
     spans: &Spans,
-    problems: &[Problem],
+    diagnostics: &[Diagnostic],
     text: &str,
     path: &str,
     colour: bool,
     width: usize,
 ) -> String {
     let (renderer, lines) = (renderer(colour, width), Lines::new(text));
-    let draw = |problem: &Problem| {
+    let draw = |problem: &Diagnostic| {
         let mark = Mark::new(&lines, &byte_range(spans, problem.at), None);
         let second_location = problem.related.as_ref();
         let related = second_location.map(|(at, label)| Mark::new(&lines, &byte_range(spans, *at), Some(label)));
@@ -37,7 +30,7 @@ pub fn render_problems(
         }
         drawn(&renderer, group)
     };
-    problems.iter().map(draw).collect::<Vec<_>>().join("\n")
+    diagnostics.iter().map(draw).collect::<Vec<_>>().join("\n")
 }
 
 /// Renders the error of a text that does not consist of tokens.

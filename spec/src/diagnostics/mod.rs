@@ -4,18 +4,16 @@
 //! compiler errors about `.life` files; `render` (feature `render`) draws it like rustc.
 
 #[cfg(feature = "render")]
-pub(crate) mod annotated;
+mod annotated;
 mod edit;
 mod excerpt;
-pub(crate) mod plain;
-pub(crate) mod problem;
+mod plain;
 
 #[cfg(feature = "render")]
 pub use annotated::{render, render_lex_error};
 pub use edit::Edit;
 pub(crate) use edit::TokenEdge;
 pub use plain::{render_plain, render_plain_lex_error};
-pub(crate) use problem::{Problem, ProblemCode};
 
 pub use crate::spans::Spans;
 
@@ -42,37 +40,41 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     /// Creates a diagnostic without help.
-    #[must_use]
-    pub fn new(code: Code, at: SpanId, message: impl Into<String>) -> Self {
+    pub(crate) fn new(code: Code, at: SpanId, message: impl Into<String>) -> Self {
         Self { code, at, message: message.into(), help: None, related: None, fix: Vec::new() }
     }
 
     /// Adds the remedy.
-    #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = Some(help.into());
-        self
+    pub(crate) fn help(self, help: impl Into<String>) -> Self {
+        self.maybe_help(Some(help.into()))
     }
 
     /// Adds the remedy if there is one.
-    #[must_use]
-    pub fn maybe_help(mut self, help: Option<String>) -> Self {
-        self.help = help;
-        self
+    pub(crate) fn maybe_help(self, help: Option<String>) -> Self {
+        Self { help, ..self }
+    }
+
+    /// Adds the edits that apply the help.
+    pub(crate) fn fix(self, fix: Vec<Edit>) -> Self {
+        Self { fix, ..self }
+    }
+
+    /// Adds the fix that replaces the wrong token, if there is a replacement.
+    pub(crate) fn replacing(self, replacement: Option<&str>) -> Self {
+        let edits = replacement.map(|text| Edit::replace(self.at, self.at, text));
+        self.fix(Vec::from_iter(edits))
     }
 
     /// Adds a second location.
-    #[must_use]
-    pub fn related(mut self, at: SpanId, label: impl Into<String>) -> Self {
-        self.related = Some((at, label.into()));
-        self
+    pub(crate) fn related(self, at: SpanId, label: impl Into<String>) -> Self {
+        Self { related: Some((at, label.into())), ..self }
     }
 }
 
 /// Collects diagnostics. Dropping a sink without reading it is a bug and panics.
 #[derive(Debug, Default)]
 pub struct Sink {
-    problems: RefCell<Vec<Problem>>,
+    problems: RefCell<Vec<Diagnostic>>,
     looked: Cell<bool>,
     ignores_lints: bool,
 }
@@ -87,12 +89,7 @@ impl Sink {
         self.ignores_lints
     }
 
-    /// Adds a diagnostic.
-    pub fn report(&self, diagnostic: Diagnostic) {
-        self.add(Problem::of(diagnostic));
-    }
-
-    pub(crate) fn add(&self, problem: Problem) {
+    pub(crate) fn add(&self, problem: Diagnostic) {
         self.problems.borrow_mut().push(problem);
     }
 
@@ -103,12 +100,7 @@ impl Sink {
     }
 
     /// Returns the diagnostics in the order in which they were reported.
-    #[must_use]
-    pub fn into_diagnostics(self) -> Vec<Diagnostic> {
-        self.into_problems().iter().map(Problem::released).collect()
-    }
-
-    pub(crate) fn into_problems(self) -> Vec<Problem> {
+    pub(crate) fn into_diagnostics(self) -> Vec<Diagnostic> {
         self.looked.set(true);
         self.problems.take()
     }

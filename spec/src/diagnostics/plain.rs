@@ -1,7 +1,7 @@
 //! Diagnostics as plain text, for errors in `.life` files: rustc cannot show lines of a file that it does not compile.
 
 use super::excerpt::{Excerpt, Lines};
-use crate::diagnostics::{Diagnostic, Problem, Spans};
+use crate::diagnostics::{Diagnostic, Spans};
 use crate::source::{LexError, byte_range};
 use std::fmt::Write as _;
 
@@ -10,13 +10,7 @@ const AROUND: usize = 80;
 
 /// Renders message, help, location and the source line with a caret: the text of a compiler error.
 #[must_use]
-pub fn render_plain(diagnostic: &Diagnostic, spans: &Spans, text: &str, path: &str) -> String {
-    render_plain_problem(&Problem::of(diagnostic.clone()), spans, text, path)
-}
-
-/// Does the same as [`render_plain`] for a problem.
-#[must_use]
-pub fn render_plain_problem(problem: &Problem, spans: &Spans, text: &str, path: &str) -> String {
+pub fn render_plain(problem: &Diagnostic, spans: &Spans, text: &str, path: &str) -> String {
     let lines = Lines::new(text);
     let mut head = format!("{} [{}]", problem.message, problem.code);
     // Writing to a string cannot fail.

@@ -11,6 +11,7 @@ mod mermaid;
 mod svg;
 pub(crate) mod transitions;
 
+pub use transitions::transition_label;
 pub use markdown::table;
 
 pub use diagram::{AnyState, Diagram, Edge, Node, NodeKind, Taker};

@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::rust_types::rust_path;
 use crate::ast::{Allow, Attributes, SealDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, SpanId};
 use proc_macro2::Delimiter;
 use std::cell::Cell;
@@ -30,11 +30,11 @@ impl RustAttributes {
     /// Reports the attributes that are left.
     pub(super) fn refuse(self, cursor: &Cursor<'_>) {
         if let Some((at, _)) = self.sealed {
-            let problem = Problem::new(Code::Syntax, at, "only a machine can be sealed");
+            let problem = Diagnostic::new(Code::Syntax, at, "only a machine can be sealed");
             cursor.parser().sink.add(problem.help("put the attribute before `machine`, or remove it"));
         }
         if let Some(path) = self.derives.first() {
-            let problem = Problem::new(Code::Syntax, path.at, "`derive` is not allowed here");
+            let problem = Diagnostic::new(Code::Syntax, path.at, "`derive` is not allowed here");
             let help = "put it before an enum, record, event, error, command, entity, machine, or newtype without a \
                 range; for other types, implement the trait by hand";
             cursor.parser().sink.add(problem.help(help));
@@ -55,7 +55,7 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
     let mut rust = RustAttributes::default();
     while let Some(at) = cursor.take_punct("#") {
         if cursor.take_punct("!").is_some() {
-            let problem = Problem::new(Code::Syntax, at, "inner documentation is not allowed here");
+            let problem = Diagnostic::new(Code::Syntax, at, "inner documentation is not allowed here");
             return Err(problem.help("write `///` before the thing itself").into());
         }
         let group = cursor.group(Delimiter::Bracket, "`[` of an attribute")?;
@@ -70,7 +70,7 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
         } else if let Some(at) = inside.take_word("no_bare_moves") {
             // The old version of a migration may have it.
             if !cursor.parser().sink.ignores_lints() {
-                let problem = Problem::new(Code::Syntax, at, "there are no bare moves any more");
+                let problem = Diagnostic::new(Code::Syntax, at, "there are no bare moves any more");
                 cursor.parser().sink.add(problem.help("remove the attribute"));
             }
         } else if let Some(at) = inside.take_word("sealed") {

@@ -8,7 +8,7 @@ use super::token::{End, with_self_as, words_in};
 use super::{Parsed, Parser, condition};
 use crate::ast::{Attributes, ConditionDecl, FieldDecl, LetDecl, LetUse, Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::Name;
 use crate::name_map::{NameMap, NameSet};
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
@@ -71,7 +71,7 @@ impl Bindings {
 }
 
 fn taken(name: &Name, first: &Name, owner: &str) -> Parsed<()> {
-    let problem = Problem::new(Code::DuplicateName, name.at, format!("`{name}` is already the name of {owner}"));
+    let problem = Diagnostic::new(Code::DuplicateName, name.at, format!("`{name}` is already the name of {owner}"));
     Err(problem.related(first.at, "the first one").help("choose another name").into())
 }
 
@@ -97,7 +97,7 @@ pub(super) fn let_(cursor: &mut Cursor<'_>, attributes: Attributes, inputs: &[Fi
     cursor.finish()?;
     if bindings.expanded_tokens.get() > MAX_TOKENS {
         let message = format!("`{name}` has more than {MAX_TOKENS} tokens when the names in it are written out");
-        return Err(Problem::new(Code::NestingTooDeep, name.at, message).help("keep a part of it in a field").into());
+        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("keep a part of it in a field").into());
     }
 
     let text = source_text(&tokens).unwrap_or_else(|| TokenStream::from_iter(tokens.clone()).to_string());
@@ -113,7 +113,7 @@ fn check_name(name: &Name, inputs: &[FieldDecl]) -> Parsed<()> {
         return taken(name, &input.name, "an input");
     }
     if name.text.starts_with(char::is_uppercase) || is_reserved(&name.text) {
-        let problem = Problem::new(Code::ReservedName, name.at, format!("no `let` can be called `{name}`"));
+        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("no `let` can be called `{name}`"));
         return Err(problem.help("choose a name in lower case that is not a keyword of conditions").into());
     }
     Ok(())
@@ -144,7 +144,7 @@ pub(super) fn end_command(parser: &Parser<'_>, is_whole: bool) {
     for binding in parser.bindings.declared.take().things() {
         let name = &binding.name;
         if is_whole && !binding.is_used.get() {
-            let problem = Problem::new(Code::Syntax, name.at, format!("nothing below this `let` uses `{name}`"));
+            let problem = Diagnostic::new(Code::Syntax, name.at, format!("nothing below this `let` uses `{name}`"));
             parser.sink.add(problem.help("remove it, or move it above its first use"));
         }
     }
@@ -202,7 +202,7 @@ pub(super) fn expand_operand(parser: &Parser<'_>, name: &Name) -> Parsed<Option<
         None => Ok(None),
         Some(ConditionDecl::Operand(operand)) => Ok(Some(operand)),
         Some(_) => {
-            let problem = Problem::new(Code::TypeMismatch, name.at, format!("`{name}` is a condition, not a value"));
+            let problem = Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is a condition, not a value"));
             Err(problem.help("combine it with `&&`, `||` or `!`").into())
         }
     }
@@ -228,7 +228,7 @@ pub(super) fn take_operand(cursor: &mut Cursor<'_>) -> Parsed<Option<Operand>> {
 fn field_of(value: Operand, field: Name) -> Parsed<Operand> {
     let Operand::Path(mut path) = value else {
         let message = format!("`{field}` cannot be read from a value that is computed or built");
-        return Err(Problem::new(Code::TypeMismatch, field.at, message)
+        return Err(Diagnostic::new(Code::TypeMismatch, field.at, message)
             .help("give the part a `let` of its own")
             .into());
     };
@@ -243,7 +243,7 @@ pub(super) fn take_path(cursor: &mut Cursor<'_>) -> Parsed<Option<PathDecl>> {
     if let Some(Operand::Path(path)) = take_operand(cursor)? {
         return Ok(Some(path));
     }
-    let problem = Problem::new(Code::TypeMismatch, at, format!("`{}` is computed or built", binding.name));
+    let problem = Diagnostic::new(Code::TypeMismatch, at, format!("`{}` is computed or built", binding.name));
     Err(problem.help("name an input or a field here").into())
 }
 
@@ -256,6 +256,6 @@ pub(super) fn take_row(cursor: &mut Cursor<'_>) -> Parsed<Option<(Name, Operand)
     {
         return Ok(Some((entity.clone(), *key)));
     }
-    let problem = Problem::new(Code::TypeMismatch, at, "this is a value, and `also` changes a row");
+    let problem = Diagnostic::new(Code::TypeMismatch, at, "this is a value, and `also` changes a row");
     Err(problem.help(format!("name the row by its key: `also Entity[{}]`", binding.name)).into())
 }

@@ -10,7 +10,7 @@ use crate::ast::{
     PathDecl, TargetDecl, ValueDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{ListEdit, Name, Role, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -76,7 +76,7 @@ pub(super) fn by(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Vec<Name>> {
     let Some(at) = ["||", "|"].into_iter().find_map(|separator| cursor.take_punct(separator)) else {
         return Ok(actors);
     };
-    Err(Problem::new(Code::Syntax, at, "commas separate the actors after `by`").help("write `,`").into())
+    Err(Diagnostic::new(Code::Syntax, at, "commas separate the actors after `by`").help("write `,`").into())
 }
 
 /// `due instant` or `due instant when condition`, if it is next.

@@ -8,7 +8,7 @@ use super::recovery::is_punct;
 use super::{Parsed, bindings, command, entity, methods, operand};
 use crate::ast::{ConditionDecl, FromStates, Operand, PathDecl, Quantifier};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -30,7 +30,7 @@ pub(super) fn condition(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
         }
         let conclusion = disjunction(cursor)?;
         if cursor.peek_word("implies") {
-            let problem = Problem::new(Code::Syntax, cursor.location(), "a second `implies` needs parentheses");
+            let problem = Diagnostic::new(Code::Syntax, cursor.location(), "a second `implies` needs parentheses");
             return Err(problem.help("write `a implies (b implies c)` or `(a implies b) implies c`").into());
         }
         Ok(ConditionDecl::Implies(Box::new(premise), Box::new(conclusion)))
@@ -83,8 +83,8 @@ fn negation(cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     }
 }
 
-fn compared_conditions(at: SpanId) -> Problem {
-    let problem = Problem::new(Code::Syntax, at, "a condition cannot be compared");
+fn compared_conditions(at: SpanId) -> Diagnostic {
+    let problem = Diagnostic::new(Code::Syntax, at, "a condition cannot be compared");
     problem.help("for `a == b`, write `(a implies b) && (b implies a)`")
 }
 
@@ -177,7 +177,7 @@ fn collection(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
 /// Refuses a list where only an entity can stand.
 pub(super) fn entity_only(collection: &PathDecl) -> Parsed<Name> {
     collection.bare().cloned().ok_or_else(|| {
-        let problem = Problem::new(Code::Syntax, collection.first().at, "expected an entity, found a value");
+        let problem = Diagnostic::new(Code::Syntax, collection.first().at, "expected an entity, found a value");
         problem.help(format!("select the rows by their keys: `x in Entity: x.key in {collection}`")).into()
     })
 }
@@ -288,7 +288,7 @@ fn basis_is_gone(row: &Name, at: SpanId) -> Parsed<ConditionDecl> {
     if row.text == "basis" {
         return Ok(ConditionDecl::Gone(at));
     }
-    let problem = Problem::new(Code::Syntax, at, format!("`{row} is gone` is not a condition"));
+    let problem = Diagnostic::new(Code::Syntax, at, format!("`{row} is gone` is not a condition"));
     Err(Box::new(problem.help("only `basis is gone` is one")))
 }
 

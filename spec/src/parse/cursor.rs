@@ -3,7 +3,7 @@
 use super::token::{End, describe, start_span, words_in};
 use super::{Parsed, Parser};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::foreign_words;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameSet;
@@ -165,7 +165,7 @@ impl<'a> Cursor<'a> {
 
     /// The error "expected X, found Y" at the next token. If the found word resembles a word in backquotes in `what`,
     /// the error suggests that word.
-    pub(super) fn expected(&self, what: &str) -> Problem {
+    pub(super) fn expected(&self, what: &str) -> Diagnostic {
         let (found, at) = match self.peek() {
             Some(TokenTree::Punct(_)) => self.joint_punct(),
             Some(token) => (describe(token), self.location()),
@@ -173,7 +173,7 @@ impl<'a> Cursor<'a> {
         };
         let word = self.peek_any_word().unwrap_or_default();
         let words = what.split('`').skip(1).step_by(2).filter(|word| word.starts_with(char::is_alphabetic));
-        let problem = Problem::new(Code::Syntax, at, format!("expected {what}, found {found}"));
+        let problem = Diagnostic::new(Code::Syntax, at, format!("expected {what}, found {found}"));
 
         // A word of another language comes first: `not` resembles `none`, and means the opposite. The parser reads such a
         // word wherever its replacement fits, so there is no fix here.
@@ -252,7 +252,7 @@ impl<'a> Cursor<'a> {
         let name = self.any_name(what)?;
         if matches!(name.text.as_str(), "self" | "Self" | "super" | "crate" | "_") {
             let message = format!("expected {what}, and `{name}` is reserved in Rust");
-            return Err(Problem::new(Code::ReservedName, name.at, message).help("choose another name").into());
+            return Err(Diagnostic::new(Code::ReservedName, name.at, message).help("choose another name").into());
         }
         Ok(name)
     }

@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, Parser, condition, table, types};
 use crate::ast::{Attributes, ClaimDecl, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::foreign_words;
 use crate::ir::Name;
 use crate::spelling::nearest;
@@ -48,7 +48,7 @@ pub(super) fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed
         let mut key = types::field(cursor)?;
         key.attributes = attributes;
         if let Some(first) = &entity.key {
-            let problem = Problem::new(Code::DuplicateName, at, "an entity has one key")
+            let problem = Diagnostic::new(Code::DuplicateName, at, "an entity has one key")
                 .help("a key of several values is a record: `record Id { a: Int, b: Int }` and `key id: Id;`");
             return Err(problem.related(first.name.at, "the first one").into());
         }
@@ -68,11 +68,11 @@ pub(super) fn member(cursor: &mut Cursor<'_>, entity: &mut EntityDecl) -> Parsed
     } else if cursor.peek_word("resettable") && !cursor.is_followed_by(':') {
         let at = cursor.word("resettable")?;
         if let Some(first) = entity.resettable.replace(ClaimDecl { at, within: super::rule::within(cursor)? }) {
-            let problem = Problem::new(Code::DuplicateName, at, "a second `resettable` of one entity");
+            let problem = Diagnostic::new(Code::DuplicateName, at, "a second `resettable` of one entity");
             return Err(problem.related(first.at, "the first one").into());
         }
     } else if ["timer", "timeout", "after"].iter().any(|word| cursor.peek_word(word)) && !cursor.is_followed_by(':') {
-        let problem = Problem::new(Code::Syntax, cursor.location(), "an entity declares no timers");
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "an entity declares no timers");
         return Err(problem.help(foreign_words::TIMER).into());
     } else {
         let near =

@@ -6,7 +6,7 @@
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::ir::SpanId;
 use proc_macro2::{Delimiter, Group, TokenTree};
 
@@ -14,7 +14,7 @@ impl Parser<'_> {
     /// Reports text that is read as if it had been edited. The node that contains it stays whole.
     pub(super) fn correct(&self, at: SpanId, message: impl Into<String>, right: &str, edits: Vec<Edit>) {
         self.corrections.set(self.corrections.get() + 1);
-        self.sink.add(Problem::new(Code::Syntax, at, message).help(format!("write `{right}`")).fix(edits));
+        self.sink.add(Diagnostic::new(Code::Syntax, at, message).help(format!("write `{right}`")).fix(edits));
     }
 
     /// Does the same for a spelling of Rust, which is no error in a machine.

@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::{Parsed, rule};
 use crate::ast::{Attributes, ClaimDecl, Context, EffectDecl, PayloadDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, SpanId};
 use proc_macro2::TokenTree;
 
@@ -27,8 +27,8 @@ pub(super) fn rejection(at: SpanId) -> EffectDecl {
 }
 
 /// The error for the word in any other place.
-pub(super) fn misplaced(at: SpanId) -> Problem {
-    Problem::new(Code::BadEffect, at, "`impossible` must be alone after `=>`")
+pub(super) fn misplaced(at: SpanId) -> Diagnostic {
+    Diagnostic::new(Code::BadEffect, at, "`impossible` must be alone after `=>`")
         .help("write `name when ... => impossible;`: such an outcome changes nothing")
 }
 

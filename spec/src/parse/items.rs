@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, bound, command, entity, literal, rule, rust_types, table, types, unknown_word, view, wire};
 use crate::ast::{ActorDecl, Attributes, Context, FieldDecl, SuppliedDecl, TypeDeclKind};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::foreign_words;
 use crate::ir::RuleKind;
 use crate::spelling::nearest;
@@ -111,7 +111,7 @@ pub(super) fn item(cursor: &mut Cursor<'_>, context: &mut Context) -> Parsed<()>
                 "timer" | "timeout" | "after" => foreign_words::TIMER,
                 _ => return Err(unknown_word(&word, at, message, "items", &ALL).into()),
             };
-            return Err(Problem::new(Code::Syntax, at, message).help(help).into());
+            return Err(Diagnostic::new(Code::Syntax, at, message).help(help).into());
         }
     }
 

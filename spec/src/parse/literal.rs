@@ -5,10 +5,9 @@ use super::cursor::Cursor;
 use super::{Parsed, operand};
 use crate::ast::{ArithmeticDecl, Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem, Sink};
+use crate::diagnostics::{Edit, Diagnostic, Sink};
 use crate::foreign_words::time_unit;
-use crate::internal::rust_integer_range;
-use crate::ir::{Arithmetic, Name, SpanId};
+use crate::ir::{rust_integer_range, Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use selvedge_instant::millis::{LONGEST, UNITS};
 
@@ -43,7 +42,7 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     let name = cursor.name("a constant")?;
     if name.text.starts_with(|letter: char| !letter.is_uppercase()) {
         let message = format!("the constant `{name}` does not begin with a capital letter");
-        let problem = Problem::new(Code::ReservedName, name.at, message);
+        let problem = Diagnostic::new(Code::ReservedName, name.at, message);
         return Err(problem.help("write it in capitals: the words of the language are in lower case").into());
     }
     let has_type = cursor.parser().is_machine.get() && cursor.take_punct(":").is_some();
@@ -64,7 +63,7 @@ pub(super) fn const_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<
     }
     if count_values(&value)? > MAX_VALUES {
         let message = format!("the constant `{name}` has more than {MAX_VALUES} values");
-        return Err(Problem::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
+        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("split it up").into());
     }
 
     cursor.parser().constants.borrow_mut().or_insert(name.as_str(), (value.clone(), name.at));
@@ -87,7 +86,7 @@ fn check_type(ty: &Name, value: &Operand) -> Parsed<()> {
     if fits {
         return Ok(());
     }
-    let problem = Problem::new(Code::TypeMismatch, ty.at, format!("`{value}` is no `{ty}`"));
+    let problem = Diagnostic::new(Code::TypeMismatch, ty.at, format!("`{value}` is no `{ty}`"));
     Err(problem.help("correct the value, or remove the type: a constant is checked where it is used").into())
 }
 
@@ -105,7 +104,7 @@ fn evaluate(value: &Operand, sink: &Sink) -> Parsed<LiteralDecl> {
         }
         _ => None,
     };
-    let problem = || Problem::new(Code::TypeMismatch, value.location(), format!("`{value}` is not a constant"));
+    let problem = || Diagnostic::new(Code::TypeMismatch, value.location(), format!("`{value}` is not a constant"));
     result.ok_or_else(|| problem().help("compute it from literals and the constants above, within 64 bits").into())
 }
 
@@ -125,7 +124,7 @@ fn refuse_negative_dividend(decl: &ArithmeticDecl, left: &LiteralDecl, right: &L
         decl.as_method("div_euclid", "rem_euclid"),
         if matches!(left, LiteralDecl::Duration(_)) { "ms" } else { "" }
     );
-    Err(Problem::new(Code::TwoReadings, decl.at, message).help(help).into())
+    Err(Diagnostic::new(Code::TwoReadings, decl.at, message).help(help).into())
 }
 
 fn apply(operator: Arithmetic, left: &LiteralDecl, right: &LiteralDecl) -> Option<LiteralDecl> {
@@ -155,7 +154,7 @@ fn count_values(value: &Operand) -> Parsed<usize> {
             Ok(1 + values.map(count_values).sum::<Parsed<usize>>()?)
         }
         other => {
-            let problem = Problem::new(Code::TypeMismatch, other.location(), format!("`{other}` is not a constant"));
+            let problem = Diagnostic::new(Code::TypeMismatch, other.location(), format!("`{other}` is not a constant"));
             Err(problem.help("write a value").into())
         }
     }
@@ -212,7 +211,7 @@ fn take_constant<T>(cursor: &mut Cursor<'_>, accept: impl FnOnce(&Operand) -> Op
 pub(super) fn integer(cursor: &mut Cursor<'_>) -> Parsed<Option<(SpanId, i64)>> {
     match quantity(cursor)? {
         Some(Quantity { at, is_duration: true, .. }) => {
-            Err(Problem::new(Code::Syntax, at, "expected an integer, found a duration").into())
+            Err(Diagnostic::new(Code::Syntax, at, "expected an integer, found a duration").into())
         }
         found => Ok(found.map(|found| (found.at, found.value))),
     }
@@ -247,7 +246,7 @@ pub(super) fn quantity(cursor: &mut Cursor<'_>) -> Parsed<Option<Quantity>> {
         duration(cursor, &text, unit)?
     } else {
         let message = format!("`{text}` does not fit: integers have 64 bits with a sign");
-        text.parse().map_err(|_| Problem::new(Code::Syntax, at, message))?
+        text.parse().map_err(|_| Diagnostic::new(Code::Syntax, at, message))?
     };
     cursor.next();
 
@@ -303,6 +302,6 @@ fn duration(cursor: &Cursor<'_>, digits: &str, unit: &str) -> Parsed<i64> {
     let millis = digits.parse().ok().and_then(|count: i64| count.checked_mul(length));
     millis.filter(|millis| (-LONGEST..=LONGEST).contains(millis)).ok_or_else(|| {
         let message = format!("`{digits}{unit}` does not fit: durations have at most 10,000 years");
-        Problem::new(Code::Syntax, cursor.location(), message).into()
+        Diagnostic::new(Code::Syntax, cursor.location(), message).into()
     })
 }

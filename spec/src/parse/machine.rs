@@ -21,7 +21,7 @@ use super::transition::{refuse_dropped_inputs, refuse_unwritten_fields, transiti
 use super::{Parsed, Parser, bindings, command, entity, outside, types};
 use crate::ast::{AssignDecl, Attributes, Context, EntityDecl, FieldDecl, LetDecl, MachineDecl, SealDecl, ValueDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::spelling::snake;
 use parts::{Parts, after_attributes};
 use proc_macro2::Delimiter;
@@ -133,7 +133,7 @@ fn state_with_fields(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, seal: &mu
     let name = state.name.clone();
     entity.states.push(state);
     if cursor.peek_group(Delimiter::Parenthesis) {
-        let problem = Problem::new(Code::Syntax, cursor.location(), "the fields of a state have names");
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "the fields of a state have names");
         return Err(problem.help(format!("write them in braces, as in `{name} {{ value: u8 }}`")).into());
     }
 
@@ -152,7 +152,7 @@ fn state_with_fields(cursor: &mut Cursor<'_>, entity: &mut EntityDecl, seal: &mu
 
 fn keep_one_initial_state(entity: &mut EntityDecl, parser: &Parser<'_>) {
     for state in entity.states.iter_mut().filter(|state| state.is_initial).skip(1) {
-        let problem = Problem::new(Code::Syntax, state.name.at, "a machine has one initial state");
+        let problem = Diagnostic::new(Code::Syntax, state.name.at, "a machine has one initial state");
         parser.sink.add(problem.help("remove this `initial`, and add a transition to the state"));
         state.is_initial = false;
     }
@@ -165,7 +165,7 @@ fn refuse_states_as_types(entity: &mut EntityDecl, parser: &Parser<'_>) {
         let is_state =
             entity.states.iter().any(|state| state.name.text == ty) && !parser.type_names.borrow().contains(&ty);
         if is_state {
-            let problem = Problem::new(Code::Syntax, field.name.at, format!("`{ty}` is a state, and no type"));
+            let problem = Diagnostic::new(Code::Syntax, field.name.at, format!("`{ty}` is a state, and no type"));
             parser.sink.add(problem.help(format!("for a transition that stays there, write `{}(): {ty}`", field.name)));
         }
         !is_state

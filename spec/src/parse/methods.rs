@@ -8,9 +8,8 @@ use super::operand::{
 use super::{Parsed, unknown_word};
 use crate::ast::{ArithmeticDecl, LimitedDecl, LiteralDecl, Operand, Overflow};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::is_narrowed_integer;
-use crate::ir::{Arithmetic, Name, SpanId};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{is_narrowed_integer, Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Ident, TokenTree};
 
 const METHODS: [(&str, Arithmetic, Option<Overflow>); 8] = [
@@ -127,7 +126,7 @@ fn absolute(at: SpanId, value: Operand) -> Parsed<Operand> {
 fn check_repeatable(at: SpanId, value: &Operand) -> Parsed<()> {
     if value.has_aggregate() || 2 * value.operators() > MAX_OPERATORS {
         let problem =
-            Problem::new(Code::NestingTooDeep, at, "this method takes no count, no sum and no value this long");
+            Diagnostic::new(Code::NestingTooDeep, at, "this method takes no count, no sum and no value this long");
         return Err(problem.help("write two cases, one for each sign").into());
     }
     Ok(())

@@ -51,7 +51,7 @@ mod wire;
 
 use crate::ast::{Context, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Problem, Sink, Spans};
+use crate::diagnostics::{Diagnostic, Sink, Spans};
 use crate::ir::{Name, SpanId};
 use crate::name_map::{NameMap, NameSet};
 use crate::source::MAX_NESTING;
@@ -64,7 +64,7 @@ use std::cell::{Cell, RefCell};
 pub(crate) use token::with_self_as;
 
 /// The result of a parsing function: the syntax node, or the first error in it.
-type Parsed<T> = Result<T, Box<Problem>>;
+type Parsed<T> = Result<T, Box<Diagnostic>>;
 
 /// State shared by all parsing functions.
 struct Parser<'a> {
@@ -161,9 +161,9 @@ pub(crate) fn parse(tokens: TokenStream, spans: &Spans, sink: &Sink) -> Option<(
     Some((context, parser.skipped_words.into_inner()))
 }
 
-fn nested_too_deep(at: SpanId) -> Problem {
+fn nested_too_deep(at: SpanId) -> Diagnostic {
     let message = format!("nested more than {MAX_NESTING} deep");
-    Problem::new(Code::NestingTooDeep, at, message).help("split it up")
+    Diagnostic::new(Code::NestingTooDeep, at, message).help("split it up")
 }
 
 /// The first bracket beyond the nesting limit. Uses an explicit stack, so that deep input cannot overflow the call stack.
@@ -187,7 +187,7 @@ fn first_too_deep(tokens: &TokenStream) -> Option<Span> {
 }
 
 /// The error for a word where one of `known` is expected.
-fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&str]) -> Problem {
+fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&str]) -> Diagnostic {
     let near = nearest(word, known.iter().copied());
     let help = near.map_or_else(
         || {
@@ -196,7 +196,7 @@ fn unknown_word(word: &str, at: SpanId, message: String, what: &str, known: &[&s
         },
         |near| format!("did you mean `{near}`?"),
     );
-    Problem::new(Code::Syntax, at, message).help(help).replacing(near)
+    Diagnostic::new(Code::Syntax, at, message).help(help).replacing(near)
 }
 
 /// `context name @ "version" { items }` or `machine Name @ "version" { parts }`
@@ -250,7 +250,7 @@ fn context(cursor: &mut Cursor<'_>) -> Parsed<Context> {
     context.let_uses = parser.bindings.uses.take();
     // Text after the context is an error of its own. The context stays valid.
     if !cursor.is_empty() {
-        let problem = Problem::new(Code::Syntax, cursor.location(), "this follows the end of the context");
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "this follows the end of the context");
         parser.sink.add(problem.help("one declaration holds one context"));
     }
     Ok(context)

@@ -8,7 +8,7 @@ use crate::ast::{
     Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, LiteralDecl, Operand, PathDecl, RecordDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::ir::{Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Group, TokenTree};
 
@@ -75,8 +75,8 @@ fn take_operator(
     Ok(found)
 }
 
-pub(super) fn too_many_operators(at: SpanId) -> Problem {
-    Problem::new(Code::NestingTooDeep, at, format!("more than {MAX_OPERATORS} operators in one value"))
+pub(super) fn too_many_operators(at: SpanId) -> Diagnostic {
+    Diagnostic::new(Code::NestingTooDeep, at, format!("more than {MAX_OPERATORS} operators in one value"))
         .help("split it up")
 }
 
@@ -109,7 +109,7 @@ fn with_methods(cursor: &mut Cursor<'_>) -> Parsed<Operand> {
     let has_minus = cursor.peek().is_some_and(|token| is_punct(token, '-'));
     let mut value = primary(cursor, at)?;
     if has_minus && cursor.peek_method() {
-        let problem = Problem::new(Code::Syntax, at, "in Rust, this minus would apply to the result of the method");
+        let problem = Diagnostic::new(Code::Syntax, at, "in Rust, this minus would apply to the result of the method");
         return Err(problem
             .help(format!("write `({value})` to negate the number, or subtract the result from 0"))
             .into());
@@ -268,7 +268,7 @@ fn call(cursor: &mut Cursor<'_>, at: SpanId) -> Parsed<Operand> {
                 let message = format!("`{name}` is not a function of two values");
                 if name.text == "clamp" {
                     let help = "`clamp` is a method: write `x.clamp(low, high)`";
-                    return Err(Problem::new(Code::Syntax, name.at, message).help(help).into());
+                    return Err(Diagnostic::new(Code::Syntax, name.at, message).help(help).into());
                 }
                 return Err(
                     unknown_word(&name.text, name.at, message, "functions", &["min", "max", "months", "next"]).into()
@@ -359,8 +359,8 @@ pub(super) fn path(cursor: &mut Cursor<'_>) -> Parsed<PathDecl> {
     Ok(PathDecl { key, names, qualifier })
 }
 
-fn no_index(at: SpanId) -> Problem {
-    let problem = Problem::new(Code::Syntax, at, "a list has no index");
+fn no_index(at: SpanId) -> Diagnostic {
+    let problem = Diagnostic::new(Code::Syntax, at, "a list has no index");
     problem.help("test its head with `first x in list: ...`, or keep the element in a field")
 }
 

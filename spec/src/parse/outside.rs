@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, impossible, items};
 use crate::ast::{Context, OutsideItems};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::Boundary;
 use proc_macro2::Delimiter;
 
@@ -63,7 +63,7 @@ pub(super) fn all_items<'a>(cursor: &Cursor<'a>, items: Vec<Cursor<'a>>, context
             None => one_item(item, context),
             Some(word) => {
                 let message = format!("an `outside` block cannot contain `{word}`");
-                let problem = Problem::new(Code::CrossesBoundary, item.location(), message);
+                let problem = Diagnostic::new(Code::CrossesBoundary, item.location(), message);
                 parser.recover::<()>(&item, Err(problem.help("move the item out of the block").into()));
             }
         }
@@ -80,7 +80,7 @@ pub(super) fn one_item(mut item: Cursor<'_>, context: &mut Context) {
 /// `outside name { items }`. Returns the items, which are parsed later.
 fn outside<'a>(cursor: &mut Cursor<'a>) -> Parsed<Vec<Cursor<'a>>> {
     if let Some(allow) = attributes(cursor)?.allows.first() {
-        let problem = Problem::new(Code::UnknownLint, allow.code.at, "a whole block cannot allow a lint");
+        let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "a whole block cannot allow a lint");
         cursor.parser().sink.add(problem.help("put the attribute before an item of the block"));
     }
     cursor.word("outside")?;

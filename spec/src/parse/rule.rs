@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::{Parsed, condition, operand};
 use crate::ast::{Attributes, ConditionDecl, FairDecl, Quantifier, RuleBodyDecl, RuleDecl, RunDecl, StepDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{ListQuery, Name, RuleKind, RuleOrigin, SpanId};
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -71,7 +71,7 @@ fn every(cursor: &mut Cursor<'_>) -> Parsed<RuleDecl> {
         "state" => RuleBodyDecl::EveryState,
         _ => {
             let message = format!("`every {what}` is not a rule");
-            let problem = Problem::new(Code::Syntax, what.at, message);
+            let problem = Diagnostic::new(Code::Syntax, what.at, message);
             return Err(problem.help("write `every outcome`, `every move` or `every state`").into());
         }
     };
@@ -161,12 +161,12 @@ fn temporal(cursor: &mut Cursor<'_>) -> Parsed<RunDecl> {
     }
     cursor.word("to")?;
     if left.forever || !matches!(left.premises[..], [] | [(None, _)]) {
-        let problem = Problem::new(Code::Syntax, at, "this is not allowed before `leads to`");
+        let problem = Diagnostic::new(Code::Syntax, at, "this is not allowed before `leads to`");
         return Err(problem.help("write a condition, or `(a leads to b)` of two conditions").into());
     }
     let mut run = side(cursor)?;
     if cursor.peek_word("leads") {
-        let problem = Problem::new(Code::Syntax, cursor.location(), "a second `leads to` needs parentheses");
+        let problem = Diagnostic::new(Code::Syntax, cursor.location(), "a second `leads to` needs parentheses");
         return Err(problem.help("for a sequence, write two rules: `a leads to b` and `b leads to c`").into());
     }
     run.premises.insert(0, (left.premises.pop().map(|(_, trigger)| trigger), left.goal));
@@ -191,8 +191,8 @@ pub(super) fn has_leads_to(tokens: &[TokenTree]) -> bool {
         .any(|pair| matches!(pair, [TokenTree::Ident(a), TokenTree::Ident(b)] if a == "leads" && b == "to"))
 }
 
-fn leads_to_of_some_row(at: SpanId, row: &Name) -> Problem {
+fn leads_to_of_some_row(at: SpanId, row: &Name) -> Diagnostic {
     let message = "`leads to` applies to all rows, or to the whole world";
-    Problem::new(Code::Syntax, at, message)
+    Diagnostic::new(Code::Syntax, at, message)
         .help(format!("write `all {row} in ...`, or `(some {row} in ...: ...) leads to ...`"))
 }

@@ -4,9 +4,9 @@ use super::cursor::Cursor;
 use super::{Parsed, Parser};
 use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::{KnownType, is_narrowed_integer, rust_integer_range, sort};
-use crate::ir::{Name, RustType, SpanId};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{KnownType, is_narrowed_integer, rust_integer_range, Name, RustType, SpanId};
+use crate::sort::sort;
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -119,19 +119,19 @@ pub(super) fn rust_path(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     }
 
     if !text.chars().all(|letter| letter.is_alphanumeric() || "_:<>,;()[]#".contains(letter)) {
-        let problem = Problem::new(Code::Syntax, at, "a field cannot have this Rust type");
+        let problem = Diagnostic::new(Code::Syntax, at, "a field cannot have this Rust type");
         return Err(problem.help("name an owned type; a typed row can `carry` any other value").into());
     }
     Ok(Name { text, at })
 }
 
-fn missing_example(path: &Name) -> Problem {
+fn missing_example(path: &Name) -> Diagnostic {
     let help = match path.text.trim_start_matches("::") {
         "Uuid" => "write `uuid::Uuid`, or add its JSON after `like`",
         "Decimal" => "write `rust_decimal::Decimal`, or add its JSON after `like`",
         _ => "add its JSON after `like`; a typed row can `carry` a value without JSON, such as a socket",
     };
-    Problem::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
+    Diagnostic::new(Code::Syntax, path.at, format!("a check needs an example of `{path}`")).help(help)
 }
 
 fn check_examples(rust: &RustType, at: SpanId) -> Parsed<()> {
@@ -147,7 +147,7 @@ fn check_examples(rust: &RustType, at: SpanId) -> Parsed<()> {
     } else {
         return Ok(());
     };
-    Err(Problem::new(Code::Syntax, at, message).help(help).into())
+    Err(Diagnostic::new(Code::Syntax, at, message).help(help).into())
 }
 
 /// Returns true if an object, a fraction or an integer beyond `Int` comes next.

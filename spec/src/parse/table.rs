@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::{Parsed, literal, unknown_word};
 use crate::ast::{ColumnDecl, ColumnTypeDecl, SpellingDecl, TableDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, SqlType};
 use proc_macro2::Delimiter;
 use std::ops::RangeInclusive;
@@ -100,7 +100,7 @@ fn number_in(cursor: &mut Cursor<'_>, allowed: RangeInclusive<u32>) -> Parsed<u3
     let (at, number) = literal::integer(cursor)?.ok_or_else(|| cursor.expected("a number"))?;
     let size = u32::try_from(number).ok().filter(|size| allowed.contains(size));
     let message = format!("expected a number from {} to {}", allowed.start(), allowed.end());
-    size.ok_or_else(|| Problem::new(Code::Syntax, at, message).into())
+    size.ok_or_else(|| Diagnostic::new(Code::Syntax, at, message).into())
 }
 
 /// `Open = "open"` or `Open = 0`
@@ -126,7 +126,7 @@ fn plain_text(cursor: &mut Cursor<'_>, what: &str) -> Parsed<Name> {
     let at = cursor.location();
     let text = cursor.text(what)?;
     if let Some(found) = text.chars().find(|c| c.is_control() || "\"'\\$%".contains(*c)) {
-        let problem = Problem::new(Code::Syntax, at, format!("this name cannot contain {found:?}"));
+        let problem = Diagnostic::new(Code::Syntax, at, format!("this name cannot contain {found:?}"));
         return Err(problem.help("use no quotes, backslashes, `$`, `%` or control characters").into());
     }
     Ok(Name { text, at })

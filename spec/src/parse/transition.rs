@@ -8,7 +8,7 @@ use crate::ast::{
     AssignDecl, Attributes, ConditionDecl, Context, DueDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::ir::Name;
 use proc_macro2::{Delimiter, TokenTree};
 
@@ -126,7 +126,7 @@ pub(super) fn refuse_unwritten_fields(transitions: &[Transition], context: &Cont
         if written.len() < payload.fields.len()
             && let Some(FieldDecl { name: field, .. }) = payload.fields.iter().find(|field| !is_written(field))
         {
-            let problem = Problem::new(Code::MissingPayload, name.at, format!("`{name}` lacks its field `{field}`"));
+            let problem = Diagnostic::new(Code::MissingPayload, name.at, format!("`{name}` lacks its field `{field}`"));
             parser.sink.add(problem.help(format!("write `{name} {{ {field}: ... }}`")));
         }
     }
@@ -140,7 +140,7 @@ pub(super) fn refuse_dropped_inputs(transitions: &[Transition], machine: &Entity
             let mut namesakes = transitions.iter().filter(|other| other.name.text == transition.name.text);
             let is_field = machine.fields.iter().any(|field| field.name.text == name.text);
             if is_field && !namesakes.any(|other| other.used_inputs.contains(&name.text)) {
-                let problem = Problem::new(Code::Syntax, name.at, format!("the input `{name}` is never used"));
+                let problem = Diagnostic::new(Code::Syntax, name.at, format!("the input `{name}` is never used"));
                 parser.sink.add(problem.help("remove its type to store it in the field, or give it another name"));
             }
         }
@@ -156,7 +156,7 @@ fn transition_name(cursor: &mut Cursor<'_>) -> Parsed<Name> {
     }
 
     if METHODS.contains(&name.as_str()) || !name.text.starts_with(char::is_alphabetic) {
-        let problem = Problem::new(Code::ReservedName, name.at, format!("no transition can be called `{name}`"));
+        let problem = Diagnostic::new(Code::ReservedName, name.at, format!("no transition can be called `{name}`"));
         let help = "choose a name that begins with a letter and is not a method of every machine";
         return Err(problem.help(help).into());
     }
@@ -180,7 +180,7 @@ fn input(cursor: &mut Cursor<'_>, machine: &EntityDecl, stored: &mut Vec<AssignD
         return Ok(FieldDecl { attributes: Attributes::default(), name, ty, optional: false, wire: None });
     }
 
-    let problem = Problem::new(Code::UnknownName, name.at, format!("no field is called `{name}`"));
+    let problem = Diagnostic::new(Code::UnknownName, name.at, format!("no field is called `{name}`"));
     Err(problem.help(format!("declare the field, or write `{name}: Type` for an input that is not stored")).into())
 }
 
@@ -239,6 +239,6 @@ impl Transition {
         } else {
             return Ok(());
         };
-        Err(Problem::new(Code::BadEffect, reject.location(), message).help(help).into())
+        Err(Diagnostic::new(Code::BadEffect, reject.location(), message).help(help).into())
     }
 }

@@ -7,10 +7,9 @@ use super::rust_types::named_type;
 use super::{Parsed, Parser};
 use crate::ast::{Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem, TokenEdge};
+use crate::diagnostics::{Edit, Diagnostic, TokenEdge};
 use crate::foreign_words;
-use crate::internal::rust_integer_range;
-use crate::ir::Name;
+use crate::ir::{rust_integer_range, Name};
 use proc_macro2::{Delimiter, TokenTree};
 
 /// `name: Type?` or `name: Type as "wireName"`
@@ -34,7 +33,7 @@ pub(super) fn field(cursor: &mut Cursor<'_>) -> Parsed<FieldDecl> {
 
     // The field stays, so that its uses are checked in the same run.
     if let Some(at) = cursor.take_punct("=") {
-        let problem = Problem::new(Code::Syntax, at, "a field ends after its type");
+        let problem = Diagnostic::new(Code::Syntax, at, "a field ends after its type");
         cursor.parser().sink.add(problem.help(foreign_words::NO_DEFAULT));
         while cursor.next().is_some() {}
     }
@@ -96,7 +95,7 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
             last = cursor.name("a type")?;
             path = format!("{path}::{last}");
         }
-        let problem = Problem::new(Code::Syntax, name.at, "a Rust type needs a name in the declaration");
+        let problem = Diagnostic::new(Code::Syntax, name.at, "a Rust type needs a name in the declaration");
         return Err(problem.help(format!("declare `type {last} = {path};`, and write `{last}` here")).into());
     }
     if matches!(cursor.peek(), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Bracket && it.stream().is_empty())
@@ -125,15 +124,15 @@ pub(super) fn type_(cursor: &mut Cursor<'_>) -> Parsed<TypeRef> {
     }
     if !matches!(name.text.as_str(), "List" | "Set" | "Option") {
         let message = format!("`{name}` takes no type in `<>`");
-        return Err(Problem::new(Code::Syntax, name.at, message).help("only `List<T>` and `Set<T>` do").into());
+        return Err(Diagnostic::new(Code::Syntax, name.at, message).help("only `List<T>` and `Set<T>` do").into());
     }
     let element = cursor.parser().nested(cursor, type_)?;
     if name.text == "Option" {
-        let problem = Problem::new(Code::Syntax, name.at, "only a field can be optional");
+        let problem = Diagnostic::new(Code::Syntax, name.at, "only a field can be optional");
         return Err(problem.help(format!("write `{element}`, and `?` after the type of the field")).into());
     }
     if let Some(at) = cursor.take_punct("?") {
-        let problem = Problem::new(Code::Syntax, at, "the elements of a list are never absent");
+        let problem = Diagnostic::new(Code::Syntax, at, "the elements of a list are never absent");
         return Err(problem.help("leave the `?` out: an absent element is one that is not in the list").into());
     }
     cursor.punct(">")?;
@@ -163,7 +162,7 @@ fn wrapping(base: TypeRef, range: Option<RangeDecl>, parser: &Parser<'_>) -> Par
     {
         let range = range.unwrap_or(RangeDecl { at: *at, low, high, is_duration: false });
         if range.low < low || range.high > high {
-            let problem = Problem::new(Code::OutOfRange, range.at, format!("this range is wider than `{text}`"));
+            let problem = Diagnostic::new(Code::OutOfRange, range.at, format!("this range is wider than `{text}`"));
             return Err(problem.help("choose a wider type").into());
         }
         return Ok(TypeDeclKind::Newtype(named_type("Int", *at), Some(range)));
@@ -189,7 +188,7 @@ pub(super) fn range_from(cursor: &mut Cursor<'_>, low: Quantity) -> Parsed<Range
     }
     match quantity(cursor)? {
         Some(high) if high.is_duration != low.is_duration => {
-            let problem = Problem::new(Code::Syntax, low.at, "only one end of this range is a duration");
+            let problem = Diagnostic::new(Code::Syntax, low.at, "only one end of this range is a duration");
             Err(problem.help("give both a unit: `0s..=1h`").into())
         }
         Some(high) => Ok(RangeDecl { at: low.at, low: low.value, high: high.value, is_duration: low.is_duration }),
@@ -206,7 +205,7 @@ pub(super) fn enum_(cursor: &mut Cursor<'_>, attributes: Attributes) -> Parsed<T
     let variants = parser.parse_each(Cursor::inside(parser, &body).split(','), |piece| {
         let attributes = self::attributes(piece)?;
         if let Some(allow) = attributes.allows.first() {
-            let problem = Problem::new(Code::UnknownLint, allow.code.at, "no lint applies to a variant");
+            let problem = Diagnostic::new(Code::UnknownLint, allow.code.at, "no lint applies to a variant");
             return Err(problem.help("put it before the enum").into());
         }
         Ok((piece.name("a variant")?, attributes.docs))

@@ -4,7 +4,7 @@ use super::cursor::Cursor;
 use super::{Parsed, condition, entity, types};
 use crate::ast::{Attributes, SortDecl, ViewDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::SpanId;
 use crate::name_map::NameMap;
 use proc_macro2::Delimiter;
@@ -53,7 +53,7 @@ fn check_first_use(cursor: &Cursor<'_>, first_uses: &mut NameMap<SpanId>) -> Par
     match first_uses.insert(word.as_str(), at) {
         None => Ok(()),
         Some(first) => {
-            let problem = Problem::new(Code::DuplicateName, at, format!("a second `{word}` of one view"));
+            let problem = Diagnostic::new(Code::DuplicateName, at, format!("a second `{word}` of one view"));
             Err(problem.related(first, "the first one").into())
         }
     }
@@ -64,7 +64,7 @@ fn order(cursor: &mut Cursor<'_>) -> Parsed<Vec<SortDecl>> {
     let mut columns = Vec::new();
     while columns.is_empty() || cursor.take_punct(",").is_some() {
         if let Some(at) = cursor.take_word("self") {
-            let problem = Problem::new(Code::Syntax, at, "`order by` names columns, as `show` does");
+            let problem = Diagnostic::new(Code::Syntax, at, "`order by` names columns, as `show` does");
             return Err(problem.help("leave out `self.`").into());
         }
         let mut names = vec![cursor.name("a column")?];

@@ -9,6 +9,12 @@ pub(crate) mod related;
 pub(crate) mod searches;
 pub(crate) mod totals;
 
+pub use related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
+pub use searches::{StoredSearch, stored_searches};
+pub use totals::{
+        ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals, summing_notes,
+    };
+pub use crate::ir::MOST_NAME_BYTES;
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
 pub use fingerprint::{fingerprint, hash, timer_view};
 pub use query::{SortKind, SortedValue, StoredQuery, query};
@@ -18,9 +24,6 @@ pub(crate) use reads::{conjuncts, is_known_before};
 use crate::ir::{Entity, Field, System, Type, TypeKind};
 use crate::spelling::snake;
 use std::collections::BTreeSet;
-
-/// The length at which `PostgreSQL` cuts names.
-pub const MOST_NAME_BYTES: usize = selvedge_core::internal::MOST_NAME_BYTES;
 
 /// The type of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

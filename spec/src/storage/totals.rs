@@ -7,10 +7,7 @@
 
 use super::reads::ReadCollector;
 use super::{ReadValue, RowRead, StoredType, column, is_known_before, key_parts};
-use crate::internal::{Aggregate, range};
-use crate::ir::{
-    Command, Comparison, Entity, Expr, Field, Literal, Path, Root, RustType, Slot, SqlType, StateId, Step, System,
-};
+use crate::ir::{Aggregate, range, Command, Comparison, Entity, Expr, Field, Literal, Path, Root, RustType, Slot, SqlType, StateId, Step, System};
 use std::collections::BTreeSet;
 
 /// The row of an aggregate that no other row encloses.

@@ -5,8 +5,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use crate::internal::PathRoots;
-use crate::ir::{Change, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr};
+use crate::ir::{PathRoots, Change, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr};
 use std::collections::BTreeSet;
 
 /// The timed fields of a system.

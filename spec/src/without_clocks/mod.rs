@@ -14,13 +14,12 @@ mod dependence;
 mod effects;
 mod fairness;
 
-use crate::internal::not;
+use crate::ir::build::not;
 use crate::ir::{
     Command, Comparison, EntityId, Expr, Field, FieldId, Known, Literal, Name, Path, Root, Rule, RuleBody, RuleKind,
     Step, System, Type,
 };
 use dependence::{TimeScope, TimedFields};
-use selvedge_core::internal::add_idle_outcome;
 use std::collections::BTreeSet;
 
 /// A system without clocks, and its relation to the original.
@@ -130,7 +129,7 @@ fn add_choice(fields: &TimedFields, command: &mut Command) -> Vec<Literal> {
 
     // `now < t` and `now >= t` can now both be false. That stands for no step.
     if command.outcomes.last().is_some_and(|last| last.guard.is_some()) {
-        add_idle_outcome(command);
+        command.add_idle_outcome();
     }
 
     let text = "the clocks".to_owned();

@@ -27,21 +27,11 @@ pub use ddl::schema;
 pub use dialect::Dialect;
 pub use migration::{
     DefaultValue, FieldDefault, Migration, MigrationOptions, MigrationRequest, Premise, Problem, ProblemKind,
-    RowConversion, StateSplit, is_constraint, migration, plan_migration, unknown_values,
+    RowConversion, StateSplit, is_constraint, migration, plan_migration,
 };
-<<<<<<< HEAD
-||||||| 7d0e64de
-
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::migration::unknown_values;
-}
-=======
 
 /// Items for the other crates of Selvedge. They may change in any release.
 #[doc(hidden)]
 pub mod __private {
     pub use crate::migration::unknown_values;
 }
->>>>>>> model

@@ -57,6 +57,12 @@ const ELSEWHERE: &[(Code, &str)] = &[
          } }",
     ),
     (
+        Code::NoBasis,
+        "context a { entity Door { key plate: Int; states initial final Shut; }
+         command Hang(plate: Int) on Door[plate] { hung when absent => create; stays otherwise => keep; }
+         always was_shut: every step of Door: basis in Shut; }",
+    ),
+    (
         Code::NoWayBack,
         "context a { entity Door { key plate: Int; states initial Shut, Open; move open: any -> Open; resettable; }
          command Push(plate: Int) on Door[plate] { hung when absent => create; opened otherwise => move open; } }",

@@ -1,7 +1,6 @@
 //! The text that a help proposes repairs its error. `proposals.txt` has the cases and their notation.
 
-use selvedge_spec::internal::examine;
-use selvedge_spec::source;
+use selvedge_spec::{examine, source};
 
 /// The message and the help of the first error.
 fn first_complaint(text: &str) -> Option<(String, String)> {
@@ -9,7 +8,7 @@ fn first_complaint(text: &str) -> Option<(String, String)> {
         return Some(("the text is not made of tokens".to_owned(), String::new()));
     };
     let examined = examine(tokens, true);
-    examined.analysis.diagnostics.into_iter().map(|it| (it.message, it.help.unwrap_or_default())).next()
+    examined.diagnostics.into_iter().map(|it| (it.message, it.help.unwrap_or_default())).next()
 }
 
 /// The text with one choice of each mark. Choice 0 is the mistake.

@@ -1,8 +1,7 @@
 //! The modules of random declarations have the worlds and steps of the interpreter.
 
 use super::worlds::{exported, interpreted};
-use selvedge_spec::export;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::{export, WithoutClocks};
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 

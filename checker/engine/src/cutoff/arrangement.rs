@@ -20,8 +20,7 @@
 use super::classes::ValueClasses;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::internal::places::{FlatValues, PRESENT};
+use selvedge_spec::places::{PlaceId, FlatValues, PRESENT};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, StateId};
 

@@ -6,8 +6,8 @@
 
 use super::arrangement::{FlatRow, RowRole};
 use crate::state_graph::{CommandIndex, InFlightCommand};
-use selvedge_spec::internal::places::ValuePlaces;
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::places::ValuePlaces;
+use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::{Input, Row, World};
 use selvedge_spec::ir::{Command, Root, Rule, Slot, Step};
 use std::sync::Arc;

@@ -11,9 +11,8 @@
 
 use super::usage::{PlaceUsage, ValueUse};
 use crate::rules::Builtin;
-use selvedge_spec::internal::PathRoots;
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::ir::{Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, Presence, System};
+use selvedge_spec::ir::{PathRoots, Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, Presence, System};
+use selvedge_spec::places::PlaceId;
 
 /// An outcome as `events_rebuild_rows` sees it.
 struct RebuiltOutcome<'a> {

@@ -9,7 +9,7 @@
 
 use super::classes::ValueClasses;
 use super::gaps::ValueGap;
-use selvedge_spec::internal::places::{EXAMPLE_INSTANT, SECOND, ValueSort};
+use selvedge_spec::places::{EXAMPLE_INSTANT, SECOND, ValueSort};
 use selvedge_spec::interpret::Value;
 
 /// A gap that has too few integers for a path.

@@ -9,7 +9,7 @@
 use super::plan::SearchPlan;
 use super::usage::PlaceUsage;
 use super::value_class::ValueClass;
-use selvedge_spec::internal::places::{PerPlace, PlaceId, ValuePlaces};
+use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::Rule;
 

@@ -13,9 +13,8 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::row_support::{RowSupport, Supported};
-use selvedge_spec::internal::places::ValuePlaces;
-use selvedge_spec::internal::{Aggregate, PathRoots};
-use selvedge_spec::ir::{Command, CommandId, Comparison, Expr, Literal, Outcome, Path, Root, Rows, ValueExpr};
+use selvedge_spec::places::ValuePlaces;
+use selvedge_spec::ir::{Aggregate, PathRoots, Command, CommandId, Comparison, Expr, Literal, Outcome, Path, Root, Rows, ValueExpr};
 
 const AGGREGATE: &str = "depends on a sum or a count that any number of rows can change";
 

@@ -10,7 +10,7 @@ use super::search::ReachedArrangement;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
 use crate::support::numbers::plural;
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 /// The number of the last arrangements from which the causes of a large search are read.
 const ARRANGEMENTS_FOR_CAUSES: usize = 10_000;

@@ -18,7 +18,7 @@ use super::plan::PlannedRule;
 use super::search::{ArrangementSearch, ReachedBy, SearchBreak, SearchStop};
 use crate::rules::{RuleId, RuleRef};
 use crate::state_graph::{Delivery, StateGraph};
-use selvedge_spec::internal::places::FlatValues;
+use selvedge_spec::places::FlatValues;
 use selvedge_spec::ir::CommandId;
 
 /// The way to an arrangement.

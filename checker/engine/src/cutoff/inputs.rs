@@ -15,7 +15,7 @@ use super::gaps::MAX_ORDERED;
 use super::supply::ValueSupply;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
-use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
+use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::CommandId;
 

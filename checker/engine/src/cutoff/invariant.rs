@@ -17,7 +17,7 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::records::components_of;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{and, has_value, integer};
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
 

@@ -5,9 +5,8 @@
 
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
-use selvedge_spec::internal::behaviour_reads_elements;
-use selvedge_spec::internal::places::ValuePlaces;
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::proof_scope::{behaviour_reads_elements, searched_condition};
+use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{Expr, Rule};
 
 /// Returns true if the contents of a list can influence a rule, directly or through a command. If they cannot, a search

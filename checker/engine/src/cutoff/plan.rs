@@ -13,8 +13,8 @@ use super::lists::depends_on_lists;
 use super::rows::RowCutoffs;
 use crate::evidence::ANY_LENGTH;
 use crate::rules::{Builtin, RuleId};
-use selvedge_spec::internal::{Aggregate, searched_condition};
-use selvedge_spec::ir::{EntityId, Expr, RuleBody};
+use selvedge_spec::ir::{Aggregate, EntityId, Expr, RuleBody};
+use selvedge_spec::proof_scope::searched_condition;
 
 /// The values that a search tries for an input with which the declaration computes.
 #[derive(Clone, Copy, Default, PartialEq)]

@@ -13,7 +13,7 @@
 use super::plan::SearchPlan;
 use super::supply::{PROOF_RANGE, ValueSupply};
 use super::usage::{PlaceUsage, ValueUse};
-use selvedge_spec::internal::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within};
+use selvedge_spec::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
 

@@ -7,7 +7,7 @@
 //! the bound stop once `generation > 2`, so they can still edit twice.
 
 use crate::rules::compiled::sent_for_certain;
-use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{
     CommandId, Comparison, Elements, EntityId, Expr, Field, FieldId, Literal, Path, Root, Slot, Step, System, ValueExpr,

@@ -6,7 +6,7 @@
 
 use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep, TakenStep};
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{CommandId, Expr, RunBody};
 
 /// The number of runs that seek the goal after a premise.

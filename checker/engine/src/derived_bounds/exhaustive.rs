@@ -8,8 +8,8 @@
 
 use crate::rules::premise;
 use crate::search::is_decided_by_single_rows;
-use selvedge_spec::internal::places::{ValueSort, sort_of};
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::places::{ValueSort, sort_of};
+use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Bound, Command, Expr, Field, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System, ValueExpr,

@@ -34,7 +34,7 @@ use crate::report::Report;
 use crate::verdict::Verdict;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type, RuleOrigin};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;

@@ -10,7 +10,7 @@ use super::kept::{FirstRun, MAX_STEPS};
 use super::proof_file::ProofFile;
 use crate::rules::{Kind, RuleId};
 use crate::simulation::{Run, RunStep};
-use selvedge_spec::internal::searched_condition;
+use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeSet;

@@ -8,9 +8,8 @@ use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
-use selvedge_spec::internal::not;
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::internal::places::{MAX_PLACES, ValuePlaces, ValueSort};
+use selvedge_spec::ir::build::not;
+use selvedge_spec::places::{PlaceId, MAX_PLACES, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
 

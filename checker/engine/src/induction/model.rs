@@ -11,8 +11,8 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::integer;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
-use selvedge_spec::internal::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
+use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, RustType, StateId, System, Type};
 

@@ -8,8 +8,7 @@ use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::rules::Ruling;
 use crate::state_graph::WorldId;
 use crate::task::Task;
-use selvedge_spec::internal::initial_names;
-use selvedge_spec::ir::{Entity, EntityId, StateId};
+use selvedge_spec::ir::{initial_names, Entity, EntityId, StateId};
 use std::sync::Arc;
 
 /// Checks the rule on each row of the graph.

@@ -1,7 +1,7 @@
 //! Random commands. Most are taken from the bound, because they lead far into a lifecycle. The others use two
 //! identities, so that they address the same rows, and values outside every bound.
 
-use selvedge_spec::internal::values;
+use selvedge_spec::values;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, Field, Limit, System, Type, TypeKind};
 use serde_json::json;

@@ -65,7 +65,7 @@ impl StoreContents {
     }
 
     pub(super) fn into_sorted_lines(mut self) -> Vec<String> {
-        selvedge_spec::internal::sort(&mut self.0);
+        selvedge_spec::sort::sort(&mut self.0);
         self.0
     }
 }

@@ -12,7 +12,7 @@ use crate::report::verdicts::{SearchedRule, zones_of};
 use crate::report::{CellReport, FoundHazard, PermanentRows, Report, coverage_within, judged};
 use crate::rules::{Kind, RuleId, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::internal::inserted;
+use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, CommandId, System};
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 
 use crate::limits::Stop;
 use crate::support::numbers::grouped;
-use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::{Bound, Command, EntityId, ListEdit, System, ValueExpr};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

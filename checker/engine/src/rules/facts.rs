@@ -1,6 +1,6 @@
 //! Checks rows against their types, and against the facts that the static analysis proved for their state.
 
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Row, Value, admits};
 use selvedge_spec::ir::{Entity, Fact, Field, Known, Presence, System, TypeKind};
 use std::sync::Arc;

@@ -2,7 +2,7 @@
 //!
 //! A rule whose premise never holds is vacuous, not proved.
 
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 
 /// Derives the premise of a rule's body. `holds` is true if the rule claims that the body holds (`always`), and false
@@ -72,7 +72,7 @@ fn is_negation(part: &Expr) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::rules::premise::*;
-    use selvedge_spec::internal::{implies, not};
+    use selvedge_spec::ir::build::{implies, not};
     use selvedge_spec::ir::{EntityId, Root, StateId};
     use std::collections::BTreeSet;
 

@@ -3,7 +3,7 @@
 //! The row *waits* from a world in which it satisfies `P`, until it satisfies `Q` or is deleted. A fair run in which it
 //! waits forever is a *hang*.
 
-use selvedge_spec::internal::{all, not};
+use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::interpret::{Row, Scope, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, OutcomeId, RuleBody, System};
 use std::collections::BTreeSet;
@@ -88,7 +88,7 @@ impl<'a> RowLiveness<'a> {
     /// Lists the fields that the rule, a guard or a timer reads, and those from which they are computed.
     #[cfg(feature = "solver")]
     pub(crate) fn read_fields(&self) -> BTreeSet<selvedge_spec::ir::FieldId> {
-        selvedge_spec::internal::influencing_fields(self.system, self.entity, &[self.premise, self.goal])
+        selvedge_spec::ir::influencing_fields(self.system, self.entity, &[self.premise, self.goal])
     }
 }
 

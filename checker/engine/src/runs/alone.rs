@@ -11,7 +11,7 @@ use crate::options::Options;
 use crate::report::Report;
 use crate::simulation::{Run, RunStep};
 use selvedge_report::declaration::without_text;
-use selvedge_spec::internal::inserted;
+use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 use super::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
-use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::places::sort_of;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::System;
 #[cfg(feature = "solver")]

@@ -16,7 +16,7 @@ use super::model::TimedModel;
 use super::shape::{Shape, ShapeId};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{Constraint, Zone};
-use selvedge_spec::internal::inserted;
+use selvedge_spec::sort::inserted;
 use selvedge_spec::ir::{Expr, System};
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use super::model::TimedModel;
 use super::run_graph::RunNode;
 use crate::liveness::{Recurrence, fair_row};
 use crate::rules::row_liveness::covers;
-use selvedge_spec::interpret::internal::is_in_transaction;
+use selvedge_spec::interpret::is_in_transaction;
 use selvedge_spec::ir::{Fairness, RunBody};
 use std::collections::BTreeMap;
 

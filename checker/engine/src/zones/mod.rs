@@ -85,7 +85,7 @@ use crate::task::Task;
 use check::{ZoneCheck, ZoneProgress};
 use control::WorkLimit;
 use input::ModelInput;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use separate_rows::independent_rows;
 use std::sync::Arc;
 

@@ -1,10 +1,10 @@
 //! The reasons why a file gives no declaration, for people and for programs.
 
-use super::{CommandError, Declaration, WIDTH, problems_with_count};
+use super::{CommandError, Declaration, WIDTH, render_diagnostics};
 use crate::verdict::Exit;
-use selvedge_spec::internal::Problem;
+use selvedge_spec::Analysis;
 use selvedge_spec::source::LexError;
-use selvedge_spec::{Code, Spans, render_lex_error};
+use selvedge_spec::{Code, render_lex_error};
 use serde::Serialize;
 
 /// The code of an error that concerns a whole file.
@@ -33,7 +33,7 @@ pub struct DeclarationError {
 }
 
 impl DeclarationError {
-    /// Creates an error without help. `start` and `end` are positions as [`Spans::range`] gives them: a line from 1,
+    /// Creates an error without help. `start` and `end` are positions as `Spans::range` gives them: a line from 1,
     /// and a column from 0.
     fn new(path: &str, code: &'static str, start: (usize, usize), end: (usize, usize), message: &str) -> Self {
         let (line, column) = start;
@@ -83,13 +83,13 @@ impl RefusedDeclaration {
         Self { error: CommandError { message, exit: Exit::Invalid }, errors: vec![only] }
     }
 
-    pub(super) fn of_problems(path: &str, text: &str, spans: &Spans, problems: &[Problem], colour: bool) -> Self {
-        let errors = problems.iter().map(|problem| {
-            let (start, end) = spans.range(problem.at);
+    pub(super) fn of_analysis(path: &str, text: &str, analysis: &Analysis, colour: bool) -> Self {
+        let errors = analysis.diagnostics.iter().map(|problem| {
+            let (start, end) = analysis.spans.range(problem.at);
             let error = DeclarationError::new(path, problem.code.name(), start, end, &problem.message);
             DeclarationError { help: problem.help.clone(), ..error }
         });
-        let message = problems_with_count(path, text, spans, problems, colour);
+        let message = render_diagnostics(path, text, analysis, colour);
         Self { error: CommandError { message, exit: Exit::Invalid }, errors: errors.collect() }
     }
 }

@@ -12,7 +12,7 @@ const NONE_SET_ASIDE: &str = "only a rejection keeps a message in the outbox for
 
 /// Returns the words after the name of an event, if its delivery is a repeat or loses its answer.
 pub(super) fn repeat_text(command: &Command, before: &World, input: &Input) -> &'static str {
-    if interpret::internal::misses_answer(command, before, input) {
+    if interpret::misses_answer(command, before, input) {
         ", but its answer is lost"
     } else if is_repeat(command, input) && !command.inbox.as_ref().is_some_and(Inbox::is_routed) {
         ", again"

@@ -6,7 +6,7 @@ use crate::report::repository::path_in_repository;
 use crate::report::{Format, github, html, json, sarif};
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::docgen::escape::xml;
-use selvedge_spec::internal::ProblemCode;
+use selvedge_spec::Code;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -92,7 +92,7 @@ fn sarif_log(errors: &[DeclarationError]) -> String {
 }
 
 fn sarif_rule(code: &str) -> Value {
-    let page = ProblemCode::named(code).map_or("The file cannot be read as one declaration.", ProblemCode::page);
+    let page = Code::named(code).map_or("The file cannot be read as one declaration.", Code::page);
     json!({
         "id": format!("declaration/{code}"),
         "name": code,

@@ -16,7 +16,7 @@ use super::list_functions::{ListFunction, ListFunctionId};
 use super::lists::FIRST;
 use super::script::{SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{ListEdit, ListQuery, ValueExpr};
 
 /// The built lists of a script.

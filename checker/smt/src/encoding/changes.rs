@@ -16,7 +16,7 @@ use super::lists::ListTerm;
 use super::operands::FieldOffset;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{FALSE, TRUE, and};
-use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{
     Assignment, Change, CommandId, Comparison, Effect, EntityId, Expr, OutcomeId, Path, Root, Slot, Step, Target,
     ValueExpr,

@@ -15,8 +15,7 @@ use super::formula::{Moment, TermScope};
 use super::instants::within_timestamps;
 use super::script::{RowFunction, SmtScript};
 use super::{and, between};
-use selvedge_spec::internal::CLOCK_END;
-use selvedge_spec::ir::{Command, Due, OutcomeId, System};
+use selvedge_spec::ir::{CLOCK_END, Command, Due, OutcomeId, System};
 
 /// The true time of the step.
 pub const NOW: &str = "now";

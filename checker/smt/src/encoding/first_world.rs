@@ -16,7 +16,7 @@ use super::lists::FIRST;
 use super::records::{Component, components};
 use super::script::{RowFunction, SmtScript};
 use super::{and, has_value, integer, or};
-use selvedge_spec::internal::places::{PlaceId, ValuePlaces, ValueSort};
+use selvedge_spec::places::{PlaceId, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
 

@@ -16,8 +16,7 @@ use super::clock::NOW;
 use super::quantifiers::Quantifier;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{TRUE, and, has_value, or};
-use selvedge_spec::internal::{Aggregate, PathRoots};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Rows};
+use selvedge_spec::ir::{Aggregate, PathRoots, Comparison, EntityId, Expr, Path, Rows};
 
 /// One of the worlds of a step.
 #[derive(Clone, Copy, PartialEq)]

@@ -6,9 +6,8 @@
 use super::formula::TermScope;
 use super::script::SmtScript;
 use super::{and, clamped};
-use selvedge_spec::internal::timestamps_of_max;
+use selvedge_spec::ir::{timestamps_of_max, Expr, Time};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Expr, Time};
 
 /// The nanoseconds of a millisecond.
 const MILLISECOND: i64 = 1_000_000;

@@ -18,9 +18,8 @@ use super::lists::ListTerm;
 use super::quantifiers::Quantifier;
 use super::script::SmtScript;
 use super::{and, has_value, or};
-use selvedge_spec::internal::Lengths;
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::ir::{Elements, Expr, IntRange, ListQuery};
+use selvedge_spec::ir::{Lengths, Elements, Expr, IntRange, ListQuery};
+use selvedge_spec::places::PlaceId;
 
 /// The names of what the encoding leaves out, for [`SmtScript::approximated`].
 const FIELDS: &str = "the fields of elements of a list";

@@ -11,7 +11,7 @@ use super::integer;
 use super::lists::ListTerm;
 use super::position::PathPosition;
 use super::script::SmtScript;
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{ListEdit, ValueExpr};
 
 /// A list that an outcome makes by editing another, its *base*.

@@ -16,7 +16,7 @@ use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
 use super::script::{KEY, RowFunction, SmtScript, TermSite};
 use super::tuples::key_sort;
-use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::places::PlaceId;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, EntityId, Expr, ListQuery, Type};
 use std::collections::BTreeSet;

@@ -13,7 +13,7 @@ use super::paths::{PossibleAnswer, SymbolicStep};
 use super::recurrences::{Recurrence, without_conversions};
 use super::script::{KEY, RowFunction, SmtScript};
 use super::{and, apply, integer, or};
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, ValueExpr};
 use std::collections::BTreeSet;
 

@@ -20,7 +20,7 @@
 use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript, for_key};
 use super::{FALSE, integer};
-use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::places::ValueSort;
 use selvedge_spec::ir::EntityId;
 
 /// One case of a table.

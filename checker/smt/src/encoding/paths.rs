@@ -18,7 +18,7 @@
 use super::changes::EncodedChange;
 use super::formula::TermScope;
 use super::script::SmtScript;
-use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{CommandId, OutcomeId};
 
 /// A term of the sort `Bool`.

@@ -15,7 +15,7 @@ use super::formula::{PlaceTerms, TermScope};
 use super::operands::FieldOffset;
 use super::script::{RowFunction, SmtScript};
 use super::{FALSE, TRUE, and, has_value, integer};
-use selvedge_spec::internal::places::{PlaceId, ValuePlaces};
+use selvedge_spec::places::{PlaceId, ValuePlaces};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root};
 

@@ -9,9 +9,8 @@ use super::formula::{Moment, TermScope};
 use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript};
 use super::tuples::key_sort;
-use selvedge_spec::internal::PathRoots;
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Path, Root, Step};
+use selvedge_spec::ir::{PathRoots, CommandId, EntityId, OutcomeId, Path, Root, Step};
+use selvedge_spec::places::PlaceId;
 
 impl SmtScript<'_> {
     /// Declares the inputs of a command and defines the world after an outcome. Returns the scope of the guards.

@@ -10,7 +10,7 @@
 
 use super::records::components_of;
 use super::script::{RowFunction, SmtScript};
-use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeSet;
 

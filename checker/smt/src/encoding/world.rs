@@ -18,7 +18,7 @@ use super::position::name_in_step;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::tuples::key_sort;
 use super::{TRUE, and, between, integer};
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::EntityId;
 
 impl SmtScript<'_> {

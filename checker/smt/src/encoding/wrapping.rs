@@ -9,7 +9,7 @@
 
 use super::formula::TermScope;
 use super::script::SmtScript;
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Expr, Root};
 
 impl SmtScript<'_> {

@@ -2,7 +2,7 @@
 
 use super::bound_row::BoundRow;
 use super::terms::conjunction;
-use selvedge_spec::internal::implies;
+use selvedge_spec::ir::build::implies;
 use selvedge_spec::ir::{EntityId, Expr, StateId, System};
 use std::collections::BTreeSet;
 

@@ -7,9 +7,8 @@
 //! and the search for paths; no proof relies on them.
 
 use super::flow_analysis::FlowAnalysis;
-use selvedge_spec::internal::PathRoots;
-use selvedge_spec::internal::places::{PerPlace, PlaceId, ValuePlaces};
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Rule, RuleBody, Target, Type};
+use selvedge_spec::ir::{PathRoots, Comparison, EntityId, Expr, Path, Root, Rule, RuleBody, Target, Type};
+use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces};
 use std::collections::BTreeSet;
 
 /// A class of places, which is named after the first of them.

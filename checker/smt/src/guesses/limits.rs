@@ -8,7 +8,7 @@
 
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, RowValue, compare, int};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
 
 impl Vocabulary<'_> {

@@ -2,7 +2,7 @@
 
 use super::templates::times;
 use super::terms::{compare, int};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
 use std::collections::BTreeMap;
 

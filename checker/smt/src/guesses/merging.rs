@@ -5,7 +5,7 @@
 
 use super::candidates::{Candidate, CandidateRows};
 use super::terms::not;
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, StateId, System};
 use std::cmp::Ordering;
 use std::collections::btree_map::Entry;

@@ -8,7 +8,7 @@
 
 use super::templates::Vocabulary;
 use super::terms::{ROW, add_new, column};
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Assignment, Elements, Expr, FieldId, Outcome, Path, Root, Slot, Step, ValueExpr};
 
 /// An assignment of one counter to another.

@@ -5,8 +5,7 @@ use super::super::position::{OfferedStep, PathPosition};
 use super::super::session::WebSession;
 use selvedge_engine::__private::state_graph::Delivery;
 use selvedge_engine::__private::support::numbers::plural;
-use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind};
-use selvedge_spec::internal::transition_label;
+use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks, Edge, NodeKind, transition_label};
 use selvedge_spec::interpret::{self, RowChange, StepResult, Value, World};
 use selvedge_spec::ir::{Command, EntityId, MoveId, System};
 

@@ -24,7 +24,7 @@ use super::phases::add_move;
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{
     Assignment, Effect, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr,
 };

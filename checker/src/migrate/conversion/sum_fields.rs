@@ -9,7 +9,7 @@
 //! the assumption excludes no real world.
 
 use crate::migrate::legal::{all_rows, field_path};
-use selvedge_spec::internal::compare;
+use selvedge_spec::ir::build::compare;
 use selvedge_spec::ir::{Comparison, Entity, EntityId, Expr, Field, FieldId, Root, System, Type};
 
 /// The extra fields of one conversion.

@@ -6,7 +6,7 @@
 use crate::migrate::conversion::assigned_value;
 use crate::migrate::samples::literal;
 use crate::migrate::union::Union;
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::values::nth;
 use selvedge_spec::ir::{Assignment, Effect, EntityId, FieldId, SpanId};
 use selvedge_sql_schema::RowConversion;
 use std::collections::BTreeSet;

@@ -24,7 +24,7 @@ mod places;
 use super::phases::{OLD, PHASE_KEY, phase_entity};
 use super::union::Union;
 use places::{OldPlace, OldRow, OldValue};
-use selvedge_spec::internal::{compare, compute, implies};
+use selvedge_spec::ir::build::{compare, compute, implies};
 use selvedge_spec::ir::{
     Comparison, Elements, EntityId, Expr, ListQuery, Literal, Path, Root, Rows, StateId, Type, TypeId,
 };

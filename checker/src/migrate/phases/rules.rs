@@ -26,7 +26,7 @@ use super::{FALSE, Phases, Purpose};
 use crate::migrate::backfill;
 use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
-use selvedge_spec::internal::not;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{
     CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, RunBody, SpanId, StepBody,
 };

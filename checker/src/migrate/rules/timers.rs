@@ -18,7 +18,7 @@ use crate::migrate::untouched::is_untouched;
 use selvedge_engine::__private::rules::TimerRule;
 use selvedge_engine::__private::unbounded::{Induction, RunEffort};
 use selvedge_report::verdict::Verdict;
-use selvedge_spec::internal::{compare, implies};
+use selvedge_spec::ir::build::{compare, implies};
 use selvedge_spec::ir::{
     CommandId, Comparison, Due, Effect, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, Sides, StepBody, System,
 };

@@ -8,8 +8,7 @@
 //! ```
 
 use super::ids::TypePlace;
-use selvedge_spec::internal::{Lengths, range};
-use selvedge_spec::ir::{Field, IntRange, System, Type, TypeDef, TypeId, TypeKind};
+use selvedge_spec::ir::{Lengths, range, Field, IntRange, System, Type, TypeDef, TypeId, TypeKind};
 
 pub(super) struct TypeMerger<'a> {
     old: &'a System,

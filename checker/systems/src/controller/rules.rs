@@ -5,7 +5,7 @@
 //! is explored on its own, such as one workload of the container agent. A *hazard* is an unwanted behaviour that is known.
 
 use super::{CommandOf, Controller};
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::rules::Kind;
 
 /// A rule for one loop.

@@ -10,7 +10,7 @@ use super::log::Log;
 use super::names::STATE_NAMES;
 use crate::read::quoting::{for_shell, quoted_value};
 use crate::read::spelling::words;
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_spec::ir::Entity;
 use std::cmp::Reverse;
 

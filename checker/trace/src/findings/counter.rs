@@ -8,7 +8,7 @@ use crate::follow::why::Deviation;
 use crate::follow::{Broken, LogFinding};
 use crate::line::RowId;
 use crate::read::flaw::Flaw;
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::support::fast_map::{Map, Set};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Entity, EntityId, System};

@@ -7,7 +7,7 @@
 use super::LogReader;
 use crate::follow::LogFinding;
 use crate::line::{LogLine, LogRecord, RowId, RowScope};
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::progress::Watch;
 use std::collections::BTreeSet;
 

@@ -12,7 +12,7 @@ use crate::follow::why::Why;
 use crate::follow::{Broken, LogFinding};
 use crate::read::passed_over::{MAX_NAMED, PassedOver, first_of, unknown_keys};
 use crate::read::quoting::abridged;
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_engine::__private::support::numbers::{grouped, plural};
 use selvedge_report::checklist::{Checklist, Finding};
 use std::fmt::Write as _;

@@ -3,7 +3,7 @@
 use super::DockerError;
 use super::connection::Client;
 use super::error::found;
-use crate::relaxed;
+use crate::relaxed::relaxed;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bollard::auth::DockerCredentials;
@@ -62,8 +62,11 @@ fn login(file: &Path, registry: &str) -> Result<Option<DockerCredentials>, Strin
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(fail(&error)),
     };
-    let config = selvedge_json::text_of(&bytes).and_then(|text| relaxed::parse::<Value>(&text));
-    let Some(config) = config.map_err(|error| fail(&error))? else { return Ok(None) };
+    let text = relaxed(&selvedge_json::text_of(&bytes).map_err(|error| fail(&error))?);
+    if text.trim().is_empty() {
+        return Ok(None);
+    }
+    let config: Value = serde_json::from_str(&text).map_err(|error| fail(&error))?;
     let helper = config["credHelpers"][registry].as_str().or(config["credsStore"].as_str());
     if let Some(helper) = helper.filter(|helper| !helper.is_empty()) {
         return ask_helper(helper, registry).map_err(|error| fail(&error));

@@ -2,10 +2,9 @@
 
 mod values;
 
-use super::relaxed;
+use super::relaxed::relaxed;
 use super::{BlobId, DesiredState, EggId, HostId, ImageRef, Limits, Version, Volume, WorkloadId, WorkloadSpec};
 use selvedge::wire::WireError;
-use selvedge_json::Document;
 use serde::Deserialize;
 use std::sync::Arc;
 use values::{ADDRESSES, Env, Filled, Flag, Image, Label, Limit, NamePart, Number, Path, Port, PublishAddress};
@@ -30,9 +29,7 @@ impl DesiredState {
     /// If the text is invalid JSON, such as an incomplete file, is no desired state, or is one that no host can run.
     /// The error contains the path to the wrong value.
     pub fn from_json(text: &str) -> Result<Self, WireError> {
-        let empty = || WireError { place: Some((1, 1)), ..WireError::new("the file has no desired state") };
-        let document: Document = relaxed::parse(text)?.ok_or_else(empty)?;
-        let file: DesiredFile = document.read()?;
+        let file: DesiredFile = selvedge_json::from_str(&relaxed(text))?;
 
         let mut workloads = Vec::new();
         for (index, entry) in file.workloads.into_iter().enumerate() {

@@ -12,7 +12,7 @@ use crate::expand::expressions::place::{Roots, expand_path};
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::internal::{StoredTotal, stored_totals};
+use selvedge_spec::storage::{StoredTotal, stored_totals};
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, RelatedChange, StateId,
     Target,

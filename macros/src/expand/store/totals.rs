@@ -5,8 +5,8 @@ use super::state_match::execute_method;
 use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::internal::{Aggregate, ColumnTest, StoredTotal, StoredTotalKind, stored_totals};
-use selvedge_spec::ir::{Entity, System};
+use selvedge_spec::ir::{Aggregate, Entity, System};
+use selvedge_spec::storage::{ColumnTest, StoredTotal, StoredTotalKind, stored_totals};
 
 /// `fn totals` and `fn dispatch_with_unchecked_totals`, if some command has a total.
 pub(super) fn expand_totals(scope: &Scope<'_>) -> Option<TokenStream> {

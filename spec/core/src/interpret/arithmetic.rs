@@ -1,8 +1,7 @@
 //! Arithmetic on computed numbers.
 
 use super::{EvalError, Scope, Value, time};
-use crate::internal::timestamps_of_max;
-use crate::ir::{Arithmetic, Expr, Time};
+use crate::ir::{timestamps_of_max, Arithmetic, Expr, Time};
 
 /// Evaluates a number. `read` returns the value of its parts: paths, constants, counts, sums and `now`.
 pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>) -> Result<i128, E> {

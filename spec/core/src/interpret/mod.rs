@@ -39,11 +39,7 @@ pub use time::due_at;
 pub use value::{Input, Row, Value};
 pub use view::{query_rows, view_rows, view_rows_at};
 pub use world::World;
-
-/// Items for the other crates of Selvedge. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::messages::{
+pub use crate::deliveries::deliveries;
+    pub use messages::{
         has_transactions, has_uncounted_copies, held_back_by, is_in_transaction, misses_answer, restarts_delay,
     };
-}

@@ -1,8 +1,7 @@
 //! Range checks for newtypes of `Int` and `String`.
 
 use super::{EvalError, Input, Value};
-use crate::internal::Lengths;
-use crate::ir::{Command, Field, Limit, System, Type, TypeKind};
+use crate::ir::{Lengths, Command, Field, Limit, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
 ///

@@ -2,7 +2,7 @@
 
 use super::step::{change_row, emit};
 use super::{EvalError, OtherChange, Row, RowEvent, Scope, Value};
-use crate::internal::inserted;
+use crate::sort::inserted;
 use crate::ir::{Effect, EntityId, Outcome, RelatedChange, System, Target};
 use std::collections::BTreeSet;
 

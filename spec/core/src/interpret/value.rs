@@ -1,7 +1,6 @@
 //! Values, rows and inputs.
 
-use crate::internal::with_built_key;
-use crate::ir::{Command, Literal, Slot, StateId};
+use crate::ir::{with_built_key, Command, Literal, Slot, StateId};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::sync::Arc;

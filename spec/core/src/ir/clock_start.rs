@@ -4,7 +4,7 @@
 //! an instant may behave differently before it, and a run that starts earlier can wait for any later start.
 
 use super::{Arithmetic, CLOCK_START, Expr, Literal, Outcome, Root, System, Target, Time, Type, TypeDef, ValueExpr};
-use crate::internal::{CLOCK_END, constants_in, outcome_conditions, rule_conditions};
+use crate::ir::{CLOCK_END, constants_in, outcome_conditions, rule_conditions};
 use selvedge_instant::Instant;
 
 const DAY: i64 = 86_400_000;

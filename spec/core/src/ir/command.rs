@@ -4,7 +4,7 @@ use super::{
     ActorId, Due, EntityId, ErrorId, EventId, Expr, Field, FieldId, Inbox, ListEdit, Literal, Lookup, MoveId, Name,
     OutcomeId, Path, Role, Root, Sources, SpanId, StateId, Step, System, Trigger, Type, TypeId, TypeKind,
 };
-use crate::internal::inserted;
+use crate::sort::inserted;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

@@ -8,7 +8,7 @@ mod actor;
 pub(crate) mod aggregate;
 pub(crate) mod binders;
 pub(crate) mod bound_size;
-pub(crate) mod build;
+pub mod build;
 pub(crate) mod clock_start;
 pub(crate) mod command;
 pub(crate) mod constants;
@@ -39,10 +39,10 @@ mod view;
 mod walk;
 
 pub use actor::Actor;
-pub use command::{Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr};
+pub use command::{Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr, declared_paths, key_sources, sends_message, with_built_key};
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
 pub use form::{Form, Machine, Seal, Sources};
-pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup};
+pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup, entered_state, initial_names};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
 #[cfg(feature = "interpreter")]
@@ -54,18 +54,26 @@ pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, NestedPremise, Rule, RuleBody, RuleKind,
     RuleOrigin, RunBody, Sides, StepBody, TIMER_RULES,
 };
-pub use rust_type::RustType;
+pub use rust_type::{RustType, Entering, Legality};
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
 pub use supplied::{Supplied, SuppliedPart};
-pub use table::{ColumnMapping, SqlType, TableMapping};
-pub use time::{CLOCK_START, Due, Time};
-pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind};
+pub use table::{MOST_NAME_BYTES, ColumnMapping, SqlType, TableMapping};
+pub use time::{CLOCK_START, Due, Time, CLOCK_END, timestamps_of_max};
+pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind, range};
 pub use view::{Freshness, View, ViewField};
+pub use aggregate::Aggregate;
+pub use binders::{Binder, PathRoots};
+pub use bound_size::{Oversize, single_values, values_in};
+pub use clock_start::names_time_beyond_clock;
+pub use constants::{constants_in, outcome_conditions, rule_conditions};
+pub use influence::{add_fields, influencing_fields, operands};
+pub use known_type::{KnownType, is_narrowed_integer, rust_integer_range};
+pub use records::RecordComparison;
+pub use text::{Lengths, made_up};
 pub use walk::ChildRole;
 
-use crate::internal::inserted;
-use binders::Binder;
+use crate::sort::inserted;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;

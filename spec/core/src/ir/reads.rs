@@ -3,7 +3,7 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::{Expr, ListQuery, Lookup, Outcome, Root, RuleBody, System, ValueExpr};
-use crate::internal::inserted;
+use crate::sort::inserted;
 use std::collections::BTreeSet;
 
 impl Expr {

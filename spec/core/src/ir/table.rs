@@ -2,6 +2,9 @@
 
 use std::fmt;
 
+/// The length at which `PostgreSQL` cuts names.
+pub const MOST_NAME_BYTES: usize = 63;
+
 /// The `table` item of an entity. The mappings of the key and the fields are in [`Field::column`](super::Field::column).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TableMapping {
@@ -71,7 +74,7 @@ impl SqlType {
                 value.split('-').map(str::len).eq([8, 4, 4, 4, 12])
                     && value.chars().all(|c| "0123456789abcdef-".contains(c))
             }
-            Self::Enum(_) => value.len() <= crate::internal::MOST_NAME_BYTES,
+            Self::Enum(_) => value.len() <= crate::ir::MOST_NAME_BYTES,
             Self::Timestamp(digits) | Self::Timestamptz(digits) => {
                 is_within(value.split(['.', 'Z']).nth(1).unwrap_or_default().trim_end_matches('0').len(), *digits)
             }

@@ -4,7 +4,7 @@ use super::{
     Arithmetic, Command, Expr, Name, Outcome, OutcomeId, RelatedChange, Rule, SpanId, System, Target, Type, ValueExpr,
     View,
 };
-use crate::internal::rule_conditions;
+use crate::ir::rule_conditions;
 
 /// The latest [start of the clock](System::clock_start) in a check: `2028-01-01T00:00:00Z`, the start of a leap year.
 pub const CLOCK_START: i64 = 1_830_297_600_000;

@@ -4,7 +4,7 @@ use super::BoundResolver;
 use crate::ast::{ConstantDecl, LiteralDecl, Operand};
 use crate::ir::{Limit, Literal, Name, SpanId, Type, TypeId, TypeKind};
 use crate::spelling::quoted;
-use selvedge_core::internal::sort_by;
+use selvedge_core::sort::sort_by;
 
 impl BoundResolver<'_> {
     /// Resolves a constant of the expected type.

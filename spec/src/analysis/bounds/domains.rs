@@ -2,8 +2,7 @@
 
 use super::{BoundResolver, MAX_GENERATED, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
-use crate::internal::{Oversize, made_up, single_values};
-use crate::ir::{Command, Entity, Field, Limit, Literal, Name, SpanId, Type, TypeKind};
+use crate::ir::{Oversize, made_up, single_values, Command, Entity, Field, Limit, Literal, Name, SpanId, Type, TypeKind};
 use crate::name_map::NameSet;
 use crate::print::Printer;
 

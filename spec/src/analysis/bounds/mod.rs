@@ -14,15 +14,14 @@ use super::members::Members;
 use super::scope::{BASES, GlobalScope};
 use crate::ast::{BoundDecl, BoundEntry, Context};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::Oversize;
-use crate::ir::{Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{Oversize, Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
 use crate::name_map::{NameMap, NameSet};
 use crate::print::Printer;
 use comparisons::Comparisons;
 use std::cell::{Cell, RefCell};
 
-/// The most [single values](crate::internal::single_values) in the lists or the records that are generated for one input.
+/// The most [single values](crate::ir::single_values) in the lists or the records that are generated for one input.
 const MAX_GENERATED: u128 = 1_000_000;
 
 /// The values of an input or entity. `None` is an absent value.
@@ -84,7 +83,7 @@ pub(super) fn complete(
 fn refuse_oversize(bound: &Bound, scope: &GlobalScope<'_>) {
     let Some(size) = Oversize::of(bound) else { return };
     let message = format!("the bound `{}` has {size}", bound.name);
-    scope.report(Problem::new(Code::BadBound, bound.name.at, message).help(Oversize::HELP));
+    scope.report(Diagnostic::new(Code::BadBound, bound.name.at, message).help(Oversize::HELP));
 }
 
 /// The findings about all bounds so far.
@@ -186,7 +185,7 @@ fn subject(entry: &BoundEntry) -> String {
 
 impl<'a> BoundResolver<'a> {
     fn report(&self, at: SpanId, message: String, help: &str) {
-        self.local.scope.report(Problem::new(Code::BadBound, at, message).help(help));
+        self.local.scope.report(Diagnostic::new(Code::BadBound, at, message).help(help));
     }
 
     fn type_name(&self, ty: &Type) -> String {

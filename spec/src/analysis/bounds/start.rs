@@ -1,7 +1,7 @@
 //! The first worlds of a bound.
 
 use super::{BoundResolver, Values};
-use selvedge_core::internal::sort_by;
+use selvedge_core::sort::sort_by;
 
 use crate::ast::{FirstRowDecl, StartDecl};
 use crate::ir::{Entity, EntityId, Fact, Field, FirstRow, Known, Literal, Name, Presence, SpanId, Start, StateId};

@@ -4,14 +4,14 @@ use crate::analysis::conditions::{LocalScope, Narrowing, Unit};
 use crate::analysis::wire_names::WireStyles;
 use crate::ast::{CommandDecl, DueDecl, KeyDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::{compare, not};
+use crate::diagnostics::Diagnostic;
+use crate::ir::build::{compare, not};
 use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Role, Root, Time};
 
 /// Resolves the timer of a command. Returns `None` after reporting an error.
 pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>) -> Option<Due> {
     let refuse = |at, message: String, help: &str| {
-        local.scope.report(Problem::new(Code::BadTimer, at, message).help(help));
+        local.scope.report(Diagnostic::new(Code::BadTimer, at, message).help(help));
         None
     };
     if let Some(input) =

@@ -6,9 +6,8 @@ use crate::analysis::scope::GlobalScope;
 use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, AssignDecl, EffectDecl, OutcomeDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::initial_names;
-use crate::ir::{Effect, Emission, EntityId, MoveId, Name, SpanId};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{initial_names, Effect, Emission, EntityId, MoveId, Name, SpanId};
 
 /// The greatest number of events of one row. They become a tuple, and longer tuples lack the standard traits.
 const MAX_EVENTS: usize = 12;
@@ -92,7 +91,7 @@ fn companions(main: Option<&EffectDecl>, effects: &[EffectDecl], scope: &GlobalS
 }
 
 pub(super) fn bad_effect(scope: &GlobalScope<'_>, at: SpanId, message: String, help: &str) {
-    scope.report(Problem::new(Code::BadEffect, at, message).help(help));
+    scope.report(Diagnostic::new(Code::BadEffect, at, message).help(help));
 }
 
 /// Resolves the main effect.
@@ -140,7 +139,7 @@ pub(super) fn creation(effects: &SortedEffects<'_>, id: EntityId, local: &LocalS
         if !taken.from.iter().any(|state| entity.is_initial(*state)) {
             let message = format!("a new row is in {}, and `{name}` does not start there", initial_names(entity,));
             let help = format!("declare `initial {0}`, and write `create in {0}`", entity.state(taken.to).name);
-            local.scope.report(Problem::new(Code::MoveNotFromHere, name.at, message).help(help));
+            local.scope.report(Diagnostic::new(Code::MoveNotFromHere, name.at, message).help(help));
             return None;
         }
         taken.to

@@ -8,7 +8,7 @@ use crate::analysis::members::Inputs;
 use crate::analysis::wire_names::{WireStyle, check_distinct_fields};
 use crate::ast::{CommandDecl, KeyDecl, Operand, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{EntityId, Expr, Field, Name, Root, SpanId, Step, Type};
 
 /// The inputs of a command, as in [`Command`](crate::ir::Command).
@@ -48,7 +48,7 @@ impl KeyResolver<'_> {
         if !names_row || inputs[index].optional {
             let message =
                 format!("`{name}` does not have the type of `{}`, the key of `{}`", key.name, self.decl.entity);
-            scope.report(Problem::new(Code::TypeMismatch, name.at, message).related(key.name.at, "the key"));
+            scope.report(Diagnostic::new(Code::TypeMismatch, name.at, message).related(key.name.at, "the key"));
             return None;
         }
         Some(index)
@@ -124,7 +124,7 @@ impl KeyResolver<'_> {
     }
 
     fn refuse<T>(&self, at: SpanId, message: &str, help: &str) -> Option<T> {
-        self.world.scope.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+        self.world.scope.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }
 }

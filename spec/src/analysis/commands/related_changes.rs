@@ -9,7 +9,7 @@ use crate::analysis::conditions::LocalScope;
 use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, ConditionDecl, EffectDecl, Operand, OutcomeDecl, PathDecl, TargetDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{
     Comparison, Effect, EntityId, Expr, MoveId, Name, Path, RelatedChange, Root, Slot, SpanId, Step, Target,
 };
@@ -183,7 +183,7 @@ fn is_absent(outcome: &Name, changed: &Changed<'_>) -> bool {
     if !certain {
         let message = format!("`{outcome}` creates {}, and there may be one", changed.name);
         let help = "make sure in its guard that it `is none`, or let an outcome before it answer there";
-        changed.local.scope.report(Problem::new(Code::WrongPresence, changed.at, message).help(help));
+        changed.local.scope.report(Diagnostic::new(Code::WrongPresence, changed.at, message).help(help));
     }
     certain
 }
@@ -196,7 +196,7 @@ fn is_present(outcome: &Name, changed: &Changed<'_>) -> bool {
         let help = format!(
             "let an outcome before it answer `when {row} is none`. If that cannot happen, give it the effect `impossible`, which the check proves"
         );
-        changed.local.scope.report(Problem::new(Code::WrongPresence, changed.at, message).help(help));
+        changed.local.scope.report(Diagnostic::new(Code::WrongPresence, changed.at, message).help(help));
     }
     certain
 }
@@ -213,7 +213,7 @@ fn starts_here(outcome: &Name, changed: &Changed<'_>, taken: MoveId) -> bool {
         let message = format!("{row} may be in {states} where `{outcome}` answers, and `{name}` does not start there");
         let from: Vec<_> = mv.from.iter().map(|state| entity.state(*state).name.as_str()).collect();
         let help = format!("make sure that it is `in {{{}}}`", from.join(", "));
-        let problem = Problem::new(Code::MoveNotFromHere, changed.at, message);
+        let problem = Diagnostic::new(Code::MoveNotFromHere, changed.at, message);
         local.scope.report(problem.related(mv.name.at, "the move").help(help));
     }
     certain
@@ -256,7 +256,7 @@ fn identities(root: &Root, local: &LocalScope<'_>) -> Vec<Path> {
 
 fn report_overlap(other: &Changed<'_>, this: &Changed<'_>) {
     let message = format!("{} may be {}, and no row is changed twice in one step", this.name, other.name);
-    let problem = Problem::new(Code::BadEffect, this.at, message).related(other.at, "the other change");
+    let problem = Diagnostic::new(Code::BadEffect, this.at, message).related(other.at, "the other change");
     let help = "make sure that it is another one: compare their identities with `!=`, or their states with `in {...}`";
     this.local.scope.report(problem.help(help));
 }

@@ -3,7 +3,7 @@
 use crate::analysis::scope::GlobalScope;
 use crate::ast::CommandDecl;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Entity, Field, FieldId, Name, System, Trigger};
 use crate::print::Printer;
 
@@ -69,7 +69,7 @@ impl SenderResolver<'_> {
     }
 
     fn refuse<T>(&self, name: &Name, message: String, help: &str) -> Option<T> {
-        self.scope.report(Problem::new(Code::BadTrigger, name.at, message).help(help));
+        self.scope.report(Diagnostic::new(Code::BadTrigger, name.at, message).help(help));
         None
     }
 }

@@ -4,7 +4,7 @@ use super::effects::{SortedEffects, bad_effect};
 use crate::analysis::conditions::LocalScope;
 use crate::analysis::value_exprs::{TargetField, ValueResolver};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Assignment, EntityId, FieldId, Name, Type};
 use crate::name_map::{NameMap, NameSet};
 
@@ -15,7 +15,7 @@ pub(super) fn all_set(outcome: &Name, entity: EntityId, effects_by_kind: &Sorted
     let unset = entity.fields.iter().find(|field| !field.optional && !set.contains(field.name.as_str()));
     if let Some(field) = unset {
         let message = format!("the outcome `{outcome}` creates a row without its `{}`", field.name);
-        let problem = Problem::new(Code::FieldUnset, outcome.at, message);
+        let problem = Diagnostic::new(Code::FieldUnset, outcome.at, message);
         local.scope.report(problem.help(format!("add `set {{ {} = ... }}`", field.name)));
     }
 }
@@ -53,7 +53,7 @@ pub(super) fn clears(id: EntityId, effects_by_kind: &SortedEffects<'_>, local: &
         let Some(field) = entity_field(name, id, local) else { continue };
         if let Some(first) = written.insert(name.as_str(), name) {
             let message = format!("`{name}` is written twice");
-            let problem = Problem::new(Code::DuplicateName, name.at, message);
+            let problem = Diagnostic::new(Code::DuplicateName, name.at, message);
             local.scope.report(problem.related(first.at, "the first time"));
         } else if entity.field(field).optional {
             cleared.push(field);
@@ -63,7 +63,7 @@ pub(super) fn clears(id: EntityId, effects_by_kind: &SortedEffects<'_>, local: &
                 Type::List(_) | Type::Set(_) => format!("to empty it, write `set {{ {name} = [] }}`"),
                 _ => "set it instead".to_owned(),
             };
-            local.scope.report(Problem::new(Code::TypeMismatch, name.at, message).help(help));
+            local.scope.report(Diagnostic::new(Code::TypeMismatch, name.at, message).help(help));
         }
     }
     cleared

@@ -6,7 +6,7 @@ use super::paths::TypedPath;
 use crate::analysis::rust_types::HOW_TO_COMPARE;
 use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::foreign_words;
 use crate::ir::{Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind};
 
@@ -165,7 +165,7 @@ impl LocalScope<'_> {
         };
         let value = if let Operand::Path(path) = other { path.to_string() } else { "...".to_owned() };
         let test = if op == Comparison::Ne { "some" } else { "none" };
-        let problem = Problem::new(Code::TypeMismatch, word.at, "an absent value cannot be compared");
+        let problem = Diagnostic::new(Code::TypeMismatch, word.at, "an absent value cannot be compared");
         let is_test =
             matches!((op, left), (Comparison::Eq | Comparison::Ne, Operand::Path(_))) && absent(left).is_none();
         let edit = is_test.then(|| Edit::replace(at, word.at, format!("is {test}")));
@@ -190,7 +190,7 @@ impl LocalScope<'_> {
 
         let test = if op == Comparison::Eq { format!("{row} in {state}") } else { format!("!({row} in {state})") };
         let problem =
-            Problem::new(Code::UnknownName, field.at, "the state is not a field").help(format!("ask `{test}`"));
+            Diagnostic::new(Code::UnknownName, field.at, "the state is not a field").help(format!("ask `{test}`"));
         self.report(problem.fix(vec![Edit::replace(row.at, right.location(), test)]));
         None
     }
@@ -227,7 +227,7 @@ impl LocalScope<'_> {
         } else {
             "compare values of one type"
         };
-        self.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }
 
@@ -239,7 +239,7 @@ impl LocalScope<'_> {
         if let Some(word) = word {
             self.report_bare_word(word);
         } else {
-            let problem = Problem::new(Code::TypeMismatch, at, "this compares two constants");
+            let problem = Diagnostic::new(Code::TypeMismatch, at, "this compares two constants");
             self.report(problem.help("compare something of the row or of the input"));
         }
         None
@@ -270,7 +270,7 @@ impl LocalScope<'_> {
         } else {
             (format!("`{name}` cannot be compared"), "compare one of its fields")
         };
-        self.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }
 }

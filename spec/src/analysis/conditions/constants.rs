@@ -3,9 +3,8 @@
 use super::LocalScope;
 use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::Problem;
-use crate::internal::Lengths;
-use crate::ir::{IntRange, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
+use crate::diagnostics::Diagnostic;
+use crate::ir::{Lengths, IntRange, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
 use crate::print::duration;
 use selvedge_instant::Instant;
 
@@ -67,7 +66,7 @@ impl LocalScope<'_> {
     /// Reports an operand that is not constant where only a constant is valid, as in a bound.
     fn no_constant<T>(&self, at: SpanId, what: &str) -> Option<T> {
         let message = format!("{what} is not a constant");
-        self.report(Problem::new(Code::TypeMismatch, at, message).help("write a value"));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("write a value"));
         None
     }
 
@@ -80,7 +79,7 @@ impl LocalScope<'_> {
             return Some(());
         }
         let message = format!("{value} is not in {}..={}, the range of its type", range.low, range.high);
-        self.report(Problem::new(Code::TypeMismatch, *at, message).help("write a number that is"));
+        self.report(Diagnostic::new(Code::TypeMismatch, *at, message).help("write a number that is"));
         None
     }
 
@@ -105,14 +104,14 @@ impl LocalScope<'_> {
         };
         let message = format!("expected `{}`, found {}", self.type_name(ty), operand.description());
         let (help, replacement) = suggestion.unzip();
-        let problem = Problem::new(Code::TypeMismatch, operand.location(), message).maybe_help(help);
+        let problem = Diagnostic::new(Code::TypeMismatch, operand.location(), message).maybe_help(help);
         self.report(problem.replacing(replacement.flatten().as_deref()));
         None
     }
 
     fn timestamp(&self, text: &str, at: SpanId) -> Option<Literal> {
         let Some(instant) = Instant::read(text) else {
-            let problem = Problem::new(Code::TypeMismatch, at, "this is not a valid timestamp");
+            let problem = Diagnostic::new(Code::TypeMismatch, at, "this is not a valid timestamp");
             let help = if text.starts_with("9999-12-3") {
                 "instants end at \"9999-12-30T22:00:00Z\": write that one, or an earlier one"
             } else {
@@ -160,13 +159,13 @@ impl LocalScope<'_> {
                 if let LiteralDecl::Text(text) = literal
                     && let Some(meant) = names().find(|name| name.eq_ignore_ascii_case(text))
                 {
-                    let problem = Problem::new(Code::TypeMismatch, *at, message);
+                    let problem = Diagnostic::new(Code::TypeMismatch, *at, message);
                     self.report(problem.help(format!("write `{meant}`, without quotes")).replacing(Some(meant)));
                     return None;
                 }
                 let names: Vec<String> = names().map(|name| format!("`{name}`")).collect();
                 let help = format!("it is one of {}", names.join(", "));
-                self.report(Problem::new(Code::TypeMismatch, *at, message).help(help));
+                self.report(Diagnostic::new(Code::TypeMismatch, *at, message).help(help));
                 None
             }
         }

@@ -3,9 +3,9 @@
 use super::LocalScope;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Operand, PathDecl, Quantifier};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, Elements, Expr, Field, ListQuery, Name, Path, RustType, SpanId, Type};
-use selvedge_core::internal::Binder;
+use selvedge_core::ir::Binder;
 
 impl LocalScope<'_> {
     /// Returns the depth of the bound element at which a path starts.
@@ -80,7 +80,7 @@ impl LocalScope<'_> {
     /// Resolves `count(...)` or `sum(...)`, the latter with the type of its values.
     pub(super) fn number_over_elements(&self, decl: &AggregateDecl) -> Option<(Expr, Option<Type>)> {
         if decl.function == Aggregate::Unique {
-            let problem = Problem::new(Code::TypeMismatch, decl.at, "`unique` goes over rows, not over a list");
+            let problem = Diagnostic::new(Code::TypeMismatch, decl.at, "`unique` goes over rows, not over a list");
             self.report(problem.help("declare a `Set`, or compare a `count(...)` of equal elements with 1"));
             return None;
         }

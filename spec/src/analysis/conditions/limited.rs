@@ -11,8 +11,7 @@ use super::LocalScope;
 use super::numbers::{Number, Unit};
 use crate::analysis::ranges::Range;
 use crate::ast::{LimitedDecl, Operand, Overflow};
-use crate::internal::is_narrowed_integer;
-use crate::ir::{Arithmetic, Expr, Literal, Type};
+use crate::ir::{is_narrowed_integer, Arithmetic, Expr, Literal, Type};
 
 impl LocalScope<'_> {
     /// Lets a length saturate if a `usize` receives it. In Rust it always fits.

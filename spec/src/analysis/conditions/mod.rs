@@ -20,7 +20,7 @@ use super::members::{Inputs, Members};
 use super::scope::GlobalScope;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{EntityId, Expr, Field, Literal, Name, Root, SpanId, StateId, System, Type};
 use crate::print::Printer;
 use std::collections::BTreeSet;
@@ -70,7 +70,7 @@ impl<'a> LocalScope<'a> {
         }
     }
 
-    fn report(&self, diagnostic: Problem) {
+    fn report(&self, diagnostic: Diagnostic) {
         self.scope.report(diagnostic);
     }
 
@@ -147,7 +147,7 @@ impl<'a> LocalScope<'a> {
 
     fn out_of_place<T>(&self, at: SpanId, word: &str) -> Option<T> {
         let message = format!("`{word}` tests the row that a command addresses, and there is none here");
-        self.report(Problem::new(Code::Syntax, at, message).help("it belongs into the guard of an outcome"));
+        self.report(Diagnostic::new(Code::Syntax, at, message).help("it belongs into the guard of an outcome"));
         None
     }
 
@@ -182,7 +182,7 @@ impl<'a> LocalScope<'a> {
     }
 
     fn not_a_condition<T>(&self, at: SpanId) -> Option<T> {
-        let problem = Problem::new(Code::TypeMismatch, at, "this is a value, not a condition");
+        let problem = Diagnostic::new(Code::TypeMismatch, at, "this is a value, not a condition");
         self.report(problem.help("compare it: `... == ...`, or ask `... is some`"));
         None
     }
@@ -198,7 +198,7 @@ impl<'a> LocalScope<'a> {
             if self.known.step_may_lack_row {
                 return Some(Expr::Exists(self.root(path)?.0, some));
             }
-            let problem = Problem::new(Code::TypeMismatch, side.at, format!("`{side}` is never absent in this rule"));
+            let problem = Diagnostic::new(Code::TypeMismatch, side.at, format!("`{side}` is never absent in this rule"));
             self.report(problem.help("write `every step of` to cover creations, deletions and steps without a row"));
             return None;
         }
@@ -206,7 +206,7 @@ impl<'a> LocalScope<'a> {
         let (typed, optional) = self.path(path)?;
         if !optional {
             let message = format!("`{path}` is never absent");
-            self.report(Problem::new(Code::TypeMismatch, typed.at, message).help("remove the test"));
+            self.report(Diagnostic::new(Code::TypeMismatch, typed.at, message).help("remove the test"));
             return None;
         }
         Some(Expr::Is(typed.path, some))

@@ -1,9 +1,8 @@
 //! Flow-sensitive facts: conclusions from the conditions that were evaluated before.
 
 use super::premises::Premises;
-use crate::internal::Aggregate;
-use crate::ir::{Comparison, Expr, Literal, Path, Root, StateId, Step};
-use selvedge_core::internal::Binder;
+use crate::ir::{Aggregate, Comparison, Expr, Literal, Path, Root, StateId, Step};
+use selvedge_core::ir::Binder;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@ use super::paths::TypedPath;
 use crate::analysis::ranges::Range;
 use crate::ast::{Aggregate, AggregateDecl, ArithmeticDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Arithmetic, Expr, Literal, Name, Path, SpanId, Time, Type, TypeDef, TypeId};
 use selvedge_instant::Instant;
 
@@ -117,7 +117,7 @@ impl LocalScope<'_> {
 
     fn no_number<T>(&self, at: SpanId, what: &str) -> Option<T> {
         let message = format!("{what} is not a number");
-        self.report(Problem::new(Code::TypeMismatch, at, message).help("compute with `Int` or a newtype of it"));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("compute with `Int` or a newtype of it"));
         None
     }
 
@@ -144,7 +144,7 @@ impl LocalScope<'_> {
         }
         let Some(range) = left.range.combine(decl.operator, right.range) else {
             let message = "this number may need more than 128 bits";
-            let problem = Problem::new(Code::OutOfRange, decl.at, message);
+            let problem = Diagnostic::new(Code::OutOfRange, decl.at, message);
             self.report(problem.help("compute with newtypes that have a range: `newtype Amount(Int in 0..=1000000);`"));
             return None;
         };
@@ -212,7 +212,7 @@ impl LocalScope<'_> {
                 "divide its milliseconds instead, as in `1000 / n * 1ms`, or divide by a constant",
             ),
         };
-        self.report(Problem::new(Code::TypeMismatch, decl.at, message).help(help));
+        self.report(Diagnostic::new(Code::TypeMismatch, decl.at, message).help(help));
         None
     }
 
@@ -225,7 +225,7 @@ impl LocalScope<'_> {
             (Unit::SumOf(one) | Unit::Of(one), Unit::SumOf(other) | Unit::Of(other)) => {
                 let (one, other) = (self.type_name(&one), self.type_name(&other));
                 let message = format!("a `{one}` times a `{other}` is neither");
-                let problem = Problem::new(Code::TypeMismatch, at, message);
+                let problem = Diagnostic::new(Code::TypeMismatch, at, message);
                 self.report(problem.help("convert one of them: `Int(...)`"));
                 None
             }
@@ -250,7 +250,7 @@ impl LocalScope<'_> {
                 }
                 let (one, other) = (self.type_name(&one), self.type_name(&other));
                 let message = format!("`{one}` and `{other}` are different types");
-                let problem = Problem::new(Code::TypeMismatch, at, message);
+                let problem = Diagnostic::new(Code::TypeMismatch, at, message);
                 self.report(problem.help(format!("convert one of them: `{one}(...)` or `{other}(...)`")));
                 None
             }

@@ -4,7 +4,7 @@ use super::LocalScope;
 use super::numbers::is_computed;
 use crate::ast::{Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Problem, TokenEdge};
+use crate::diagnostics::{Edit, Diagnostic, TokenEdge};
 use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Lookup, Name, Path, Root, Slot, SpanId, Step, Type, TypeKind};
 use crate::spelling::nearest;
@@ -40,26 +40,26 @@ impl<'a> LocalScope<'a> {
             _ if found.is_some() => {}
             _ if self.element_depth(path).is_some() => {
                 let problem =
-                    Problem::new(Code::TypeMismatch, name.at, format!("`{name}` is an element of a list, not a row"));
+                    Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is an element of a list, not a row"));
                 self.report(
                     problem.help(format!("compare it with `==`, or name the row that it refers to: `Entity[{name}]`")),
                 );
             }
             "input" if self.step.is_some() => {
                 let message = "this rule covers the steps of every command, so `input` has no type";
-                let problem = Problem::new(Code::UnknownName, name.at, message);
+                let problem = Diagnostic::new(Code::UnknownName, name.at, message);
                 self.scope.report(problem.help("name the command: `step of Entity by Command:`"));
             }
             "before" | "after" | "basis" => self.outside_steps(&name.text, name.at),
             "this" if let Some(entity) = self.row => {
-                let problem = Problem::new(Code::UnknownName, name.at, "no row is called `this`");
+                let problem = Diagnostic::new(Code::UnknownName, name.at, "no row is called `this`");
                 self.report(problem.help("write `self`").replacing(Some("self")));
                 return Some((Root::Row, entity));
             }
             _ if let [_, variant] = &path.names[..]
                 && self.is_variant_of(name, variant) =>
             {
-                let problem = Problem::new(Code::UnknownName, name.at, "a variant is named without its type");
+                let problem = Diagnostic::new(Code::UnknownName, name.at, "a variant is named without its type");
                 let edit = Edit::between(TokenEdge::Before(name.at), TokenEdge::Before(variant.at), "");
                 self.report(problem.help(format!("write `{variant}`")).fix(vec![edit]));
             }
@@ -87,7 +87,7 @@ impl<'a> LocalScope<'a> {
         if typed.ty != *identity && typed.ty != Type::Ref(id) {
             let (found, wanted) = (self.type_name(&typed.ty), self.type_name(identity));
             let message = format!("a `{entity}` is named by a `{wanted}` or a `ref {entity}`, and this is a `{found}`");
-            self.scope.report(Problem::new(Code::TypeMismatch, typed.at, message));
+            self.scope.report(Diagnostic::new(Code::TypeMismatch, typed.at, message));
             return None;
         }
         if self.row == Some(id) && self.names_addressed(&typed.path) {
@@ -105,7 +105,7 @@ impl<'a> LocalScope<'a> {
             let number = self.number(key)?;
             if !self.is_number(identity) {
                 let message = format!("a `{}` is not a number", self.type_name(identity));
-                self.report(Problem::new(Code::TypeMismatch, at, message).help("name the row by its key"));
+                self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("name the row by its key"));
                 return None;
             }
             self.agree(at, number.unit, self.unit(identity))?;
@@ -130,7 +130,7 @@ impl<'a> LocalScope<'a> {
     pub(super) fn outside_steps(&self, name: &str, at: SpanId) {
         if self.scope.is_first_report("outside steps".to_owned()) {
             let message = format!("`{name}` is known in rules over steps only");
-            let problem = Problem::new(Code::UnknownName, at, message);
+            let problem = Diagnostic::new(Code::UnknownName, at, message);
             self.scope.report(problem.help("begin the rule's condition with `step of Entity:`"));
         }
     }
@@ -163,7 +163,7 @@ impl<'a> LocalScope<'a> {
             && row != "input"
         {
             let states = states.join(" | ");
-            let problem = Problem::new(Code::MayBeAbsent, at, format!("`{field}` exists only in `{states}`"));
+            let problem = Diagnostic::new(Code::MayBeAbsent, at, format!("`{field}` exists only in `{states}`"));
             self.report(problem.help(format!("test `self in {states}` before it, or make it a field of the machine")));
             return None;
         }
@@ -173,7 +173,7 @@ impl<'a> LocalScope<'a> {
         } else {
             format!("put `{text} is some &&` before it")
         };
-        self.report(Problem::new(Code::MayBeAbsent, at, message).help(help));
+        self.report(Diagnostic::new(Code::MayBeAbsent, at, message).help(help));
         None
     }
 
@@ -236,7 +236,7 @@ impl<'a> LocalScope<'a> {
 
     fn row_is_no_value(&self, row: &PathDecl) {
         let message = format!("`{row}` is a row, not a value");
-        let problem = Problem::new(Code::TypeMismatch, row.first().at, message);
+        let problem = Diagnostic::new(Code::TypeMismatch, row.first().at, message);
         self.report(problem.help(format!("read one of its fields, or ask `{row} is some` or `{row} in {{...}}`")));
     }
 
@@ -268,7 +268,7 @@ impl<'a> LocalScope<'a> {
         }
 
         if second.text == "state" {
-            let problem = Problem::new(Code::UnknownName, second.at, "the state is not a field");
+            let problem = Diagnostic::new(Code::UnknownName, second.at, "the state is not a field");
             self.report(problem.help(format!("ask `{first} in {{...}}`")));
         } else {
             let mut names = std::iter::once(&entity.key).chain(&entity.fields).map(|field| field.name.as_str());
@@ -293,7 +293,7 @@ impl<'a> LocalScope<'a> {
                 "let an outcome `when absent` answer before, or put `present &&` before it".to_owned(),
             ),
         };
-        self.report(Problem::new(Code::RowMayBeAbsent, first.at, message).help(help));
+        self.report(Diagnostic::new(Code::RowMayBeAbsent, first.at, message).help(help));
     }
 
     pub(super) fn record_field(&self, ty: &Type, name: &Name) -> Option<(usize, &'a Field)> {
@@ -308,7 +308,7 @@ impl<'a> LocalScope<'a> {
             let message = format!("`{}` has no fields, so no `{name}` either", self.type_name(ty));
             let help = matches!(ty, Type::List(_) | Type::Set(_))
                 .then(|| "write `len(list)`, `value in list` or `all x in list: ...`".to_owned());
-            self.report(Problem::new(Code::UnknownName, name.at, message).maybe_help(help));
+            self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help));
             return None;
         };
         let position = self.members.record_field(id, &name.text);
@@ -338,7 +338,7 @@ impl<'a> LocalScope<'a> {
                 format!("a value starts with {}", roots.join(" or "))
             }
         });
-        let problem = Problem::new(Code::UnknownName, word.at, message).help(help);
+        let problem = Diagnostic::new(Code::UnknownName, word.at, message).help(help);
         self.report(problem.replacing(replacement.flatten().as_deref()));
     }
 

@@ -2,7 +2,7 @@
 
 use crate::analysis::overflow::integer;
 use crate::ir::{Arithmetic, Comparison, Expr};
-use selvedge_core::internal::Binder;
+use selvedge_core::ir::Binder;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use super::numbers::is_computed;
 use crate::analysis::ranges::Range;
 use crate::ast::{Operand, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, Expr, Field, Literal, Name, Path, SpanId, Step, Type, TypeId, TypeKind};
 use crate::storage::key_parts;
 
@@ -35,7 +35,7 @@ impl<'a> LocalScope<'a> {
 
         if let Some((field, _)) = fields.iter().zip(&values).find(|(field, value)| value.is_none() && !field.optional) {
             let message = format!("this `{}` lacks its field `{}`", decl.name, field.name);
-            let problem = Problem::new(Code::MissingPayload, decl.name.at, message);
+            let problem = Diagnostic::new(Code::MissingPayload, decl.name.at, message);
             self.report(problem.help(format!("add `{} = ...`", field.name)));
             return None;
         }
@@ -54,7 +54,7 @@ impl<'a> LocalScope<'a> {
         };
         if !self.system.are_interchangeable(&Type::Named(id), ty) {
             let message = format!("this is a `{name}`, and a `{}` is needed", self.type_name(ty));
-            self.report(Problem::new(Code::TypeMismatch, name.at, message));
+            self.report(Diagnostic::new(Code::TypeMismatch, name.at, message));
             return None;
         }
         Some((id, fields))
@@ -90,7 +90,7 @@ impl<'a> LocalScope<'a> {
         }
         self.agree(at, number.unit, self.unit(ty))?;
         if number.range.within(Range::INT) != number.range {
-            let problem = Problem::new(Code::OutOfRange, at, "this number may need more than 64 bits");
+            let problem = Diagnostic::new(Code::OutOfRange, at, "this number may need more than 64 bits");
             self.report(problem.help("compute with newtypes that have a range: `newtype Position(Int in 0..=1000);`"));
             return None;
         }
@@ -103,7 +103,7 @@ impl<'a> LocalScope<'a> {
 
     fn wrong_field<T>(&self, field: &Field, at: SpanId, found: &str) -> Option<T> {
         let message = format!("`{}` is a `{}`, and this is {found}", field.name, self.type_name(&field.ty));
-        self.report(Problem::new(Code::TypeMismatch, at, message));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message));
         None
     }
 

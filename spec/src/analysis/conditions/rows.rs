@@ -4,9 +4,9 @@ use super::LocalScope;
 use super::paths::TypedPath;
 use crate::ast::{Aggregate, AggregateDecl, ConditionDecl, Quantifier};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{EntityId, Expr, ListQuery, Name, Rows, SpanId};
-use selvedge_core::internal::Binder;
+use selvedge_core::ir::Binder;
 
 impl LocalScope<'_> {
     pub(super) fn quantified(&self, quantifier: &Quantifier, body: &ConditionDecl) -> Option<Expr> {
@@ -45,7 +45,7 @@ impl LocalScope<'_> {
     pub(super) fn check_bindable(&self, name: &Name, others: &mut dyn Iterator<Item = &Name>) -> Option<()> {
         if matches!(name.text.as_str(), "input" | "before" | "after" | "basis") {
             let message = format!("`{name}` has a meaning of its own in conditions");
-            self.report(Problem::new(Code::ReservedName, name.at, message).help("choose another name for the row"));
+            self.report(Diagnostic::new(Code::ReservedName, name.at, message).help("choose another name for the row"));
             return None;
         }
         let Some(other) = others.filter(|other| other.text == name.text).last() else { return Some(()) };
@@ -64,7 +64,7 @@ impl LocalScope<'_> {
     }
 
     pub(super) fn wrong_place<T>(&self, at: SpanId, message: &str, help: &str) -> Option<T> {
-        self.report(Problem::new(Code::TypeMismatch, at, message).help(help));
+        self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(help));
         None
     }
 

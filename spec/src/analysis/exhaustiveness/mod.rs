@@ -24,7 +24,7 @@ use guard::CaseGuard;
 pub use question::guard_may_hold;
 pub(super) use reads::GuardReads;
 use reads::{ComparisonGroup, Read, Variables};
-use selvedge_core::internal::sort_by;
+use selvedge_core::sort::sort_by;
 use values::Boundaries;
 pub(super) use witness::Witness;
 

@@ -1,7 +1,7 @@
 //! Variables of guards, and comparisons between them.
 
 use crate::ir::{Command, Comparison, Expr, Literal, Lookup, OutcomeId, Path, Root, Slot, StateId, Step};
-use selvedge_core::internal::sort;
+use selvedge_core::sort::sort;
 use std::collections::BTreeSet;
 
 /// A variable of the guards. Dependencies between variables, such as two lookups of the same row, are ignored; the

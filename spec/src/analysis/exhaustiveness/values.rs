@@ -1,7 +1,7 @@
 //! Samples of a variable: enough values for every possible order relative to the values with which it is compared.
 
 use crate::ir::{IntRange, IntSet, Known, Limit, Literal, System, Type, TypeKind};
-use selvedge_core::internal::sort;
+use selvedge_core::sort::sort;
 use selvedge_instant::Instant;
 
 /// The values that the samples must distinguish.

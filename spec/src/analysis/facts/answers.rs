@@ -3,7 +3,7 @@
 use crate::analysis::exhaustiveness::{CaseAnalysis, GuardReads, TooManyCases, Witness};
 use crate::analysis::scope::GlobalScope;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Answers, Command, CommandId, Effect, Entity, Expr, Name, Root, StateId, System};
 
 /// The outcomes that can answer in each state. An outcome in the wrong state is reported once per command and
@@ -36,7 +36,7 @@ pub(super) fn answering_outcomes(
 
     if let Some(witness) = unanswered {
         let message = format!("no outcome of `{}` answers {witness}", command.name);
-        let problem = Problem::new(Code::OutcomesNotTotal, command.name.at, message);
+        let problem = Diagnostic::new(Code::OutcomesNotTotal, command.name.at, message);
         scope.report(problem.help("add an outcome for it, or `otherwise` as the last one"));
     }
     match misplaced(entity, command, &answers) {
@@ -64,7 +64,7 @@ fn too_many(command: &Command, cases: &TooManyCases, scope: &GlobalScope<'_>) {
          split the command",
         named.join(", ")
     );
-    scope.report(Problem::new(Code::TooManyCases, command.name.at, message).help(help));
+    scope.report(Diagnostic::new(Code::TooManyCases, command.name.at, message).help(help));
 }
 
 fn shadowed(command: &Command, answers: &Answers, scope: &GlobalScope<'_>) {
@@ -78,17 +78,17 @@ fn shadowed(command: &Command, answers: &Answers, scope: &GlobalScope<'_>) {
     if scope.is_machine() {
         let message = format!("this transition `{}` is never taken", command.written);
         let help = "its guard is never true, or those above it apply first: move it up, or remove it";
-        return scope.report(Problem::new(Code::OutcomeShadowed, first.at, message).help(help));
+        return scope.report(Diagnostic::new(Code::OutcomeShadowed, first.at, message).help(help));
     }
     let others: Vec<String> = never.map(|name| format!("`{name}`")).collect();
     let also = if others.is_empty() { String::new() } else { format!(", nor can {}", others.join(", ")) };
     let message = format!("the outcome `{first}` can never answer{also}");
     let help = "the outcomes before it answer every case in which its guard holds: move it up";
-    scope.report(Problem::new(Code::OutcomeShadowed, first.at, message).help(help));
+    scope.report(Diagnostic::new(Code::OutcomeShadowed, first.at, message).help(help));
 }
 
 /// Reports the first outcome that can answer in a state in which its effect is impossible.
-fn misplaced(entity: &Entity, command: &Command, answers: &Answers) -> Option<Problem> {
+fn misplaced(entity: &Entity, command: &Command, answers: &Answers) -> Option<Diagnostic> {
     let mut answering: Vec<Vec<StateId>> = vec![Vec::new(); command.outcomes.len()];
     for state in entity.state_ids() {
         answers.at(Some(state)).iter().for_each(|id| answering[id.0].push(state));
@@ -113,10 +113,10 @@ fn misplaced(entity: &Entity, command: &Command, answers: &Answers) -> Option<Pr
     })
 }
 
-fn creates_again(outcome: &Name, state: &Name) -> Problem {
+fn creates_again(outcome: &Name, state: &Name) -> Diagnostic {
     let message = format!("`{outcome}` creates a row, but can answer where one exists in `{state}`");
     let help = "guard it with `absent`, or let an outcome before it answer there";
-    Problem::new(Code::WrongPresence, outcome.at, message).help(help)
+    Diagnostic::new(Code::WrongPresence, outcome.at, message).help(help)
 }
 
 /// Returns true if the guard tests whether the addressed row exists.
@@ -126,21 +126,21 @@ fn tests_presence(guard: &Expr) -> bool {
     tests
 }
 
-fn keeps_nothing(outcome: &Name) -> Problem {
+fn keeps_nothing(outcome: &Name) -> Diagnostic {
     let message = format!("`{outcome}` keeps a row, but can answer where none exists");
     let help = "add an outcome `when absent` before it: `=> keep` succeeds without a row, `=> reject ...` fails";
-    Problem::new(Code::WrongPresence, outcome.at, message).help(help)
+    Diagnostic::new(Code::WrongPresence, outcome.at, message).help(help)
 }
 
-fn needs_row(outcome: &Name) -> Problem {
+fn needs_row(outcome: &Name) -> Diagnostic {
     let message = format!("`{outcome}` needs a row, but can answer where none exists");
     let help = "guard it with `present`, or let an outcome before it answer there";
-    Problem::new(Code::WrongPresence, outcome.at, message).help(help)
+    Diagnostic::new(Code::WrongPresence, outcome.at, message).help(help)
 }
 
-fn starts_elsewhere(entity: &Entity, outcome: &Name, mv: &Name, wrong: &[StateId]) -> Problem {
+fn starts_elsewhere(entity: &Entity, outcome: &Name, mv: &Name, wrong: &[StateId]) -> Diagnostic {
     let states: Vec<String> = wrong.iter().map(|state| format!("`{}`", entity.state(*state).name)).collect();
     let message = format!("`{outcome}` can answer in {}, where the move `{mv}` does not start", states.join(", "));
     let help = "let an outcome before it answer there, or guard it with `in {...}`";
-    Problem::new(Code::MoveNotFromHere, outcome.at, message).related(mv.at, "the move").help(help)
+    Diagnostic::new(Code::MoveNotFromHere, outcome.at, message).related(mv.at, "the move").help(help)
 }

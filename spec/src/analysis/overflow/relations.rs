@@ -9,7 +9,8 @@ use crate::ir::{
     Type,
 };
 use crate::storage::record_fields;
-use selvedge_core::internal::{Binder, sort};
+use selvedge_core::ir::Binder;
+use selvedge_core::sort::sort;
 
 /// The number of relations that a proof combines at most.
 const MAX_STEPS: usize = 2;

@@ -3,7 +3,7 @@
 use super::{TargetField, ValueResolver};
 use crate::ast::{Operand, ValueDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{ListEdit, Literal, Name, SpanId, Type, ValueExpr};
 
 /// The greatest number of elements in `[...]`. The generated code nests one call for each.
@@ -21,7 +21,7 @@ impl ValueResolver<'_, '_> {
         let (add, ty) = self.element_type(at, target)?;
         if items.len() > MAX_ELEMENTS {
             let problem =
-                Problem::new(Code::NestingTooDeep, at, format!("more than {MAX_ELEMENTS} elements in one value"));
+                Diagnostic::new(Code::NestingTooDeep, at, format!("more than {MAX_ELEMENTS} elements in one value"));
             self.report(problem.help("pass the list as an input"));
             return None;
         }
@@ -41,7 +41,7 @@ impl ValueResolver<'_, '_> {
         let (add, ty) = self.element_type(at, target)?;
         if edit != add && edit != ListEdit::Remove {
             let message = format!("a `{}` has no `{}`", self.local.type_name(target.ty), edit.name());
-            self.report(Problem::new(Code::TypeMismatch, at, message).help(format!("write `{}`", add.name())));
+            self.report(Diagnostic::new(Code::TypeMismatch, at, message).help(format!("write `{}`", add.name())));
             return None;
         }
         let (list, element) = (self.present(list, field, target.name, target.ty), self.element(element, field, ty));
@@ -60,7 +60,7 @@ impl ValueResolver<'_, '_> {
             Type::Set(ty) => Some((ListEdit::Insert, ty)),
             ty => {
                 let message = format!("`{}` is a `{}`, and this is a list", target.name, self.local.type_name(ty));
-                self.report(Problem::new(Code::TypeMismatch, at, message).help("declare a `List` or a `Set`"));
+                self.report(Diagnostic::new(Code::TypeMismatch, at, message).help("declare a `List` or a `Set`"));
                 None
             }
         }

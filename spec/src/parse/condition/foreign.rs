@@ -2,7 +2,7 @@
 
 use super::is_list_next;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
-use crate::diagnostics::{Edit, Problem};
+use crate::diagnostics::{Edit, Diagnostic};
 use crate::foreign_words;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
 use crate::parse::cursor::Cursor;
@@ -52,7 +52,7 @@ pub(super) fn quantifier(cursor: &Cursor<'_>) -> Option<ListQuery> {
 }
 
 /// The error for `all a, b in Entity`, at its comma.
-pub(super) fn several_names(cursor: &Cursor<'_>, query: &ListQuery, first: &Name) -> Problem {
+pub(super) fn several_names(cursor: &Cursor<'_>, query: &ListQuery, first: &Name) -> Diagnostic {
     let problem = cursor.expected("`in`");
     let word = match query {
         ListQuery::All => "all",
@@ -73,7 +73,7 @@ pub(super) fn several_names(cursor: &Cursor<'_>, query: &ListQuery, first: &Name
 }
 
 /// The error for a quantifier without its `:`, as in `all a in A, b in B`.
-pub(super) fn missing_colon(cursor: &Cursor<'_>, query: &ListQuery) -> Problem {
+pub(super) fn missing_colon(cursor: &Cursor<'_>, query: &ListQuery) -> Diagnostic {
     let problem = cursor.expected("`:`");
     let word = match query {
         ListQuery::All if cursor.peek_comma() => "all",

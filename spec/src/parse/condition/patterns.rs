@@ -9,7 +9,7 @@
 
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Comparison, SpanId};
 use crate::parse::cursor::Cursor;
 use crate::parse::recovery::is_punct;
@@ -56,7 +56,7 @@ fn tested_value(mut cursor: Cursor<'_>) -> Parsed<Operand> {
     let value = operand::operand(&mut cursor)?;
     cursor.finish()?;
     if value.has_aggregate() {
-        let problem = Problem::new(Code::Syntax, value.location(), "a count or a sum cannot be matched");
+        let problem = Diagnostic::new(Code::Syntax, value.location(), "a count or a sum cannot be matched");
         return Err(problem.help("compare it with `==`, `<=` or `>=`").into());
     }
     Ok(value)
@@ -84,7 +84,7 @@ fn pattern(value: &Operand, cursor: &mut Cursor<'_>) -> Parsed<ConditionDecl> {
     let low = operand::operand(cursor)?;
     if cursor.take_punct("..").is_none() {
         if is_variable {
-            let problem = Problem::new(Code::Syntax, at, "in Rust, this name would match every value");
+            let problem = Diagnostic::new(Code::Syntax, at, "in Rust, this name would match every value");
             return Err(problem.help("compare with `==`").into());
         }
         return Ok(ConditionDecl::Compare(Comparison::Eq, at, value.clone(), low));

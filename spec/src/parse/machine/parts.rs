@@ -2,7 +2,7 @@
 
 use crate::ast::SealDecl;
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::parse::cursor::{Cursor, without_raw};
 use crate::parse::items;
 use crate::parse::outside::CHECKS;
@@ -57,7 +57,7 @@ impl<'a> Parts<'a> {
 
         let Some(item) = cursor.next_item() else { return };
         if CONTEXT_ONLY.contains(&keyword) {
-            let problem = Problem::new(Code::Syntax, item.location(), format!("a machine has no `{keyword}`"));
+            let problem = Diagnostic::new(Code::Syntax, item.location(), format!("a machine has no `{keyword}`"));
             let problem = problem.help("declare a `context` with an entity and commands");
             cursor.parser().recover::<()>(&item, Err(problem.into()));
         } else if CHECKS.contains(&keyword) {
@@ -77,7 +77,7 @@ pub(super) fn take_pub<'s>(cursor: &mut Cursor<'_>, seal: Option<&'s mut SealDec
 
     if seal.is_none() {
         let parser = cursor.parser();
-        let problem = Problem::new(Code::Syntax, parser.spans.add(word.span()), "all of this machine is public");
+        let problem = Diagnostic::new(Code::Syntax, parser.spans.add(word.span()), "all of this machine is public");
         parser.sink.add(problem.help("remove `pub`, or put `#[sealed]` before `machine`"));
     }
     cursor.remove(cursor.rest().len() - part.len());
@@ -105,7 +105,7 @@ fn note_public(cursor: &Cursor<'_>, seal: &mut SealDecl) {
         [name, colon, ..] if is_punct(colon, ':') => (&mut seal.public_fields, name),
         [TokenTree::Ident(word), name, ..] if word == "key" => (&mut seal.public_fields, name),
         _ => {
-            let problem = Problem::new(Code::Syntax, cursor.location(), "this cannot be `pub`");
+            let problem = Diagnostic::new(Code::Syntax, cursor.location(), "this cannot be `pub`");
             let help = "remove `pub`: it goes before a transition, a field, a type, an event, an error, or `new;`";
             return cursor.parser().sink.add(problem.help(help));
         }

@@ -10,7 +10,7 @@
 
 use crate::ast::{AssignDecl, ConditionDecl, EntityDecl, FieldDecl, FromStates, PathDecl, ValueDecl};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameMap;
 use crate::parse::{Parsed, Parser};
@@ -49,7 +49,7 @@ impl StateField {
             None if self.is_required && !self.is_in_all(sources) => format!("`{target}` needs a value for `{name}`"),
             _ => return Ok(None),
         };
-        let problem = Problem::new(Code::FieldUnset, target.at, message).related(name.at, "the field");
+        let problem = Diagnostic::new(Code::FieldUnset, target.at, message).related(name.at, "the field");
         Err(problem.help(format!("write `-> {target} {{ {name}: ... }}`")).into())
     }
 }
@@ -86,7 +86,7 @@ impl StateData {
         if known.ty == ty {
             return Ok(());
         }
-        let problem = Problem::new(Code::TypeMismatch, name.at, format!("two states give `{name}` different types"));
+        let problem = Diagnostic::new(Code::TypeMismatch, name.at, format!("two states give `{name}` different types"));
         let help = format!("write `{name}: {}`, or choose another name", known.ty);
         Err(problem.related(known.name.at, "the first one").help(help).into())
     }
@@ -165,13 +165,13 @@ impl StateData {
     }
 }
 
-fn not_a_field_of(state: &str, field: &Name) -> Problem {
-    let problem = Problem::new(Code::UnknownName, field.at, format!("the state `{state}` has no field `{field}`"));
+fn not_a_field_of(state: &str, field: &Name) -> Diagnostic {
+    let problem = Diagnostic::new(Code::UnknownName, field.at, format!("the state `{state}` has no field `{field}`"));
     problem.help("declare it there too, or as a field of the machine")
 }
 
-fn never_absent(field: &Name, at: SpanId) -> Problem {
-    Problem::new(Code::TypeMismatch, at, format!("`{field}` is never absent in its state")).help("give it a value")
+fn never_absent(field: &Name, at: SpanId) -> Diagnostic {
+    Diagnostic::new(Code::TypeMismatch, at, format!("`{field}` is never absent in its state")).help("give it a value")
 }
 
 impl Parser<'_> {

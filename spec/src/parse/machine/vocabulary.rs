@@ -5,7 +5,7 @@
 
 use crate::ast::{EntityDecl, FieldDecl, TypeDecl, TypeDeclKind};
 use crate::code::Code;
-use crate::diagnostics::Problem;
+use crate::diagnostics::Diagnostic;
 use crate::ir::Name;
 use crate::name_map::{NameMap, NameSet};
 use crate::parse::bindings::is_reserved;
@@ -70,7 +70,7 @@ impl Parser<'_> {
         for FieldDecl { name, .. } in inputs {
             if variables.contains(&name.text) && in_definitions.contains(&name.text) {
                 let message = format!("in a `let`, `{name}` could be this input or a variable of that name");
-                self.sink.add(Problem::new(Code::DuplicateName, name.at, message).help("rename the variable"));
+                self.sink.add(Diagnostic::new(Code::DuplicateName, name.at, message).help("rename the variable"));
             }
         }
 

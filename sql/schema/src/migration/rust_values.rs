@@ -5,10 +5,9 @@
 
 use super::rows::{DefaultValue, RowConversion};
 use super::{Problem, ProblemKind};
-use selvedge_spec::internal::values::{Doubt, doubts};
-use selvedge_spec::internal::{Entering, Legality};
+use selvedge_spec::values::{Doubt, doubts};
+use selvedge_spec::ir::{Entering, Legality, Field, RustType, System, Type};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Field, RustType, System, Type};
 use selvedge_spec::print::Printer;
 
 /// Refuses a default of which some part is illegal for its Rust type.

@@ -4,9 +4,8 @@ use super::{ViewSchema, without_enum_casts};
 use crate::dialect::name;
 use crate::query::{Scope, Translated, Translator};
 use crate::table::Table;
-use selvedge_spec::internal::{RelatedTest, is_searched, reads_searched_row, stored_searches};
+use selvedge_spec::storage::{RelatedTest, is_searched, reads_searched_row, stored_searches, SortedValue, StoredColumn, StoredQuery};
 use selvedge_spec::ir::{EntityId, Expr, Lookup, Path, Root, View};
-use selvedge_spec::storage::{SortedValue, StoredColumn, StoredQuery};
 
 /// The content of one SQL view.
 struct PageView<'a> {

@@ -3,7 +3,7 @@
 use crate::support::{declare, on_both, open};
 use selvedge::storage::Persistent;
 use selvedge::wire;
-use selvedge_spec::internal::{loading_notes, summing_notes};
+use selvedge_spec::storage::{loading_notes, summing_notes};
 use selvedge_sql::Backend;
 use serde_json::json;
 use sqlx::Pool;

@@ -12,7 +12,7 @@
 use super::{ClaimBody, InductiveClaim, StepId, steps_of};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Expr, OutcomeId, System};
 
 impl InductiveClaim<'_> {

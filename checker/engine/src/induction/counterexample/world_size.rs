@@ -2,7 +2,7 @@
 
 use crate::induction::claims::InductiveClaim;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Type};
 use std::collections::BTreeSet;
 

@@ -65,7 +65,7 @@ use selection::Selection;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::units;
-use selvedge_spec::internal::PathRoots;
+use selvedge_spec::ir::PathRoots;
 
 /// The work that Z3 may spend on one rule with one range of guesses, in its own units.
 const RULE_WORK: u64 = 15_000_000;

@@ -17,7 +17,7 @@ use crate::induction::session::SmtSession;
 use crate::induction::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sum_laws::RestDomains;
-use selvedge_spec::internal::places::PlaceId;
+use selvedge_spec::places::PlaceId;
 use std::collections::BTreeSet;
 use std::mem::take;
 

@@ -11,7 +11,7 @@ use super::table::{Clause, ClauseTable};
 use crate::induction::claims::{asks_for_row, brings_rows};
 use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
 use selvedge_smt::guesses::terms::is_aggregate;
-use selvedge_spec::internal::places::{PlaceId, ValueSort};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{Comparison, Expr};
 use std::collections::BTreeSet;
 

@@ -6,9 +6,9 @@
 
 use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
-use selvedge_spec::internal::places::PlaceId;
-use selvedge_spec::internal::{PathRoots, searched_condition};
-use selvedge_spec::ir::{Assignment, EntityId, Expr, ValueExpr};
+use selvedge_spec::places::PlaceId;
+use selvedge_spec::ir::{PathRoots, Assignment, EntityId, Expr, ValueExpr};
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// Collects the places that the claim reads, the sources of the values that the step assigns to them, and the places

@@ -17,8 +17,8 @@ use crate::induction::solver::SolverError;
 use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
-use selvedge_spec::internal::not;
-use selvedge_spec::internal::places::number;
+use selvedge_spec::ir::build::not;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{EntityId, Expr, System};
 
 /// A rule about each row of one entity, in the form that the analysis takes.

@@ -17,8 +17,7 @@ use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::progress::instants_until;
-use selvedge_spec::internal::CLOCK_END;
-use selvedge_spec::ir::Expr;
+use selvedge_spec::ir::{CLOCK_END, Expr};
 
 /// The last early instant, about the year 3000.
 const EARLY: i64 = CLOCK_END - 1_000 * 365 * 24 * 60 * 60 * 1_000;

@@ -7,7 +7,7 @@ use crate::induction::claims::InductiveClaim;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::internal::places::ValuePlaces;
+use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Expr, Root};
 use std::collections::BTreeMap;
 

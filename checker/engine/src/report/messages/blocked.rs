@@ -41,7 +41,7 @@ fn blocked_message(system: &System, now: i64, world: &World, delivery: &(Command
     if !others.is_empty() {
         parts.push(format!("which rolls back {others}"));
     }
-    let behind = interpret::internal::held_back_by(system, world, inbox, input);
+    let behind = interpret::held_back_by(system, world, inbox, input);
     if !behind.is_empty() {
         let events: Vec<_> = behind.iter().map(|event| format!("`{event}`")).collect();
         parts.push(format!("and it holds back {} of the same row", events.join(", ")));

@@ -26,7 +26,7 @@ pub(super) fn rollback_text(system: &System, command: &Command) -> String {
 /// Only a rollback that the interpreter reaches discounts a path. If it cannot continue the path, the result is `None`.
 pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
     let path = ruling.path()?;
-    if !interpret::internal::has_transactions(system) {
+    if !interpret::has_transactions(system) {
         return None;
     }
 
@@ -62,7 +62,7 @@ fn command_that_rolls_back<'s>(
         if let Some(command) = system.commands.iter().find(|command| has_rolled_back(command, &world)) {
             return Some(command);
         }
-        if !interpret::internal::is_in_transaction(system, &world) {
+        if !interpret::is_in_transaction(system, &world) {
             return None;
         }
 

@@ -7,7 +7,7 @@
 //! `{ shop: "a", number: 3 }`, that is `number`.
 
 use crate::simulation::declared_rows;
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
 

@@ -12,7 +12,7 @@ use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
-use selvedge_spec::internal::places::{ValueSort, number, sort_of};
+use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{Command, CommandId};
 

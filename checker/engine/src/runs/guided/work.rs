@@ -10,8 +10,8 @@
 use crate::entity_reads::quantifier_depth;
 use crate::runs::stored::stored_elements;
 use crate::simulation::Simulation;
-use selvedge_spec::internal::{operands, searched_condition};
-use selvedge_spec::ir::{Expr, Outcome, System, Target};
+use selvedge_spec::ir::{operands, Expr, Outcome, System, Target};
+use selvedge_spec::proof_scope::searched_condition;
 
 /// A step costs one more unit of work for this many rows and messages.
 const SIZE_PER_WORK: usize = 8;

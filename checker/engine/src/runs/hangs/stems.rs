@@ -8,7 +8,7 @@ use super::random_stems::MAX_ADDED;
 use super::walk::RowWalk;
 use crate::evidence::Hang;
 use crate::simulation::{Run, RunStep};
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::values::nth;
 use selvedge_spec::ir::System;
 use std::collections::BTreeSet;
 

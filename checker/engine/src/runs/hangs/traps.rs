@@ -9,7 +9,7 @@ use super::tail::{Tail, WaitEnded};
 use crate::evidence::{Hang, HangEnd};
 use crate::simulation::RunStep;
 use crate::state_graph::Cell;
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of times that `let_time_pass` advances the clock, unless the row stops waiting earlier.

@@ -19,7 +19,7 @@ use super::timed_row::TimedRow;
 use crate::runs::odds::Odds;
 use crate::support::fast_map::Set;
 use crate::support::random::Rng;
-use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use std::cmp::Ordering;
 use std::rc::Rc;
 

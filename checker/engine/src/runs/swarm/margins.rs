@@ -10,8 +10,7 @@
 use super::program::{AssignedValue, RowAssignment, RowProgram, RowTransition, TransitionGoal};
 use super::terms::{RowCondition, RowNumber, RowScope};
 use super::timed_row::TimedRow;
-use selvedge_spec::internal::{add_fields, operands};
-use selvedge_spec::ir::{Arithmetic, FieldId, Root};
+use selvedge_spec::ir::{add_fields, operands, Arithmetic, FieldId, Root};
 use std::collections::BTreeSet;
 
 pub(super) struct Margins {

@@ -1,6 +1,6 @@
 //! The one row that a swarm follows, with the time.
 
-use selvedge_spec::internal::values::nth;
+use selvedge_spec::values::nth;
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{EntityId, StateId, System};
 

@@ -37,7 +37,7 @@ use super::{ZoneCheck, ZoneProgress};
 use crate::explored::Explored;
 use crate::limits::Stop;
 use outline::UntimedOutline;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::World;
 
 /// The work of zones before the first search without clocks, roughly in computed cases of steps and rules. A small

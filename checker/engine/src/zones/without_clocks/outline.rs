@@ -31,7 +31,7 @@ use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::search::{ExampleSearch, Examples, Observation};
 use crate::zones::ZoneCheck;
 use crate::zones::input::ModelInput;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::World;
 use std::collections::BTreeSet;
 

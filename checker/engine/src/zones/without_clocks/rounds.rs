@@ -11,7 +11,7 @@ use crate::rules::{Builtin, RuleId, RuleRef, Ruling};
 use crate::search::Observation;
 use crate::zones::ZoneCheck;
 use crate::zones::input::ModelInput;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_spec::ir::{RuleBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -20,7 +20,7 @@ use crate::zones::ZoneCheck;
 use crate::zones::input::ModelInput;
 use crate::zones::replay::command_count;
 use crate::zones::summary::written_rule;
-use selvedge_spec::internal::inserted;
+use selvedge_spec::sort::inserted;
 use std::collections::BTreeSet;
 
 impl UntimedOutline {

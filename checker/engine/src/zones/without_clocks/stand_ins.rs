@@ -10,7 +10,7 @@
 use crate::zones::placeholder::{Placeholder, Referent};
 use crate::zones::shape::{Shape, ShapeId};
 use crate::zones::shapes::Shapes;
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::FieldId;
 

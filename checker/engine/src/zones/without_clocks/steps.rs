@@ -25,7 +25,7 @@ use crate::zones::model::TimedModel;
 use crate::zones::probe::{Prober, rebuilds_rows};
 use crate::zones::shape::ShapeId;
 use crate::zones::zone::{Constraint, Zone};
-use selvedge_spec::internal::WithoutClocks;
+use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{CLOCK_START, Command, Expr, OutcomeId, Slot, Step};
 use std::collections::{BTreeMap, BTreeSet};

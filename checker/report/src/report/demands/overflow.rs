@@ -3,7 +3,7 @@
 //! The language demands such an outcome, and its author seldom expects a run to get that far.
 
 use super::forbidden::bare;
-use selvedge_spec::internal::places::{ValueSort, sort_of};
+use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
 
 /// The minimum magnitude of a *far end*, a limit of a type that only prevents overflow. A smaller limit is part of the

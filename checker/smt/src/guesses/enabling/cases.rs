@@ -18,7 +18,7 @@ use super::changes::changes_of;
 use super::inputs::{reads_input, with_first_element, with_input};
 use super::witnesses::CommandInput;
 use crate::guesses::terms::{compare, int};
-use selvedge_spec::internal::{all, any, not};
+use selvedge_spec::ir::build::{all, any, not};
 use selvedge_spec::ir::{Arithmetic, Command, Comparison, Elements, Expr, OutcomeId, Path, System, Time};
 use std::collections::BTreeSet;
 

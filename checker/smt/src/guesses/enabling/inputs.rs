@@ -3,7 +3,7 @@
 //! Throughout, `index` is the position of that input in its command. `all([])` is true, and `any([])` is false.
 
 use crate::guesses::terms::{element, over, sought_element};
-use selvedge_spec::internal::{all, any};
+use selvedge_spec::ir::build::{all, any};
 use selvedge_spec::ir::{Expr, ListQuery, Path, Root, Step};
 
 /// Returns the position of the input at which a path begins.

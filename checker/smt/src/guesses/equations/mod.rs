@@ -24,7 +24,7 @@ mod writing;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{RowValue, compare, int, is_aggregate};
 use null_space::{Observation, last_column, null_space};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@
 //! for `-7 - 3 * x + y == 0`.
 
 use super::greatest_common_divisor;
-use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 
 /// The value of each column in one world; `None` if the value is absent there.
 pub(super) type Observation = Vec<Option<i128>>;

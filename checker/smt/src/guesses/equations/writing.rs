@@ -8,7 +8,7 @@ use super::null_space::last_column;
 use super::tables::Column;
 use crate::guesses::templates::{MAX_FACTOR, Vocabulary, times};
 use crate::guesses::terms::{RowValue, compare, int};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, System};
 
 /// The maximum number of terms of an equation. Longer ones are mostly accidents of too few observations.

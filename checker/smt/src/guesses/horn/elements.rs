@@ -6,7 +6,7 @@
 
 use super::{Formula, Number, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column, compare, element, int, over};
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, ListQuery, Slot};
 use std::collections::BTreeSet;

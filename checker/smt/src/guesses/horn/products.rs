@@ -17,7 +17,7 @@
 
 use super::expansion::{expanded, times};
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -17,7 +17,7 @@
 use super::dividends::dividends_by_divisor;
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
 use crate::guesses::terms::int;
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::Arithmetic;
 use std::collections::{BTreeMap, BTreeSet};
 

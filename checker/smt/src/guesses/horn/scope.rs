@@ -6,7 +6,7 @@
 
 use super::{ElementLimit, Number, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column};
-use selvedge_spec::internal::places::sort_of;
+use selvedge_spec::places::sort_of;
 use selvedge_spec::ir::{Change, Command, Field, FieldId, Path, Root, Slot, Step, Target};
 
 /// The index of the variable for the state of the row.

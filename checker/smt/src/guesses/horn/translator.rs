@@ -10,7 +10,7 @@ use super::scope::{NamedRow, Scope};
 use super::{Formula, Number, RowPart};
 use crate::encoding::element_exprs::{LimitOfElements, limit_of_elements};
 use crate::guesses::terms::{compare, element, over, sought_element};
-use selvedge_spec::internal::places::number;
+use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path};
 
 /// The condition that is always true, with which a count or a sum covers a whole list.

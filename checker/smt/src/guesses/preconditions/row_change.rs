@@ -7,8 +7,7 @@
 use super::shared_rows::out_of_quantifiers;
 use crate::guesses::substitution::{Substitution, renamed, roots_in};
 use crate::guesses::terms::{column, lookup};
-use selvedge_spec::internal::Aggregate;
-use selvedge_spec::ir::{Change, EntityId, Expr, Path, Root, Slot, ValueExpr};
+use selvedge_spec::ir::{Aggregate, Change, EntityId, Expr, Path, Root, Slot, ValueExpr};
 
 /// The change of one row.
 pub(super) struct RowChange {

@@ -1,7 +1,7 @@
 //! Upper limits for the instants that a row stores.
 
 use crate::guesses::terms::{compare, fields_of, int, millis};
-use selvedge_spec::internal::any;
+use selvedge_spec::ir::build::any;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, System, Type};
 
 /// Returns a condition for each `Timestamp` of the row that is the first variable: it is absent, or no later than `latest`.

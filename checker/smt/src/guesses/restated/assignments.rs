@@ -5,7 +5,7 @@
 
 use super::viewpoint::Viewpoint;
 use crate::guesses::terms::{ROW, column, compare, millis};
-use selvedge_spec::internal::implies;
+use selvedge_spec::ir::build::implies;
 use selvedge_spec::ir::{Assignment, Comparison, Expr, Slot, Time, ValueExpr};
 
 /// The number of quantifiers around an assigned value.

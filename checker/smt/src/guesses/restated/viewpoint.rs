@@ -5,7 +5,7 @@
 //! proves each guess, so the result need not mean the same as the original.
 
 use crate::guesses::terms::{ROW, column, fields_of, lookup, try_map_children};
-use selvedge_spec::internal::compute;
+use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{
     Arithmetic, Assignment, EntityId, Expr, Field, ListQuery, Path, Root, Slot, Step, System, ValueExpr,
 };

@@ -22,8 +22,8 @@ use super::candidates::Breadth;
 use super::terms::{
     COMPARISONS, ROW, RowValue, column, compare, flags_of, int, lookup, millis, not, scalars_of, terms_of,
 };
-use selvedge_spec::internal::compute;
-use selvedge_spec::internal::places::ValueSort;
+use selvedge_spec::ir::build::compute;
+use selvedge_spec::places::ValueSort;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Lookup, Slot, System, Time};
 use std::collections::BTreeSet;
 pub use vocabulary::Vocabulary;

@@ -9,7 +9,8 @@ use crate::guesses::links::links_of;
 use crate::guesses::lists::sums_of_lists;
 use crate::guesses::restated::{Restated, restate};
 use crate::guesses::terms::{ROW, RowValue, terms_of};
-use selvedge_spec::internal::{has_list_operations, sort_by_key};
+use selvedge_spec::proof_scope::has_list_operations;
+use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::{EntityId, Expr, Literal, Lookup, StateId, Type};
 use std::collections::BTreeSet;
 

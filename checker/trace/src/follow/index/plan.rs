@@ -6,8 +6,7 @@
 //! joins. An index outlives the step, so the clock is outside like an input: `now < b.until` is no filter.
 
 use super::reads::Reads;
-use selvedge_spec::internal::Aggregate;
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path};
+use selvedge_spec::ir::{Aggregate, Comparison, EntityId, Expr, Path};
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -5,8 +5,7 @@
 //! `count(b in Booking: b.show == s.id)` reads the slot `show` at depth 1, and the key at depth 0.
 
 use crate::follow::symbolic::RowRef;
-use selvedge_spec::internal::Aggregate;
-use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, Root, Slot, Step, Time};
+use selvedge_spec::ir::{Aggregate, Change, Effect, EntityId, Expr, Path, Root, Slot, Step, Time};
 use std::collections::BTreeSet;
 
 /// Everything on which the value of an expression depends.

@@ -24,7 +24,7 @@ use crate::line::{Exchange, LogLine, LogRecord};
 use delays::{Delays, Excuse, can_reject};
 use delivery::{Answer, MessageDelivery};
 use queues::{Message, Misdelivery, Origin, Queues};
-use selvedge_core::internal::deliveries;
+use selvedge_core::interpret::deliveries;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::ir::{Command, CommandId, EventId, System};

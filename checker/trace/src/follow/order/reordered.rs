@@ -15,7 +15,7 @@ use super::{Histories, History, MAX_HISTORIES};
 use crate::follow::LogFinding;
 use crate::follow::track::{Branching, LineResult, SearchPurpose};
 use crate::line::LogLine;
-use selvedge_core::internal::sort_by_key;
+use selvedge_core::sort::sort_by_key;
 use selvedge_spec::ir::System;
 use std::rc::Rc;
 

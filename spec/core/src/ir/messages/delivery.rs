@@ -28,7 +28,7 @@ use super::expressions::{CHANGED, IN_CHANGE, change_each, column, constant, inpu
 use super::hidden::{ACCEPT, AGAIN, DELETE, DONE, SEND_AGAIN, field};
 use super::mailbox::{Mailbox, Outbox, QueueFields, Receiver};
 use super::{Inbox, transaction};
-use crate::internal::{all, any, compare, compute, not};
+use crate::ir::build::{all, any, compare, compute, not};
 use crate::ir::{
     Arithmetic, Comparison, Effect, Expr, Field, FieldId, Literal, Path, RelatedChange, Root, RuleBody, Slot, SpanId,
     Step, System, Type, ValueExpr,

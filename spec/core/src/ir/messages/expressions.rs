@@ -1,6 +1,7 @@
 //! Short forms of the expressions and changes that the lowering of messages builds.
 
-use crate::internal::{all, any, compare, inserted, not};
+use crate::ir::build::{all, any, compare, not};
+use crate::sort::inserted;
 use crate::ir::{
     Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, Path, RelatedChange, Root, Rows, Slot, SpanId,
     StateId, Step, Target, Time, ValueExpr,

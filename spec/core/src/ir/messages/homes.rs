@@ -9,7 +9,7 @@
 //! may get the same combination, or a message would fill both.
 
 use super::hidden::field;
-use crate::internal::sort;
+use crate::sort::sort;
 use crate::ir::{Bound, CommandId, EntityId, Fact, Known, Limit, Literal, Presence, System, Type, TypeKind};
 
 /// The most values of an input that get homes. Homes distinguish them, and with more, symmetry reduction saves as much.

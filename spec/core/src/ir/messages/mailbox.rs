@@ -17,7 +17,7 @@ use super::expressions::{column, count, has, input, is_in, number, read, same};
 use super::hidden::{self, AGAIN, OPEN, WAITING, field};
 use super::homes::HomeField;
 use super::{Inbox, emission, expressions, homes};
-use crate::internal::{all, any, compare, compute, not};
+use crate::ir::build::{all, any, compare, compute, not};
 use crate::ir::{
     Arithmetic, Command, CommandId, Comparison, EntityId, EventId, Expr, Field, Lookup, Outcome, Path, Root, RuleBody,
     StateId, System, Type, ValueExpr,

@@ -33,7 +33,7 @@ pub(crate) use hidden::{OPEN, WAITING};
 pub(crate) use mailbox::QueueFields;
 
 use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, Role, RuleBody, StateId, System};
-use crate::internal::{all, any, not};
+use crate::ir::build::{all, any, not};
 use mailbox::{Mailbox, Outbox};
 use std::sync::Arc;
 
@@ -99,6 +99,11 @@ impl Command {
     #[must_use]
     pub fn lacks_message(&self, outcome: OutcomeId) -> bool {
         self.outcome(outcome).role == Role::Idle
+    }
+
+    /// Adds a last outcome that [stands for no step](Self::lacks_message).
+    pub fn add_idle_outcome(&mut self) {
+        self.restrict_to(&Expr::All(Vec::new()));
     }
 
     /// Lets the outcomes answer only under a condition, and adds one that stands for no step.

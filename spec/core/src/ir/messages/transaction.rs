@@ -13,7 +13,7 @@ use super::delivery::{Delivery, redirect_input};
 use super::expressions::{CHANGED, change_each, column, constant, has, is_in, number, read};
 use super::hidden::{BEGIN, COMMIT, FREE, INTACT, OPEN, ROLL_BACK};
 use super::mailbox::{Outbox, Receiver};
-use crate::internal::{all, any, compare, implies, not};
+use crate::ir::build::{all, any, compare, implies, not};
 use crate::ir::{
     Change, Command, Comparison, Effect, EntityId, Expr, Literal, Lookup, Outcome, Path, RelatedChange, Root, RuleBody,
     RuleKind, Slot, SpanId, Step, System, ValueExpr,

@@ -4,7 +4,7 @@
 
 use crate::migration::mapping::TableMapping;
 use crate::migration::rows::{DefaultValue, FieldDefault};
-use selvedge_spec::internal::compare;
+use selvedge_spec::ir::build::compare;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, StateId, Step};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -4,9 +4,8 @@ use selvedge::__private::{RowTest, Total, TotalKind};
 use selvedge::storage::{
     Column, ColumnType, Footprint, Isolation, Mapping, RowFilter, StorageLayout, Table, TableRead, Term, TimerView,
 };
-use selvedge_spec::internal::{Aggregate, ColumnTest, StoredTotal, StoredTotalKind, stored_totals};
-use selvedge_spec::ir::{Command, Due, EntityId, Literal, Slot, System, TypeKind};
-use selvedge_spec::storage::{self, IsolationNeed, ReadValue, RowRead, StoredColumn, StoredType};
+use selvedge_spec::ir::{Aggregate, Command, Due, EntityId, Literal, Slot, System, TypeKind};
+use selvedge_spec::storage::{self, ColumnTest, StoredTotal, StoredTotalKind, stored_totals, IsolationNeed, ReadValue, RowRead, StoredColumn, StoredType};
 
 pub(super) fn layout(system: &System) -> StorageLayout {
     StorageLayout {

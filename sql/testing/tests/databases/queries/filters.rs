@@ -8,7 +8,7 @@ use selvedge::{Store, serve};
 use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::{GeneratedSystem, Options};
 use selvedge_report::verdict::Verdict;
-use selvedge_spec::internal::filter_notes;
+use selvedge_spec::storage::filter_notes;
 use selvedge_spec::interpret::{Input, World, query_rows, wire as reference};
 use selvedge_spec::ir::{EntityId, System, View};
 use selvedge_sql::check::{InSqlite, Schema};

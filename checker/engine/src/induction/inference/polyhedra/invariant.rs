@@ -16,7 +16,7 @@ use super::steps::Steps;
 use selvedge_smt::guesses::horn::{Meaning, RowTuple};
 use selvedge_smt::guesses::linear::Linear;
 use selvedge_smt::guesses::terms::conjunction;
-use selvedge_spec::internal::any;
+use selvedge_spec::ir::build::any;
 use selvedge_spec::ir::{Comparison, Expr, Root, StateId};
 use std::collections::{BTreeMap, BTreeSet};
 

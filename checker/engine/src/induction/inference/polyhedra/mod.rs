@@ -59,7 +59,7 @@ use fixpoint::reachable;
 use precision::{AnalysisPrecision, precisions, precisions_without_goal};
 use region::CellRegions;
 use selvedge_smt::guesses::horn::{HornClause, RowFacts, RowGoal, RowTuple};
-use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::{EntityId, Expr, System};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

@@ -22,7 +22,7 @@ use crate::search::related_rows::identities::ContentNumber;
 use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::PathStep;
-use selvedge_spec::internal::sort_by_key;
+use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::RuleBody;
 use std::sync::Arc;
 

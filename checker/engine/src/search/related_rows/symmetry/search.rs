@@ -16,7 +16,7 @@ use crate::search::related_rows::worlds::VisitedWorlds;
 use crate::search::related_rows::{RelatedRows, WantedResult};
 use crate::state_graph::{PathStep, WorldId};
 use crate::task::Task;
-use selvedge_spec::internal::inserted;
+use selvedge_spec::sort::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The part that symmetry reduction has had in a finished search. The `obstacles` say why it swapped fewer keys, or
