@@ -197,7 +197,7 @@ fn a_dividend_that_can_be_negative_says_how_it_rounds() {
 fn the_view_of_a_timer_keeps_its_name_when_its_division_says_how_it_rounds() {
     let text = "machine Bell { at: Timestamp; pause: Duration; states initial Set, final Rung;
         ring: Set -> Rung due self.at + self.pause.div_euclid(2); }";
-    let system = examined(text).analysis.system.unwrap();
+    let system = examined(text).system.unwrap();
     assert_eq!(
         system.commands.iter().find_map(|command| timer_view(&system, command)).unwrap(),
         "selvedge_due_ring_ce827cf5"

@@ -34,22 +34,26 @@ impl PlaceId {
 /// Consecutive places, such as those of one entity or of one record.
 #[derive(Clone, Copy)]
 pub struct PlaceRange {
+    /// The first place.
     pub start: PlaceId,
     /// The place after the last one.
     pub end: PlaceId,
 }
 
 impl PlaceRange {
+    /// Lists the places in order.
     #[inline]
     pub fn iter(self) -> impl Iterator<Item = PlaceId> {
         (self.start.0..self.end.0).map(PlaceId)
     }
 
+    /// Returns the number of places.
     #[inline]
     pub fn count(self) -> usize {
         self.end.offset_from(self.start)
     }
 
+    /// Returns true if the place is one of them.
     #[inline]
     pub fn contains(self, place: PlaceId) -> bool {
         self.start <= place && place < self.end
@@ -71,10 +75,12 @@ impl<T> PerPlace<T> {
         self.0.push(value);
     }
 
+    /// Returns the places that have a value.
     pub fn ids(&self) -> PlaceRange {
         PlaceRange { start: PlaceId(0), end: PlaceId(self.0.len()) }
     }
 
+    /// Lists the values in the order of their places.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.0.iter()
     }

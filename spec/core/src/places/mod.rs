@@ -34,10 +34,15 @@ pub type FlatValues = Vec<Option<Value>>;
 /// The kind of the values at a place.
 #[derive(Clone, Copy, PartialEq)]
 pub enum ValueSort {
+    /// A record. Its fields have places of their own.
     Record,
+    /// `false` and `true`.
     Bool,
+    /// The variants of an enum.
     Enum,
+    /// Integers and durations.
     Int,
+    /// Instants.
     Instant,
     /// Strings, JSON and lists: infinitely many values without an order.
     Unordered,
@@ -47,10 +52,13 @@ pub enum ValueSort {
 pub struct ValuePlace {
     /// The dotted name, such as `Order.address.city`.
     pub name: String,
+    /// The declared type.
     pub ty: Type,
+    /// The kind of its values.
     pub sort: ValueSort,
     /// The [`number`] of the smallest and of the largest value.
     pub range: (i128, i128),
+    /// True if the value can be absent.
     pub optional: bool,
     /// The record of which this is a field.
     pub parent: Option<PlaceId>,
@@ -60,10 +68,15 @@ pub struct ValuePlace {
 
 /// All places of a system. The fields of a record follow it, and the key of an entity precedes its fields.
 pub struct ValuePlaces<'a> {
+    /// The system that they belong to.
     pub system: &'a System,
+    /// The description of each place.
     pub all: PerPlace<ValuePlace>,
+    /// The places of each entity.
     pub entities: Vec<PlaceRange>,
+    /// The places of the inputs of each command.
     pub commands: Vec<PlaceRange>,
+    /// The places of the fields of each event.
     pub events: Vec<PlaceRange>,
 }
 
@@ -122,18 +135,22 @@ impl<'a> ValuePlaces<'a> {
         PlaceRange { start: place, end: self.all[place].end }
     }
 
+    /// Returns true if the place has fields.
     pub fn is_record(&self, place: PlaceId) -> bool {
         self.all[place].sort == ValueSort::Record
     }
 
+    /// Returns the place of an entity's key.
     pub fn key(&self, entity: EntityId) -> PlaceId {
         self.entities[entity.0].start
     }
 
+    /// Returns the place of an entity's field.
     pub fn field(&self, entity: EntityId, field: FieldId) -> PlaceId {
         self.sibling(self.key(entity), field.0 + 1)
     }
 
+    /// Returns the place of a command's input.
     pub fn input(&self, command: CommandId, index: usize) -> PlaceId {
         self.sibling(self.commands[command.0].start, index)
     }
@@ -221,6 +238,7 @@ impl<'a> ValuePlaces<'a> {
     }
 }
 
+/// Returns the kind of the values of a type, and the [`number`] of the smallest and of the largest.
 pub fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
     let whole = (i64::MIN.into(), i64::MAX.into());
     match ty {

@@ -5,8 +5,8 @@
 //! [`super::exhaustiveness`] decides exactly which outcomes can answer; [`refine`] approximates the facts that a guard
 //! establishes.
 //!
-//! An optional field does not count as present because an `also` sets it. That fact would remove the `Option` from
-//! getters that released programs use, and make decoders refuse rows that were stored without the field.
+//! An optional field does not count as present because an `also` sets it. That fact would make decoders
+//! refuse rows that were stored without the field.
 
 mod answers;
 mod first_rows;
