@@ -88,7 +88,8 @@ fn an_invalid_condition_is_explained() {
         assert_eq!(answer.status, 400, "{condition}");
         has(&answer.body, &[words]);
     }
-    for query in ["/search", "/search?q=", "/search?q=++", "/search?q=%ff"] {
+    assert_eq!(explorer.get("/search?q=%ff").status, 400);
+    for query in ["/search", "/search?q=", "/search?q=++"] {
         let answer = explorer.get(query);
         assert_eq!(answer.status, 200, "{query}");
         has(&answer.body, &["For example:"]);
