@@ -3,8 +3,9 @@
 use super::{LONGEST, RecordEnd};
 use serde::de::{Deserializer, SeqAccess, Visitor};
 use serde_json::value::RawValue;
+use std::error::Error;
+use std::fmt;
 use std::io::{self, Read};
-use std::{error, fmt};
 
 /// The fault at which an array stops being JSON. The elements before it have been read.
 #[derive(Debug)]
@@ -16,7 +17,7 @@ impl fmt::Display for DamagedArray {
     }
 }
 
-impl error::Error for DamagedArray {}
+impl Error for DamagedArray {}
 
 /// Calls `each` with every element of the array with which a log begins, and reads no further than its `]`.
 pub(super) fn elements(log: &mut dyn Read, each: &mut dyn FnMut(&[u8], RecordEnd)) -> io::Result<()> {
