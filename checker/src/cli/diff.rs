@@ -11,7 +11,7 @@ use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::unbounded::{UnboundedOptions, proof_file_problems};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_report::declaration::{decode_text, proof_path, utf8_text, with_proof_bytes};
+use selvedge_report::declaration::{decode_text, proof_path, with_proof_bytes};
 use selvedge_report::verdict::Exit;
 use std::path::{Path, PathBuf};
 use std::process::Command;
