@@ -4,7 +4,7 @@ use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::{Literal, TokenStream, fallback};
 use quote::quote;
 use selvedge_spec::diagnostics::render_plain_lex_error;
-use selvedge_spec::{examine, render_plain, Spans, source};
+use selvedge_spec::{Spans, examine, render_plain, source};
 use std::path::Path;
 use std::{env, fs};
 
@@ -62,7 +62,8 @@ fn expand_text(path: &str, text: &str, name: &Literal, runtime: &Runtime) -> Tok
 fn check(path: &str, text: &str) -> Result<(Option<selvedge_spec::ir::System>, Vec<String>), String> {
     let found = source::declarations(text, false).map_err(|error| render_plain_lex_error(&error, text, path))?;
     let analysis = examine(found.into_iter().collect(), true);
-    let messages = analysis.diagnostics.iter().map(|problem| render_plain(problem, &analysis.spans, text, path)).collect();
+    let messages =
+        analysis.diagnostics.iter().map(|problem| render_plain(problem, &analysis.spans, text, path)).collect();
     Ok((analysis.system, messages))
 }
 

@@ -3,7 +3,7 @@
 use crate::expand::{self, Runtime, compile_error};
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::{Analysis, Diagnostic, examine, Spans};
+use selvedge_spec::{Analysis, Diagnostic, Spans, examine};
 
 /// Expands a correct declaration in full. Otherwise emits an error for each problem, and the types, so that code which
 /// uses them causes no further errors.

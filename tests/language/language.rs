@@ -3,7 +3,7 @@
 //! A block that opens with ` ```selvedge ` must be a valid declaration. With `refused CODE`, analysing it must give exactly
 //! one problem, with that code. A `fragment` only has to consist of Rust tokens.
 
-use selvedge_spec::{Code, examine, declare, source};
+use selvedge_spec::{Code, declare, examine, source};
 use std::collections::BTreeSet;
 use std::fs;
 

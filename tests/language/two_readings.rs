@@ -1,9 +1,9 @@
 //! A text with two readings is refused, and the help spells out both.
 
-use selvedge_spec::{Analysis, examine, examine_without_lints, parse_row_condition, source};
 use selvedge_spec::ir::System;
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::timer_view;
+use selvedge_spec::{Analysis, examine, examine_without_lints, parse_row_condition, source};
 
 /// The command `Go` has the outcomes `#` first.
 const SHOP: &str = "context shop {

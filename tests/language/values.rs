@@ -1,9 +1,9 @@
 //! The maker of values, and the test of what enters a Rust type.
 
-use selvedge_spec::values::{different, doubts, legible, nth, sample, simplest};
-use selvedge_spec::ir::{Entering, Legality, RustType, System, Type};
 use selvedge_spec::interpret::admits;
 use selvedge_spec::interpret::wire::{decode_value, encode_value};
+use selvedge_spec::ir::{Entering, Legality, RustType, System, Type};
+use selvedge_spec::values::{different, doubts, legible, nth, sample, simplest};
 use selvedge_spec::{declare_model, source};
 
 const POINT: &str = r#"type T = geo::Point like { "x": 0.5 }, { "x": 2.0 };"#;

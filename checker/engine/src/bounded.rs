@@ -11,8 +11,8 @@ use crate::subject::Opaque;
 use crate::support::Instant;
 use crate::task::Task;
 use crate::verdict::{Exit, Verdict};
-use selvedge_spec::ir::{Oversize, Bound, Command, CommandId, System};
 use selvedge_spec::interpret::{self, Input};
+use selvedge_spec::ir::{Bound, Command, CommandId, Oversize, System};
 use std::sync::Arc;
 
 /// Creates the system under check for the commands of a bound.

@@ -129,7 +129,12 @@ impl Explored {
     ///
     /// # Errors
     /// If the liveness check finds an invalid counterexample.
-    pub(crate) fn from_graph(task: &Task, graph: &StateGraph, stop: Option<Stop>, method: Method) -> Result<Self, String> {
+    pub(crate) fn from_graph(
+        task: &Task,
+        graph: &StateGraph,
+        stop: Option<Stop>,
+        method: Method,
+    ) -> Result<Self, String> {
         let mut liveness_result = liveness::check(task, &[graph])?;
         let mut ruling = |rule| {
             if rule == Builtin::RowsComeBack.into() {

@@ -7,17 +7,17 @@ pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
 
+pub use decoding::{NotText, decode_text};
 pub use derived::{with_bound, with_rules, with_system, without_text};
 pub use omissions::{NextStep, Omissions};
 pub use proof_file::{lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text};
 pub use refusal::{DeclarationError, RefusedDeclaration, examine_text};
-pub use decoding::{NotText, decode_text};
 
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::{examine, examine_without_lints, render, Analysis, source};
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
+use selvedge_spec::{Analysis, examine, examine_without_lints, render, source};
 use std::path::Path;
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use super::output::{self, Output};
 use clap::Args;
 use selvedge_engine::declaration::CommandError;
-use selvedge_report::declaration::{decode_text, WIDTH, render_diagnostics};
+use selvedge_report::declaration::{WIDTH, decode_text, render_diagnostics};
 use selvedge_report::verdict::Exit;
 use selvedge_spec::format::{self, FormatError};
 use selvedge_spec::{render_lex_error, source};

@@ -9,8 +9,8 @@ use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::DeclarationError;
 use selvedge_report::report::Format;
 use selvedge_report::verdict::Exit;
-use selvedge_spec::{examine, Code, source};
 use selvedge_spec::ir::System;
+use selvedge_spec::{Code, examine, source};
 
 #[derive(Debug, Args)]
 pub(super) struct LintArgs {

@@ -11,10 +11,13 @@ use crate::inputs::CandidateValues;
 use fastrand::Rng;
 use selvedge_engine::__private::random_testing::{DrawValues, share_tenant};
 use selvedge_engine::__private::unbounded::TimedCommand;
+use selvedge_spec::interpret::{Input, Value, World, admits};
+use selvedge_spec::ir::{
+    Bound, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind, constants_in, outcome_conditions,
+    range,
+};
 use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::values::{doubts, nth};
-use selvedge_spec::ir::{constants_in, outcome_conditions, range, Bound, CommandId, EntityId, Field, IntRange, Outcome, System, Type, TypeKind};
-use selvedge_spec::interpret::{Input, Value, World, admits};
 use std::collections::BTreeMap;
 
 /// The values that both declarations mention, with their neighbours.

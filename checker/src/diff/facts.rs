@@ -4,7 +4,7 @@
 
 use super::notes::Notes;
 use super::{Paired, Versions, paired};
-use selvedge_spec::ir::{range, Comparison, Entity, Fact, Field, IntSet, Known, Presence, System, TypeKind};
+use selvedge_spec::ir::{Comparison, Entity, Fact, Field, IntSet, Known, Presence, System, TypeKind, range};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::record_fields;
 

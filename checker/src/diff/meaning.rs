@@ -4,7 +4,7 @@
 //! is the declaration that encodes a value, and the *reader* decodes it.
 
 use super::{Paired, paired};
-use selvedge_spec::ir::{Entering, Legality, Field, RustType, System, Type, TypeKind};
+use selvedge_spec::ir::{Entering, Field, Legality, RustType, System, Type, TypeKind};
 use selvedge_spec::print::Printer;
 
 /// A written type and the type as which it is read, in words and in this order.

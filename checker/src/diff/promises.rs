@@ -7,7 +7,10 @@ use super::bounds::LimitedClaim;
 use super::notes::Notes;
 use super::timers::runs_unasked;
 use super::{Paired, Versions, covers_bound, paired};
-use selvedge_spec::ir::{initial_names, ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, RuleKind, State, System, View, ViewField};
+use selvedge_spec::ir::{
+    ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, RuleKind, State, System,
+    View, ViewField, initial_names,
+};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 

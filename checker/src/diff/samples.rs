@@ -4,9 +4,9 @@
 //! needless sample is harmless; a missing one could hide a breaking change.
 
 use crate::inputs::sample;
-use selvedge_spec::ir::{Lengths, Field, IntRange, Limit, RustType, Step, System, Type, TypeId, TypeKind};
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Field, IntRange, Lengths, Limit, RustType, Step, System, Type, TypeId, TypeKind};
+use selvedge_spec::values::nth;
 use serde_json::json;
 use std::collections::BTreeSet;
 

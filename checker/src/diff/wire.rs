@@ -17,9 +17,9 @@ use super::meaning::meaning_mismatch;
 use super::notes::{Grounds, Notes};
 use super::samples::samples;
 use super::{Paired, Versions, paired};
-use selvedge_spec::values::doubts;
-use selvedge_spec::ir::{Legality, key_sources, Command, Entity, Field, Payload, System, TypeDef};
 use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::{Command, Entity, Field, Legality, Payload, System, TypeDef, key_sources};
+use selvedge_spec::values::doubts;
 use serde_json::{Value as Json, json};
 
 /// Compares what concerns the whole declaration: its name, and the keys that a reply can have.

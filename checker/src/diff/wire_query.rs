@@ -1,6 +1,6 @@
 //! Describes the query of a view by names on the wire, so that the queries of two declarations can be compared.
 
-use selvedge_spec::ir::{PathRoots, Expr, Field, Literal, Path, Query, Root, Step, System, TypeKind, View};
+use selvedge_spec::ir::{Expr, Field, Literal, Path, PathRoots, Query, Root, Step, System, TypeKind, View};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{self, SortKind};
 use std::cmp::Ordering;

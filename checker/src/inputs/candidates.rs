@@ -3,9 +3,9 @@
 //! The guard `input.amount > 100` gives the candidate 100. Its neighbours 99 and 101 lie on both sides of the limit.
 
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::values::{simplest, text};
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Limit, System, Type, TypeKind};
+use selvedge_spec::values::{simplest, text};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -13,9 +13,9 @@ mod reads;
 pub(crate) use candidates::CandidateValues;
 
 use reads::GuardReads;
-use selvedge_spec::values;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::{Command, Expr, Field, FieldId, Slot, Step, System, Type, TypeKind};
+use selvedge_spec::values;
 use std::collections::BTreeSet;
 
 /// The greatest number of inputs to try for one outcome.

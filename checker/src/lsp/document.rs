@@ -6,9 +6,9 @@
 use super::definitions::{Definition, definitions};
 use super::protocol::{Diagnostic, ERROR, Location, Position, Range, RelatedInformation};
 use super::text::IndexedText;
-use selvedge_spec::{Analysis, examine};
 use selvedge_spec::ir::{Outcome, SpanId, ValueExpr};
 use selvedge_spec::source::{self, LexError};
+use selvedge_spec::{Analysis, examine};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An open document after analysis.
@@ -82,9 +82,9 @@ impl Document {
 
     /// The problems of all declarations, each with its analysis.
     pub(super) fn problems(&self) -> impl Iterator<Item = (&Analysis, &selvedge_spec::Diagnostic)> {
-        self.declarations
-            .iter()
-            .flat_map(|declaration| declaration.analysis.diagnostics.iter().map(|problem| (&declaration.analysis, problem)))
+        self.declarations.iter().flat_map(|declaration| {
+            declaration.analysis.diagnostics.iter().map(|problem| (&declaration.analysis, problem))
+        })
     }
 
     /// The value expressions in the outcomes of all commands.
@@ -107,7 +107,12 @@ impl Document {
     }
 
     /// A problem of a declaration, as an editor gets it.
-    pub(super) fn published<'a>(&self, analysis: &Analysis, problem: &selvedge_spec::Diagnostic, uri: &'a str) -> Diagnostic<'a> {
+    pub(super) fn published<'a>(
+        &self,
+        analysis: &Analysis,
+        problem: &selvedge_spec::Diagnostic,
+        uri: &'a str,
+    ) -> Diagnostic<'a> {
         let help = problem.help.as_ref().map_or(String::new(), |help| format!("\nhelp: {help}"));
         let related = problem.related.as_ref().map(|(at, label)| RelatedInformation {
             location: Location { uri, range: self.range(analysis, *at) },

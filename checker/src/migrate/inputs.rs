@@ -11,7 +11,9 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::union::Union;
-use selvedge_spec::ir::{declared_paths, key_sources, range, Command, Field, FieldId, Step, System, Trigger, Type, TypeKind};
+use selvedge_spec::ir::{
+    Command, Field, FieldId, Step, System, Trigger, Type, TypeKind, declared_paths, key_sources, range,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// When a command comes, and with which inputs.

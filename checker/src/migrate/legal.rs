@@ -8,7 +8,10 @@
 //! ```
 
 use selvedge_spec::ir::build::not;
-use selvedge_spec::ir::{range, Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind, Slot, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind,
+    Slot, Step, System, Type, TypeKind, range,
+};
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::is_constraint;
 

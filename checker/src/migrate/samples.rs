@@ -4,10 +4,10 @@
 //! small numbers, early days and short lists; other strings and values come from `values::nth`.
 
 use jiff::{SignedDuration, Timestamp};
-use selvedge_spec::values::{nth, text};
-use selvedge_spec::ir::{constants_in, range, rule_conditions, Field, Literal, System, Type, TypeKind};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Field, Literal, System, Type, TypeKind, constants_in, range, rule_conditions};
 use selvedge_spec::storage::record_fields;
+use selvedge_spec::values::{nth, text};
 use std::sync::Arc;
 
 /// The maximum number of strings or instants that follow the constants. It only limits the size of a bound.

@@ -9,7 +9,7 @@
 //!   it, because they need a second row to show.
 
 use super::sources::constants;
-use selvedge_spec::ir::{made_up, Bound, Command, Expr, Literal, Root, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{Bound, Command, Expr, Literal, Root, Step, System, Type, TypeKind, made_up};
 
 /// The start of a derived bound: a copy with `suffix` after its name. It has no commands in flight, because they have
 /// the same effects as commands that execute at once.

@@ -12,8 +12,10 @@
 
 use super::Variation;
 use super::numbers::wrong_numbers;
-use selvedge_spec::ir::{PathRoots, Comparison, Elements, EntityId, Expr, ListQuery, Literal, StateId, System, TypeKind};
 use selvedge_spec::ir::build::{compare, not};
+use selvedge_spec::ir::{
+    Comparison, Elements, EntityId, Expr, ListQuery, Literal, PathRoots, StateId, System, TypeKind,
+};
 use std::collections::BTreeSet;
 
 /// A condition with one changed part.

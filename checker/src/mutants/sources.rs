@@ -5,7 +5,10 @@
 
 use super::numbers::wrong_numbers;
 use super::{OutcomeRef, Variation};
-use selvedge_spec::ir::{made_up, Command, Entity, Expr, Field, FieldId, Limit, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type, TypeId, TypeKind, ValueExpr};
+use selvedge_spec::ir::{
+    Command, Entity, Expr, Field, FieldId, Limit, ListEdit, Literal, Path, Payload, Root, Slot, Step, System, Type,
+    TypeId, TypeKind, ValueExpr, made_up,
+};
 use selvedge_spec::print::Printer;
 
 /// The type to which a value is assigned, and whether it may be absent.

@@ -1,8 +1,8 @@
 //! The commands as a user runs them, each with a transcript of its output and exit code.
 
-mod codes;
 mod advice;
 mod answer_first;
+mod codes;
 mod conform;
 mod derived_bounds;
 mod diff;

@@ -1,9 +1,9 @@
 //! Judges a declaration and its mutant by trying inputs in worlds, with the interpreter alone. Both have the same
 //! types and entities, so their values and worlds can be compared directly.
 
-use selvedge_spec::values::different;
 use selvedge_spec::interpret::{self, Input, Value, World, wire};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, Field, Limit, Literal, System, Type, TypeKind};
+use selvedge_spec::values::different;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 

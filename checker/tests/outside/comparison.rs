@@ -9,7 +9,7 @@ use selvedge_engine::__private::subject::{Interpreted, Opaque};
 use selvedge_engine::__private::task::Task;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
-use selvedge_spec::interpret::{self, has_uncounted_copies, is_in_transaction, Scope, is_repeat};
+use selvedge_spec::interpret::{self, Scope, has_uncounted_copies, is_in_transaction, is_repeat};
 use selvedge_spec::ir::{Inbox, RuleBody, RuleKind, System};
 use std::sync::Arc;
 use std::time::Instant;

@@ -7,7 +7,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_report::checklist::Finding;
 use selvedge_report::report::{Format, Report, Style};
 use selvedge_report::verdict::Verdict;
-use selvedge_spec::ir::{TypeKind, Limit};
+use selvedge_spec::ir::{Limit, TypeKind};
 use selvedge_tests::need;
 use std::sync::Arc;
 

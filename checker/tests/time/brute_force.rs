@@ -230,8 +230,7 @@ impl<'a> BruteForce<'a> {
         if !changes && !command.fires(step.outcome) {
             return None;
         }
-        let restarts =
-            |other| command.fires(step.outcome) && interpret::restarts_delay(system, &rows, sent, other);
+        let restarts = |other| command.fires(step.outcome) && interpret::restarts_delay(system, &rows, sent, other);
         let goes_on = world.waited.iter().filter(|(other, _)| !restarts(other) && self.waits(&rows, world.now, other));
         let waited = goes_on.map(|(other, ticks)| (other.clone(), *ticks)).collect();
 

@@ -41,15 +41,15 @@ pub fn from_value<T: DeserializeOwned>(value: &Value) -> Result<T, WireError> {
 
 /// Reads a document. Unlike a [`Value`], that keeps the order of keys, and those that occur twice.
 fn read<T: DeserializeOwned>(document: Doc) -> Result<T, WireError> {
-        serde_path_to_error::deserialize(Strict(document)).map_err(|error| {
-            let path = error.path().clone();
-            path.iter().rev().fold(error.into_inner().0, |error, segment| match segment {
-                Segment::Seq { index } => error.at_index(*index),
-                Segment::Map { key } | Segment::Enum { variant: key } => error.under(key),
-                Segment::Unknown => error,
-            })
+    serde_path_to_error::deserialize(Strict(document)).map_err(|error| {
+        let path = error.path().clone();
+        path.iter().rev().fold(error.into_inner().0, |error, segment| match segment {
+            Segment::Seq { index } => error.at_index(*index),
+            Segment::Map { key } | Segment::Enum { variant: key } => error.under(key),
+            Segment::Unknown => error,
         })
-    }
+    })
+}
 
 #[cfg(test)]
 mod tests {

@@ -1,8 +1,12 @@
 //! The premise of a machine's `eventually ...: Q`, which each machine owes once, from its beginning.
 
 use crate::ast::MachineDecl;
-use crate::ir::{add_fields, influencing_fields, operands, Comparison, Effect, Elements, EntityId, Expr, Fairness, Field, FieldId, FirstRow, ListEdit, ListQuery, Literal, Path, Root, RuleBody, RunBody, Slot, Step, System, Type, TypeKind, ValueExpr};
 use crate::ir::build::{all, any, compare};
+use crate::ir::{
+    Comparison, Effect, Elements, EntityId, Expr, Fairness, Field, FieldId, FirstRow, ListEdit, ListQuery, Literal,
+    Path, Root, RuleBody, RunBody, Slot, Step, System, Type, TypeKind, ValueExpr, add_fields, influencing_fields,
+    operands,
+};
 use std::collections::BTreeSet;
 
 /// The only entity of a machine.

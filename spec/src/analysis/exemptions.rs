@@ -2,7 +2,10 @@
 
 use crate::ast::{Attributes, Context};
 use crate::code::Code;
-use crate::ir::{entered_state, ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, Role, StateId, System};
+use crate::ir::{
+    ALLOWABLE_RULES, CommandId, Due, EntityId, EventId, ExemptPart, Exemption, OutcomeId, Role, StateId, System,
+    entered_state,
+};
 
 /// The name of the rule that requires every outcome to answer some command.
 const EVERY_OUTCOME: &str = "every_outcome_reached";

@@ -19,7 +19,10 @@ use super::scope::GlobalScope;
 use crate::ast::Context;
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Aggregate, Assignment, Command, Comparison, Emission, EntityId, Expr, Literal, Outcome, Path, Root, SpanId, System, Target, Type, ValueExpr};
+use crate::ir::{
+    Aggregate, Assignment, Command, Comparison, Emission, EntityId, Expr, Literal, Outcome, Path, Root, SpanId, System,
+    Target, Type, ValueExpr,
+};
 use crate::storage::{conjuncts, is_known_before, record_fields};
 
 /// Reports everything that could cross from one tenant to another. Requires a service without errors.

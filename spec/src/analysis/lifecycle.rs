@@ -7,7 +7,7 @@ use super::wire_names::{WireStyle, WireStyles, check_distinct_fields, check_dist
 use crate::ast::{ClaimDecl, Context, EntityDecl, FromStates, MoveDecl, StateDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{initial_names, Entity, Field, Move, Name, State, StateId, System, Type};
+use crate::ir::{Entity, Field, Move, Name, State, StateId, System, Type, initial_names};
 use std::collections::BTreeSet;
 
 /// The entities, in declared order.

@@ -11,9 +11,11 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Aggregate, Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View};
-use crate::storage::RelatedTest;
+use crate::ir::{
+    Aggregate, Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View,
+};
 use crate::print::Printer;
+use crate::storage::RelatedTest;
 use crate::storage::related::parts;
 use crate::storage::searches::MAX_INDEX_COLUMNS;
 use std::collections::BTreeSet;
@@ -60,7 +62,8 @@ fn sorted_column(decl: &SortDecl, local: &LocalScope<'_>) -> Option<Path> {
     let written = PathDecl::of(names.collect());
     let (path, _, is_optional) = local.source_path(&written)?;
     if is_optional && !local.known.is_some(&path) {
-        let problem = Diagnostic::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));
+        let problem =
+            Diagnostic::new(Code::BadQuery, first.at, format!("`{written}` may be absent, so it cannot sort"));
         local.scope.report(problem.help(format!("add `{written} is some` to `rows when`")));
         return None;
     }

@@ -1,6 +1,6 @@
 //! Ranges of integers, with exact arithmetic in 128 bits.
 
-use crate::ir::{range, Arithmetic, System, Type};
+use crate::ir::{Arithmetic, System, Type, range};
 use selvedge_instant::millis;
 
 /// An inclusive range.

@@ -41,8 +41,11 @@ impl StateNames {
     /// Resolves the name of one state.
     pub(super) fn one(&self, name: &Name, scope: &GlobalScope<'_>) -> Option<StateId> {
         if self.groups.contains(&name.text) {
-            let problem =
-                Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is a group, and a move ends in one state"));
+            let problem = Diagnostic::new(
+                Code::TypeMismatch,
+                name.at,
+                format!("`{name}` is a group, and a move ends in one state"),
+            );
             scope.report(problem.help("name one of its states"));
             return None;
         }

@@ -241,7 +241,8 @@ fn type_of(reference: &TypeRef, scope: &GlobalScope<'_>) -> Option<Type> {
         return Some(Type::Named(scope.duration()));
     }
     if scope.entity_of_states(name).is_some() && !scope.is_poisoned(&name.text) {
-        let problem = Diagnostic::new(Code::UnknownName, name.at, format!("only a parameter of a view can be a `{name}`"));
+        let problem =
+            Diagnostic::new(Code::UnknownName, name.at, format!("only a parameter of a view can be a `{name}`"));
         scope.report(problem.help("declare an enum, or one command for each move"));
         return None;
     }

@@ -115,8 +115,11 @@ impl ValueResolver<'_, '_> {
         let mut tests_row = false;
         number.expr.visit(&mut |part| tests_row |= matches!(part, Expr::In(Root::Row, _) | Expr::Exists(Root::Row, _)));
         if tests_row && number.expr.reads_elements() {
-            let problem =
-                Diagnostic::new(Code::TypeMismatch, at, "a value over a list cannot test the state of the addressed row");
+            let problem = Diagnostic::new(
+                Code::TypeMismatch,
+                at,
+                "a value over a list cannot test the state of the addressed row",
+            );
             self.report(problem.help("test it in the guard, with one outcome for each case"));
             return None;
         }

@@ -10,14 +10,7 @@ use std::ops::Range;
 ///
 /// `text` is the source text, `path` its name, and `width` the number of columns of the terminal.
 #[must_use]
-pub fn render(
-    spans: &Spans,
-    diagnostics: &[Diagnostic],
-    text: &str,
-    path: &str,
-    colour: bool,
-    width: usize,
-) -> String {
+pub fn render(spans: &Spans, diagnostics: &[Diagnostic], text: &str, path: &str, colour: bool, width: usize) -> String {
     let (renderer, lines) = (renderer(colour, width), Lines::new(text));
     let draw = |problem: &Diagnostic| {
         let mark = Mark::new(&lines, &byte_range(spans, problem.at), None);

@@ -11,8 +11,8 @@ mod mermaid;
 mod svg;
 pub(crate) mod transitions;
 
-pub use transitions::transition_label;
 pub use markdown::table;
+pub use transitions::transition_label;
 
 pub use diagram::{AnyState, Diagram, Edge, Node, NodeKind, Taker};
 pub use svg::DiagramMarks;

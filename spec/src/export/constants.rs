@@ -4,7 +4,7 @@ use super::identifiers::Identifiers;
 use super::symbolic::{Symbolic, Term};
 use super::{Unexportable, lists, literals};
 use crate::analysis::{Range, stored_numbers};
-use crate::ir::{Lengths, Bound, IntRange, Literal, System, Type, TypeId, TypeKind};
+use crate::ir::{Bound, IntRange, Lengths, Literal, System, Type, TypeId, TypeKind};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 

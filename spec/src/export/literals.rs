@@ -1,6 +1,6 @@
 //! Collects all constants of a bounded system.
 
-use crate::ir::{constants_in, Bound, Expr, Literal, Outcome, Path, RuleBody, System, Target, ValueExpr};
+use crate::ir::{Bound, Expr, Literal, Outcome, Path, RuleBody, System, Target, ValueExpr, constants_in};
 
 /// Calls `found` for each constant of a bounded system. Newtypes are unwrapped.
 pub(super) fn visit(system: &System, bound: &Bound, found: &mut impl FnMut(&Literal)) {

@@ -1,6 +1,9 @@
 //! JSON Schema of the wire format. It is as strict as the decoders, except for the points listed in `docs/reference/exports.md`.
 
-use crate::ir::{KnownType, Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, Limit, Payload, Presence, RustType, Slot, StateId, System, Type, TypeDef, TypeKind, View};
+use crate::ir::{
+    Command, Entity, Fact, Facts, Field, IntRange, IntSet, Known, KnownType, Limit, Payload, Presence, RustType, Slot,
+    StateId, System, Type, TypeDef, TypeKind, View,
+};
 use serde_json::{Map, Value, json};
 
 /// The form of RFC 3339. `format` checks the rest.

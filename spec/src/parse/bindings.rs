@@ -97,7 +97,9 @@ pub(super) fn let_(cursor: &mut Cursor<'_>, attributes: Attributes, inputs: &[Fi
     cursor.finish()?;
     if bindings.expanded_tokens.get() > MAX_TOKENS {
         let message = format!("`{name}` has more than {MAX_TOKENS} tokens when the names in it are written out");
-        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message).help("keep a part of it in a field").into());
+        return Err(Diagnostic::new(Code::NestingTooDeep, name.at, message)
+            .help("keep a part of it in a field")
+            .into());
     }
 
     let text = source_text(&tokens).unwrap_or_else(|| TokenStream::from_iter(tokens.clone()).to_string());

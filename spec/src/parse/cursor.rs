@@ -3,7 +3,7 @@
 use super::token::{End, describe, start_span, words_in};
 use super::{Parsed, Parser};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Name, SpanId};
 use crate::name_map::NameSet;

@@ -5,7 +5,7 @@ use super::cursor::Cursor;
 use super::{Parsed, Parser, condition, table, types};
 use crate::ast::{Attributes, ClaimDecl, EntityDecl, FromStates, GroupDecl, MoveDecl, StateDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::Name;
 use crate::spelling::nearest;

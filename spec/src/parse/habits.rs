@@ -6,7 +6,7 @@
 use super::cursor::Cursor;
 use super::{Parsed, Parser};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::SpanId;
 use proc_macro2::{Delimiter, Group, TokenTree};
 

@@ -5,9 +5,9 @@ use super::cursor::Cursor;
 use super::{Parsed, operand};
 use crate::ast::{ArithmeticDecl, Attributes, ConstDecl, LiteralDecl, Operand};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic, Sink};
+use crate::diagnostics::{Diagnostic, Edit, Sink};
 use crate::foreign_words::time_unit;
-use crate::ir::{rust_integer_range, Arithmetic, Name, SpanId};
+use crate::ir::{Arithmetic, Name, SpanId, rust_integer_range};
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use selvedge_instant::millis::{LONGEST, UNITS};
 

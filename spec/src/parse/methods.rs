@@ -9,7 +9,7 @@ use super::{Parsed, unknown_word};
 use crate::ast::{ArithmeticDecl, LimitedDecl, LiteralDecl, Operand, Overflow};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{is_narrowed_integer, Arithmetic, Name, SpanId};
+use crate::ir::{Arithmetic, Name, SpanId, is_narrowed_integer};
 use proc_macro2::{Delimiter, Ident, TokenTree};
 
 const METHODS: [(&str, Arithmetic, Option<Overflow>); 8] = [

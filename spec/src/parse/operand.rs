@@ -8,7 +8,7 @@ use crate::ast::{
     Aggregate, AggregateDecl, ArithmeticDecl, Calendar, CalendarDecl, LiteralDecl, Operand, PathDecl, RecordDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::{Arithmetic, Name, SpanId};
 use proc_macro2::{Delimiter, Group, TokenTree};
 

@@ -5,7 +5,7 @@ use super::{Parsed, Parser};
 use crate::ast::{Attributes, Context, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{KnownType, is_narrowed_integer, rust_integer_range, Name, RustType, SpanId};
+use crate::ir::{KnownType, Name, RustType, SpanId, is_narrowed_integer, rust_integer_range};
 use crate::sort::sort;
 use crate::spelling::quoted;
 use proc_macro2::{Delimiter, TokenTree};

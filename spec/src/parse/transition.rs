@@ -8,7 +8,7 @@ use crate::ast::{
     AssignDecl, Attributes, ConditionDecl, Context, DueDecl, EffectDecl, EntityDecl, FieldDecl, FromStates, PathDecl,
 };
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::ir::Name;
 use proc_macro2::{Delimiter, TokenTree};
 

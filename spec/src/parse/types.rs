@@ -7,9 +7,9 @@ use super::rust_types::named_type;
 use super::{Parsed, Parser};
 use crate::ast::{Attributes, FieldDecl, PayloadDecl, RangeDecl, TypeDecl, TypeDeclKind, TypeRef};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic, TokenEdge};
+use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
-use crate::ir::{rust_integer_range, Name};
+use crate::ir::{Name, rust_integer_range};
 use proc_macro2::{Delimiter, TokenTree};
 
 /// `name: Type?` or `name: Type as "wireName"`

@@ -9,17 +9,15 @@ pub(crate) mod related;
 pub(crate) mod searches;
 pub(crate) mod totals;
 
-pub use related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
-pub use searches::{StoredSearch, stored_searches};
-pub use totals::{
-        ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals, summing_notes,
-    };
 pub use crate::ir::MOST_NAME_BYTES;
 pub use columns::{Spelling, StoredColumn, column, columns, state_column};
 pub use fingerprint::{fingerprint, hash, timer_view};
 pub use query::{SortKind, SortedValue, StoredQuery, query};
 pub use reads::{IsolationNeed, ReadValue, RowRead, isolation, reads, whole_table_notes};
 pub(crate) use reads::{conjuncts, is_known_before};
+pub use related::{RelatedTest, Search, filter_notes, is_searched, reads_searched_row};
+pub use searches::{StoredSearch, stored_searches};
+pub use totals::{ColumnTest, StoredTotal, StoredTotalKind, loading_notes, stored_totals, summing_notes};
 
 use crate::ir::{Entity, Field, System, Type, TypeKind};
 use crate::spelling::snake;

@@ -1,10 +1,10 @@
 //! The values by which a query selects and sorts, and the indexes that it needs.
 
 use super::{StoredType, hash, stored_type};
-use crate::storage::{RelatedTest, is_searched};
 use crate::ir::{Comparison, Entity, Path, Query, Selector, System, TypeKind, View};
 use crate::print::Printer;
 use crate::spelling::snake;
+use crate::storage::{RelatedTest, is_searched};
 use std::collections::BTreeSet;
 
 /// A query as a store answers it.

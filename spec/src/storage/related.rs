@@ -2,8 +2,8 @@
 //! parameters, so it offers values and truths as columns, and the statement compares and combines them.
 
 use super::conjuncts;
-use crate::ir::{Aggregate, Comparison, EntityId, Expr, Path, Root, Slot, Step, System, View};
 use crate::ir::build::not;
+use crate::ir::{Aggregate, Comparison, EntityId, Expr, Path, Root, Slot, Step, System, View};
 use crate::print::Printer;
 
 /// A condition without negations. So `NULL` acts as false in it.

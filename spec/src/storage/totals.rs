@@ -7,7 +7,10 @@
 
 use super::reads::ReadCollector;
 use super::{ReadValue, RowRead, StoredType, column, is_known_before, key_parts};
-use crate::ir::{Aggregate, range, Command, Comparison, Entity, Expr, Field, Literal, Path, Root, RustType, Slot, SqlType, StateId, Step, System};
+use crate::ir::{
+    Aggregate, Command, Comparison, Entity, Expr, Field, Literal, Path, Root, RustType, Slot, SqlType, StateId, Step,
+    System, range,
+};
 use std::collections::BTreeSet;
 
 /// The row of an aggregate that no other row encloses.

@@ -5,7 +5,9 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use crate::ir::{PathRoots, Change, EntityId, Expr, FieldId, Outcome, Path, Root, Slot, Step, System, Target, ValueExpr};
+use crate::ir::{
+    Change, EntityId, Expr, FieldId, Outcome, Path, PathRoots, Root, Slot, Step, System, Target, ValueExpr,
+};
 use std::collections::BTreeSet;
 
 /// The timed fields of a system.

@@ -5,8 +5,11 @@
 //! either may affect is dropped, which only adds runs.
 
 use super::dependence::TimedFields;
-use crate::ir::{names_time_beyond_clock, Change, Command, CommandId, Due, Effect, Fairness, Outcome, OutcomeId, Slot, StateId, Step, System};
 use crate::interpret::has_transactions;
+use crate::ir::{
+    Change, Command, CommandId, Due, Effect, Fairness, Outcome, OutcomeId, Slot, StateId, Step, System,
+    names_time_beyond_clock,
+};
 
 /// Returns the assumptions that remain of the declared ones, and one for each timer that is sure to fire.
 pub(super) fn without_clocks(system: &System, fields: &TimedFields, declared: &[Fairness]) -> Vec<Fairness> {

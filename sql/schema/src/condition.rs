@@ -1,6 +1,6 @@
 //! Conditions on the columns of one row.
 
-use selvedge_spec::ir::{Lengths, Arithmetic, Comparison, IntRange};
+use selvedge_spec::ir::{Arithmetic, Comparison, IntRange, Lengths};
 use selvedge_spec::storage::StoredType;
 use serde_json::Value;
 use std::collections::BTreeSet;

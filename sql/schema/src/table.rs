@@ -2,7 +2,10 @@
 
 use crate::condition::{ColumnPath, Condition, Form, Operand};
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::ir::{range, Comparison, Entity, EntityId, Expr, Fact, Field, FieldId, IntRange, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind, Slot, Step, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    Comparison, Entity, EntityId, Expr, Fact, Field, FieldId, IntRange, Known, Literal, Path, Presence, Root, Rule,
+    RuleBody, RuleKind, Slot, Step, System, Type, TypeKind, range,
+};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{
     self, MOST_NAME_BYTES, StoredColumn, StoredType, column_name, record_fields, stored_type,

@@ -1,7 +1,7 @@
 //! The modules of random declarations have the worlds and steps of the interpreter.
 
 use super::worlds::{exported, interpreted};
-use selvedge_spec::{export, WithoutClocks};
+use selvedge_spec::{WithoutClocks, export};
 use selvedge_tests::generator::{Construct, Generator};
 use selvedge_tests::scaled;
 

@@ -20,9 +20,9 @@
 use super::classes::ValueClasses;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
-use selvedge_spec::places::{PlaceId, FlatValues, PRESENT};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, StateId};
+use selvedge_spec::places::{FlatValues, PRESENT, PlaceId};
 
 /// The reason why an arrangement contains a row.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Hash)]

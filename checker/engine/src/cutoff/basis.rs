@@ -6,10 +6,10 @@
 
 use super::arrangement::{FlatRow, RowRole};
 use crate::state_graph::{CommandIndex, InFlightCommand};
-use selvedge_spec::places::ValuePlaces;
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::{Input, Row, World};
 use selvedge_spec::ir::{Command, Root, Rule, Slot, Step};
+use selvedge_spec::places::ValuePlaces;
+use selvedge_spec::proof_scope::searched_condition;
 use std::sync::Arc;
 
 /// The basis of the command in flight, both as the search stores it and as the interpreter reads it.

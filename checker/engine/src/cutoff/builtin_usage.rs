@@ -11,7 +11,9 @@
 
 use super::usage::{PlaceUsage, ValueUse};
 use crate::rules::Builtin;
-use selvedge_spec::ir::{PathRoots, Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, Presence, System};
+use selvedge_spec::ir::{
+    Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, PathRoots, Presence, System,
+};
 use selvedge_spec::places::PlaceId;
 
 /// An outcome as `events_rebuild_rows` sees it.

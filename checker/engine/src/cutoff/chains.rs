@@ -9,8 +9,8 @@
 
 use super::classes::ValueClasses;
 use super::gaps::ValueGap;
-use selvedge_spec::places::{EXAMPLE_INSTANT, SECOND, ValueSort};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::places::{EXAMPLE_INSTANT, SECOND, ValueSort};
 
 /// A gap that has too few integers for a path.
 pub(super) struct NarrowGap {

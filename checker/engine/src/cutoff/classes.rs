@@ -9,9 +9,9 @@
 use super::plan::SearchPlan;
 use super::usage::PlaceUsage;
 use super::value_class::ValueClass;
-use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces};
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::Rule;
+use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces};
 
 /// The classes of one search.
 pub(super) struct ValueClasses<'a> {

@@ -16,9 +16,9 @@ use super::arrangement::RenamedValue;
 use super::chains::{Chains, NarrowGap, OrderedId};
 use super::classes::ValueClasses;
 use super::usage::ValueUse;
-use selvedge_spec::places::FlatValues;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::places::FlatValues;
 
 /// A symbolic value that a command brought in.
 struct PathVariable {

@@ -13,8 +13,10 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::row_support::{RowSupport, Supported};
+use selvedge_spec::ir::{
+    Aggregate, Command, CommandId, Comparison, Expr, Literal, Outcome, Path, PathRoots, Root, Rows, ValueExpr,
+};
 use selvedge_spec::places::ValuePlaces;
-use selvedge_spec::ir::{Aggregate, PathRoots, Command, CommandId, Comparison, Expr, Literal, Outcome, Path, Root, Rows, ValueExpr};
 
 const AGGREGATE: &str = "depends on a sum or a count that any number of rows can change";
 

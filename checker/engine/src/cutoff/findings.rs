@@ -18,8 +18,8 @@ use super::plan::PlannedRule;
 use super::search::{ArrangementSearch, ReachedBy, SearchBreak, SearchStop};
 use crate::rules::{RuleId, RuleRef};
 use crate::state_graph::{Delivery, StateGraph};
-use selvedge_spec::places::FlatValues;
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::places::FlatValues;
 
 /// The way to an arrangement.
 struct SearchedPath<'a> {

@@ -12,8 +12,8 @@
 //! Between 0 and 7 there is too little room, so the integers from 1 to 6 become constants, and the search tries each.
 
 use super::value_class::{ValueClass, insert_sorted};
-use selvedge_spec::places::number;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::places::number;
 
 /// The maximum number of inputs of one command that can be ordered together. Eight values have 545,835 orders.
 pub(super) const MAX_ORDERED: usize = 7;

@@ -15,9 +15,9 @@ use super::gaps::MAX_ORDERED;
 use super::supply::ValueSupply;
 use super::usage::ValueUse;
 use super::value_class::insert_sorted;
-use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, is_within};
 
 /// The maximum number of inputs that the search tries for one command in one arrangement.
 const MAX_INPUTS: usize = 50_000;

@@ -17,9 +17,9 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::records::components_of;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{and, has_value, integer};
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 /// Returns the term for the key of the only row of a script.
 pub(super) fn only_key(script: &SmtScript<'_>, entity: EntityId) -> String {

@@ -5,9 +5,9 @@
 
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
-use selvedge_spec::proof_scope::{behaviour_reads_elements, searched_condition};
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{Expr, Rule};
+use selvedge_spec::places::ValuePlaces;
+use selvedge_spec::proof_scope::{behaviour_reads_elements, searched_condition};
 
 /// Returns true if the contents of a list can influence a rule, directly or through a command. If they cannot, a search
 /// may forget them after each step, as it does with any value that is only copied.

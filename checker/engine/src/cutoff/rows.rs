@@ -18,7 +18,7 @@
 use super::condition_support::SupportAnalysis;
 use super::references::References;
 use super::row_support::RowSupport;
-use selvedge_spec::ir::{PathRoots, CommandId, EntityId, Expr, Lookup, Rule, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Lookup, PathRoots, Rule, RuleBody, RuleKind, System};
 use selvedge_spec::places::ValuePlaces;
 
 /// The maximum number of rows of one entity that a rule may ask for.

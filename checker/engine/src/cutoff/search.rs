@@ -27,9 +27,9 @@ use crate::limits::Stop;
 use crate::rules::RuleId;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::support::fast_map::Set;
-use selvedge_spec::places::FlatValues;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::places::FlatValues;
 use std::sync::Arc;
 
 /// An arrangement that the search reached.

@@ -5,9 +5,9 @@
 
 use super::plan::{ComputedInputs, SearchPlan};
 use super::value_class::ValueClass;
+use selvedge_spec::interpret::Value;
 use selvedge_spec::places::{PlaceId, ValuePlaces, number};
 use selvedge_spec::values::different;
-use selvedge_spec::interpret::Value;
 
 /// The maximum number of values of a computed input that a proof tries in full.
 pub(super) const PROOF_RANGE: i128 = 128;

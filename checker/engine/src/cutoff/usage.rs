@@ -16,9 +16,12 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::plan::SearchPlan;
-use selvedge_spec::ir::{PathRoots, Arithmetic, Assignment, CommandId, Comparison, EntityId, Expr, Lookup, Outcome, Path, Root, Rule, RuleBody, Target, ValueExpr};
-use selvedge_spec::places::{NOT_SEARCHED, ValuePlaces, PerPlace, PlaceId};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Arithmetic, Assignment, CommandId, Comparison, EntityId, Expr, Lookup, Outcome, Path, PathRoots, Root, Rule,
+    RuleBody, Target, ValueExpr,
+};
+use selvedge_spec::places::{NOT_SEARCHED, PerPlace, PlaceId, ValuePlaces};
 
 /// The most demanding operation on the values of a class. The variants are in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,9 +13,9 @@
 use super::plan::SearchPlan;
 use super::supply::{PROOF_RANGE, ValueSupply};
 use super::usage::{PlaceUsage, ValueUse};
-use selvedge_spec::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::{PlaceId, PlaceRange, ValuePlaces, ValueSort, is_within};
 
 /// Places between which the declaration compares or copies.
 pub(super) struct ValueClass {

@@ -7,11 +7,11 @@
 //! the bound stop once `generation > 2`, so they can still edit twice.
 
 use crate::rules::compiled::sent_for_certain;
-use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{
     CommandId, Comparison, Elements, EntityId, Expr, Field, FieldId, Literal, Path, Root, Slot, Step, System, ValueExpr,
 };
+use selvedge_spec::places::{ValueSort, number, sort_of};
 use std::collections::BTreeSet;
 
 /// A counter with fewer values is not the reason why a search has no end.

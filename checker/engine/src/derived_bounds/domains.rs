@@ -6,11 +6,11 @@
 use super::value_text::value_text;
 use crate::simulation::{RunStep, declared_rows};
 use crate::support::random::Rng;
-use selvedge_spec::places::sort_of;
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, Field, RunBody, System, Type, TypeKind};
+use selvedge_spec::places::sort_of;
 use selvedge_spec::print::Printer;
+use selvedge_spec::values::nth;
 use std::collections::BTreeSet;
 
 /// The maximum number of keys that are collected for an entity. A declaration can number its rows without end.

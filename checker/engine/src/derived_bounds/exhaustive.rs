@@ -8,12 +8,12 @@
 
 use crate::rules::premise;
 use crate::search::is_decided_by_single_rows;
-use selvedge_spec::places::{ValueSort, sort_of};
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
     Bound, Command, Expr, Field, Literal, Path, Root, Rule, RuleBody, RuleKind, Slot, Step, System, ValueExpr,
 };
+use selvedge_spec::places::{ValueSort, sort_of};
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// Returns true if the rows of a bound have every run that a row can have.

@@ -34,9 +34,9 @@ use crate::report::Report;
 use crate::verdict::Verdict;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
-use selvedge_spec::proof_scope::searched_condition;
-use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, Type, RuleOrigin};
+use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, Type};
 use selvedge_spec::print::Printer;
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// The maximum number of rows of an entity in a bound whose values the analysis derives.

@@ -17,9 +17,9 @@
 
 use crate::rules::{RuleId, RuleRef, premise};
 use crate::state_graph::{Action, Cell, PathStep, StateGraph, Witness, WorldId};
-use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::{Input, Scope, World};
 use selvedge_spec::ir::{CommandId, Expr, Rule, RuleBody, RuleKind, System};
+use selvedge_spec::sort::inserted;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -12,9 +12,9 @@ use super::executed_path::{ExecutedPath, PlannedPath, Settled, SettledWorld};
 use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

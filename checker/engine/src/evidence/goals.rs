@@ -22,8 +22,8 @@ use crate::limits::Stop;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleId, RuleRef};
 use crate::state_graph::Cell;
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::ir::{CommandId, Effect, EntityId, MoveId, OutcomeId, Rule, RuleKind};
+use selvedge_spec::proof_scope::searched_condition;
 
 /// Something that a path can reach.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,8 +10,8 @@ use super::proof_file::{Numbered, ProofFile};
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{Run, RunStep};
 use selvedge_report::declaration::lemma_parser;
-use selvedge_spec::ir::build::not;
 use selvedge_spec::interpret::wire;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Expr, Rule, RuleKind};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -57,8 +57,8 @@ pub use proof_file::with_kept_paths_only;
 pub(crate) use purpose::Purpose;
 pub use purpose::is_about_coverage;
 pub(crate) use rule::{DerivedResult, RuleEvidence};
-pub(crate) use setting::Setting;
 pub(crate) use setting::MakeSubject;
+pub(crate) use setting::Setting;
 pub use setting::interpreter;
 
 use crate::declaration::{CommandError, Declaration};

@@ -10,9 +10,9 @@ use super::kept::{FirstRun, MAX_STEPS};
 use super::proof_file::ProofFile;
 use crate::rules::{Kind, RuleId};
 use crate::simulation::{Run, RunStep};
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 impl Evidence<'_> {

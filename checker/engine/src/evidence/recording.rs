@@ -11,8 +11,8 @@ use super::executed_path::{ExecutedPath, SettledWorld};
 use crate::report::RuleReport;
 use crate::rules::{RuleId, Ruling};
 use crate::state_graph::{Action, ActionExt, CommandIndex};
-use selvedge_spec::ir::{CLOCK_END, CommandId};
 use selvedge_spec::interpret::{Input, World};
+use selvedge_spec::ir::{CLOCK_END, CommandId};
 use std::sync::Arc;
 
 /// The maximum number of worlds that are kept of one run.

@@ -17,11 +17,11 @@ use crate::simulation::{MessageLogs, Run, Simulation, is_isolated};
 use crate::subject::{Interpreted, Opaque};
 use crate::support::Instant;
 use selvedge_report::declaration::with_system;
-use selvedge_spec::places::{MAX_PLACES, ValuePlaces};
-use selvedge_spec::proof_scope::has_list_operations;
-use selvedge_spec::ir::{rule_conditions, Expr, Bound, CommandId, EntityId, Rule, System, Type, TypeKind};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::{self, Input, World};
+use selvedge_spec::ir::{Bound, CommandId, EntityId, Expr, Rule, System, Type, TypeKind, rule_conditions};
+use selvedge_spec::places::{MAX_PLACES, ValuePlaces};
+use selvedge_spec::proof_scope::has_list_operations;
 use std::sync::Arc;
 
 /// A function that creates the system under check for some commands. All its subjects must support

@@ -8,10 +8,10 @@ use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
-use selvedge_spec::ir::build::not;
-use selvedge_spec::places::{PlaceId, MAX_PLACES, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
+use selvedge_spec::places::{MAX_PLACES, PlaceId, ValuePlaces, ValueSort};
 
 /// The maximum number of rows of each entity in a world from which values are read.
 const MAX_ROWS: usize = 3;

@@ -11,10 +11,10 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::integer;
 use selvedge_smt::encoding::lists::ListTerm;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
-use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, RustType, StateId, System, Type};
+use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
+use selvedge_spec::values::nth;
 
 /// The number of times that one value may occur in a list that is read from a model. Z3 chooses thousands where nothing
 /// depends on the count. Cutting the list short does no harm, since such a world only suggests something.

@@ -12,7 +12,9 @@ use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::paths::{PossibleAnswer, SymbolicStep};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::{and, or};
-use selvedge_spec::ir::{rule_conditions, Effect, EntityId, Expr, MoveId, Outcome, Root, Rule, RuleBody, RuleKind, System, Target};
+use selvedge_spec::ir::{
+    Effect, EntityId, Expr, MoveId, Outcome, Root, Rule, RuleBody, RuleKind, System, Target, rule_conditions,
+};
 
 /// Lists the conditions of the rules among some goals.
 pub(super) fn conditions_of<'s>(system: &'s System, goals: &[PathGoal]) -> Vec<&'s Expr> {

@@ -23,9 +23,9 @@ use crate::evidence::{Evidence, PathGoal};
 use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::or;
+use selvedge_spec::ir::{Expr, System};
 use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::sort::sort_by_key;
-use selvedge_spec::ir::{Expr, System};
 use std::collections::BTreeMap;
 
 /// The passes of a path to a row that may hang.

@@ -18,7 +18,7 @@ use selvedge_smt::encoding::loops::RoundStep;
 use selvedge_smt::encoding::paths::SymbolicStep;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::flow::ValueFlow;
-use selvedge_spec::ir::{entered_state, influencing_fields, CommandId, EntityId, Expr, FieldId, Path, Root, System};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, FieldId, Path, Root, System, entered_state, influencing_fields};
 use std::collections::BTreeSet;
 
 /// The maximum number of first worlds from which a path can start.

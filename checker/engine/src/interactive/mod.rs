@@ -11,8 +11,8 @@ mod search;
 mod time;
 
 pub use crate::search::related_rows::SearchResult;
-pub use rule_status::RuleStatus;
 use rule_status::RuleScope;
+pub use rule_status::RuleStatus;
 
 use crate::search::Goal;
 use crate::state_graph::{Action, ActionExt, Delivery, InFlightCommand, SystemState, world_id};

@@ -11,7 +11,7 @@
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::obligations::Recurrence;
 use crate::rules::row_liveness::covers;
-use selvedge_spec::interpret::{has_transactions, is_in_transaction, Input, Value, is_repeat};
+use selvedge_spec::interpret::{Input, Value, has_transactions, is_in_transaction, is_repeat};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Fairness, System};
 use std::collections::BTreeMap;
 

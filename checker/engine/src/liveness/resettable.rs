@@ -8,7 +8,7 @@ use crate::liveness::world_graph::{WorldGraph, edges};
 use crate::rules::Ruling;
 use crate::state_graph::WorldId;
 use crate::task::Task;
-use selvedge_spec::ir::{initial_names, Entity, EntityId, StateId};
+use selvedge_spec::ir::{Entity, EntityId, StateId, initial_names};
 use std::sync::Arc;
 
 /// Checks the rule on each row of the graph.

@@ -1,9 +1,9 @@
 //! Random commands. Most are taken from the bound, because they lead far into a lifecycle. The others use two
 //! identities, so that they address the same rows, and values outside every bound.
 
-use selvedge_spec::values;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, Field, Limit, System, Type, TypeKind};
+use selvedge_spec::values;
 use serde_json::json;
 
 /// Boundary values of arithmetic and comparisons.

@@ -12,9 +12,9 @@ use crate::report::verdicts::{SearchedRule, zones_of};
 use crate::report::{CellReport, FoundHazard, PermanentRows, Report, coverage_within, judged};
 use crate::rules::{Kind, RuleId, rules_of};
 use crate::verdict::Verdict;
-use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, CommandId, System};
+use selvedge_spec::sort::inserted;
 use std::collections::BTreeSet;
 use std::time::Duration;
 

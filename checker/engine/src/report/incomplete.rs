@@ -2,8 +2,8 @@
 
 use crate::limits::Stop;
 use crate::support::numbers::grouped;
-use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::{Bound, Command, EntityId, ListEdit, System, ValueExpr};
+use selvedge_spec::sort::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

@@ -1,8 +1,8 @@
 //! Checks rows against their types, and against the facts that the static analysis proved for their state.
 
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Row, Value, admits};
 use selvedge_spec::ir::{Entity, Fact, Field, Known, Presence, System, TypeKind};
+use selvedge_spec::values::nth;
 use std::sync::Arc;
 
 /// Describes the key or the first field that is outside the range of its type; `None` if there is none.

@@ -13,8 +13,8 @@
 //! divisor. That is so for an outer loop around `when self.count % 500 == 0`.
 
 use crate::simulation::{RunStep, Simulation, is_isolated};
-use selvedge_spec::ir::{operands, Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, System, ValueExpr};
 use selvedge_spec::interpret::{self, Input, Row, Scope, Value, World};
+use selvedge_spec::ir::{Arithmetic, Command, CommandId, EntityId, Expr, OutcomeId, System, ValueExpr, operands};
 use std::cmp::Ordering;
 
 /// Something in a round that has to stay the same along the line.

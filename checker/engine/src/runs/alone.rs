@@ -11,9 +11,9 @@ use crate::options::Options;
 use crate::report::Report;
 use crate::simulation::{Run, RunStep};
 use selvedge_report::declaration::without_text;
-use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::{Input, World, step_at};
 use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::sort::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of runs that all mutants share, for each short run.

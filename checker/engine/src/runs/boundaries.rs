@@ -1,9 +1,9 @@
 //! The boundary values of a declaration, near which random inputs are drawn.
 
-use selvedge_spec::places::{ValueSort, number, sort_of};
-use selvedge_spec::ir::{constants_in, outcome_conditions, Command, Expr, Outcome, Path, Root, System};
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{Command, Expr, Outcome, Path, Root, System, constants_in, outcome_conditions};
+use selvedge_spec::places::{ValueSort, number, sort_of};
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// Lists the constants of the guards, effects, rules and bounds.

@@ -3,9 +3,9 @@
 use super::RandomRuns;
 use crate::simulation::{Run, RunStep};
 use crate::state_graph::Cell;
-use selvedge_spec::places::sort_of;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::System;
+use selvedge_spec::places::sort_of;
 #[cfg(feature = "solver")]
 use {
     selvedge_spec::ir::{CommandId, OutcomeId},

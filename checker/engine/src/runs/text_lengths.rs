@@ -7,8 +7,11 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use selvedge_spec::ir::{Lengths, PathRoots, constants_in, CommandId, Expr, IntRange, Path, Root, RuleBody, Slot, Step, System, Target, Type, ValueExpr};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    CommandId, Expr, IntRange, Lengths, Path, PathRoots, Root, RuleBody, Slot, Step, System, Target, Type, ValueExpr,
+    constants_in,
+};
 use selvedge_spec::storage::record_fields;
 
 /// The largest constant that counts if a length is compared with it. A path prints each of its texts.

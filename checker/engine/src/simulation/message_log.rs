@@ -11,9 +11,13 @@
 //! The solver chooses the key of a new row. It may replace an older row, which only adds runs. No interpreter executes
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
-use selvedge_spec::ir::build::compare;
-use selvedge_spec::ir::{declared_paths, Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId, Known, Lookup, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId, Step, System, Target, Type, ValueExpr};
 use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::build::compare;
+use selvedge_spec::ir::{
+    Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
+    Known, Lookup, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId, Step, System,
+    Target, Type, ValueExpr, declared_paths,
+};
 use std::sync::Arc;
 
 /// The logs of a declaration.

@@ -15,8 +15,8 @@ pub(crate) use message_log::{MessageLogs, declared_rows};
 pub(crate) use run::{MAX_SHORTENED, Run};
 
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{CLOCK_END, sends_message, Command, CommandId, EntityId, EventId, Outcome, System};
 use selvedge_spec::interpret::{self, Input, StepResult, Value, World};
+use selvedge_spec::ir::{CLOCK_END, Command, CommandId, EntityId, EventId, Outcome, System, sends_message};
 
 /// A step of a run.
 #[derive(Clone, PartialEq)]

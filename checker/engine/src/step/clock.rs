@@ -13,8 +13,8 @@ use crate::rules::{Builtin, TimerRule};
 use crate::state_graph::{Action, Clock, Delivery, StateGraph, SystemState, Witness, WorldId};
 use crate::step::lockstep::{Lockstep, Successor};
 use crate::subject::OpaqueWorld;
-use selvedge_spec::interpret::{restarts_delay, Input, World, due_at, is_owed};
 use selvedge_spec::interpret::wire::Reply;
+use selvedge_spec::interpret::{Input, World, due_at, is_owed, restarts_delay};
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
 

@@ -16,8 +16,8 @@ use super::model::TimedModel;
 use super::shape::{Shape, ShapeId};
 use super::symbolic::{Surroundings, Symbolic};
 use super::zone::{Constraint, Zone};
-use selvedge_spec::sort::inserted;
 use selvedge_spec::ir::{Expr, System};
+use selvedge_spec::sort::inserted;
 use std::collections::BTreeSet;
 
 /// The rules whose conditions cannot be expressed as cuts, each with the reason.

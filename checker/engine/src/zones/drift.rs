@@ -18,8 +18,8 @@ use super::branch::{Arrival, BranchOf};
 use super::model::TimedModel;
 use super::shape::ShapeId;
 use super::zone::{Constraint, NOW, Offset, UNLIMITED, ZERO, Zone, add};
-use selvedge_spec::ir::{CLOCK_END, CLOCK_START, CommandId};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{CLOCK_END, CLOCK_START, CommandId};
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,8 +1,8 @@
 //! Finds the proof file of a declaration. The engine reads its entries.
 
 use super::{Declaration, decode_text, is_rust, read_text};
-use selvedge_spec::{parse_lemma, source};
 use selvedge_spec::ir::{Expr, System};
+use selvedge_spec::{parse_lemma, source};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 

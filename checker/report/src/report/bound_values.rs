@@ -3,9 +3,9 @@
 //! Say that an input has the Rust type `Email`, and the bound gives it the value `"a"`. The checker may not know
 //! whether `Email` accepts that, but a search uses it all the same. So its verdicts assume that `Email` accepts `"a"`.
 
-use selvedge_spec::ir::{Legality, Bound, Literal, System, Type};
-use selvedge_spec::values::{Doubt, doubts};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Bound, Legality, Literal, System, Type};
+use selvedge_spec::values::{Doubt, doubts};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns one assumption for each Rust type with unknown values, and one for each with values that it is known to

@@ -61,8 +61,8 @@ pub use text::claims::written_part;
 pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
 pub use text::{Blame, Caption, Cause, captioned_overview, hazard_text, violation_text};
 pub use text::{Style, overview, text};
-pub use wrapping::wrap_words;
 pub use time::{instant_text, skew_text};
+pub use wrapping::wrap_words;
 
 use crate::EngineChoice;
 use crate::declaration::Declaration;

@@ -16,8 +16,8 @@ use super::list_functions::{ListFunction, ListFunctionId};
 use super::lists::FIRST;
 use super::script::{SmtScript, is_among};
 use super::{INT, and, apply, between, clamped, integer, or};
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{ListEdit, ListQuery, ValueExpr};
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 /// The built lists of a script.
 #[derive(Clone, Default)]

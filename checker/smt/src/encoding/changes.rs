@@ -16,11 +16,11 @@ use super::lists::ListTerm;
 use super::operands::FieldOffset;
 use super::script::{KEY, RowFunction, SmtScript, is_among};
 use super::{FALSE, TRUE, and};
-use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{
     Assignment, Change, CommandId, Comparison, Effect, EntityId, Expr, OutcomeId, Path, Root, Slot, Step, Target,
     ValueExpr,
 };
+use selvedge_spec::places::PlaceId;
 
 /// The new value of each function for some rows. A later entry overrides an earlier one.
 type Writes = Vec<(RowFunction, String)>;

@@ -19,8 +19,8 @@ use super::instants::Months;
 use super::lists::FIRST;
 use super::record_elements::RECORD_FUNCTIONS;
 use super::script::{SmtScript, is_among};
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::ValuePlaces;
 
 /// The functions of the world before the step have their plain names.
 const NO_SUFFIX: &str = "";

@@ -7,8 +7,8 @@
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::formula::TermScope;
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Comparison, Elements, Expr, ListQuery, Path, Root, Step, ValueExpr};
+use selvedge_spec::places::number;
 
 /// The statement `e <= limit` or `e >= limit` about each element of a list. The limit is not negative.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

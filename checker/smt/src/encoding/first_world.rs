@@ -16,9 +16,9 @@ use super::lists::FIRST;
 use super::records::{Component, components};
 use super::script::{RowFunction, SmtScript};
 use super::{and, has_value, integer, or};
-use selvedge_spec::places::{PlaceId, ValuePlaces, ValueSort};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::{PlaceId, ValuePlaces, ValueSort};
 
 /// The integer that encodes the first fixed string key. String literals are numbered from 0, below it.
 const FIRST_KEY: usize = 1_000_000;

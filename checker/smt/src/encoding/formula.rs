@@ -16,7 +16,7 @@ use super::clock::NOW;
 use super::quantifiers::Quantifier;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{TRUE, and, has_value, or};
-use selvedge_spec::ir::{Aggregate, PathRoots, Comparison, EntityId, Expr, Path, Rows};
+use selvedge_spec::ir::{Aggregate, Comparison, EntityId, Expr, Path, PathRoots, Rows};
 
 /// One of the worlds of a step.
 #[derive(Clone, Copy, PartialEq)]

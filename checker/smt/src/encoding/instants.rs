@@ -6,8 +6,8 @@
 use super::formula::TermScope;
 use super::script::SmtScript;
 use super::{and, clamped};
-use selvedge_spec::ir::{timestamps_of_max, Expr, Time};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Expr, Time, timestamps_of_max};
 
 /// The nanoseconds of a millisecond.
 const MILLISECOND: i64 = 1_000_000;

@@ -18,7 +18,7 @@ use super::lists::ListTerm;
 use super::quantifiers::Quantifier;
 use super::script::SmtScript;
 use super::{and, has_value, or};
-use selvedge_spec::ir::{Lengths, Elements, Expr, IntRange, ListQuery};
+use selvedge_spec::ir::{Elements, Expr, IntRange, Lengths, ListQuery};
 use selvedge_spec::places::PlaceId;
 
 /// The names of what the encoding leaves out, for [`SmtScript::approximated`].

@@ -11,8 +11,8 @@ use super::integer;
 use super::lists::ListTerm;
 use super::position::PathPosition;
 use super::script::SmtScript;
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{ListEdit, ValueExpr};
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 /// A list that an outcome makes by editing another, its *base*.
 #[derive(Clone)]

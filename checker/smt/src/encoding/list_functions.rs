@@ -16,9 +16,9 @@ use super::formula::{Moment, TermScope};
 use super::lists::ListTerm;
 use super::script::{KEY, RowFunction, SmtScript, TermSite};
 use super::tuples::key_sort;
-use selvedge_spec::places::PlaceId;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Elements, EntityId, Expr, ListQuery, Type};
+use selvedge_spec::places::PlaceId;
 use std::collections::BTreeSet;
 
 /// A count, a sum or a test that reads only the elements of a list.

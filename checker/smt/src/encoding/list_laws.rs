@@ -11,8 +11,8 @@ use super::script::{KEY, SmtScript};
 use super::sums::EncodedSum;
 use super::tuples::key_sort;
 use super::{and, apply, between};
-use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{EntityId, Type};
+use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 
 /// The maximum number of variants of an enum whose counts in a list are added up.
 const MAX_VARIANTS: i128 = 16;

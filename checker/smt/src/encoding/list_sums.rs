@@ -13,8 +13,8 @@ use super::list_functions::{ListFunction, ListFunctionId};
 use super::lists::{ANY, ListTerm};
 use super::script::SmtScript;
 use super::{INT, TRUE, and, apply, clamped};
-use selvedge_spec::places::{PlaceId, sort_of};
 use selvedge_spec::ir::{Elements, Expr, ListQuery, Step, Type};
+use selvedge_spec::places::{PlaceId, sort_of};
 
 /// The maximum number of occurrences of one value in a list that a script with finitely many rows adds up. More would
 /// need a product.

@@ -16,9 +16,9 @@ use super::list_laws::ElementRange;
 use super::operands::{FieldOffset, RootRow};
 use super::script::{KEY, RowFunction, SmtScript, TermSite, is_among};
 use super::tuples::key_sort;
-use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, ListEdit, Path, Root, ValueExpr};
+use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 
 /// The variable for the value in the number of its occurrences.
 pub const ELEMENT: &str = "element";

@@ -13,8 +13,8 @@ use super::paths::{PossibleAnswer, SymbolicStep};
 use super::recurrences::{Recurrence, without_conversions};
 use super::script::{KEY, RowFunction, SmtScript};
 use super::{and, apply, integer, or};
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Assignment, CommandId, Comparison, Effect, Expr, OutcomeId, ValueExpr};
+use selvedge_spec::places::number;
 use std::collections::BTreeSet;
 
 /// A step that a round may take: an outcome on the row with a key.

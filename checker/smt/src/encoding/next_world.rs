@@ -20,8 +20,8 @@
 use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript, for_key};
 use super::{FALSE, integer};
-use selvedge_spec::places::ValueSort;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::ValueSort;
 
 /// One case of a table.
 struct TableEntry {

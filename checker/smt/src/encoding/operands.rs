@@ -8,8 +8,8 @@
 use super::formula::{Moment, PlaceTerms, TermScope};
 use super::record_elements::field_of;
 use super::script::{RowFunction, SmtScript};
-use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{Arithmetic, EntityId, Expr, Path, Root, Step};
+use selvedge_spec::places::PlaceId;
 
 /// The position of a field within a record, at any depth. It is the same in all records of one type, so it leads from a
 /// field of `self.address` to the same field of `input.address`.

@@ -18,8 +18,8 @@
 use super::changes::EncodedChange;
 use super::formula::TermScope;
 use super::script::SmtScript;
-use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{CommandId, OutcomeId};
+use selvedge_spec::places::PlaceId;
 
 /// A term of the sort `Bool`.
 type BoolTerm = String;

@@ -18,8 +18,8 @@
 use super::element_exprs::part_of;
 use super::formula::TermScope;
 use super::script::SmtScript;
-use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 use selvedge_spec::ir::{Elements, Expr, Field, Path, Root, Step, Type, TypeKind, ValueExpr};
+use selvedge_spec::places::{PlaceId, ValueSort, sort_of};
 
 /// The declarations of the two functions.
 pub(super) const RECORD_FUNCTIONS: &str =

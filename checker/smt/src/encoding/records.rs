@@ -15,9 +15,9 @@ use super::formula::{PlaceTerms, TermScope};
 use super::operands::FieldOffset;
 use super::script::{RowFunction, SmtScript};
 use super::{FALSE, TRUE, and, has_value, integer};
-use selvedge_spec::places::{PlaceId, ValuePlaces};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, Expr, Path, Root};
+use selvedge_spec::places::{PlaceId, ValuePlaces};
 
 /// One integer of a record.
 #[derive(Clone, Copy)]

@@ -8,7 +8,7 @@
 use super::formula::{Moment, TermScope};
 use super::script::{RowFunction, SmtScript, for_key};
 use super::{and, between, or};
-use selvedge_spec::ir::{PathRoots, sends_message, Command, CommandId, Effect, EntityId, Expr, OutcomeId, System};
+use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, PathRoots, System, sends_message};
 
 /// A time so late that no stored instant or duration can change the result of a comparison with it.
 const END_OF_TIME: &str = "1000000000000000000000000000000000000000000000000000000000000";

@@ -7,8 +7,8 @@ use super::formula::Moment;
 use super::quantifiers::Quantifier;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::{TRUE, and, between, has_value, or};
-use selvedge_spec::places::PlaceId;
 use selvedge_spec::ir::{EntityId, Fact, FieldId, Known, Presence};
+use selvedge_spec::places::PlaceId;
 
 /// A row in one world.
 #[derive(Clone, Copy)]

@@ -18,10 +18,10 @@ use super::list_functions::ListFunctions;
 use super::position::PathPosition;
 use super::sums::EncodedSums;
 use super::{TRUE, integer, or};
-use selvedge_spec::proof_scope::has_list_operations;
-use selvedge_spec::places::{PlaceId, ValuePlaces, number};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{EntityId, FieldId};
+use selvedge_spec::places::{PlaceId, ValuePlaces, number};
+use selvedge_spec::proof_scope::has_list_operations;
 use std::collections::BTreeSet;
 
 /// A function from the keys of an entity.

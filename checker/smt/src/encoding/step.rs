@@ -9,7 +9,7 @@ use super::formula::{Moment, TermScope};
 use super::lists::ELEMENT;
 use super::script::{KEY, RowFunction, SmtScript};
 use super::tuples::key_sort;
-use selvedge_spec::ir::{PathRoots, CommandId, EntityId, OutcomeId, Path, Root, Step};
+use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Path, PathRoots, Root, Step};
 use selvedge_spec::places::PlaceId;
 
 impl SmtScript<'_> {

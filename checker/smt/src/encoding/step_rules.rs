@@ -17,7 +17,7 @@ use super::formula::{Moment, TermScope};
 use super::quantifiers::Quantifier;
 use super::script::{RowFunction, SmtScript, for_key};
 use super::{and, or};
-use selvedge_spec::ir::{PathRoots, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, PathRoots, Rule, RuleBody, RuleKind, StepBody};
 
 /// The violation of a rule that is sought among the rows of one step.
 struct Violation<'r> {

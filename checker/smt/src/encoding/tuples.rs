@@ -10,8 +10,8 @@
 
 use super::records::components_of;
 use super::script::{RowFunction, SmtScript};
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::ValuePlaces;
 use std::collections::BTreeSet;
 
 /// Returns the sort of the keys of an entity.

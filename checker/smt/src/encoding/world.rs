@@ -18,8 +18,8 @@ use super::position::name_in_step;
 use super::script::{RowFunction, SmtScript, is_among};
 use super::tuples::key_sort;
 use super::{TRUE, and, between, integer};
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 impl SmtScript<'_> {
     /// Lists the functions that describe the rows of an entity, beyond what their keys say.

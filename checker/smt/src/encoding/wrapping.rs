@@ -9,8 +9,8 @@
 
 use super::formula::TermScope;
 use super::script::SmtScript;
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Expr, Root};
+use selvedge_spec::places::number;
 
 impl SmtScript<'_> {
     /// Returns true if the types keep a dividend within one modulus of its remainder.

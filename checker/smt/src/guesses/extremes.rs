@@ -12,8 +12,8 @@ use super::linear::Linear;
 use super::lists::lists_of_numbers;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{compare, element, int, over};
-use selvedge_spec::ir::build::{compute, implies};
 use selvedge_spec::interpret::{Scope, Value};
+use selvedge_spec::ir::build::{compute, implies};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, ListQuery, Path};
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@
 //! and the search for paths; no proof relies on them.
 
 use super::flow_analysis::FlowAnalysis;
-use selvedge_spec::ir::{PathRoots, Comparison, EntityId, Expr, Path, Root, Rule, RuleBody, Target, Type};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, PathRoots, Root, Rule, RuleBody, Target, Type};
 use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces};
 use std::collections::BTreeSet;
 

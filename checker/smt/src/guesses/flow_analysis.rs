@@ -16,10 +16,12 @@
 
 use super::flow::{Class, ValueFlow, bound_by, end_of, place_of, roots_of};
 use super::terms::add_new;
-use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces, ValueSort};
-use selvedge_spec::ir::{PathRoots, Assignment, CommandId, Comparison, Elements, EntityId, Expr, Lookup, Path, Root, Target, Type, ValueExpr};
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Assignment, CommandId, Comparison, Elements, EntityId, Expr, Lookup, Path, PathRoots, Root, Target, Type, ValueExpr,
+};
+use selvedge_spec::places::{PerPlace, PlaceId, ValuePlaces, ValueSort};
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 pub(super) struct FlowAnalysis<'a> {

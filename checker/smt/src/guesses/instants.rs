@@ -4,7 +4,7 @@
 //! So the rule follows only if there was nothing to round. No declaration can state that, so no lemma could help.
 
 use super::terms::{ROW, column, compare, millis};
-use selvedge_spec::ir::{rule_conditions, Comparison, EntityId, Expr, FieldId, Slot, Step, System, Time, Type};
+use selvedge_spec::ir::{Comparison, EntityId, Expr, FieldId, Slot, Step, System, Time, Type, rule_conditions};
 
 /// Returns that guess for a field, if a rule may compare it with another stored instant.
 pub fn whole_millisecond(system: &System, entity: EntityId, field: FieldId) -> Option<Expr> {

@@ -11,10 +11,10 @@ use super::bound_row::BoundRow;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over};
 use selvedge_spec::ir::build::compute;
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{
     Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind,
 };
+use selvedge_spec::places::{ValueSort, sort_of};
 
 /// The depths of `e` and `x` in `all e in list: some x in other: x == e`.
 const OUTER: usize = 0;

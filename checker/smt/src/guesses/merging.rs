@@ -5,8 +5,8 @@
 
 use super::candidates::{Candidate, CandidateRows};
 use super::terms::not;
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, StateId, System};
+use selvedge_spec::places::number;
 use std::cmp::Ordering;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};

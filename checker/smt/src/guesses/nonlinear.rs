@@ -13,11 +13,11 @@ use super::equations::equations_of;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{add_new, compare, int};
 use super::updates::constant_of;
-use selvedge_spec::places::sort_of;
-use selvedge_spec::ir::{add_fields, Arithmetic, Assignment, Comparison, Expr, FieldId, Outcome, Root, ValueExpr};
-use selvedge_spec::ir::build::compute;
-use selvedge_spec::proof_scope::searched_condition;
 use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::{Arithmetic, Assignment, Comparison, Expr, FieldId, Outcome, Root, ValueExpr, add_fields};
+use selvedge_spec::places::sort_of;
+use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 
 /// The maximum number of products whose amount and counter come from different outcomes.

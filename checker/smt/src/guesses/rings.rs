@@ -11,9 +11,9 @@ use super::linear::Linear;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{add_new, compare, int};
 use super::updates::{CounterCopy, constant_of};
-use selvedge_spec::ir::{add_fields, Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr};
-use selvedge_spec::ir::build::compute;
 use selvedge_spec::interpret::Scope;
+use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr, add_fields};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of counters with one modulus. The guesses grow with the cube of their number.

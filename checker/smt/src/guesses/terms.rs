@@ -2,8 +2,11 @@
 //!
 //! A *guess* is a condition that may be an invariant. Most guesses have the form `all a in Entity: ...`.
 
+use selvedge_spec::ir::{
+    Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Slot, Step,
+    System, Time, Type, TypeKind, rust_integer_range,
+};
 use selvedge_spec::places::{ValueSort, sort_of};
-use selvedge_spec::ir::{rust_integer_range, Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Slot, Step, System, Time, Type, TypeKind};
 
 /// The row about which a guess speaks: the `a` of `all a in Room: ...`.
 pub(crate) const ROW: Root = Root::Bound(0);

@@ -3,9 +3,9 @@
 //! Guesses treat a duration as an integer, but a rule may compare it only with durations. So if `a.wait` is one, the
 //! 5000 in `a.wait <= 5000` becomes 5000 milliseconds, and a count in its place is multiplied by 1 millisecond.
 
-use selvedge_spec::places::ValuePlaces;
-use selvedge_spec::ir::{PathRoots, Arithmetic, Expr, Literal, Root, Type, TypeId};
 use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::{Arithmetic, Expr, Literal, PathRoots, Root, Type, TypeId};
+use selvedge_spec::places::ValuePlaces;
 
 /// Returns the same condition, in which a duration is compared only with durations. `roots` has the entities of the
 /// rows that the enclosing quantifiers bind.

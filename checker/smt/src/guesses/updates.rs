@@ -8,8 +8,8 @@
 
 use super::templates::Vocabulary;
 use super::terms::{ROW, add_new, column};
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Assignment, Elements, Expr, FieldId, Outcome, Path, Root, Slot, Step, ValueExpr};
+use selvedge_spec::places::number;
 
 /// An assignment of one counter to another.
 #[derive(PartialEq)]

@@ -24,7 +24,9 @@ mod places;
 
 use super::Versions;
 use super::type_likeness::{Likeness, are_alike};
-use selvedge_spec::ir::{PathRoots, Command, EntityId, Expr, Literal, Lookup, Path, Root, StateId, System, Type, TypeKind};
+use selvedge_spec::ir::{
+    Command, EntityId, Expr, Literal, Lookup, Path, PathRoots, Root, StateId, System, Type, TypeKind,
+};
 
 /// The reason why something has no translation.
 pub(super) enum Gap {

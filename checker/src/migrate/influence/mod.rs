@@ -35,7 +35,7 @@ pub(super) use closure::Leniency;
 use super::renumber::Renumber;
 use super::union::Union;
 use reads::ExprReads;
-use selvedge_spec::ir::{PathRoots, CommandId, EntityId, Expr, Fairness, FieldId, Rule, RuleBody, Slot};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, FieldId, PathRoots, Rule, RuleBody, Slot};
 use selvedge_sql_schema::DefaultValue;
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! The columns and inputs that an expression reads.
 
-use selvedge_spec::ir::{PathRoots, EntityId, Expr, Path, Root, Slot, Step};
+use selvedge_spec::ir::{EntityId, Expr, Path, PathRoots, Root, Slot, Step};
 
 /// The reads of one expression. The lists are in the order of reading, and have an entry for each read.
 #[derive(Default)]

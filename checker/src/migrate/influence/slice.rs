@@ -27,7 +27,9 @@ use super::{CommandInput, Cone};
 use crate::migrate::inputs::values;
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{PathRoots, Command, CommandId, Effect, Emission, Expr, ListEdit, Name, Outcome, Root, Slot, Target, ValueExpr};
+use selvedge_spec::ir::{
+    Command, CommandId, Effect, Emission, Expr, ListEdit, Name, Outcome, PathRoots, Root, Slot, Target, ValueExpr,
+};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 

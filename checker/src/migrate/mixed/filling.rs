@@ -6,8 +6,8 @@
 use crate::migrate::conversion::assigned_value;
 use crate::migrate::samples::literal;
 use crate::migrate::union::Union;
-use selvedge_spec::values::nth;
 use selvedge_spec::ir::{Assignment, Effect, EntityId, FieldId, SpanId};
+use selvedge_spec::values::nth;
 use selvedge_sql_schema::RowConversion;
 use std::collections::BTreeSet;
 

@@ -4,7 +4,10 @@
 //! old ids.
 
 use super::Renumber;
-use selvedge_spec::ir::{PathRoots, ActorId, Assignment, Command, CommandId, Effect, Emission, EntityId, FieldId, Outcome, RelatedChange, RuleBody, RunBody, StepBody, Target};
+use selvedge_spec::ir::{
+    ActorId, Assignment, Command, CommandId, Effect, Emission, EntityId, FieldId, Outcome, PathRoots, RelatedChange,
+    RuleBody, RunBody, StepBody, Target,
+};
 
 impl<'a> Renumber<'a> {
     /// Rewrites a command. Its errors, the ids of its events and the types of its `key_parts` stay those of the old

@@ -8,8 +8,11 @@
 mod items;
 
 use super::union::{IdMap, Union};
-use selvedge_spec::ir::{PathRoots, Elements, EntityId, Expr, Field, ListQuery, Literal, Lookup, Path, Root, Rows, Slot, Step, Type, TypeId, TypeKind, ValueExpr};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Elements, EntityId, Expr, Field, ListQuery, Literal, Lookup, Path, PathRoots, Root, Rows, Slot, Step, Type, TypeId,
+    TypeKind, ValueExpr,
+};
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::RowConversion;
 

@@ -8,7 +8,7 @@
 //! ```
 
 use super::ids::TypePlace;
-use selvedge_spec::ir::{Lengths, range, Field, IntRange, System, Type, TypeDef, TypeId, TypeKind};
+use selvedge_spec::ir::{Field, IntRange, Lengths, System, Type, TypeDef, TypeId, TypeKind, range};
 
 pub(super) struct TypeMerger<'a> {
     old: &'a System,

@@ -1,8 +1,8 @@
 //! Faults that the agent once had, seeded again: each violates a rule, with a shortest path of known length.
 
 use super::{checked, rule};
-use selvedge_report::verdict::Verdict;
 use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
+use selvedge_report::verdict::Verdict;
 use selvedge_systems::controller::reconcile::{Planner, Policy};
 
 /// Makes the plan that the fault would make.

@@ -1,9 +1,9 @@
 //! Faults seeded into the agent's plans. Each has a rule that detects it.
 
 use super::{checked, declaration, rule};
+use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
 use selvedge_report::verdict::Verdict;
 use selvedge_systems::check::CheckOptions;
-use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
 /// Seeds a fault into a correct plan.

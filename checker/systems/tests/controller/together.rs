@@ -3,9 +3,9 @@
 
 use super::{declaration, rule};
 use selvedge_engine::__private::limits::Limits;
+use selvedge_reconcile::{Action, Container, DesiredState, Memory, Plan};
 use selvedge_report::verdict::Verdict;
 use selvedge_systems::check::CheckOptions;
-use selvedge_reconcile::{Action, Container, DesiredState, Memory, Plan};
 use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_alone, reconcile_loop};
 use std::collections::BTreeSet;

@@ -16,7 +16,7 @@ use super::LogReader;
 use crate::follow::LogFinding;
 use crate::read::csv::Header;
 use crate::read::reading::Reading;
-use crate::read::records::{self, RecordEnd, DamagedArray};
+use crate::read::records::{self, DamagedArray, RecordEnd};
 use selvedge_engine::__private::progress::Watch;
 use std::io::{self, BufRead, ErrorKind};
 

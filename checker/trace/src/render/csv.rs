@@ -3,8 +3,8 @@
 use super::key_text;
 use crate::findings::Traced;
 use crate::findings::summary::FindingClass;
-use selvedge_report::checklist::Finding;
 use csv::{QuoteStyle, Terminator, Writer, WriterBuilder};
+use selvedge_report::checklist::Finding;
 
 /// The findings of the lines, and then the checks that are not established.
 #[must_use]

@@ -6,7 +6,7 @@ use super::place::{Form, Place, Roots, expand_path, record_fields};
 use crate::expand::scope::Scope;
 use proc_macro2::{Literal as Token, TokenStream};
 use quote::quote;
-use selvedge_spec::ir::{range, timestamps_of_max, Arithmetic, Expr, IntRange, Literal, Time, Type};
+use selvedge_spec::ir::{Arithmetic, Expr, IntRange, Literal, Time, Type, range, timestamps_of_max};
 
 /// Returns true if an operand is computed.
 pub(super) fn is_computed(operand: &Expr) -> bool {

@@ -6,8 +6,8 @@ use super::simplify_guard::simplify_operand;
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::storage::StoredTotal;
 use selvedge_spec::ir::{Command, Entity, Expr, Field, Lookup, Path, Root, Slot, Step, Type, TypeKind};
+use selvedge_spec::storage::StoredTotal;
 
 /// The expressions from which paths start in an emitted function.
 #[derive(Clone)]

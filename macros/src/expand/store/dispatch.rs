@@ -6,8 +6,8 @@ use crate::expand::commands::touched_rows::is_multi_row;
 use crate::expand::scope::{AddedNames, Now, Scope};
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::storage::stored_totals;
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::storage::stored_totals;
 
 /// `pub fn execute(&mut self, command: Command) -> Reply` and the methods that it calls.
 ///

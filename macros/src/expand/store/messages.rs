@@ -3,7 +3,7 @@
 use crate::expand::scope::Scope;
 use proc_macro2::TokenStream;
 use quote::quote;
-use selvedge_spec::ir::{with_built_key, Command, EventId, Field, Name, Payload, Type};
+use selvedge_spec::ir::{Command, EventId, Field, Name, Payload, Type, with_built_key};
 use selvedge_spec::storage::record_fields;
 
 /// `impl Event { pub fn commands(&self) -> Vec<Command> }`

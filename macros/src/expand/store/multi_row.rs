@@ -12,11 +12,11 @@ use crate::expand::expressions::place::{Roots, expand_path};
 use crate::expand::scope::{Now, Scope};
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::storage::{StoredTotal, stored_totals};
 use selvedge_spec::ir::{
     Assignment, Command, CommandId, Effect, Emission, Entity, Expr, FieldId, Outcome, Path, RelatedChange, StateId,
     Target,
 };
+use selvedge_spec::storage::{StoredTotal, stored_totals};
 
 /// `fn execute_switch(&mut self, input: Switch) -> Reply`.
 pub(super) fn expand_execute_method(id: CommandId, command: &Command, scope: &Scope<'_>) -> TokenStream {

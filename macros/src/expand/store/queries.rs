@@ -10,8 +10,10 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
-use selvedge_spec::storage::{self, RelatedTest, StoredSearch, is_searched, stored_searches, SortKind, SortedValue, StoredQuery};
 use selvedge_spec::ir::{Comparison, Path, Slot, View};
+use selvedge_spec::storage::{
+    self, RelatedTest, SortKind, SortedValue, StoredQuery, StoredSearch, is_searched, stored_searches,
+};
 
 fn queries<'a>(scope: &Scope<'a>) -> Vec<(&'a View, StoredQuery<'a>)> {
     let system = scope.system;

@@ -6,7 +6,7 @@ use crate::expand::types::expand_struct;
 use crate::expand::types::struct_field::StructField;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{key_sources, Entity, Field, SuppliedPart, System};
+use selvedge_spec::ir::{Entity, Field, SuppliedPart, System, key_sources};
 use selvedge_spec::storage::record_fields;
 
 /// `pub struct Caller`, `impl Served for LoomAgents`, and `impl StoredRow for AnyLoomAgent`.

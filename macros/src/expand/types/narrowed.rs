@@ -5,7 +5,7 @@
 use crate::expand::scope::Scope;
 use proc_macro2::{Ident, TokenStream};
 use quote::{format_ident, quote};
-use selvedge_spec::ir::{is_narrowed_integer, Command, Field, Type, TypeId, TypeKind};
+use selvedge_spec::ir::{Command, Field, Type, TypeId, TypeKind, is_narrowed_integer};
 
 /// `fn __fits(&self) -> bool` for each record and each input that contains such an integer.
 pub(crate) fn expand_range_tests(scope: &Scope<'_>) -> TokenStream {

@@ -1,7 +1,7 @@
 //! Arithmetic on computed numbers.
 
 use super::{EvalError, Scope, Value, time};
-use crate::ir::{timestamps_of_max, Arithmetic, Expr, Time};
+use crate::ir::{Arithmetic, Expr, Time, timestamps_of_max};
 
 /// Evaluates a number. `read` returns the value of its parts: paths, constants, counts, sums and `now`.
 pub(super) fn evaluate<E>(number: &Expr, read: &impl Fn(&Expr) -> Result<i64, E>) -> Result<i128, E> {

@@ -7,8 +7,11 @@
 use super::effect::{EffectError, effect};
 use super::step::outcome_name;
 use super::{FoldError, Row, RowChange, Value, arithmetic};
+use crate::ir::{
+    Change, Command, Elements, EntityId, EventId, Expr, FieldId, ListEdit, Outcome, Path, Root, Slot, Step, System,
+    Target, Time, ValueExpr, timestamps_of_max,
+};
 use crate::sort::inserted;
-use crate::ir::{timestamps_of_max, Change, Command, Elements, EntityId, EventId, Expr, FieldId, ListEdit, Outcome, Path, Root, Slot, Step, System, Target, Time, ValueExpr};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 

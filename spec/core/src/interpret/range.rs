@@ -1,7 +1,7 @@
 //! Range checks for newtypes of `Int` and `String`.
 
 use super::{EvalError, Input, Value};
-use crate::ir::{Lengths, Command, Field, Limit, System, Type, TypeKind};
+use crate::ir::{Command, Field, Lengths, Limit, System, Type, TypeKind};
 
 /// Checks that all inputs are within the ranges of their types.
 ///

@@ -2,8 +2,8 @@
 
 use super::step::{change_row, emit};
 use super::{EvalError, OtherChange, Row, RowEvent, Scope, Value};
-use crate::sort::inserted;
 use crate::ir::{Effect, EntityId, Outcome, RelatedChange, System, Target};
+use crate::sort::inserted;
 use std::collections::BTreeSet;
 
 /// Computes the changes of other rows, and appends their events. `own` is the addressed row.

@@ -73,7 +73,7 @@ pub(super) fn evaluate<E>(
 fn add_months(anchor: Timestamp, count: i128) -> i64 {
     let end = || {
         let months = Span::new().try_months(i64::try_from(count).ok()?).ok()?;
-        Some(anchor.to_zoned(TimeZone::UTC).checked_add(months).ok()?.timestamp().as_millisecond().into())
+        Some(anchor.to_zoned_datetime(TimeZone::UTC).checked_add(months).ok()?.timestamp().as_millisecond().into())
     };
     nearest(end().unwrap_or(if count < 0 { i128::MIN } else { i128::MAX }))
 }

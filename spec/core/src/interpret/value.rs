@@ -1,6 +1,6 @@
 //! Values, rows and inputs.
 
-use crate::ir::{with_built_key, Command, Literal, Slot, StateId};
+use crate::ir::{Command, Literal, Slot, StateId, with_built_key};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::sync::Arc;

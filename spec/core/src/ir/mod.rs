@@ -39,38 +39,44 @@ mod view;
 mod walk;
 
 pub use actor::Actor;
-pub use command::{Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr, declared_paths, key_sources, sends_message, with_built_key};
+pub use aggregate::Aggregate;
+pub use binders::{Binder, PathRoots};
+pub use bound_size::{Oversize, single_values, values_in};
+pub use clock_start::names_time_beyond_clock;
+pub use command::{
+    Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr, declared_paths,
+    key_sources, sends_message, with_built_key,
+};
+pub use constants::{constants_in, outcome_conditions, rule_conditions};
 pub use expr::{Comparison, Expr, Literal, Lookup, Path, Root, Rows, Step};
 pub use form::{Form, Machine, Seal, Sources};
-pub use lifecycle::{Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup, entered_state, initial_names};
+pub use influence::{add_fields, influencing_fields, operands};
+pub use known_type::{KnownType, is_narrowed_integer, rust_integer_range};
+pub use lifecycle::{
+    Entity, Fact, Facts, IntSet, Known, Move, Presence, Resettable, Slot, State, StateGroup, entered_state,
+    initial_names,
+};
 pub use list::{Elements, ListEdit, ListQuery};
 pub use messages::Inbox;
 #[cfg(feature = "interpreter")]
 pub(crate) use messages::{OPEN, WAITING};
 pub use outside::{Boundary, Trigger};
 pub use query::{Query, Selector, SortKey};
+pub use records::RecordComparison;
 pub use role::Role;
 pub use rule::{
     ALLOWABLE_RULES, BUILTIN_RULES, Bound, ExemptPart, Exemption, Fairness, NestedPremise, Rule, RuleBody, RuleKind,
     RuleOrigin, RunBody, Sides, StepBody, TIMER_RULES,
 };
-pub use rust_type::{RustType, Entering, Legality};
+pub use rust_type::{Entering, Legality, RustType};
 pub use selvedge_arithmetic::Arithmetic;
 pub use start::{FirstRow, Start};
 pub use supplied::{Supplied, SuppliedPart};
-pub use table::{MOST_NAME_BYTES, ColumnMapping, SqlType, TableMapping};
-pub use time::{CLOCK_START, Due, Time, CLOCK_END, timestamps_of_max};
+pub use table::{ColumnMapping, MOST_NAME_BYTES, SqlType, TableMapping};
+pub use text::{Lengths, made_up};
+pub use time::{CLOCK_END, CLOCK_START, Due, Time, timestamps_of_max};
 pub use types::{Field, IntRange, Limit, Payload, Type, TypeDef, TypeKind, range};
 pub use view::{Freshness, View, ViewField};
-pub use aggregate::Aggregate;
-pub use binders::{Binder, PathRoots};
-pub use bound_size::{Oversize, single_values, values_in};
-pub use clock_start::names_time_beyond_clock;
-pub use constants::{constants_in, outcome_conditions, rule_conditions};
-pub use influence::{add_fields, influencing_fields, operands};
-pub use known_type::{KnownType, is_narrowed_integer, rust_integer_range};
-pub use records::RecordComparison;
-pub use text::{Lengths, made_up};
 pub use walk::ChildRole;
 
 use crate::sort::inserted;

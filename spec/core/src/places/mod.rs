@@ -6,8 +6,10 @@ mod id;
 
 pub use id::{PerPlace, PlaceId, PlaceRange};
 
-use crate::ir::{PathRoots, CommandId, EntityId, Field, FieldId, Limit, Path, Slot, StateId, Step, System, Type, TypeKind};
 use crate::interpret::{Row, Value};
+use crate::ir::{
+    CommandId, EntityId, Field, FieldId, Limit, Path, PathRoots, Slot, StateId, Step, System, Type, TypeKind,
+};
 use jiff::Timestamp;
 
 /// The message for code that only a search which depends on a list would reach.

@@ -1,7 +1,7 @@
 //! Finds the parts of a given value that a Rust type may refuse.
 
-use crate::ir::{Entering, Legality, RustType, System, Type, TypeKind};
 use crate::interpret::Value;
+use crate::ir::{Entering, Legality, RustType, System, Type, TypeKind};
 
 /// A value of a Rust type that is not known to be legal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,8 +10,8 @@ mod doubts;
 
 pub use doubts::{Doubt, doubts};
 
-use crate::ir::{Lengths, Field, RustType, System, Type, TypeKind};
 use crate::interpret::Value;
+use crate::ir::{Field, Lengths, RustType, System, Type, TypeKind};
 use crate::places::{EXAMPLE_INSTANT, SECOND, ValueSort, sort_of};
 use jiff::Timestamp;
 use std::collections::BTreeSet;

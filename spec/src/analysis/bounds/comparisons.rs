@@ -2,7 +2,10 @@
 //!
 //! This only guides the choice of values for a bound, and the report lists them. So no verdict depends on its precision.
 
-use crate::ir::{declared_paths, Assignment, Command, Comparison, Emission, EntityId, Expr, Field, Literal, Path, Root, RuleBody, Slot, SpanId, Step, System, Target, Time, Type, TypeKind, ValueExpr};
+use crate::ir::{
+    Assignment, Command, Comparison, Emission, EntityId, Expr, Field, Literal, Path, Root, RuleBody, Slot, SpanId,
+    Step, System, Target, Time, Type, TypeKind, ValueExpr, declared_paths,
+};
 use std::collections::BTreeMap;
 
 /// Inputs and fields are *linked* if values pass between them, or are compared. Each is known by the place of its name.

@@ -1,7 +1,7 @@
 //! Keys and values for the entities and inputs that a bound does not name.
 
 use super::{BoundResolver, Values, with_absence};
-use crate::ir::{Lengths, range, Comparison, Field, IntRange, Literal, RustType, Type, TypeKind};
+use crate::ir::{Comparison, Field, IntRange, Lengths, Literal, RustType, Type, TypeKind, range};
 use selvedge_instant::Instant;
 
 /// A range with at most this many values gives all of them.

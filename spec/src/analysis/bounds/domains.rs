@@ -2,7 +2,9 @@
 
 use super::{BoundResolver, MAX_GENERATED, Values};
 use crate::ast::{BoundEntry, ConstantDecl, DomainDecl, RangeDecl};
-use crate::ir::{Oversize, made_up, single_values, Command, Entity, Field, Limit, Literal, Name, SpanId, Type, TypeKind};
+use crate::ir::{
+    Command, Entity, Field, Limit, Literal, Name, Oversize, SpanId, Type, TypeKind, made_up, single_values,
+};
 use crate::name_map::NameSet;
 use crate::print::Printer;
 

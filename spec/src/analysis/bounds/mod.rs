@@ -15,7 +15,7 @@ use super::scope::{BASES, GlobalScope};
 use crate::ast::{BoundDecl, BoundEntry, Context};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Oversize, Bound, Command, CommandId, Field, Literal, Name, SpanId, Start, System, Type, TypeKind};
+use crate::ir::{Bound, Command, CommandId, Field, Literal, Name, Oversize, SpanId, Start, System, Type, TypeKind};
 use crate::name_map::{NameMap, NameSet};
 use crate::print::Printer;
 use comparisons::Comparisons;

@@ -1,7 +1,7 @@
 //! Domains of records, derived from those of their fields.
 
 use super::{BoundResolver, MAX_GENERATED, Values, with_absence};
-use crate::ir::{values_in, Field, Literal, Name, Type, TypeDef, TypeId, TypeKind};
+use crate::ir::{Field, Literal, Name, Type, TypeDef, TypeId, TypeKind, values_in};
 use std::collections::BTreeSet;
 
 /// A larger domain is certainly a mistake: the number of worlds would explode.

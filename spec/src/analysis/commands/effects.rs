@@ -7,7 +7,7 @@ use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, AssignDecl, EffectDecl, OutcomeDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{initial_names, Effect, Emission, EntityId, MoveId, Name, SpanId};
+use crate::ir::{Effect, Emission, EntityId, MoveId, Name, SpanId, initial_names};
 
 /// The greatest number of events of one row. They become a tuple, and longer tuples lack the standard traits.
 const MAX_EVENTS: usize = 12;

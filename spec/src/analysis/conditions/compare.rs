@@ -6,7 +6,7 @@ use super::paths::TypedPath;
 use crate::analysis::rust_types::HOW_TO_COMPARE;
 use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind};
 

@@ -4,7 +4,7 @@ use super::LocalScope;
 use crate::ast::{LiteralDecl, Operand};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Lengths, IntRange, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
+use crate::ir::{IntRange, Lengths, Limit, Literal, Name, RustType, SpanId, Type, TypeId, TypeKind};
 use crate::print::duration;
 use selvedge_instant::Instant;
 

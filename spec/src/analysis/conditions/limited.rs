@@ -11,7 +11,7 @@ use super::LocalScope;
 use super::numbers::{Number, Unit};
 use crate::analysis::ranges::Range;
 use crate::ast::{LimitedDecl, Operand, Overflow};
-use crate::ir::{is_narrowed_integer, Arithmetic, Expr, Literal, Type};
+use crate::ir::{Arithmetic, Expr, Literal, Type, is_narrowed_integer};
 
 impl LocalScope<'_> {
     /// Lets a length saturate if a `usize` receives it. In Rust it always fits.

@@ -198,7 +198,8 @@ impl<'a> LocalScope<'a> {
             if self.known.step_may_lack_row {
                 return Some(Expr::Exists(self.root(path)?.0, some));
             }
-            let problem = Diagnostic::new(Code::TypeMismatch, side.at, format!("`{side}` is never absent in this rule"));
+            let problem =
+                Diagnostic::new(Code::TypeMismatch, side.at, format!("`{side}` is never absent in this rule"));
             self.report(problem.help("write `every step of` to cover creations, deletions and steps without a row"));
             return None;
         }

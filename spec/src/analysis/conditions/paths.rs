@@ -4,7 +4,7 @@ use super::LocalScope;
 use super::numbers::is_computed;
 use crate::ast::{Operand, PathDecl};
 use crate::code::Code;
-use crate::diagnostics::{Edit, Diagnostic, TokenEdge};
+use crate::diagnostics::{Diagnostic, Edit, TokenEdge};
 use crate::foreign_words;
 use crate::ir::{EntityId, Expr, Field, Lookup, Name, Path, Root, Slot, SpanId, Step, Type, TypeKind};
 use crate::spelling::nearest;
@@ -39,8 +39,11 @@ impl<'a> LocalScope<'a> {
         match name.text.as_str() {
             _ if found.is_some() => {}
             _ if self.element_depth(path).is_some() => {
-                let problem =
-                    Diagnostic::new(Code::TypeMismatch, name.at, format!("`{name}` is an element of a list, not a row"));
+                let problem = Diagnostic::new(
+                    Code::TypeMismatch,
+                    name.at,
+                    format!("`{name}` is an element of a list, not a row"),
+                );
                 self.report(
                     problem.help(format!("compare it with `==`, or name the row that it refers to: `Entity[{name}]`")),
                 );

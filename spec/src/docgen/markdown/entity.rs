@@ -5,7 +5,7 @@ use super::table::{Table, code, codes};
 use super::{differing, outcomes_where, paragraph};
 use crate::docgen::Diagram;
 use crate::docgen::diagram::AnyState;
-use crate::ir::{initial_names, Change, Effect, Entity, EntityId, MoveId, StateId, System};
+use crate::ir::{Change, Effect, Entity, EntityId, MoveId, StateId, System, initial_names};
 use crate::print::{Printer, presence};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

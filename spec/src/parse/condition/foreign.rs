@@ -2,7 +2,7 @@
 
 use super::is_list_next;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
-use crate::diagnostics::{Edit, Diagnostic};
+use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
 use crate::ir::{Comparison, ListQuery, Name, SpanId};
 use crate::parse::cursor::Cursor;

@@ -188,7 +188,8 @@ fn check_same_inputs(name: &Name, inputs: &[FieldDecl], first: &CommandDecl) -> 
         return Ok(());
     }
 
-    let problem = Diagnostic::new(Code::TypeMismatch, name.at, format!("two transitions `{name}` have different inputs"));
+    let problem =
+        Diagnostic::new(Code::TypeMismatch, name.at, format!("two transitions `{name}` have different inputs"));
     Err(problem.related(first.name.at, "the first one").help(format!("write `{name}({})`", expected.join(", "))).into())
 }
 
@@ -199,7 +200,8 @@ fn check_same_deadline(name: &Name, due: Option<&DueDecl>, first: &CommandDecl) 
     }
 
     let remedy = expected.map_or("remove `due`".to_owned(), |instant| format!("write `due {instant}`"));
-    let problem = Diagnostic::new(Code::BadTimer, name.at, format!("two transitions `{name}` have different deadlines"));
+    let problem =
+        Diagnostic::new(Code::BadTimer, name.at, format!("two transitions `{name}` have different deadlines"));
     Err(problem.related(first.name.at, "the first one").help(format!("{remedy}, or choose another name")).into())
 }
 

@@ -4,7 +4,7 @@
 use crate::dialect::Dialect;
 use crate::query::{Stored, Translated, Translator};
 use crate::table::variants;
-use selvedge_spec::ir::{range, Fact, Field, IntRange, Known, Presence, Type, TypeKind};
+use selvedge_spec::ir::{Fact, Field, IntRange, Known, Presence, Type, TypeKind, range};
 use selvedge_spec::storage::{StoredType, record_fields, stored_type};
 
 /// RFC 3339, for `PostgreSQL`. It leaves only the length of the month open.

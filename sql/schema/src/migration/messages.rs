@@ -7,7 +7,7 @@ use super::values::misfit_fields;
 use super::{Problem, ProblemKind};
 use crate::audit::select;
 use crate::dialect::text;
-use selvedge_spec::ir::{key_sources, Command, Effect, Emission, Field, Outcome, Payload, System, ValueExpr};
+use selvedge_spec::ir::{Command, Effect, Emission, Field, Outcome, Payload, System, ValueExpr, key_sources};
 use selvedge_spec::print::Printer;
 
 /// The events of a migration that the user has not left out.

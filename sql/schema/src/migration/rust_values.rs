@@ -5,10 +5,10 @@
 
 use super::rows::{DefaultValue, RowConversion};
 use super::{Problem, ProblemKind};
-use selvedge_spec::values::{Doubt, doubts};
-use selvedge_spec::ir::{Entering, Legality, Field, RustType, System, Type};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Entering, Field, Legality, RustType, System, Type};
 use selvedge_spec::print::Printer;
+use selvedge_spec::values::{Doubt, doubts};
 
 /// Refuses a default of which some part is illegal for its Rust type.
 pub(super) fn refuse_illegal(system: &System, ty: &Type, value: &Value) -> Result<(), String> {

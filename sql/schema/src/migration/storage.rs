@@ -8,8 +8,8 @@ use crate::ddl::new_labels;
 use crate::dialect::Dialect;
 use crate::table::stored;
 use selvedge_spec::export::Unexportable;
-use selvedge_spec::ir::{range, Field, IntRange, SqlType};
 use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::{Field, IntRange, SqlType, range};
 use selvedge_spec::storage::{StoredColumn, column, column_name};
 use serde_json::Value;
 

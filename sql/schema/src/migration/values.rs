@@ -4,10 +4,10 @@ use super::rust_values::doubtful_reader;
 use crate::condition::ColumnPath;
 use crate::solver::Model;
 use crate::table::{Table, variants};
-use selvedge_spec::values::legible;
-use selvedge_spec::ir::{Lengths, range, Field, IntRange, System, Type, TypeKind};
 use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::{Field, IntRange, Lengths, System, Type, TypeKind, range};
 use selvedge_spec::storage::record_fields;
+use selvedge_spec::values::legible;
 use serde_json::{Value, json};
 
 /// The row in a state that has the values of a model, and simple values elsewhere.

@@ -10,7 +10,7 @@ mod tests;
 use crate::condition::{ColumnPath, Condition, Operand};
 use linear::Sum;
 use selvedge_instant::Instant;
-use selvedge_spec::ir::{Lengths, Arithmetic, Comparison, IntRange};
+use selvedge_spec::ir::{Arithmetic, Comparison, IntRange, Lengths};
 use selvedge_spec::storage::StoredType;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -4,8 +4,10 @@ use super::{ViewSchema, without_enum_casts};
 use crate::dialect::name;
 use crate::query::{Scope, Translated, Translator};
 use crate::table::Table;
-use selvedge_spec::storage::{RelatedTest, is_searched, reads_searched_row, stored_searches, SortedValue, StoredColumn, StoredQuery};
 use selvedge_spec::ir::{EntityId, Expr, Lookup, Path, Root, View};
+use selvedge_spec::storage::{
+    RelatedTest, SortedValue, StoredColumn, StoredQuery, is_searched, reads_searched_row, stored_searches,
+};
 
 /// The content of one SQL view.
 struct PageView<'a> {

@@ -19,9 +19,9 @@ use crate::rules::facts::{contradiction, outside_type};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::ir::{Aggregate, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
-use selvedge_spec::ir::build::not;
 use selvedge_spec::interpret::{Scope, World};
+use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::{Aggregate, CommandId, EntityId, Expr, OutcomeId, Rule, RuleBody, RuleKind, StepBody, System};
 use std::collections::BTreeSet;
 
 /// An outcome of a command.

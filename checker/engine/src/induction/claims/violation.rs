@@ -12,8 +12,8 @@
 use super::{ClaimBody, InductiveClaim, StepId, steps_of};
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Expr, OutcomeId, System};
+use selvedge_spec::places::ValuePlaces;
 
 impl InductiveClaim<'_> {
     /// Lists the steps that may break the claim: those that change an entity which it reads.

@@ -13,8 +13,8 @@ use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::script::{RowFunction, SmtScript};
 use selvedge_smt::encoding::{between, has_value};
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::EntityId;
+use selvedge_spec::places::{PlaceId, ValueSort};
 
 const NANOS_PER_MILLI: i128 = 1_000_000;
 

@@ -2,8 +2,8 @@
 
 use crate::induction::claims::InductiveClaim;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Type};
+use selvedge_spec::places::ValuePlaces;
 use std::collections::BTreeSet;
 
 /// The maximum number of rows of each entity that a step and a claim name in a small world.

@@ -11,8 +11,8 @@ use super::table::{Clause, ClauseTable};
 use crate::induction::claims::{asks_for_row, brings_rows};
 use selvedge_smt::guesses::flow::{ValueFlow, roots_within};
 use selvedge_smt::guesses::terms::is_aggregate;
-use selvedge_spec::places::{PlaceId, ValueSort};
 use selvedge_spec::ir::{Comparison, Expr};
+use selvedge_spec::places::{PlaceId, ValueSort};
 use std::collections::BTreeSet;
 
 /// The penalty for each entity of a clause that the step and the claim do not read.

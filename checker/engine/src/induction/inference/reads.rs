@@ -6,8 +6,8 @@
 
 use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};
+use selvedge_spec::ir::{Assignment, EntityId, Expr, PathRoots, ValueExpr};
 use selvedge_spec::places::PlaceId;
-use selvedge_spec::ir::{PathRoots, Assignment, EntityId, Expr, ValueExpr};
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 

@@ -18,8 +18,8 @@ use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
 use selvedge_spec::ir::build::not;
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{EntityId, Expr, System};
+use selvedge_spec::places::number;
 
 /// A rule about each row of one entity, in the form that the analysis takes.
 struct RowProblem<'a> {

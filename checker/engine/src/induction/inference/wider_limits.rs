@@ -5,7 +5,7 @@
 
 use selvedge_smt::guesses::templates::Guesses;
 use selvedge_smt::guesses::terms::{is_aggregate, not};
-use selvedge_spec::ir::{PathRoots, EntityId, Expr, Root, RuleBody, RuleKind, StateId, System};
+use selvedge_spec::ir::{EntityId, Expr, PathRoots, Root, RuleBody, RuleKind, StateId, System};
 
 /// Adds these guesses for each rule that counts or adds rows.
 pub(super) fn guess_wider_limits(system: &System, guesses: &mut Guesses) {

@@ -26,8 +26,8 @@ use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, or};
 use selvedge_smt::guesses::progress::{Measure, flags, measures, row_comparisons};
-use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::Expr;
+use selvedge_spec::ir::build::{all, not};
 
 /// The result of one attempt.
 pub(super) enum Attempt {

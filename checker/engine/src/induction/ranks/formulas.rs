@@ -7,8 +7,8 @@ use crate::induction::claims::InductiveClaim;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::row_step::RowStep;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_spec::places::ValuePlaces;
 use selvedge_spec::ir::{EntityId, Expr, Root};
+use selvedge_spec::places::ValuePlaces;
 use std::collections::BTreeMap;
 
 /// An expression on the row before or after the step.

@@ -36,7 +36,7 @@ use attempts::Attempt;
 use questions::RowQuestions;
 use selvedge_smt::guesses::flow::ValueFlow;
 use selvedge_smt::guesses::progress::facts;
-use selvedge_spec::interpret::{has_transactions, Row, Scope, World, due_at};
+use selvedge_spec::interpret::{Row, Scope, World, due_at, has_transactions};
 use selvedge_spec::ir::{EntityId, Expr, System};
 use std::collections::{BTreeMap, BTreeSet};
 use traps::TrapSolver;

@@ -15,10 +15,10 @@ use super::questions::{Abort, RowQuestions};
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::{and, integer, or};
-use selvedge_spec::places::number;
-use selvedge_spec::ir::build::{all, any, compare, not};
 use selvedge_spec::interpret::{Row, Scope, World};
+use selvedge_spec::ir::build::{all, any, compare, not};
 use selvedge_spec::ir::{Comparison, Expr, Literal, Path, Root, Slot, StateId, Step, ValueExpr};
+use selvedge_spec::places::number;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The rows with one state and the same values of the flags.

@@ -13,7 +13,7 @@
 
 use crate::rules::Ruling;
 use crate::state_graph::{Delivery, PathStep};
-use selvedge_spec::interpret::{self, has_uncounted_copies, Input, World, is_repeat};
+use selvedge_spec::interpret::{self, Input, World, has_uncounted_copies, is_repeat};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Outcome, System};
 use std::collections::BTreeSet;
 

@@ -7,9 +7,9 @@
 //! `{ shop: "a", number: 3 }`, that is `number`.
 
 use crate::simulation::declared_rows;
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Value, World};
 use selvedge_spec::ir::{EntityId, Field, System, Type, TypeKind};
+use selvedge_spec::values::nth;
 
 /// The maximum number of values that are tried beyond the number of rows to find an unused key.
 const SPARE_KEYS: usize = 8;

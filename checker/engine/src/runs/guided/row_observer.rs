@@ -5,8 +5,8 @@
 //! appended to a list as a [`Sighting`], and a path is kept if it is the first with such a sighting.
 
 use super::features::{Sighting, StepFact};
-use selvedge_spec::ir::{add_fields, EntityId, Expr, FieldId, Root, StateId, System, Type};
 use selvedge_spec::interpret::{Row, Value, World};
+use selvedge_spec::ir::{EntityId, Expr, FieldId, Root, StateId, System, Type, add_fields};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 

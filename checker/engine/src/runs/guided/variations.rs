@@ -12,9 +12,9 @@ use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::odds::Odds;
 use crate::runs::stored::{own_lists, own_numbers};
 use crate::simulation::{RunStep, Simulation};
-use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{Command, CommandId};
+use selvedge_spec::places::{ValueSort, number, sort_of};
 
 /// The choices for the number of random steps that extend a path.
 const EXTENSIONS: [usize; 6] = [1, 2, 3, 5, 8, 16];

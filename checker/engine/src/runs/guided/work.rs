@@ -10,7 +10,7 @@
 use crate::entity_reads::quantifier_depth;
 use crate::runs::stored::stored_elements;
 use crate::simulation::Simulation;
-use selvedge_spec::ir::{operands, Expr, Outcome, System, Target};
+use selvedge_spec::ir::{Expr, Outcome, System, Target, operands};
 use selvedge_spec::proof_scope::searched_condition;
 
 /// A step costs one more unit of work for this many rows and messages.

@@ -7,8 +7,8 @@
 //! promises.
 
 use crate::rules::row_liveness::RowLiveness;
-use selvedge_spec::ir::{add_fields, operands, Command, CommandId, Effect, Expr, FieldId, Outcome, Root, StateId};
 use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::{Command, CommandId, Effect, Expr, FieldId, Outcome, Root, StateId, add_fields, operands};
 use std::collections::BTreeSet;
 
 /// A set of fields that is closed under influence: these fields, the state and the input of a command together

@@ -8,8 +8,8 @@ use super::random_stems::MAX_ADDED;
 use super::walk::RowWalk;
 use crate::evidence::Hang;
 use crate::simulation::{Run, RunStep};
-use selvedge_spec::values::nth;
 use selvedge_spec::ir::System;
+use selvedge_spec::values::nth;
 use std::collections::BTreeSet;
 
 /// The maximum number of repeats of a command that uses something up.

@@ -5,11 +5,11 @@
 //! be disabled. So `is_complete` must be false whenever a value that matters is left out.
 
 use crate::rules::row_liveness::RowLiveness;
-use selvedge_spec::places::{ValueSort, number, sort_of};
-use selvedge_spec::values::nth;
-use selvedge_spec::ir::{operands, Command, CommandId, Expr, Root, Slot, Step, System};
-use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{Command, CommandId, Expr, Root, Slot, Step, System, operands};
+use selvedge_spec::places::{ValueSort, number, sort_of};
+use selvedge_spec::sort::sort_by_key;
+use selvedge_spec::values::nth;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 

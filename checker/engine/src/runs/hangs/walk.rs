@@ -7,8 +7,8 @@ use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::tenants::has_several_tenants;
 use crate::simulation::{RunStep, Simulation, is_isolated};
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{sends_message, CommandId, Fairness};
 use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::{CommandId, Fairness, sends_message};
 use std::collections::BTreeSet;
 
 /// The index of the first world in which all walks start.

@@ -15,10 +15,10 @@ use crate::random_values::DrawValues;
 use crate::simulation::tenants::{edit_tenants, tenant_in};
 use crate::simulation::{RunStep, Simulation, declared_rows};
 use crate::support::random::Rng;
-use selvedge_spec::places::number;
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{Command, CommandId, System, Type};
+use selvedge_spec::places::number;
+use selvedge_spec::values::nth;
 use values::ValueDraw;
 
 /// The maximum number of elements of a list.

@@ -7,10 +7,10 @@ use super::{MAX_LENGTH, RandomInputs};
 use crate::random_values::DrawValues;
 use crate::runs::odds::Odds;
 use crate::runs::stored::stored_numbers;
-use selvedge_spec::ir::{Lengths, EntityId, Field, IntRange, RustType, System, Type};
+use selvedge_spec::interpret::{Value, World, admits};
+use selvedge_spec::ir::{EntityId, Field, IntRange, Lengths, RustType, System, Type};
 use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::values::nth;
-use selvedge_spec::interpret::{Value, World, admits};
 
 /// The largest constant that a style without large numbers uses.
 const MAX_NARROW_CONSTANT: i128 = 100;

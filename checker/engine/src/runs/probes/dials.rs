@@ -5,10 +5,12 @@
 
 use super::probe::{Probe, ProbeSite, SiteHolder};
 use crate::random_values::list_of;
+use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    CLOCK_END, Command, EntityId, Expr, IntRange, Lengths, RustType, System, Type, constants_in, outcome_conditions,
+};
 use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::values::nth;
-use selvedge_spec::ir::{CLOCK_END, Lengths, constants_in, outcome_conditions, Command, EntityId, Expr, IntRange, RustType, System, Type};
-use selvedge_spec::interpret::Value;
 
 /// The greatest length to which a list or a text is extended.
 const MAX_LENGTH: i128 = 1_100;

@@ -4,8 +4,10 @@ use super::branches::ProbeAnswer;
 use super::probe::{Probe, ProbeSite, related_entities};
 use crate::rules::facts::fitted;
 use crate::runs::inputs::RandomInputs;
-use selvedge_spec::ir::{constants_in, outcome_conditions, CommandId, EntityId, Field, RustType, StateId, System, Type};
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
+use selvedge_spec::ir::{
+    CommandId, EntityId, Field, RustType, StateId, System, Type, constants_in, outcome_conditions,
+};
 
 /// The maximum number of changes between a probe and its variant.
 const MAX_CHANGES: usize = 3;

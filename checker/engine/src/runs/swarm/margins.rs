@@ -10,7 +10,7 @@
 use super::program::{AssignedValue, RowAssignment, RowProgram, RowTransition, TransitionGoal};
 use super::terms::{RowCondition, RowNumber, RowScope};
 use super::timed_row::TimedRow;
-use selvedge_spec::ir::{add_fields, operands, Arithmetic, FieldId, Root};
+use selvedge_spec::ir::{Arithmetic, FieldId, Root, add_fields, operands};
 use std::collections::BTreeSet;
 
 pub(super) struct Margins {

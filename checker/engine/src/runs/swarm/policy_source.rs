@@ -14,9 +14,9 @@ use crate::runs::inputs::RandomInputs;
 use crate::runs::odds::Odds;
 use crate::simulation::{RunStep, Simulation};
 use crate::support::random::Rng;
-use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::interpret::{Input, Value};
 use selvedge_spec::ir::CommandId;
+use selvedge_spec::sort::sort_by_key;
 use std::collections::BTreeSet;
 
 /// The number of sample inputs for each transition.

@@ -10,9 +10,12 @@ use super::timed_row::TimedRow;
 use crate::evidence::PathGoal;
 use crate::runs::targets::RuleTarget;
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{entered_state, Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, Sides, StateId, StepBody, System, ValueExpr};
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::interpret::{Input, Scope, Value, World};
+use selvedge_spec::ir::{
+    Assignment, Command, CommandId, Effect, EntityId, Expr, FieldId, Outcome, Sides, StateId, StepBody, System,
+    ValueExpr, entered_state,
+};
+use selvedge_spec::places::{ValueSort, sort_of};
 
 pub(super) struct RowProgram<'a> {
     pub(super) system: &'a System,

@@ -10,8 +10,8 @@ use super::terms::{
     MAX_NESTING, RowComparison, RowCondition, RowNumber, RowScope, StepParameter, ValueSource, as_number,
 };
 use super::timed_row::TimedRow;
-use selvedge_spec::ir::{CLOCK_END, Comparison};
 use selvedge_spec::interpret::{Input, Value};
+use selvedge_spec::ir::{CLOCK_END, Comparison};
 
 /// The changes that are tried for each input.
 const CHANGES_PER_INPUT: usize = 3;

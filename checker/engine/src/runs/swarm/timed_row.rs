@@ -1,8 +1,8 @@
 //! The one row that a swarm follows, with the time.
 
-use selvedge_spec::values::nth;
 use selvedge_spec::interpret::Row;
 use selvedge_spec::ir::{EntityId, StateId, System};
+use selvedge_spec::values::nth;
 
 /// A row at an instant.
 #[derive(Clone)]

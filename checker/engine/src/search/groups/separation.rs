@@ -37,9 +37,9 @@ use crate::entity_reads::{EntityReads, join, related_groups};
 use crate::limits::Limits;
 use crate::rules::RuleId;
 use crate::task::Task;
-use selvedge_spec::sort::sort;
 use selvedge_spec::interpret::has_transactions;
 use selvedge_spec::ir::{EntityId, Fairness, Rule, RuleBody, System};
+use selvedge_spec::sort::sort;
 use std::collections::BTreeSet;
 
 /// Entities that are searched together.

@@ -16,10 +16,10 @@ use crate::state_graph::{PathStep, StateGraph, SystemState, Witness, WorldId, wo
 use crate::step::Lockstep;
 use crate::subject::{Observed, OpaqueWorld, ViewRows};
 use crate::task::Task;
-use selvedge_spec::sort::{inserted, sort};
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::ir::{RuleKind, System};
+use selvedge_spec::sort::{inserted, sort};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 

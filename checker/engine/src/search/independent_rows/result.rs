@@ -18,9 +18,9 @@ use crate::search::independent_rows::enumeration::sum;
 use crate::search::independent_rows::product::SweepResult;
 use crate::search::independent_rows::row_state_space::RowStateSpace;
 use crate::state_graph::{PathStep, StateGraph, Witness};
-use selvedge_spec::sort::inserted;
 use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{EntityId, System};
+use selvedge_spec::sort::inserted;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -10,11 +10,11 @@
 //! Or a view of orders compares the parameter `city` with that of the order's customer, who is looked up, and with that
 //! of some parcel, which is searched. With a customer in Oslo and a parcel in Rome, it is read for both cities.
 
-use selvedge_spec::storage::{RelatedTest, is_searched};
-use selvedge_spec::sort::inserted;
-use selvedge_spec::{values, storage};
 use selvedge_spec::interpret::{Input, Scope, Value, World};
 use selvedge_spec::ir::{Lookup, Path, Query, Root, Step, System, Type, TypeKind, View};
+use selvedge_spec::sort::inserted;
+use selvedge_spec::storage::{RelatedTest, is_searched};
+use selvedge_spec::{storage, values};
 use std::collections::BTreeSet;
 
 /// Lists the inputs with which a view is read.

@@ -12,8 +12,8 @@ use crate::support::sync::RwLock;
 use inputs::inputs_to_try;
 use selvedge::Store;
 use selvedge::query::{Page, PageRequest};
-use selvedge_spec::ir::{Aggregate, EntityId, Expr, Freshness, Query, System, View};
 use selvedge_spec::interpret::{self, Input, Row, World, wire as reference};
+use selvedge_spec::ir::{Aggregate, EntityId, Expr, Freshness, Query, System, View};
 use serde_json::Value as Json;
 use std::sync::{Arc, PoisonError};
 

@@ -19,7 +19,7 @@ use crate::zones::linear::LinearSum;
 use crate::zones::placeholder::Placeholder;
 use crate::zones::shape::{Shape, SlotId, TimeSlot};
 use crate::zones::zone::{NOW, Offset, ZERO};
-use selvedge_spec::interpret::{restarts_delay, Row, World};
+use selvedge_spec::interpret::{Row, World, restarts_delay};
 use std::sync::Arc;
 
 /// The slots that a step writes, each with its value as a sum of the variables before the step.

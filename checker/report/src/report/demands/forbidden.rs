@@ -5,7 +5,10 @@
 //! The logic has three values. For an outcome that enters `Shipped` and sets `paid` to false, the condition
 //! `o in Shipped implies o.paid` is false. If the outcome leaves `paid` alone, it is unknown, and forbids nothing.
 
-use selvedge_spec::ir::{entered_state, Assignment, CommandId, Comparison, EntityId, Expr, Literal, OutcomeId, Root, RuleBody, RuleKind, Slot, StateId, Step, System, ValueExpr};
+use selvedge_spec::ir::{
+    Assignment, CommandId, Comparison, EntityId, Expr, Literal, OutcomeId, Root, RuleBody, RuleKind, Slot, StateId,
+    Step, System, ValueExpr, entered_state,
+};
 
 /// The variable of a rule's outermost quantifier, which is the row that the rule is about.
 const ROW_OF_RULE: Root = Root::Bound(0);

@@ -24,7 +24,9 @@ use crate::steps::Cell;
 use forbidden::{breaks_rule, is_forbidden};
 use machines::has_unlisted_sources;
 use overflow::guards_against_overflow;
-use selvedge_spec::ir::{entered_state, Change, Command, CommandId, Effect, EntityId, MoveId, Outcome, OutcomeId, StateId, System};
+use selvedge_spec::ir::{
+    Change, Command, CommandId, Effect, EntityId, MoveId, Outcome, OutcomeId, StateId, System, entered_state,
+};
 use senders::{has_sender, is_precaution};
 use std::collections::BTreeSet;
 

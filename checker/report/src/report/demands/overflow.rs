@@ -3,8 +3,8 @@
 //! The language demands such an outcome, and its author seldom expects a run to get that far.
 
 use super::forbidden::bare;
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
+use selvedge_spec::places::{ValueSort, sort_of};
 
 /// The minimum magnitude of a *far end*, a limit of a type that only prevents overflow. A smaller limit is part of the
 /// design, such as the number of seats, so a path has to reach it.

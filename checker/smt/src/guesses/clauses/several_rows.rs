@@ -13,8 +13,8 @@ use crate::guesses::candidates::Breadth;
 use crate::guesses::flow::{ValueFlow, roots_within};
 use crate::guesses::templates::{Guesses, Vocabulary};
 use crate::guesses::terms::{COMPARISONS, EQUALITIES, compare, fields_of, flags_of};
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Field, Path, Root, Slot, Step, System, Type};
+use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
 
 /// The maximum number of entities of a declaration that gets clauses over three rows.

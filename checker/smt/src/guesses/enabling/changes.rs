@@ -5,13 +5,13 @@
 //! proofs, but it must never be true otherwise. `all([])` is true, and `any([])` is false.
 
 use crate::guesses::terms::{column, compare, element, int, over};
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::build::{all, any, not};
-use selvedge_spec::proof_scope::has_list_operations;
 use selvedge_spec::ir::{
     Assignment, Command, Comparison, Effect, Elements, Expr, Field, ListEdit, ListQuery, Literal, OutcomeId, Path,
     Root, Slot, System, Type, ValueExpr,
 };
+use selvedge_spec::places::{ValueSort, sort_of};
+use selvedge_spec::proof_scope::has_list_operations;
 
 /// Lists conditions, each of which implies that an outcome changes its row.
 ///

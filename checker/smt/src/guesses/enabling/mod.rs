@@ -20,8 +20,8 @@ mod witnesses;
 
 use crate::guesses::terms::{compare, int};
 use cases::witnessed;
-use selvedge_spec::ir::{CLOCK_END, Command, Comparison, Expr, Fairness, Path, System, Time};
 use selvedge_spec::ir::build::{all, any, not};
+use selvedge_spec::ir::{CLOCK_END, Command, Comparison, Expr, Fairness, Path, System, Time};
 use std::collections::BTreeSet;
 
 /// A condition on `self` under which a command is enabled, once its deadlines have passed.

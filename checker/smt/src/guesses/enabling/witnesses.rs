@@ -6,9 +6,9 @@
 
 use super::inputs::{input_of, reads_input, searched_list};
 use crate::guesses::terms::{add_new, column, compare, int};
-use selvedge_spec::places::{ValueSort, sort_of};
 use selvedge_spec::ir::build::{all, any, compute};
 use selvedge_spec::ir::{Arithmetic, Command, Comparison, Expr, Path, Root, Slot, Step, System, Type};
+use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
 
 /// One input of a command.

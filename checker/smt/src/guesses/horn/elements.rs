@@ -6,9 +6,9 @@
 
 use super::{Formula, Number, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column, compare, element, int, over};
-use selvedge_spec::places::number;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, ListQuery, Slot};
+use selvedge_spec::places::number;
 use std::collections::BTreeSet;
 
 /// The statement that each element of a list is at least, or at most, a constant.

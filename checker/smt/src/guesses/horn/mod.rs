@@ -36,8 +36,10 @@ pub use elements::ElementLimit;
 pub use formula::{Formula, HornClause, Number};
 
 use super::terms::{ROW, add_new, column, compare, element, int, not, over};
+use selvedge_spec::ir::{
+    Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Slot, System, Type, add_fields,
+};
 use selvedge_spec::places::{ValueSort, sort_of};
-use selvedge_spec::ir::{add_fields, Arithmetic, Comparison, Elements, EntityId, Expr, FieldId, ListQuery, Literal, Slot, System, Type};
 use selvedge_spec::proof_scope::has_list_operations;
 use std::collections::BTreeSet;
 

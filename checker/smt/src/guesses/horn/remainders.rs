@@ -17,8 +17,8 @@
 use super::dividends::dividends_by_divisor;
 use super::{Formula, HornClause, Meaning, Number, RowPart, RowTuple, Variable};
 use crate::guesses::terms::int;
-use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::Arithmetic;
+use selvedge_spec::ir::build::compute;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The greatest divisor. A larger one only keeps a number within its type.

@@ -6,8 +6,8 @@
 
 use super::{ElementLimit, Number, RowPart, RowTuple};
 use crate::guesses::terms::{ROW, column};
-use selvedge_spec::places::sort_of;
 use selvedge_spec::ir::{Change, Command, Field, FieldId, Path, Root, Slot, Step, Target};
+use selvedge_spec::places::sort_of;
 
 /// The index of the variable for the state of the row.
 const STATE: usize = 0;

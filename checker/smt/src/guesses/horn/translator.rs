@@ -10,8 +10,8 @@ use super::scope::{NamedRow, Scope};
 use super::{Formula, Number, RowPart};
 use crate::encoding::element_exprs::{LimitOfElements, limit_of_elements};
 use crate::guesses::terms::{compare, element, over, sought_element};
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path};
+use selvedge_spec::places::number;
 
 /// The condition that is always true, with which a count or a sum covers a whole list.
 const EVERY_ELEMENT: Expr = Expr::All(Vec::new());

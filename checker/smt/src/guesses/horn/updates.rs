@@ -7,7 +7,7 @@
 use super::translator::{Translator, contains};
 use super::{Formula, Number, RowPart};
 use crate::guesses::terms::{element, over};
-use selvedge_spec::ir::{entered_state, Arithmetic, Change, Expr, FieldId, ListEdit, ListQuery, Literal, ValueExpr};
+use selvedge_spec::ir::{Arithmetic, Change, Expr, FieldId, ListEdit, ListQuery, Literal, ValueExpr, entered_state};
 
 const ZERO: Number = Number::Constant(0);
 const ONE: Number = Number::Constant(1);

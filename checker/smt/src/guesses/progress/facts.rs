@@ -11,9 +11,9 @@ use crate::guesses::equations::{congruence, guess_for_rows, of_own_numbers};
 use crate::guesses::flow::ValueFlow;
 use crate::guesses::templates::{Guesses, Vocabulary};
 use crate::guesses::terms::{ROW, add_new, compare, flags_of, int};
-use selvedge_spec::places::number;
 use selvedge_spec::interpret::{Row, Scope, Value};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, FieldId, ListQuery, Slot, Step, System};
+use selvedge_spec::places::number;
 use std::collections::BTreeSet;
 
 /// Guesses facts about one row that read only some fields.

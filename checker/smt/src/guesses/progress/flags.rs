@@ -5,7 +5,9 @@
 //! the variable of a quantifier, which is `ROW`.
 
 use crate::guesses::terms::{ROW, add_new, column, compare};
-use selvedge_spec::ir::{add_fields, Arithmetic, Assignment, Comparison, EntityId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr};
+use selvedge_spec::ir::{
+    Arithmetic, Assignment, Comparison, EntityId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr, add_fields,
+};
 use selvedge_spec::places::{ValueSort, sort_of};
 use std::collections::BTreeSet;
 

@@ -5,10 +5,12 @@
 //! module is trusted to leave out the numbers that grow with the clock.
 
 use crate::guesses::terms::{ROW, column, int};
-use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::{
+    Arithmetic, Elements, EntityId, Expr, FieldId, Path, Root, Slot, Step, System, Type, ValueExpr, outcome_conditions,
+};
+use selvedge_spec::places::{ValueSort, number, sort_of};
 use selvedge_spec::proof_scope::has_list_operations;
-use selvedge_spec::ir::{outcome_conditions, Arithmetic, Elements, EntityId, Expr, FieldId, Path, Root, Slot, Step, System, Type, ValueExpr};
 use std::collections::BTreeSet;
 
 /// The maximum number of numbers of a row that are combined in pairs.

@@ -16,7 +16,10 @@ mod viewpoint;
 
 use super::terms::{ROW, add_new, column, lookup, millis};
 use assignments::{guesses_from_assignments, with_now};
-use selvedge_spec::ir::{add_fields, Assignment, Command, EntityId, Expr, Outcome, Path, Root, RuleBody, Slot, StateId, Step, System, Target, Type};
+use selvedge_spec::ir::{
+    Assignment, Command, EntityId, Expr, Outcome, Path, Root, RuleBody, Slot, StateId, Step, System, Target, Type,
+    add_fields,
+};
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
 use viewpoint::Viewpoint;

@@ -23,8 +23,8 @@ use super::terms::{
     COMPARISONS, ROW, RowValue, column, compare, flags_of, int, lookup, millis, not, scalars_of, terms_of,
 };
 use selvedge_spec::ir::build::compute;
-use selvedge_spec::places::ValueSort;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Lookup, Slot, System, Time};
+use selvedge_spec::places::ValueSort;
 use std::collections::BTreeSet;
 pub use vocabulary::Vocabulary;
 

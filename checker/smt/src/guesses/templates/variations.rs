@@ -10,8 +10,8 @@ use super::{Guesses, MAX_FACTOR, Vocabulary, guess_constant, times};
 use crate::guesses::restated::for_same_named_fields;
 use crate::guesses::terms::{COMPARISONS, EQUALITIES, INNER_ROW, RowValue, compare, fields_of, is_aggregate, not};
 use selvedge_spec::ir::build::compute;
-use selvedge_spec::places::number;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Literal, Time, Type};
+use selvedge_spec::places::number;
 
 /// The maximum number of products in a comparison that is made stronger.
 const MAX_PRODUCTS: usize = 2;

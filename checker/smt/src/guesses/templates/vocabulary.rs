@@ -9,9 +9,9 @@ use crate::guesses::links::links_of;
 use crate::guesses::lists::sums_of_lists;
 use crate::guesses::restated::{Restated, restate};
 use crate::guesses::terms::{ROW, RowValue, terms_of};
+use selvedge_spec::ir::{EntityId, Expr, Literal, Lookup, StateId, Type};
 use selvedge_spec::proof_scope::has_list_operations;
 use selvedge_spec::sort::sort_by_key;
-use selvedge_spec::ir::{EntityId, Expr, Literal, Lookup, StateId, Type};
 use std::collections::BTreeSet;
 
 /// The values, rows and conditions from which the guesses about one entity are built.

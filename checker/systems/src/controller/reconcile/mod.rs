@@ -24,8 +24,8 @@ use crate::replay::{Replayed, SavedPath};
 use clap::ValueEnum;
 use selvedge_engine::__private::rules::Kind;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_report::report::Report;
 use selvedge_reconcile as reconcile;
+use selvedge_report::report::Report;
 use selvedge_spec::spelling::nearest;
 
 /// The rules by which the agent decides.

@@ -1,9 +1,9 @@
 //! Checks logs of `selvedge-reconcile --trace` against the rules for the agent's plans.
 
 use selvedge_engine::declaration::CommandError;
-use selvedge_report::verdict::Verdict;
 use selvedge_reconcile::DesiredState;
 use selvedge_reconcile::trace::{Judged, judge};
+use selvedge_report::verdict::Verdict;
 use serde_json::json;
 use std::fmt::Write;
 use std::io::BufRead;

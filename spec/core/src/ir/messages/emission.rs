@@ -17,8 +17,11 @@ use super::expressions::{
 use super::hidden::{AGAIN, DONE, FREE, GO_ASTRAY, INTACT, MERGE, OVERFLOW, SEND, SEND_AGAIN, WAITING};
 use super::mailbox::{Mailbox, Outbox, Receiver};
 use crate::ir::build::{all, any, compare, compute, not};
+use crate::ir::{
+    Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root,
+    SpanId, StateId, System, Target, ValueExpr, with_built_key,
+};
 use crate::sort::sort;
-use crate::ir::{with_built_key, Arithmetic, Command, Comparison, Effect, Emission, EntityId, EventId, Expr, Literal, Outcome, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr};
 
 /// The events that an outcome emits for one row, in their order.
 struct RowEvents<'a> {

@@ -1,11 +1,11 @@
 //! Short forms of the expressions and changes that the lowering of messages builds.
 
 use crate::ir::build::{all, any, compare, not};
-use crate::sort::inserted;
 use crate::ir::{
     Assignment, Comparison, Effect, EntityId, Expr, FieldId, Literal, Path, RelatedChange, Root, Rows, Slot, SpanId,
     StateId, Step, Target, Time, ValueExpr,
 };
+use crate::sort::inserted;
 
 /// The row of an `also each`.
 pub(super) const CHANGED: Root = Root::Bound(0);

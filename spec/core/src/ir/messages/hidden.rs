@@ -4,11 +4,11 @@
 //! world. The ids below, and the states in [`Inbox`], are positions in the lists of the function that adds the entity.
 
 use super::Inbox;
-use crate::sort::inserted;
 use crate::ir::{
     Bound, Command, CommandId, Entity, EntityId, Fact, Facts, Field, FirstRow, Known, Literal, Move, MoveId, Name,
     Presence, SpanId, Start, State, StateId, System, Type,
 };
+use crate::sort::inserted;
 
 /// The first state of each hidden entity.
 pub(super) const FREE: StateId = StateId(0);

@@ -9,8 +9,8 @@
 //! may get the same combination, or a message would fill both.
 
 use super::hidden::field;
-use crate::sort::sort;
 use crate::ir::{Bound, CommandId, EntityId, Fact, Known, Limit, Literal, Presence, System, Type, TypeKind};
+use crate::sort::sort;
 
 /// The most values of an input that get homes. Homes distinguish them, and with more, symmetry reduction saves as much.
 const MAX_VALUES: usize = 4;

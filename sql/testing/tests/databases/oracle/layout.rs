@@ -5,7 +5,10 @@ use selvedge::storage::{
     Column, ColumnType, Footprint, Isolation, Mapping, RowFilter, StorageLayout, Table, TableRead, Term, TimerView,
 };
 use selvedge_spec::ir::{Aggregate, Command, Due, EntityId, Literal, Slot, System, TypeKind};
-use selvedge_spec::storage::{self, ColumnTest, StoredTotal, StoredTotalKind, stored_totals, IsolationNeed, ReadValue, RowRead, StoredColumn, StoredType};
+use selvedge_spec::storage::{
+    self, ColumnTest, IsolationNeed, ReadValue, RowRead, StoredColumn, StoredTotal, StoredTotalKind, StoredType,
+    stored_totals,
+};
 
 pub(super) fn layout(system: &System) -> StorageLayout {
     StorageLayout {

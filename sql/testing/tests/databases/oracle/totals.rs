@@ -1,8 +1,8 @@
 //! Lets the interpreter use the aggregates that the database has computed. The tools compute them from rows, so each run
 //! compares both ways.
 
-use selvedge_spec::storage::stored_totals;
 use selvedge_spec::ir::{CommandId, Effect, Expr, Literal, System, Target, ValueExpr};
+use selvedge_spec::storage::stored_totals;
 use std::borrow::Cow;
 use std::cell::Cell;
 

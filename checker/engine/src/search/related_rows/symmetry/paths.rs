@@ -22,8 +22,8 @@ use crate::search::related_rows::identities::ContentNumber;
 use crate::search::related_rows::layout::Unpacked;
 use crate::search::related_rows::unfit::Unfit;
 use crate::state_graph::PathStep;
-use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::ir::RuleBody;
+use selvedge_spec::sort::sort_by_key;
 use std::sync::Arc;
 
 impl Reduction<'_> {

@@ -15,9 +15,9 @@ use super::shapes::{PlaceNumber, ValueShape, record_to_row, row_to_record};
 use super::uses::ValueUses;
 use crate::support::fast_map::Map;
 use crate::task::Task;
-use selvedge_spec::sort::sort_by_key;
 use selvedge_spec::interpret::{Row, Value};
 use selvedge_spec::ir::{EntityId, System};
+use selvedge_spec::sort::sort_by_key;
 use std::ops::Range;
 
 /// The blocks of a bounded system.

@@ -14,8 +14,8 @@ use super::{QuantifiedRow, RowRef, Term, TermEvaluator};
 use crate::follow::index::{FreshIndex, IndexGroup, IndexKey, IndexPlace, IndexPlan, IndexSource, Summary};
 use crate::follow::knowledge::Knowledge;
 use crate::follow::symbolic::junction::Junction;
-use selvedge_spec::ir::{Aggregate, EntityId, Expr, Limit, Path, Root, Slot, Step, Type, TypeKind};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{Aggregate, EntityId, Expr, Limit, Path, Root, Slot, Step, Type, TypeKind};
 use std::collections::BTreeMap;
 
 /// The part of an index that an aggregate needs.

@@ -18,8 +18,10 @@
 use super::ValueUses;
 use super::scope::UseScope;
 use crate::search::related_rows::symmetry::shapes::ValueShape;
-use selvedge_spec::ir::{Aggregate, Comparison, Elements, Expr, ListEdit, ListQuery, Lookup, Path, Root, Slot, Step, ValueExpr};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::{
+    Aggregate, Comparison, Elements, Expr, ListEdit, ListQuery, Lookup, Path, Root, Slot, Step, ValueExpr,
+};
 
 /// The value of an expression.
 enum UsedValue {
