@@ -46,10 +46,7 @@ pub(super) fn check(system: &System, id: CommandId, scope: &GlobalScope<'_>) {
 
 /// Returns the values that the types of its parts permit for a number in a guard.
 pub(super) fn range_in_guard(system: &System, command: &Command, number: &Expr) -> Range {
-    let mut types = Relations::new(system, command, None, None);
-    // Earlier releases demanded outcomes for negative sums. These must not become errors.
-    types.knows_sign_of_sums = false;
-    types.range_of_types(number)
+    Relations::new(system, command, None, None).range_of_types(number)
 }
 
 /// Calls `visit` for each computed number of a command, in each state in which its outcome can answer. `read` limits

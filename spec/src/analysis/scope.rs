@@ -323,8 +323,8 @@ impl<'a> GlobalScope<'a> {
         self.report(Diagnostic::new(Code::UnknownName, name.at, message).maybe_help(help).replacing(replacement));
     }
 
-    /// Reports a text that has two readings. The analysis goes on with the one that earlier releases gave it, so that
-    /// `diff` and `migrate` can read an old version.
+    /// Reports a text that has two readings. The analysis goes on with the one by which stored rows were written, so
+    /// that `diff` and `migrate` can read an old version.
     pub(super) fn report_two_readings(&self, at: SpanId, message: String, help: String) {
         if !self.sink.ignores_lints() {
             self.report(Diagnostic::new(Code::TwoReadings, at, message).help(help));

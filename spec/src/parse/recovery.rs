@@ -65,7 +65,7 @@ impl<'a> Cursor<'a> {
                 let is_name = !["in", "is", "implies", "leads", "of", "on", "as", "due", "when", "from", "reads"]
                     .iter()
                     .any(|word| name == word);
-                // Earlier releases allow these as names before any word.
+                // These are common names of fields, which any word may follow.
                 let is_keyword = !["table", "const", "outside", "supplied", "type"].iter().any(|name| word == name);
                 is_name && is_keyword && items::ALL.iter().any(|item| word == item)
             }

@@ -28,7 +28,6 @@ pub(super) struct Relations<'s> {
     /// The entity of the row that `also each` binds.
     bound: Option<EntityId>,
     read: Option<ReadRanges<'s>>,
-    pub(super) knows_sign_of_sums: bool,
     known: Vec<Linear>,
     /// The other conditions whose truth value is known.
     truths: Vec<(Expr, bool)>,
@@ -41,16 +40,7 @@ impl<'s> Relations<'s> {
         place: StateOrAbsent,
         read: Option<ReadRanges<'s>>,
     ) -> Self {
-        Self {
-            system,
-            command,
-            place,
-            bound: None,
-            read,
-            knows_sign_of_sums: true,
-            known: Vec::new(),
-            truths: Vec::new(),
-        }
+        Self { system, command, place, bound: None, read, known: Vec::new(), truths: Vec::new() }
     }
 
     /// The relations that hold where this outcome answers: its own guard, and none of those above.
@@ -250,7 +240,7 @@ impl<'s> Relations<'s> {
                 })
             }
             Expr::Elements(elements) if let Some(range) = self.range_of_elements(elements) => range,
-            Expr::Sum(summand, rows) if self.knows_sign_of_sums => {
+            Expr::Sum(summand, rows) => {
                 let is_own_row = summand.root == Root::Bound(usize::from(self.bound.is_some()));
                 let row = if is_own_row { Some(rows.entity) } else { self.bound };
                 let each = Range::of_type(self.system, &path_field(self.system, self.command, row, summand).ty);
