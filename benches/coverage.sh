@@ -31,7 +31,7 @@ chmod +x "$place/compile" "$place/run"
 # testers PACKAGE: the packages whose tests count for it
 testers() {
     case $1 in
-    selvedge-engine | selvedge-report | selvedge-smt) echo "$1" selvedge-checker ;;
+    selvedge-engine | selvedge-render | selvedge-report | selvedge-smt) echo "$1" selvedge-checker ;;
     selvedge | selvedge-core | selvedge-spec) echo "$1" selvedge-tests ;;
     *) echo "$1" ;;
     esac

@@ -48,7 +48,7 @@ impl Checked {
             figures: figures(report.declaration.system.as_declared(), &outline),
             outline,
             text: report::text(report.verdict, reports, TEXT_STYLE),
-            json: report::json(report.verdict, reports),
+            json: selvedge_render::json(report.verdict, reports),
         }
     }
 }

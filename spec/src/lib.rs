@@ -26,7 +26,7 @@ mod analysis;
 mod ast;
 pub mod code;
 pub mod diagnostics;
-#[cfg(feature = "checks")]
+#[cfg(feature = "tools")]
 pub mod docgen;
 mod examine;
 #[cfg(feature = "tools")]

@@ -8,7 +8,8 @@ use selvedge_engine::__private::subject::Generated;
 use selvedge_engine::declaration::Declaration;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_model::worker_deployment::WorkerDeploymentStore;
-use selvedge_report::report::{Report, json};
+use selvedge_render::json;
+use selvedge_report::report::Report;
 use std::sync::Arc;
 
 /// The same allocator as in `selvedge`, so that timings are comparable.

@@ -32,7 +32,7 @@ pub struct Declaration {
     pub text: Arc<str>,
     /// The line and column of each source position to which the system refers. A [`SpanId`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
-    /// The parts that a check has left out. Empty unless this copy belongs to a report, whose type cannot gain a field.
+    /// The parts that a check has left out. Empty unless this copy belongs to a report.
     pub(crate) omissions: Omissions,
     /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
     proof_text: Result<Arc<str>, String>,

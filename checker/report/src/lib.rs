@@ -1,4 +1,4 @@
-//! The input and the result of a check: a declaration with its text, verdicts, and the report in each format.
+//! The input and the result of a check: a declaration with its text, verdicts, and the report with its text.
 //!
 //! This code runs once for a check, so a release build of the command does not optimise it. Only the few functions that
 //! searches call in every step are `#[inline]`, so that they are compiled with the engine.

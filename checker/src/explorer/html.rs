@@ -1,6 +1,7 @@
 //! Builds HTML: markup is written in the source, and everything else is escaped.
 
-use selvedge_report::report::{StepReport, code_spans, sequence_diagram};
+use selvedge_render::sequence_diagram;
+use selvedge_report::report::{StepReport, code_spans};
 use selvedge_spec::docgen::{Diagram, DiagramMarks, escape};
 
 /// A piece of HTML.

@@ -9,7 +9,7 @@ use super::response::Response;
 use super::session::WebSession;
 use crate::replay::saved_from;
 use selvedge_engine::__private::state_graph::Action;
-use selvedge_report::report::THEME;
+use selvedge_render::THEME;
 use selvedge_spec::ir::RuleKind;
 
 /// Answers a request.

@@ -8,7 +8,8 @@ use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::random_testing::{Drive, drive};
 use selvedge_engine::{GeneratedSystem, Options};
-use selvedge_report::report::{Report, RuleReport, json};
+use selvedge_render::json;
+use selvedge_report::report::{Report, RuleReport};
 use selvedge_spec::interpret::{commands, first_worlds};
 use selvedge_spec::{parse_search_condition, source};
 

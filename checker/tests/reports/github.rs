@@ -1,7 +1,8 @@
 //! The report as workflow commands of GitHub Actions.
 
 use crate::reports::examples;
-use selvedge_report::report::{Report, github};
+use selvedge_render::github;
+use selvedge_report::report::Report;
 
 fn commands(report: Report) -> Vec<String> {
     github(&[report]).lines().map(str::to_owned).collect()

@@ -2,7 +2,8 @@
 //! files.
 
 use crate::reports::examples;
-use selvedge_report::report::{Format, Report, Style};
+use selvedge_render::Format;
+use selvedge_report::report::{Report, Style};
 use selvedge_report::verdict::Verdict;
 use std::path::Path;
 
@@ -45,7 +46,7 @@ fn for_other_programs() {
 /// The page without its style sheet, a line for each element.
 #[test]
 fn page() {
-    let page = selvedge_report::report::html(Verdict::Violated, &reports());
+    let page = selvedge_render::html(Verdict::Violated, &reports());
     let (before, rest) = page.split_once("<style>").expect("a style sheet");
     let (_, after) = rest.split_once("</style>").expect("its end");
     golden("page.txt", &format!("{before}{after}").replace("><", ">\n<"));

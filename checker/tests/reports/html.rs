@@ -3,7 +3,8 @@
 use crate::commands::support::run;
 use crate::reports::examples;
 use roxmltree::{Document, Node, ParsingOptions};
-use selvedge_report::report::{CellStatus, Report, html};
+use selvedge_render::html;
+use selvedge_report::report::{CellStatus, Report};
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 use std::collections::BTreeSet;

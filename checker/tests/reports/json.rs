@@ -2,7 +2,8 @@
 
 use crate::reports::{examples, schema};
 use selvedge_checker::check::{CheckOptions, check_interpreted};
-use selvedge_report::report::{Report, json};
+use selvedge_render::json;
+use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use serde_json::{Value, json as object};
 

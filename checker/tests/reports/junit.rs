@@ -2,7 +2,8 @@
 
 use crate::reports::examples;
 use roxmltree::{Document, Node};
-use selvedge_report::report::{Report, junit};
+use selvedge_render::junit;
+use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 
 fn named<'a>(document: &'a Document<'_>, tag: &str) -> Vec<Node<'a, 'a>> {

@@ -1,7 +1,7 @@
 //! The report as Markdown.
 
 use crate::reports::examples;
-use selvedge_report::report::markdown;
+use selvedge_render::markdown;
 use selvedge_report::verdict::Verdict;
 
 #[test]

@@ -1,7 +1,8 @@
 //! Infinite runs in each format.
 
 use crate::reports::examples;
-use selvedge_report::report::{Report, Style, github, html, json, junit, markdown, text};
+use selvedge_render::{github, html, json, junit, markdown};
+use selvedge_report::report::{Report, Style, text};
 use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 

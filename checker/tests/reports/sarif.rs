@@ -1,7 +1,7 @@
 //! The report as SARIF.
 
 use crate::reports::examples;
-use selvedge_report::report::sarif;
+use selvedge_render::sarif;
 use selvedge_report::verdict::Verdict;
 use serde_json::Value;
 use std::collections::BTreeSet;

@@ -4,8 +4,9 @@ use crate::unbounded::support::{checked, declared, expanded, is_proved, rule, sh
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
+use selvedge_render::Format;
 use selvedge_report::checklist::Finding;
-use selvedge_report::report::{Format, Report, Style};
+use selvedge_report::report::{Report, Style};
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{Limit, TypeKind};
 use selvedge_tests::need;

@@ -5,7 +5,8 @@ use super::{edited, parsed, report};
 use crate::unbounded::support::{checked, is_proved, rule, shown, unbounded};
 use selvedge_checker::replay::{SavedPath, replay};
 use selvedge_checker::systems::start_interpreted_session;
-use selvedge_report::report::{instant_text, json};
+use selvedge_render::json;
+use selvedge_report::report::instant_text;
 use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::need;
 

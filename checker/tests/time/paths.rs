@@ -9,7 +9,8 @@ use selvedge_engine::__private::interactive::SessionInput;
 use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_report::report::{Report, github, html, json, junit, markdown, sarif};
+use selvedge_render::{github, html, json, junit, markdown, sarif};
+use selvedge_report::report::Report;
 use selvedge_spec::interpret;
 use std::sync::Arc;
 

@@ -139,7 +139,7 @@ fn every_format_for_people_or_programs_names_the_invariants() {
     let report = checked(&declared(&expanded(short)), &unbounded());
     assert_eq!(report.verdict, Verdict::Holds, "{}", shown(&report));
     let reports = std::slice::from_ref(&report);
-    let formats = [selvedge_report::report::json, selvedge_report::report::markdown, selvedge_report::report::html];
+    let formats = [selvedge_render::json, selvedge_render::markdown, selvedge_render::html];
     for format in formats {
         assert!(format(report.verdict, reports).contains("always inferred_2: all a in E: "));
     }

@@ -4,7 +4,8 @@ use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbou
 use selvedge_checker::mutants::{self, Case, MutantResult};
 use selvedge_engine::__private::check::without_methods;
 use selvedge_engine::{CheckPlan, Options};
-use selvedge_report::report::{Format, Report, Style};
+use selvedge_render::Format;
+use selvedge_report::report::{Report, Style};
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::{need, scaled};
 use std::collections::BTreeSet;

@@ -47,7 +47,7 @@ impl Report {
     }
 
     /// Returns what the headline adds to the verdict: ` (2 incomplete, 1 left out)`, or nothing.
-    pub(super) fn gaps_text(&self) -> String {
+    pub fn gaps_text(&self) -> String {
         self.checklist().gaps().map_or_else(String::new, |gaps| format!(" ({gaps})"))
     }
 
@@ -57,7 +57,7 @@ impl Report {
     }
 
     /// Returns why the check is incomplete, and the names of the rules that it leaves open; `None` if nothing is open.
-    pub(super) fn unfinished(&self) -> Option<(&str, Vec<&str>)> {
+    pub fn unfinished(&self) -> Option<(&str, Vec<&str>)> {
         let names = self.undecided();
         match self.incomplete.as_deref() {
             Some(reason) => Some((reason, names)),
@@ -67,7 +67,7 @@ impl Report {
     }
 
     /// Returns the finding for the claim that the search was complete.
-    pub(super) fn exploration(&self) -> Finding {
+    pub fn exploration(&self) -> Finding {
         match &self.incomplete {
             // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.
             Some(cause) if !self.has_no_bound() => Finding::NotExamined { cause: cause.clone() },
@@ -125,7 +125,7 @@ pub fn has_final_violation(report: &Report) -> bool {
 }
 
 /// Returns the finding for a rule of the report.
-pub(super) fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
+pub fn finding_of(report: &Report, rule: &RuleReport) -> Finding {
     // A rule has a scope only if the check went beyond one bound. It says how far the verdict reaches, and why.
     let scope = report.scope(&rule.name);
     let extent = scope.map_or_else(|| format!("within the bound {}", report.bound), VerdictScope::words);

@@ -7,20 +7,21 @@ use crate::report::StepReport;
 use crate::report::flow::{RowName, SentMessage, StepSender};
 
 /// A message of a path.
-pub(super) struct Flight<'a> {
-    pub(super) message: &'a SentMessage,
+pub struct Flight<'a> {
+    /// The message.
+    pub message: &'a SentMessage,
     /// The index of the step that emits it.
-    pub(super) sent: usize,
+    pub sent: usize,
     /// The indices of the steps that deliver it.
-    pub(super) deliveries: Vec<usize>,
+    pub deliveries: Vec<usize>,
     /// True once a delivery was neither a repeat nor rejected.
-    pub(super) is_accepted: bool,
+    pub is_accepted: bool,
 }
 
 impl Flight<'_> {
     /// Finds the last step between the emission and `end` that changes the state of the origin or the target.
     /// Deliveries of the same event do not count.
-    pub(super) fn overtaken_by(&self, path: &[StepReport], end: usize) -> Option<usize> {
+    pub fn overtaken_by(&self, path: &[StepReport], end: usize) -> Option<usize> {
         let SentMessage { event, origin, target, .. } = self.message;
         (self.sent + 1..end).rev().find(|index| {
             let step = &path[*index];
@@ -31,7 +32,7 @@ impl Flight<'_> {
     }
 
     /// Returns true if the message was emitted before the step at this index, and its last delivery is still to come.
-    pub(super) fn is_under_way_at(&self, index: usize) -> bool {
+    pub fn is_under_way_at(&self, index: usize) -> bool {
         self.sent < index && (!self.is_accepted || self.deliveries.iter().any(|step| *step >= index))
     }
 
@@ -42,7 +43,7 @@ impl Flight<'_> {
 }
 
 /// The messages of a path, in the order of their emission. Of equal messages, the oldest is taken to arrive first.
-pub(super) fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
+pub fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
     let mut flights: Vec<Flight> = Vec::new();
     for (index, step) in path.iter().enumerate() {
         if let StepSender::Message { is_repeat, .. } = step.flow.sender {

@@ -6,21 +6,27 @@ use selvedge_spec::ir::{CommandId, EntityId, EventId, System, Type, TypeKind};
 /// The sender of a step, and the messages that it emits.
 #[derive(Clone, Debug, Default)]
 pub struct StepFlow {
-    pub(super) sender: StepSender,
+    /// The sender.
+    pub sender: StepSender,
     /// The addressed row, if the step is a command.
-    pub(super) row: Option<RowName>,
+    pub row: Option<RowName>,
     /// The command with its input, without a word about its sender.
-    pub(super) call: String,
-    pub(super) sent: Vec<SentMessage>,
+    pub call: String,
+    /// The messages that the step emits.
+    pub sent: Vec<SentMessage>,
 }
 
+/// The sender of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum StepSender {
+pub enum StepSender {
     /// The actor of the step, or any client.
     #[default]
     Client,
+    /// The timer of the row.
     Timer,
+    /// The delivery of a message.
     Message {
+        /// The name of its event.
         event: String,
         /// True if this is not the delivery that marks the message as accepted. Either an earlier one has done that, or
         /// the answer to this one is lost, so that the message still waits.
@@ -30,35 +36,36 @@ pub(super) enum StepSender {
 
 /// A row as people write it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct RowName {
-    pub(super) is_outside: bool,
-    pub(super) entity: String,
-    pub(super) key: String,
+pub struct RowName {
+    /// True if the row belongs to an outside system.
+    pub is_outside: bool,
+    /// The name of its entity.
+    pub entity: String,
+    /// Its key.
+    pub key: String,
     /// The key as JSON, in which no two keys read alike.
-    pub(super) wire: String,
+    pub wire: String,
 }
 
 /// An emitted event on its way to one command.
 #[derive(Clone, Debug)]
-pub(super) struct SentMessage {
-    pub(super) event: String,
-    pub(super) origin: RowName,
-    pub(super) target: RowName,
-    pub(super) command: String,
+pub struct SentMessage {
+    /// The name of the event.
+    pub event: String,
+    /// The row that has emitted it.
+    pub origin: RowName,
+    /// The row that the command addresses.
+    pub target: RowName,
+    /// The name of the command.
+    pub command: String,
     /// The command as [`StepReport::wire`](super::StepReport::wire) has it.
-    pub(super) wire: serde_json::Value,
+    pub wire: serde_json::Value,
 }
 
 impl StepFlow {
     /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as
     /// the user has declared it. `step` is `None` if the command is only issued.
-    pub(super) fn of(
-        system: &System,
-        id: CommandId,
-        input: &Input,
-        declared: &Input,
-        step: Option<&StepResult>,
-    ) -> Self {
+    pub fn of(system: &System, id: CommandId, input: &Input, declared: &Input, step: Option<&StepResult>) -> Self {
         let command = system.command(id);
         let sender = match &command.from {
             Some(from) => {
@@ -119,7 +126,7 @@ impl RowName {
     }
 
     /// `Order 1`
-    pub(super) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         format!("{} {}", self.entity, self.key)
     }
 }

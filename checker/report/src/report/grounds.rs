@@ -12,7 +12,7 @@ const LONGEST_REPEATED: usize = 120;
 
 /// The grounds that were cited so far, in the order of their numbers.
 #[derive(Default)]
-pub(super) struct NumberedGrounds(Vec<String>);
+pub struct NumberedGrounds(Vec<String>);
 
 impl NumberedGrounds {
     /// Describes the extent of a verdict, with the number of its ground.
@@ -34,12 +34,12 @@ impl NumberedGrounds {
     }
 
     /// Returns the heading of the column that [`NumberedGrounds::cite_in_cell`] fills.
-    pub(super) fn column(report: &Report) -> &'static str {
+    pub fn column(report: &Report) -> &'static str {
         if report.unbounded.is_some() { "Scope" } else { "Worlds" }
     }
 
     /// Returns the scope of a rule for a table; within a bound, the number of worlds that exercised it.
-    pub(super) fn cite_in_cell(&mut self, report: &Report, rule: &RuleReport) -> String {
+    pub fn cite_in_cell(&mut self, report: &Report, rule: &RuleReport) -> String {
         match report.scope(&rule.name) {
             Some(scope) => self.cite(rule.verdict, scope),
             None if report.unbounded.is_some() => {
@@ -50,7 +50,7 @@ impl NumberedGrounds {
     }
 
     /// Lists the cited grounds with their numbers, and then the notes on the whole check.
-    pub(super) fn into_lines(self, report: &Report) -> Vec<String> {
+    pub fn into_lines(self, report: &Report) -> Vec<String> {
         let grounds = (0..self.0.len()).map(|index| self.line(index));
         grounds.chain(report.notes()).collect()
     }

@@ -6,7 +6,7 @@ use crate::rules::Kind;
 use crate::verdict::Verdict;
 
 /// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
-pub(super) fn step_result(step: &StepReport) -> String {
+pub fn step_result(step: &StepReport) -> String {
     // A step that addresses no row, such as a wait, has no states.
     if step.from.is_empty() {
         return step.outcome.clone();
@@ -19,7 +19,7 @@ pub(super) fn step_result(step: &StepReport) -> String {
 }
 
 /// The value of a field before and after a step: `check: absent → {"exitCode":0}`.
-pub(super) fn field_change(change: &Change) -> String {
+pub fn field_change(change: &Change) -> String {
     format!(
         "{}: {} → {}",
         change.field,
@@ -29,12 +29,12 @@ pub(super) fn field_change(change: &Change) -> String {
 }
 
 /// The value, or `absent`.
-pub(super) fn value_or_absent(value: Option<&str>) -> &str {
+pub fn value_or_absent(value: Option<&str>) -> &str {
     value.unwrap_or("absent")
 }
 
 /// A step in two words: `RecordCheck running`, `late RecordCheck running`.
-pub(super) fn short_step(step: &StepReport) -> String {
+pub fn short_step(step: &StepReport) -> String {
     if step.passes_ms.is_some() {
         return step.command.clone();
     }
@@ -44,7 +44,7 @@ pub(super) fn short_step(step: &StepReport) -> String {
 }
 
 /// A path as numbered lines of plain text.
-pub(super) fn numbered_steps(path: &[StepReport]) -> String {
+pub fn numbered_steps(path: &[StepReport]) -> String {
     let steps = path.iter().enumerate().map(|(index, step)| {
         let changes = step.all_changes().into_iter().map(|change| field_change(&change));
         let line = format!("{}  {}", step.line, step.source);
@@ -55,12 +55,12 @@ pub(super) fn numbered_steps(path: &[StepReport]) -> String {
 }
 
 /// A text on one line.
-pub(super) fn on_one_line(text: &str) -> String {
+pub fn on_one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// The reason for a rule's verdict, in a sentence; empty if the rule holds.
-pub(super) fn reason(report: &Report, rule: &RuleReport) -> String {
+pub fn reason(report: &Report, rule: &RuleReport) -> String {
     if !rule.detail.is_empty() && rule.verdict != Verdict::Holds {
         return rule.detail.clone();
     }
@@ -103,19 +103,19 @@ pub(super) fn describe_run(rule: &RuleReport) -> String {
 
 impl RuleReport {
     /// Returns true for a hazard to which a path was found.
-    pub(super) fn is_found_hazard(&self) -> bool {
+    pub fn is_found_hazard(&self) -> bool {
         self.kind == Kind::Hazard && self.verdict == Verdict::Holds
     }
 }
 
 impl Report {
     /// All rules except the hazards that were found. Such a hazard has the verdict *holds*, but is no guarantee.
-    pub(super) fn claims(&self) -> impl Iterator<Item = &RuleReport> {
+    pub fn claims(&self) -> impl Iterator<Item = &RuleReport> {
         self.rules.iter().filter(|rule| !rule.is_found_hazard())
     }
 
     /// Marks a count of worlds or steps as a lower bound if it is one.
-    pub(super) fn qualified(&self, count: String) -> String {
+    pub fn qualified(&self, count: String) -> String {
         // A count of zero, such as `no world`, gets no "at least".
         if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
             format!("at least {count}")
@@ -126,19 +126,19 @@ impl Report {
 
     /// `227 worlds`, or `154 arrangements`: classes of worlds whose values are in the same order. A check without a
     /// bound visits those, unless the system has time, or a command that is `outside` or has `from` or `reads`.
-    pub(super) fn worlds_text(&self) -> String {
+    pub fn worlds_text(&self) -> String {
         let system = &self.declaration.system;
         let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();
         self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
     }
 
     /// `bound small` or `unbounded`. `style` formats the bound's name.
-    pub(super) fn bound_text(&self, style: fn(&str) -> String) -> String {
+    pub fn bound_text(&self, style: fn(&str) -> String) -> String {
         if self.has_no_bound() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
     }
 
     /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
-    pub(super) fn unmet(&self) -> Vec<&RuleReport> {
+    pub fn unmet(&self) -> Vec<&RuleReport> {
         let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
         let mut rules: Vec<&RuleReport> = self.rules.iter().filter(is_unmet).collect();
         rules.sort_by_key(|rule| (rule.verdict == Verdict::Vacuous, rule.kind == Kind::Builtin));
@@ -146,14 +146,14 @@ impl Report {
     }
 
     /// The names of the rules that are neither proved nor refuted. They share one reason.
-    pub(super) fn undecided(&self) -> Vec<&str> {
+    pub fn undecided(&self) -> Vec<&str> {
         let rules = self.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
         rules.map(|rule| rule.name.as_str()).collect()
     }
 }
 
 /// The reason why rules are neither proved nor refuted.
-pub(super) fn undecided_reason(report: &Report) -> String {
+pub fn undecided_reason(report: &Report) -> String {
     match &report.incomplete {
         Some(limit) => format!("The search is incomplete: {limit}."),
         None => "There is neither a proof nor a counterexample.".to_owned(),
@@ -161,7 +161,7 @@ pub(super) fn undecided_reason(report: &Report) -> String {
 }
 
 /// Describes whether the search of a bound is complete, and the reason if it is not.
-pub(super) fn complete(report: &Report) -> String {
+pub fn complete(report: &Report) -> String {
     match &report.incomplete {
         None => "complete within the bound".to_owned(),
         Some(reason) => format!("incomplete: {reason}"),
@@ -169,7 +169,7 @@ pub(super) fn complete(report: &Report) -> String {
 }
 
 /// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
-pub(super) fn sizes(report: &Report) -> String {
+pub fn sizes(report: &Report) -> String {
     if report.has_no_bound() {
         // Without a bound, `bound_says` is a summary of the proofs.
         let proved = report.bound_says.trim_end_matches('.');

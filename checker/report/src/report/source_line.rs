@@ -4,24 +4,24 @@ use crate::report::{Report, RuleReport, StepReport};
 use selvedge_spec::ir::Rule;
 
 /// A line of the declaration.
-pub(super) struct SourceLine<'a> {
+pub struct SourceLine<'a> {
     /// The path of the file.
-    pub(super) path: &'a str,
+    pub path: &'a str,
     /// The number of the line, from 1.
-    pub(super) line: usize,
+    pub line: usize,
     /// The text of the line.
-    pub(super) text: String,
+    pub text: String,
 }
 
 impl Report {
     /// The declaration of a reported rule; `None` for a built-in rule.
-    pub(super) fn declared(&self, rule: &RuleReport) -> Option<&Rule> {
+    pub fn declared(&self, rule: &RuleReport) -> Option<&Rule> {
         let declared = |other: &&Rule| other.name.text == rule.name && rule.kind == other.kind.into();
         self.declaration.system.rules.iter().find(declared)
     }
 
     /// The line that declares a rule. A built-in rule is reported at the name of the system.
-    pub(super) fn rule_line(&self, rule: &RuleReport) -> SourceLine<'_> {
+    pub fn rule_line(&self, rule: &RuleReport) -> SourceLine<'_> {
         let system = &self.declaration.system;
         let at = self.declared(rule).map_or(system.name.at, |rule| rule.name.at);
         let (line, text) = self.declaration.line(at);
@@ -30,7 +30,7 @@ impl Report {
 
     /// The line that decides a rule: the outcome of the last step on its path, or the rule itself if there is no path
     /// or the path is an infinite run.
-    pub(super) fn deciding_line(&self, rule: &RuleReport) -> SourceLine<'_> {
+    pub fn deciding_line(&self, rule: &RuleReport) -> SourceLine<'_> {
         let last = match &rule.path {
             Some(path) if rule.loop_from.is_none() => path.last(),
             _ => None,
@@ -39,19 +39,19 @@ impl Report {
     }
 
     /// The line that decides a step; `None` if no outcome answered.
-    pub(super) fn step_line(&self, step: &StepReport) -> Option<SourceLine<'_>> {
+    pub fn step_line(&self, step: &StepReport) -> Option<SourceLine<'_>> {
         // `step.line` is a text such as `order.life:12`.
         let (_, line) = step.line.rsplit_once(':')?;
         Some(SourceLine { path: &self.path, line: line.parse().ok()?, text: step.source.clone() })
     }
 
     /// The words in place of the verdict on a rule that is not applicable.
-    pub(super) fn not_applicable_word(&self, name: &str) -> &'static str {
+    pub fn not_applicable_word(&self, name: &str) -> &'static str {
         if self.is_left_out(name) { "left out" } else { "nothing to check" }
     }
 
     /// The reason why a rule is not applicable within this bound.
-    pub(super) fn not_applicable_reason(&self, name: &str) -> String {
+    pub fn not_applicable_reason(&self, name: &str) -> String {
         if self.is_unselected(name) {
             return "`--rule` does not name it.".to_owned();
         }

@@ -5,8 +5,8 @@ use crate::cli::CheckArgs;
 use crate::cli::destination::UsedFiles;
 use crate::cli::target::CliTarget;
 use selvedge_engine::declaration::CommandError;
+use selvedge_render::Format;
 use selvedge_report::declaration::{RefusedDeclaration, proof_path};
-use selvedge_report::report::Format;
 use std::path::PathBuf;
 
 /// Claims every file that the check writes, and returns those of `--report`.

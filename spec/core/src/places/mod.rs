@@ -229,6 +229,9 @@ impl<'a> ValuePlaces<'a> {
     }
 
     /// Reverses [`ValuePlaces::flatten`].
+    ///
+    /// # Panics
+    /// If the key is absent.
     pub fn row(&self, entity: EntityId, state: StateId, flat: &[Option<Value>]) -> Row {
         let mut fields = self.nest(self.key(entity), flat);
         Row { key: fields.remove(0).expect("a key is never absent"), state, fields }
@@ -263,6 +266,9 @@ pub fn sort_of(system: &System, ty: &Type) -> (ValueSort, (i128, i128)) {
 
 impl ValueSort {
     /// Reverses [`number`], for a number within the range of the sort.
+    ///
+    /// # Panics
+    /// If it is outside.
     pub fn value(self, number: i128) -> Value {
         match self {
             Self::Record | Self::Bool => Value::Bool(number == 1),

@@ -5,10 +5,10 @@
 use super::lanes::Lane;
 use super::layout::{GUTTER, Layout, MIN_CHARS, PADDING, TextRoom};
 use super::monospace::{chars_in, shortened, width_of, wrapped};
-use crate::report::StepReport;
-use crate::report::html::markup::text;
-use crate::report::html::path::{CYCLE, PathEnd};
-use crate::report::phrases::field_change;
+use crate::html::markup::text;
+use crate::html::path::{CYCLE, PathEnd};
+use selvedge_report::report::StepReport;
+use selvedge_report::report::phrases::field_change;
 use std::fmt::Write as _;
 
 /// The height of a line of text.

@@ -2,8 +2,8 @@
 
 pub(super) use selvedge_spec::docgen::escape::xml as text;
 
-use crate::report::code_spans;
-use crate::verdict::Verdict;
+use selvedge_report::report::code_spans;
+use selvedge_report::verdict::Verdict;
 use std::fmt::Write as _;
 
 /// A text as `<code>`.

@@ -1,14 +1,14 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
-use crate::declaration::omissions::NextStep;
-use crate::numbers::{grouped, plural};
-use crate::report::grounds::NumberedGrounds;
-use crate::report::phrases::{field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason};
-use crate::report::repeats::{self, PathPart};
-use crate::report::scope::INVARIANTS;
-use crate::report::{Report, RuleReport, Share, StepReport, code_spans};
-use crate::rules::Kind;
-use crate::verdict::Verdict;
+use selvedge_report::declaration::{NextStep, Omissions};
+use selvedge_report::numbers::{grouped, plural};
+use selvedge_report::report::grounds::NumberedGrounds;
+use selvedge_report::report::phrases::{
+    field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason,
+};
+use selvedge_report::report::{INVARIANTS, PathPart, Report, RuleReport, Share, StepReport, abridged, code_spans};
+use selvedge_report::rules::Kind;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::docgen::escape::xml;
 use selvedge_spec::docgen::table::{Table, code, codes};
 use std::fmt::Write as _;
@@ -82,7 +82,7 @@ fn system(out: &mut String, report: &Report) {
     let how = how.map(|(name, value)| format!("- {name}: {value}\n"));
     let _ = writeln!(out, "{}", how.concat());
     failures(out, report);
-    if let Some(NextStep { advice, edits }) = &report.declaration.omissions.next_step {
+    if let Some(NextStep { advice, edits }) = &Omissions::of(report).next_step {
         let _ = writeln!(out, "**Next:** {}{}\n", prose(advice), if edits.is_empty() { '.' } else { ':' });
         for edit in edits {
             let _ = writeln!(out, "- {}\n", code(edit));
@@ -135,7 +135,7 @@ fn escaped(character: char) -> String {
 }
 
 fn steps(out: &mut String, path: &[StepReport]) {
-    for part in repeats::abridged(path) {
+    for part in abridged(path) {
         let (number, step) = match part {
             PathPart::Step(number, step) => (number, step),
             PathPart::Repeats(text) => {
@@ -240,7 +240,7 @@ fn folded(out: &mut String, summary: &str, inside: impl FnOnce(&mut String)) {
 
 #[cfg(test)]
 mod tests {
-    use crate::report::markdown::prose;
+    use crate::markdown::prose;
 
     #[test]
     fn prose_is_no_markup() {

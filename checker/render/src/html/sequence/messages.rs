@@ -8,7 +8,7 @@ use super::lanes::Lane;
 use super::layout::{GUTTER, MAX_CHARS, MIN_CHARS};
 use super::monospace::width_of;
 use super::{REMARK_GAP, SequenceDrawing};
-use crate::report::flights::Flight;
+use selvedge_report::report::flights::Flight;
 use std::fmt::Write as _;
 
 /// The distance from the left end of an arrow to its labels.

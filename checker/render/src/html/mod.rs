@@ -17,10 +17,10 @@ mod written_rule;
 
 pub use sequence::sequence_diagram;
 
-use crate::numbers::plural;
-use crate::report::Report;
-use crate::verdict::Verdict;
 use markup::text;
+use selvedge_report::numbers::plural;
+use selvedge_report::report::Report;
+use selvedge_report::verdict::Verdict;
 use std::fmt::Write as _;
 
 const STYLE: &str = include_str!("style.css");

@@ -1,9 +1,9 @@
 //! A path as a sequence diagram, followed by its steps in words.
 
-use crate::report::StepReport;
-use crate::report::html::markup::{HtmlTable, code, plain, text};
-use crate::report::html::sequence;
-use crate::report::phrases::{step_result, value_or_absent};
+use crate::html::markup::{HtmlTable, code, plain, text};
+use crate::html::sequence;
+use selvedge_report::report::StepReport;
+use selvedge_report::report::phrases::{step_result, value_or_absent};
 use std::fmt::Write as _;
 
 /// The line before the steps of a cycle.

@@ -12,13 +12,13 @@ mod layout;
 mod messages;
 mod monospace;
 
-use crate::report::StepReport;
-use crate::report::flights::{Flight, flights};
-use crate::report::flow::RowName;
-use crate::report::html::path::PathEnd;
+use crate::html::path::PathEnd;
 use canvas::{Canvas, Gap, LINE, STATE_HEIGHT, STATE_WIDTH};
 use lanes::{Lane, lanes};
 use layout::{LEFT_MARGIN, Layout, PADDING};
+use selvedge_report::report::StepReport;
+use selvedge_report::report::flights::{Flight, flights};
+use selvedge_report::report::flow::RowName;
 
 /// The distance between a step and the baseline of the next.
 const STEP_GAP: usize = 28;

@@ -1,6 +1,6 @@
 //! Measures and wraps text in the monospaced font of the diagram.
 
-use crate::report::wrapping::at_spaces;
+use selvedge_report::report::wrapping::at_spaces;
 use std::borrow::Cow;
 
 /// The width of a character, in tenths of a pixel.

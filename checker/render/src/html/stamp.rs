@@ -1,8 +1,8 @@
 //! The date and the revision of a report, which tell two printed reports apart.
 
-use crate::declaration::Declaration;
-use crate::report::Report;
 use selvedge::Timestamp;
+use selvedge_report::declaration::Declaration;
+use selvedge_report::report::Report;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;

@@ -1,12 +1,12 @@
 //! The counterexamples and the hazards, with their paths.
 
-use crate::numbers::plural;
-use crate::report::html::markup::{code, codes, prose, text, verdict};
-use crate::report::html::path::{PathEnd, path_section};
-use crate::report::html::rules::meaning;
-use crate::report::phrases::{on_one_line, reason, short_step, undecided_reason};
-use crate::report::{Report, RuleReport, StepReport};
-use crate::verdict::Verdict;
+use crate::html::markup::{code, codes, prose, text, verdict};
+use crate::html::path::{PathEnd, path_section};
+use crate::html::rules::meaning;
+use selvedge_report::numbers::plural;
+use selvedge_report::report::phrases::{on_one_line, reason, short_step, undecided_reason};
+use selvedge_report::report::{Report, RuleReport, StepReport};
+use selvedge_report::verdict::Verdict;
 use std::fmt::Write as _;
 
 /// Every violated, vacuous or undecided rule, with its counterexample.

@@ -1,14 +1,14 @@
 //! The report as SARIF 2.1.0, for code scanning. All systems share one run, because some readers accept only one run
 //! for each tool.
 
-use crate::checklist::Finding;
-use crate::report::phrases::{field_change, on_one_line, reason, sizes, step_result};
-use crate::report::repository::path_in_repository;
-use crate::report::source_line::SourceLine;
-use crate::report::{Report, RuleReport, StepReport};
-use crate::rules::Kind;
-use crate::verdict::Verdict;
+use crate::repository::path_in_repository;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use selvedge_report::checklist::Finding;
+use selvedge_report::report::phrases::{field_change, on_one_line, reason, sizes, step_result};
+use selvedge_report::report::source_line::SourceLine;
+use selvedge_report::report::{Report, RuleReport, StepReport};
+use selvedge_report::rules::Kind;
+use selvedge_report::verdict::Verdict;
 use serde_json::{Value, json};
 
 /// The identifier of the result for an exploration that is not complete.
@@ -248,7 +248,7 @@ fn notification(report: &Report) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use crate::report::sarif::uri;
+    use crate::sarif::uri;
 
     #[test]
     fn paths_are_uri_references() {

@@ -1,7 +1,7 @@
 //! Quotes the condition of a rule as its author has written it.
 
-use crate::declaration::Declaration;
-use crate::report::phrases::on_one_line;
+use selvedge_report::declaration::Declaration;
+use selvedge_report::report::phrases::on_one_line;
 use selvedge_spec::ir::Rule;
 
 /// The position of a character relative to string literals.

@@ -1,10 +1,10 @@
 //! The report as workflow commands of GitHub Actions: one annotation for each rule that does not hold and each hazard.
 
-use crate::report::phrases::{on_one_line, reason, short_step, sizes};
-use crate::report::repository::path_in_repository;
-use crate::report::source_line::SourceLine;
-use crate::report::{Report, RuleReport};
-use crate::verdict::Verdict;
+use crate::repository::path_in_repository;
+use selvedge_report::report::phrases::{on_one_line, reason, short_step, sizes};
+use selvedge_report::report::source_line::SourceLine;
+use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::verdict::Verdict;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -144,7 +144,7 @@ fn property(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::report::github::*;
+    use crate::github::*;
 
     #[test]
     fn no_text_ends_a_command_or_a_property() {

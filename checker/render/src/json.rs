@@ -1,9 +1,11 @@
 //! The report as one JSON object.
 
-use crate::checklist::Checklist;
-use crate::report::{CellReport, CellStatus, FirstRowReport, Report, RuleReport, Share, StepReport, VerdictScope};
-use crate::rules::Kind;
-use crate::verdict::Verdict;
+use selvedge_report::checklist::Checklist;
+use selvedge_report::report::{
+    CellReport, CellStatus, FirstRowReport, Report, RuleReport, Share, StepReport, VerdictScope,
+};
+use selvedge_report::rules::Kind;
+use selvedge_report::verdict::Verdict;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -199,7 +201,7 @@ fn rule<'r>(report: &'r Report, rule: &'r RuleReport) -> RuleEntry<'r> {
     }
 }
 
-fn finding(finding: &crate::report::FoundHazard) -> FindingEntry<'_> {
+fn finding(finding: &selvedge_report::report::FoundHazard) -> FindingEntry<'_> {
     FindingEntry {
         name: &finding.name,
         kind: Kind::Hazard,

@@ -3,12 +3,11 @@
 //! Only rules that are not applicable within the bound are skipped. A rule that is neither proved nor refuted is an
 //! error, so that no build passes on it.
 
-use crate::checklist::Finding;
-use crate::report::checklist::finding_of;
-use crate::report::phrases::{numbered_steps, on_one_line, sizes};
-use crate::report::{Report, RuleReport};
-use crate::rules::Kind;
-use crate::verdict::Verdict;
+use selvedge_report::checklist::Finding;
+use selvedge_report::report::phrases::{numbered_steps, on_one_line, sizes};
+use selvedge_report::report::{Report, RuleReport, finding_of};
+use selvedge_report::rules::Kind;
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::docgen::escape::xml;
 use std::fmt::Write as _;
 

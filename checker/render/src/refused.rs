@@ -1,10 +1,10 @@
 //! The errors of declarations, in every format of a report.
 
-use crate::declaration::DeclarationError;
-use crate::numbers::plural;
-use crate::report::repository::path_in_repository;
-use crate::report::{Format, github, html, json, sarif};
-use crate::verdict::{Exit, Verdict};
+use crate::repository::path_in_repository;
+use crate::{Format, github, html, json, sarif};
+use selvedge_report::declaration::DeclarationError;
+use selvedge_report::numbers::plural;
+use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::Code;
 use selvedge_spec::docgen::escape::xml;
 use serde_json::{Value, json};

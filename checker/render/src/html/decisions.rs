@@ -1,7 +1,7 @@
 //! The declaration as tables: each command's outcomes, and the facts proved for each state.
 
-use crate::report::Report;
-use crate::report::html::markup::{HtmlTable, code, codes, plain, prose, text};
+use crate::html::markup::{HtmlTable, code, codes, plain, prose, text};
+use selvedge_report::report::Report;
 use selvedge_spec::ir::{Command, Effect, Entity, EntityId, Outcome, OutcomeId};
 use selvedge_spec::print::Printer;
 use std::fmt::Write as _;

@@ -1,7 +1,7 @@
 //! Tables of illegal pairs: commands and moves by state, and states by next state.
 
-use crate::report::Report;
-use crate::report::html::markup::{HtmlTable, code, text};
+use crate::html::markup::{HtmlTable, code, text};
+use selvedge_report::report::Report;
 use selvedge_spec::ir::{Entity, EntityId, System};
 
 /// Three tables for each entity.

@@ -1,7 +1,7 @@
 //! The lifecycle diagram of each entity.
 
-use crate::report::Report;
-use crate::report::html::markup::text;
+use crate::html::markup::text;
+use selvedge_report::report::Report;
 use selvedge_spec::docgen::{AnyState, Diagram, DiagramMarks};
 use selvedge_spec::ir::EntityId;
 use std::fmt::Write as _;

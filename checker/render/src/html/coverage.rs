@@ -1,7 +1,7 @@
 //! Coverage tables. Every cell states its status in words; colour only repeats it.
 
-use crate::report::html::markup::{HtmlTable, code, text};
-use crate::report::{CellReport, CellStatus, Report};
+use crate::html::markup::{HtmlTable, code, text};
+use selvedge_report::report::{CellReport, CellStatus, Report};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
 use std::fmt::Write as _;
 

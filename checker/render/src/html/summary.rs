@@ -1,9 +1,9 @@
 //! The verdict of a system, the size of its state space and the factors of that size.
 
-use crate::numbers::{grouped, plural};
-use crate::report::html::markup::{HtmlTable, code, number, plain, prose, sign, text, verdict};
-use crate::report::{Report, Share};
-use crate::verdict::Verdict;
+use crate::html::markup::{HtmlTable, code, number, plain, prose, sign, text, verdict};
+use selvedge_report::numbers::{grouped, plural};
+use selvedge_report::report::{Report, Share};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::{self, CommandFactors};
 use std::fmt::Write as _;
 

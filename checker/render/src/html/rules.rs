@@ -1,12 +1,11 @@
 //! The table of rules.
 
-use crate::report::grounds::NumberedGrounds;
-use crate::report::html::markup::{HtmlTable, code, number, plain, prose, text, verdict};
-use crate::report::html::written_rule::as_written;
-use crate::report::phrases::on_one_line;
-use crate::report::scope::INVARIANTS;
-use crate::report::{Report, RuleReport};
-use crate::rules::Kind;
+use crate::html::markup::{HtmlTable, code, number, plain, prose, text, verdict};
+use crate::html::written_rule::as_written;
+use selvedge_report::report::grounds::NumberedGrounds;
+use selvedge_report::report::phrases::on_one_line;
+use selvedge_report::report::{INVARIANTS, Report, RuleReport};
+use selvedge_report::rules::Kind;
 use selvedge_spec::print::Printer;
 
 /// The mark of a hazard that was found. Its verdict is *holds*, but a green tick would read as "no danger".

@@ -1,8 +1,8 @@
 //! The lanes of a sequence diagram, and their order.
 
-use crate::report::flights::Flight;
-use crate::report::flow::{RowName, StepSender};
-use crate::report::{ChangedRow, StepReport};
+use selvedge_report::report::flights::Flight;
+use selvedge_report::report::flow::{RowName, StepSender};
+use selvedge_report::report::{ChangedRow, StepReport};
 
 /// A vertical line of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! The formats of a report. The command line and its help are derived from this list.
 
-use crate::report::{Report, Style, github, html, json, junit, markdown, sarif, text};
-use crate::verdict::Verdict;
+use crate::{github, html, json, junit, markdown, sarif};
+use selvedge_report::report::{Report, Style, text};
+use selvedge_report::verdict::Verdict;
 use selvedge_spec::spelling::nearest;
 
 /// The format of a report.
@@ -72,7 +73,7 @@ impl Format {
 
 #[cfg(test)]
 mod tests {
-    use crate::report::format::*;
+    use crate::format::*;
 
     #[test]
     fn the_error_for_an_unknown_format_suggests_the_nearest() {
