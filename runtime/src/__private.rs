@@ -24,6 +24,7 @@ pub use crate::{
 pub use allocating::*;
 pub use integer::Integer;
 pub use machine::{DefaultHolder, Events, assert_fits, earliest, events, u64_fits, usize_fits};
+pub use selvedge_arithmetic::fnv1a;
 pub use selvedge_macros::lifecycle_impl;
 
 use crate::hold::Hold;

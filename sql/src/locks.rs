@@ -25,6 +25,7 @@
 use crate::backend::driver::Dialect;
 use crate::cell::canonical;
 use crate::filter::{Filter, reads_of, tested_column};
+use selvedge::__private::fnv1a;
 use selvedge::storage::{RowChange, Selection, StorageLayout};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -108,13 +109,11 @@ pub(crate) fn statement(calls: &[LockCall]) -> String {
     text
 }
 
-/// The number of the lock with this name (FNV-1a). Two names with one number only add conflicts: these can cost a wait
+/// The number of the lock with this name. Two names with one number only add conflicts: these can cost a wait
 /// or a deadlock, which the server ends, but they hide none.
 pub(crate) fn lock_number(name: &[&str]) -> i64 {
     let bytes = name.iter().flat_map(|part| part.bytes().chain([0]));
-    let hash =
-        bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
-    (hash >> 1).cast_signed()
+    (fnv1a(bytes) >> 1).cast_signed()
 }
 
 /// The locks of one command, over all its attempts.

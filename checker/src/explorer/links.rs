@@ -3,6 +3,7 @@
 //! A link such as `/w/FINGERPRINT/3.7` names a whole path, here the commands 3 and 7 of the bound.
 
 use super::session::WebSession;
+use selvedge::__private::fnv1a;
 use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::source;
@@ -86,14 +87,7 @@ pub(super) fn fingerprint(declaration: &Declaration, bound: &str) -> String {
     let bytes = words.flat_map(|word| word.bytes().chain([b' ']));
 
     // Nobody gains from two declarations with one fingerprint, so 48 bits of a weak hash are enough.
-    format!("{:012x}", fnv_1a(bytes) >> 16)
-}
-
-fn fnv_1a(bytes: impl Iterator<Item = u8>) -> u64 {
-    const OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
-    const PRIME: u64 = 0x0100_0000_01b3;
-
-    bytes.fold(OFFSET_BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(PRIME))
+    format!("{:012x}", fnv1a(bytes) >> 16)
 }
 
 /// A step as a link names it. The update of a view is written too, as `7p`, but `step_named` does not read it.

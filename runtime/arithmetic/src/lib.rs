@@ -1,8 +1,16 @@
-//! The operations of the language on integers.
+//! The operations of the language on integers, and the hash of stored values.
 //!
 //! The checker, the reader of logs and the SQL store all compute with [`Arithmetic::apply`]. The interpreter has an
 //! implementation of its own, and generated code uses Rust's operators, so that a check compares the three.
 #![no_std]
+
+/// The 64-bit FNV-1a hash. Cursors, locks, fingerprints and the names of SQL views depend on it, so it never changes.
+pub fn fnv1a(bytes: impl IntoIterator<Item = u8>) -> u64 {
+    const OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+    const PRIME: u64 = 0x0100_0000_01b3;
+
+    bytes.into_iter().fold(OFFSET_BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(PRIME))
+}
 
 /// An operation on two integers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]

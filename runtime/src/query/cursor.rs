@@ -5,6 +5,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use selvedge_arithmetic::fnv1a;
 use serde_json::Value;
 
 /// Writes a position, which is a JSON array. `context` identifies the view and its parameters.
@@ -22,9 +23,6 @@ pub(super) fn read(context: &str, cursor: &str) -> Option<Vec<Value>> {
     (*sum == checksum(context, position)).then(|| serde_json::from_slice(position).ok())?
 }
 
-/// FNV-1a.
 fn checksum(context: &str, position: &[u8]) -> [u8; 8] {
-    let bytes = context.as_bytes().iter().chain(position);
-    let step = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3);
-    bytes.fold(0xcbf2_9ce4_8422_2325, step).to_be_bytes()
+    fnv1a(context.bytes().chain(position.iter().copied())).to_be_bytes()
 }

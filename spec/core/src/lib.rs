@@ -14,3 +14,5 @@ pub mod proof_scope;
 pub mod sort;
 #[cfg(feature = "interpreter")]
 pub mod values;
+
+pub use selvedge_arithmetic::fnv1a;

@@ -5,6 +5,7 @@
 use super::{columns, moves, record_fields};
 use crate::ir::{Entity, EntityId, Expr, Fact, Field, Known, Limit, Presence, Slot, Step, System, Type, TypeKind};
 use crate::print::Printer;
+use selvedge_core::fnv1a;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Fingerprints are comparable only if their revisions are equal. Raise it whenever a declaration gets another
@@ -34,10 +35,9 @@ pub fn fingerprint(system: &System, id: EntityId) -> String {
     format!("{REVISION}-{:016x}", hash(parts.iter().map(String::as_str)))
 }
 
-/// The hash of some texts, which is the same in every release (FNV-1a).
+/// The hash of some texts, which is the same in every release.
 pub fn hash<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
-    let bytes = parts.into_iter().flat_map(|part| part.bytes().chain([0]));
-    bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
+    fnv1a(parts.into_iter().flat_map(|part| part.bytes().chain([0])))
 }
 
 /// The name of the SQL view that lists the timers of a command, if it has `due`.

@@ -26,11 +26,13 @@ struct TimerDelay {
 
 impl Report {
     /// Returns the method, followed by the assumptions.
+    #[must_use]
     pub fn method_with_assumptions(&self) -> String {
         self.assumptions().iter().fold(self.method.clone(), |text, assumption| format!("{text}; assumed: {assumption}"))
     }
 
     /// Returns the start of the clock, unless it is the usual one.
+    #[must_use]
     pub fn early_clock_start(&self) -> Option<i64> {
         Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
     }

@@ -57,6 +57,7 @@ impl Report {
     }
 
     /// Returns why the check is incomplete, and the names of the rules that it leaves open; `None` if nothing is open.
+    #[must_use]
     pub fn unfinished(&self) -> Option<(&str, Vec<&str>)> {
         let names = self.undecided();
         match self.incomplete.as_deref() {
@@ -67,6 +68,7 @@ impl Report {
     }
 
     /// Returns the finding for the claim that the search was complete.
+    #[must_use]
     pub fn exploration(&self) -> Finding {
         match &self.incomplete {
             // Without a bound, each rule has searches of its own, and its entry tells whether they were complete.

@@ -21,6 +21,7 @@ pub struct Flight<'a> {
 impl Flight<'_> {
     /// Finds the last step between the emission and `end` that changes the state of the origin or the target.
     /// Deliveries of the same event do not count.
+    #[must_use]
     pub fn overtaken_by(&self, path: &[StepReport], end: usize) -> Option<usize> {
         let SentMessage { event, origin, target, .. } = self.message;
         (self.sent + 1..end).rev().find(|index| {
@@ -32,6 +33,7 @@ impl Flight<'_> {
     }
 
     /// Returns true if the message was emitted before the step at this index, and its last delivery is still to come.
+    #[must_use]
     pub fn is_under_way_at(&self, index: usize) -> bool {
         self.sent < index && (!self.is_accepted || self.deliveries.iter().any(|step| *step >= index))
     }
@@ -43,6 +45,7 @@ impl Flight<'_> {
 }
 
 /// The messages of a path, in the order of their emission. Of equal messages, the oldest is taken to arrive first.
+#[must_use]
 pub fn flights(path: &[StepReport]) -> Vec<Flight<'_>> {
     let mut flights: Vec<Flight> = Vec::new();
     for (index, step) in path.iter().enumerate() {

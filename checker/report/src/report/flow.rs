@@ -65,6 +65,7 @@ pub struct SentMessage {
 impl StepFlow {
     /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as
     /// the user has declared it. `step` is `None` if the command is only issued.
+    #[must_use]
     pub fn of(system: &System, id: CommandId, input: &Input, declared: &Input, step: Option<&StepResult>) -> Self {
         let command = system.command(id);
         let sender = match &command.from {
@@ -126,6 +127,7 @@ impl RowName {
     }
 
     /// `Order 1`
+    #[must_use]
     pub fn text(&self) -> String {
         format!("{} {}", self.entity, self.key)
     }

@@ -34,6 +34,7 @@ impl NumberedGrounds {
     }
 
     /// Returns the heading of the column that [`NumberedGrounds::cite_in_cell`] fills.
+    #[must_use]
     pub fn column(report: &Report) -> &'static str {
         if report.unbounded.is_some() { "Scope" } else { "Worlds" }
     }
@@ -50,6 +51,7 @@ impl NumberedGrounds {
     }
 
     /// Lists the cited grounds with their numbers, and then the notes on the whole check.
+    #[must_use]
     pub fn into_lines(self, report: &Report) -> Vec<String> {
         let grounds = (0..self.0.len()).map(|index| self.line(index));
         grounds.chain(report.notes()).collect()

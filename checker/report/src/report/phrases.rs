@@ -6,6 +6,7 @@ use crate::rules::Kind;
 use crate::verdict::Verdict;
 
 /// The outcome of a step and the change of state: `running: Pending → Running by the move run`.
+#[must_use]
 pub fn step_result(step: &StepReport) -> String {
     // A step that addresses no row, such as a wait, has no states.
     if step.from.is_empty() {
@@ -19,6 +20,7 @@ pub fn step_result(step: &StepReport) -> String {
 }
 
 /// The value of a field before and after a step: `check: absent → {"exitCode":0}`.
+#[must_use]
 pub fn field_change(change: &Change) -> String {
     format!(
         "{}: {} → {}",
@@ -29,11 +31,13 @@ pub fn field_change(change: &Change) -> String {
 }
 
 /// The value, or `absent`.
+#[must_use]
 pub fn value_or_absent(value: Option<&str>) -> &str {
     value.unwrap_or("absent")
 }
 
 /// A step in two words: `RecordCheck running`, `late RecordCheck running`.
+#[must_use]
 pub fn short_step(step: &StepReport) -> String {
     if step.passes_ms.is_some() {
         return step.command.clone();
@@ -44,6 +48,7 @@ pub fn short_step(step: &StepReport) -> String {
 }
 
 /// A path as numbered lines of plain text.
+#[must_use]
 pub fn numbered_steps(path: &[StepReport]) -> String {
     let steps = path.iter().enumerate().map(|(index, step)| {
         let changes = step.all_changes().into_iter().map(|change| field_change(&change));
@@ -55,11 +60,13 @@ pub fn numbered_steps(path: &[StepReport]) -> String {
 }
 
 /// A text on one line.
+#[must_use]
 pub fn on_one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// The reason for a rule's verdict, in a sentence; empty if the rule holds.
+#[must_use]
 pub fn reason(report: &Report, rule: &RuleReport) -> String {
     if !rule.detail.is_empty() && rule.verdict != Verdict::Holds {
         return rule.detail.clone();
@@ -103,6 +110,7 @@ pub(super) fn describe_run(rule: &RuleReport) -> String {
 
 impl RuleReport {
     /// Returns true for a hazard to which a path was found.
+    #[must_use]
     pub fn is_found_hazard(&self) -> bool {
         self.kind == Kind::Hazard && self.verdict == Verdict::Holds
     }
@@ -115,6 +123,7 @@ impl Report {
     }
 
     /// Marks a count of worlds or steps as a lower bound if it is one.
+    #[must_use]
     pub fn qualified(&self, count: String) -> String {
         // A count of zero, such as `no world`, gets no "at least".
         if self.has_saturated_counts() && count.starts_with(|first: char| ('1'..='9').contains(&first)) {
@@ -126,6 +135,7 @@ impl Report {
 
     /// `227 worlds`, or `154 arrangements`: classes of worlds whose values are in the same order. A check without a
     /// bound visits those, unless the system has time, or a command that is `outside` or has `from` or `reads`.
+    #[must_use]
     pub fn worlds_text(&self) -> String {
         let system = &self.declaration.system;
         let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();
@@ -138,6 +148,7 @@ impl Report {
     }
 
     /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
+    #[must_use]
     pub fn unmet(&self) -> Vec<&RuleReport> {
         let is_unmet = |rule: &&RuleReport| matches!(rule.verdict, Verdict::Violated | Verdict::Vacuous);
         let mut rules: Vec<&RuleReport> = self.rules.iter().filter(is_unmet).collect();
@@ -146,6 +157,7 @@ impl Report {
     }
 
     /// The names of the rules that are neither proved nor refuted. They share one reason.
+    #[must_use]
     pub fn undecided(&self) -> Vec<&str> {
         let rules = self.rules.iter().filter(|rule| rule.verdict == Verdict::Incomplete);
         rules.map(|rule| rule.name.as_str()).collect()
@@ -153,6 +165,7 @@ impl Report {
 }
 
 /// The reason why rules are neither proved nor refuted.
+#[must_use]
 pub fn undecided_reason(report: &Report) -> String {
     match &report.incomplete {
         Some(limit) => format!("The search is incomplete: {limit}."),
@@ -161,6 +174,7 @@ pub fn undecided_reason(report: &Report) -> String {
 }
 
 /// Describes whether the search of a bound is complete, and the reason if it is not.
+#[must_use]
 pub fn complete(report: &Report) -> String {
     match &report.incomplete {
         None => "complete within the bound".to_owned(),
@@ -169,6 +183,7 @@ pub fn complete(report: &Report) -> String {
 }
 
 /// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
+#[must_use]
 pub fn sizes(report: &Report) -> String {
     if report.has_no_bound() {
         // Without a bound, `bound_says` is a summary of the proofs.

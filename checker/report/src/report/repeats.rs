@@ -82,6 +82,7 @@ fn folded_parts(path: &[StepReport]) -> Vec<FoldablePart<'_>> {
 }
 
 /// Folds a path, and leaves out its middle if nobody would read all that remains.
+#[must_use]
 pub fn abridged(path: &[StepReport]) -> Vec<PathPart<'_>> {
     let mut parts = folded_parts(path);
     if parts.len() > MAX_PARTS {

@@ -85,12 +85,14 @@ impl Report {
     }
 
     /// Returns true if the sizes and the coverage are not those of a bound.
+    #[must_use]
     pub fn has_no_bound(&self) -> bool {
         // A declared bound can be called `none` too, but its report counts the commands in `factors`.
         self.unbounded.is_some() && self.bound == "none" && self.factors.is_empty()
     }
 
     /// Lists the remarks on the whole check.
+    #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let mut notes = self.unbounded.as_ref().map(|unbounded| unbounded.notes.clone()).unwrap_or_default();
         if self.missing_solver().is_none() {
@@ -106,12 +108,14 @@ impl Report {
 
     /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in
     /// `reason`.
+    #[must_use]
     pub fn path_title(&self, rule: &str) -> &'static str {
         let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
         if has_origin { "Path" } else { "Shortest path" }
     }
 
     /// Returns the inferred invariants; none in a check within a bound.
+    #[must_use]
     pub fn invariants(&self) -> &[String] {
         self.unbounded.as_ref().map_or(&[], |unbounded| &unbounded.invariants)
     }

@@ -15,12 +15,14 @@ pub struct SourceLine<'a> {
 
 impl Report {
     /// The declaration of a reported rule; `None` for a built-in rule.
+    #[must_use]
     pub fn declared(&self, rule: &RuleReport) -> Option<&Rule> {
         let declared = |other: &&Rule| other.name.text == rule.name && rule.kind == other.kind.into();
         self.declaration.system.rules.iter().find(declared)
     }
 
     /// The line that declares a rule. A built-in rule is reported at the name of the system.
+    #[must_use]
     pub fn rule_line(&self, rule: &RuleReport) -> SourceLine<'_> {
         let system = &self.declaration.system;
         let at = self.declared(rule).map_or(system.name.at, |rule| rule.name.at);
@@ -30,6 +32,7 @@ impl Report {
 
     /// The line that decides a rule: the outcome of the last step on its path, or the rule itself if there is no path
     /// or the path is an infinite run.
+    #[must_use]
     pub fn deciding_line(&self, rule: &RuleReport) -> SourceLine<'_> {
         let last = match &rule.path {
             Some(path) if rule.loop_from.is_none() => path.last(),
@@ -39,6 +42,7 @@ impl Report {
     }
 
     /// The line that decides a step; `None` if no outcome answered.
+    #[must_use]
     pub fn step_line(&self, step: &StepReport) -> Option<SourceLine<'_>> {
         // `step.line` is a text such as `order.life:12`.
         let (_, line) = step.line.rsplit_once(':')?;
@@ -46,11 +50,13 @@ impl Report {
     }
 
     /// The words in place of the verdict on a rule that is not applicable.
+    #[must_use]
     pub fn not_applicable_word(&self, name: &str) -> &'static str {
         if self.is_left_out(name) { "left out" } else { "nothing to check" }
     }
 
     /// The reason why a rule is not applicable within this bound.
+    #[must_use]
     pub fn not_applicable_reason(&self, name: &str) -> String {
         if self.is_unselected(name) {
             return "`--rule` does not name it.".to_owned();

@@ -4,6 +4,7 @@ use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 
 /// Options that fill each line in turn, and break it only at spaces. They name every choice whose default depends on the
 /// features of `textwrap`, which another crate of the user may enable.
+#[must_use]
 pub fn at_spaces(width: usize) -> Options<'static> {
     Options::new(width)
         .word_separator(WordSeparator::AsciiSpace)

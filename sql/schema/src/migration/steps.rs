@@ -160,11 +160,8 @@ SELECT FROM selvedge_schema WHERE system = {system} FOR UPDATE;
 
 /// The number of the advisory lock that every command of the system shares before it reads the version.
 pub(super) fn system_lock(system: &System) -> u64 {
-    // The number that `selvedge-sql` gives this lock in every release (FNV-1a).
-    let bytes = ["system", system.name.as_str()].into_iter().flat_map(|part| part.bytes().chain([0]));
-    let hash =
-        bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3));
-    hash >> 1
+    // The number that `selvedge-sql` gives this lock.
+    storage::hash(["system", system.name.as_str()]) >> 1
 }
 
 pub(super) fn refuse_version(system: &System) -> String {
