@@ -138,10 +138,14 @@ selvedge::lifecycle! {
 
         /// Applies a generation of the spec: creates the LoomAgent, or sends it back to Pending.
         command ApplyLoomAgent(name: ResourceName, generation: Int) on LoomAgent[name] {
-            created     when absent                                       => create, set { observed_generation = input.generation }, emit LoomAgentApplied;
+            created     when absent                        => create, set { observed_generation = input.generation }, emit LoomAgentApplied;
             stale       when self.observed_generation > input.generation  => reject StaleGeneration;
             unchanged   when self.observed_generation == input.generation => keep;
-            respecified otherwise                                         => move respecify, set { observed_generation = input.generation }, clear { check, deployment, variant, run, last_run }, emit LoomAgentApplied;
+            respecified otherwise
+                => move respecify,
+                    set { observed_generation = input.generation },
+                    clear { check, deployment, variant, run, last_run },
+                    emit LoomAgentApplied;
         }
 
         /// Deletes the LoomAgent; no view shows it afterwards.
@@ -161,18 +165,20 @@ selvedge::lifecycle! {
             unknown      when absent                                       => reject LoomAgentNotFound;
             stale        when self.observed_generation != input.generation => reject StaleGeneration;
             out_of_order when elsewhere                                    => reject LoomAgentStateConflict;
-            running      when input.exit_code == 0                         => move run, set { check = { exit_code, message }, variant }, emit LoomAgentRunning;
-            refused      otherwise                                         => move refuse, set { check = { exit_code, message }, variant }, emit LoomAgentRefused;
+            running      when input.exit_code == 0      => move run, set { check = { exit_code, message }, variant }, emit LoomAgentRunning;
+            refused      otherwise                   => move refuse, set { check = { exit_code, message }, variant }, emit LoomAgentRefused;
         }
 
         /// Reports the availability of the child Deployment.
         command ObserveDeployment(name: ResourceName, availability: DeploymentAvailability) on LoomAgent[name] {
-            unknown        when absent                                            => reject LoomAgentNotFound;
-            degraded       when in {Running} && input.availability == Unavailable => move degrade, set { deployment = { availability } }, emit LoomAgentDegraded;
-            still_running  when in {Running}                                      => move observe_running, set { deployment = { availability } }, emit LoomAgentObserved;
-            recovered      when in {Degraded} && input.availability == Available  => move recover, set { deployment = { availability } }, emit LoomAgentRecovered;
-            still_degraded when in {Degraded}                                     => move observe_degraded, set { deployment = { availability } }, emit LoomAgentObserved;
-            no_deployment  otherwise                                              => reject LoomAgentStateConflict;
+            unknown        when absent        => reject LoomAgentNotFound;
+            degraded       when in {Running} && input.availability == Unavailable
+                => move degrade, set { deployment = { availability } }, emit LoomAgentDegraded;
+            still_running  when in {Running}  => move observe_running, set { deployment = { availability } }, emit LoomAgentObserved;
+            recovered      when in {Degraded} && input.availability == Available
+                => move recover, set { deployment = { availability } }, emit LoomAgentRecovered;
+            still_degraded when in {Degraded} => move observe_degraded, set { deployment = { availability } }, emit LoomAgentObserved;
+            no_deployment  otherwise          => reject LoomAgentStateConflict;
         }
 
         /// Reports the phase of the child Job's run and, if it has ended, its result.
@@ -183,12 +189,14 @@ selvedge::lifecycle! {
             finished_at: Timestamp?,
             reason: String?
         ) on LoomAgent[name] {
-            unknown      when absent                                   => reject LoomAgentNotFound;
-            still_active when in {Running} && input.phase == Active    => move observe_running, emit LoomAgentRunObserved;
-            completed    when in {Running} && input.phase == Succeeded => move complete, set { run = { exit_code, finished_at, reason } }, emit LoomAgentCompleted;
-            failed       when in {Running} && input.phase == Failed    => move fail, set { run = { exit_code, finished_at, reason } }, emit LoomAgentFailed;
-            finished     when in {Completed, Failed}                   => keep;
-            no_run       otherwise                                     => reject LoomAgentStateConflict;
+            unknown      when absent                                => reject LoomAgentNotFound;
+            still_active when in {Running} && input.phase == Active => move observe_running, emit LoomAgentRunObserved;
+            completed    when in {Running} && input.phase == Succeeded
+                => move complete, set { run = { exit_code, finished_at, reason } }, emit LoomAgentCompleted;
+            failed       when in {Running} && input.phase == Failed
+                => move fail, set { run = { exit_code, finished_at, reason } }, emit LoomAgentFailed;
+            finished     when in {Completed, Failed}                => keep;
+            no_run       otherwise                                  => reject LoomAgentStateConflict;
         }
 
         /// Reports one run of a schedule; the LoomAgent keeps running.
@@ -199,11 +207,13 @@ selvedge::lifecycle! {
             finished_at: Timestamp?,
             reason: String?
         ) on LoomAgent[name] {
-            unknown            when absent                                   => reject LoomAgentNotFound;
-            last_run_succeeded when in {Running} && input.phase == Succeeded => move observe_running, set { last_run = { phase, exit_code, finished_at, reason } }, emit LoomAgentLastRunObserved;
-            last_run_failed    when in {Running} && input.phase == Failed    => move observe_running, set { last_run = { phase, exit_code, finished_at, reason } }, emit LoomAgentLastRunObserved;
-            run_active         when in {Running}                             => keep;
-            not_running        otherwise                                     => reject LoomAgentStateConflict;
+            unknown            when absent       => reject LoomAgentNotFound;
+            last_run_succeeded when in {Running} && input.phase == Succeeded
+                => move observe_running, set { last_run = { phase, exit_code, finished_at, reason } }, emit LoomAgentLastRunObserved;
+            last_run_failed    when in {Running} && input.phase == Failed
+                => move observe_running, set { last_run = { phase, exit_code, finished_at, reason } }, emit LoomAgentLastRunObserved;
+            run_active         when in {Running} => keep;
+            not_running        otherwise         => reject LoomAgentStateConflict;
         }
 
         /// Every LoomAgent, up to date as soon as a command returns.
