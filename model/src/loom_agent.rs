@@ -138,7 +138,8 @@ selvedge::lifecycle! {
 
         /// Applies a generation of the spec: creates the LoomAgent, or sends it back to Pending.
         command ApplyLoomAgent(name: ResourceName, generation: Int) on LoomAgent[name] {
-            created     when absent                        => create, set { observed_generation = input.generation }, emit LoomAgentApplied;
+            created     when absent
+                => create, set { observed_generation = input.generation }, emit LoomAgentApplied;
             stale       when self.observed_generation > input.generation  => reject StaleGeneration;
             unchanged   when self.observed_generation == input.generation => keep;
             respecified otherwise
@@ -165,8 +166,10 @@ selvedge::lifecycle! {
             unknown      when absent                                       => reject LoomAgentNotFound;
             stale        when self.observed_generation != input.generation => reject StaleGeneration;
             out_of_order when elsewhere                                    => reject LoomAgentStateConflict;
-            running      when input.exit_code == 0      => move run, set { check = { exit_code, message }, variant }, emit LoomAgentRunning;
-            refused      otherwise                   => move refuse, set { check = { exit_code, message }, variant }, emit LoomAgentRefused;
+            running      when input.exit_code == 0
+                => move run, set { check = { exit_code, message }, variant }, emit LoomAgentRunning;
+            refused      otherwise
+                => move refuse, set { check = { exit_code, message }, variant }, emit LoomAgentRefused;
         }
 
         /// Reports the availability of the child Deployment.

@@ -280,7 +280,8 @@ selvedge::lifecycle! {
                     m in {Accepted, InForce} && m.worker == input.worker
                     && (all p in Provision: p.version != input.version || p.need != m.need)
                 => reject DependencyConflict { uid = input.share };
-            proposed   otherwise                                          => create, set { worker, deployment, operation, version, weight };
+            proposed   otherwise
+                => create, set { worker, deployment, operation, version, weight };
         }
         command WithdrawShare(share: Uid) on Share[share] by client {
             unknown   when absent                                           => reject NotFound { uid = input.share };
@@ -323,11 +324,14 @@ selvedge::lifecycle! {
             replayed  when present && Operation[input.operation] is some
                     && Operation[input.operation].request == input.request => keep;
             conflict  when Operation[input.operation] is some                                        => reject IdempotencyConflict;
-            unknown   when absent                                                             => reject NotFound { uid = input.deployment };
+            unknown   when absent
+                => reject NotFound { uid = input.deployment };
             gone      when in Gone                                                                   => reject Gone;
-            busy      when in {Waiting, Changing, Closing}                                => reject ResourceBusy { uid = input.deployment };
+            busy      when in {Waiting, Changing, Closing}
+                => reject ResourceBusy { uid = input.deployment };
             stale     when count(o in Operation: o.deployment == input.deployment) != input.expected => reject GenerationConflict;
-            moved     when self.worker != input.worker                                     => reject InvalidSpec { uid = input.deployment };
+            moved     when self.worker != input.worker
+                => reject InvalidSpec { uid = input.deployment };
             not_whole when sum(s.weight for s in Share: s.operation == input.operation && s.deployment == input.deployment && s.worker == input.worker) != 10000
                     || (some s in Share: s.operation == input.operation && (s.deployment != input.deployment || s.worker != input.worker))
                 => reject InvalidSpec { uid = input.deployment };
@@ -347,9 +351,11 @@ selvedge::lifecycle! {
             replayed when present && Operation[input.operation] is some
                     && Operation[input.operation].request == input.request => keep;
             conflict when Operation[input.operation] is some                                        => reject IdempotencyConflict;
-            unknown  when absent                                                              => reject NotFound { uid = input.deployment };
+            unknown  when absent
+                => reject NotFound { uid = input.deployment };
             gone     when in Gone                                                                   => reject Gone;
-            busy     when in {Waiting, Changing, Closing}                                 => reject ResourceBusy { uid = input.deployment };
+            busy     when in {Waiting, Changing, Closing}
+                => reject ResourceBusy { uid = input.deployment };
             stale    when count(o in Operation: o.deployment == input.deployment) != input.expected => reject GenerationConflict;
             accepted otherwise
                 => move close,
@@ -427,7 +433,8 @@ selvedge::lifecycle! {
         }
         /// The backend confirms that the Operation is complete. This step replaces the whole allocation (WD-48).
         command ConfirmOperation(operation: Uid) on Operation[operation] by backend {
-            unknown   when absent                                                              => reject NotFound { uid = input.operation };
+            unknown   when absent
+                => reject NotFound { uid = input.operation };
             early     when !(in {Running, Reconciling}) || self.effect != Unknown || Deployment[self.deployment] is none
                     || Deployment[self.deployment] in {Active, Failed, Gone}
                 => keep;

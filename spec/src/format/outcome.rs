@@ -36,7 +36,7 @@ impl Alignment {
             statements.iter().filter_map(|statement| OutcomeParts::split(statement.body)).collect();
         let name = outcomes.iter().map(|outcome| width(&outcome.name)).max().unwrap_or_default();
         let mut columns = Self { indent, name, guard: 0 };
-        let rows = outcomes.iter().filter(|outcome| columns.is_row(outcome));
+        let rows = outcomes.iter().filter(|outcome| columns.fits_in_row(outcome, 0));
         let short = rows.map(|outcome| width(&outcome.guard_text)).filter(|guard| columns.takes(*guard));
         columns.guard = short.max().unwrap_or_default();
         columns
@@ -45,7 +45,7 @@ impl Alignment {
     /// Formats an outcome with aligned columns. Returns `None` for other statements.
     pub(super) fn outcome(&self, nodes: &[SyntaxNode]) -> Option<String> {
         let outcome = OutcomeParts::split(nodes)?;
-        let is_row = self.is_row(&outcome);
+        let is_row = self.fits_in_row(&outcome, self.guard);
         let guard = if self.takes(width(&outcome.guard_text)) {
             outcome.guard_text
         } else {
@@ -53,8 +53,7 @@ impl Alignment {
         };
         let name = format!("{:name$}", outcome.name, name = self.name);
         if is_row {
-            let room = LONGEST.saturating_sub(self.indent + self.name + 2 + width(&outcome.effects_text));
-            let column = self.guard.min(room);
+            let column = self.guard;
             return Some(format!("{name} {guard:column$} {}", outcome.effects_text));
         }
         let mut out = format!("{name} {guard}");
@@ -64,9 +63,9 @@ impl Alignment {
         Some(out)
     }
 
-    /// Returns true if the effects stay on the line on which the guard ends.
-    fn is_row(&self, outcome: &OutcomeParts) -> bool {
-        let guard = width(&outcome.guard_text);
+    /// Returns true if the effects fit on the line of the guard, once that is padded to this width.
+    fn fits_in_row(&self, outcome: &OutcomeParts, padded: usize) -> bool {
+        let guard = width(&outcome.guard_text).max(padded);
         let effects = width(&outcome.effects_text);
         self.indent + self.name + 1 + guard + 1 + effects <= LONGEST
     }

@@ -11,7 +11,7 @@ newtype  Id ( String ) ;
 
 
 enum Tone{Low,High}
-record Part{name:String as"n",sizes:List<List<Int>>?,when:Timestamp?}
+record Part{name:String as "n",sizes:List<List<Int>>?,when:Timestamp?}
 record Wide{first_of_all:String,second_of_all:String,third_of_all:String,fourth_of_all:String,fifth_of_all:String}
 record Told{
  /// What.

@@ -50,8 +50,8 @@ use std::fmt;
 /// [`Options::bound`] limits all rules to one bound, and [`Options::unbounded`] skips the bounds that no rule names.
 ///
 /// ```
-/// use selvedge_engine::check::{CheckPlan, Options};
-/// use selvedge_engine::{declaration::Declaration, verdict::Verdict};
+/// use selvedge_engine::declaration::Declaration;
+/// use selvedge_engine::{CheckPlan, Options, Verdict};
 ///
 /// let text = "context hall {
 ///     entity Guest { key id: Int; states initial final Here; }
