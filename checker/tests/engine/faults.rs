@@ -119,7 +119,7 @@ const EFFECTS: &[Change] = &[
     ),
     (
         &[(
-            "=> move respecify, set { observed_generation = input.generation }",
+            "=> move respecify,\n set { observed_generation = input.generation }",
             "=> move respecify, set { observed_generation = 1 }",
         )],
         "effects_as_declared",

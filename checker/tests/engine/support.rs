@@ -38,7 +38,7 @@ pub(crate) fn door_with(rules: &str) -> Declaration {
     declared(&DOOR.replace(MORE, rules))
 }
 
-/// Changes one part of a text, which must occur exactly once. The number of spaces between words does not matter.
+/// Changes one part of a text, which must occur exactly once. The spaces between words and before `=>` do not matter.
 #[track_caller]
 pub(crate) fn changed(text: &str, from: &str, to: &str) -> String {
     let (text, from) = (squeezed(text), squeezed(from));
@@ -46,13 +46,13 @@ pub(crate) fn changed(text: &str, from: &str, to: &str) -> String {
     text.replace(&from, to)
 }
 
-/// The text with single spaces.
+/// The text with single spaces, and with each `=>` on the line of its guard.
 fn squeezed(text: &str) -> String {
     let mut squeezed = text.to_owned();
     while squeezed.contains("  ") {
         squeezed = squeezed.replace("  ", " ");
     }
-    squeezed
+    squeezed.replace("\n =>", " =>")
 }
 
 /// The declaration of `LoomAgent`, parsed from a changed text.

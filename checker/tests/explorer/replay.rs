@@ -175,7 +175,7 @@ fn an_outdated_file_is_compared_step_by_step() {
     let scratch = Scratch::new("explorer");
     let report = report(&scratch, "stale.json");
     let source = include_str!("../../../model/src/loom_agent.rs");
-    let changed = source.replace("running      when input.exit_code == 0 ", "running      when input.exit_code == 1 ");
+    let changed = source.replace("when input.exit_code == 0", "when input.exit_code == 1");
     assert_ne!(source, changed);
     let changed = scratch.file("changed.rs", &changed);
     let against = ["replay", &report, "--rule", "job_of_a_server", "--against", &changed];
@@ -232,7 +232,8 @@ fn no_test_is_written_for_an_impossible_or_different_path() {
     let written = scratch.path("undriven.rs");
     let promote = ["replay", &report, "--rule", "job_of_a_server", "--promote", &written, "--against"];
     ends(&[&promote[..], &["model/src/loom_agent.rs"]].concat(), 2, "no code generated from this declaration");
-    let changed = include_str!("../../../model/src/loom_agent.rs").replace("== 0   ", "== 1   ");
+    let changed = include_str!("../../../model/src/loom_agent.rs")
+        .replace("when input.exit_code == 0", "when input.exit_code == 1");
     let changed = scratch.file("undriven_declaration.rs", &changed);
     ends(&[&promote[..], &[&changed]].concat(), 1, "no test is written");
     ends(&["replay", &report, "--rule", "job_of_a_server", "--promote", "Job.rs"], 2, "snake case");
