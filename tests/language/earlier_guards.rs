@@ -1,6 +1,6 @@
 //! Text that the guards before it make valid.
 
-use selvedge_spec::{Analysis, Code, examine, source};
+use selvedge_spec::{Analysis, examine, source};
 
 /// Examines a context whose command `Go` has these outcomes first.
 fn examined(outcomes: &str) -> Analysis {
@@ -49,11 +49,4 @@ fn the_analysis_uses_just_the_guards_that_suffice() {
         assert_eq!(examined(&outcomes.replace('#', enough)).diagnostics, []);
         assert_eq!(examined(&outcomes.replace('#', too_little)).diagnostics.len(), 1, "{outcomes}");
     }
-}
-
-#[test]
-fn a_sum_of_values_that_are_not_negative_is_not_negative() {
-    let below = |limit| examined(&format!("low when sum(b.total for b in Bill) < {limit} => keep;")).diagnostics;
-    assert_eq!(below(1), []);
-    assert_eq!(below(0).iter().map(|it| it.code).collect::<Vec<_>>(), [Code::OutcomeShadowed]);
 }

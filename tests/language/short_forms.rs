@@ -174,10 +174,9 @@ fn a_sum_has_the_sign_of_its_values() {
         set { ^count = Count(min(sum(b.signed for i in Item: i.id == self.id), 9)) } }";
     assert_refused(&text(outer), Code::OutOfRange);
 
-    // Earlier releases demanded such outcomes.
-    for limit in ["0", "-9223372036854775808"] {
-        valid(&text(&format!("it when sum(b.count for b in Bin: b.item == self.id) - 1 < {limit} => keep")));
-    }
+    let below = |limit: &str| format!("it when sum(b.count for b in Bin: b.item == self.id) - 1 < {limit} => keep");
+    valid(&text(&below("0")));
+    assert_refused(&text(&format!("^{}", below("-9223372036854775808"))), Code::OutcomeShadowed);
 }
 
 #[test]

@@ -88,11 +88,13 @@ context a.shop @ "1" {
     error No { id: Id }
     command Pay(id: Id, note: String?) on Order[id] {
         // first
-        unknown when absent                                                   => reject No; // gone
-        paid    when in {New} && (input.note is none || !(self.note is some)) => move pay, set { note, kind = A }, emit Sold { id = input.id };
+        unknown when absent => reject No; // gone
+        paid    when in {New} && (input.note is none || !(self.note is some))
+            => move pay, set { note, kind = A }, emit Sold { id = input.id };
         long    when self.note is some && self.note == "a very long note indeed" && input.note is some
-                && input.note != "another very long note" => keep;
-        kept    otherwise                                                     => keep;
+                && input.note != "another very long note"
+            => keep;
+        kept    otherwise   => keep;
     }
     command Wide(
         id: Id,
