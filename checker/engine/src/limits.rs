@@ -78,7 +78,7 @@ pub enum Stop {
     Numbers,
     /// [`Watch::interrupt`](crate::progress::Watch::interrupt), Ctrl-C or SIGTERM asked the search to end.
     Interrupted,
-    /// Zones left something undecided: see [`ZoneSummary`](crate::search::ZoneSummary).
+    /// Zones left something undecided: see `ZoneSummary`.
     Undecided,
     /// A rule is violated, and [`Limits::fail_fast`] is set.
     Violation,

@@ -28,7 +28,7 @@ use std::sync::Arc;
 /// [`Subject::restore`](crate::subject::Subject::restore).
 pub(crate) type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 
-/// The [`MakeSubject`] for a check without generated code.
+/// The `MakeSubject` for a check without generated code.
 ///
 /// # Errors
 /// Never, but other such functions can fail.
