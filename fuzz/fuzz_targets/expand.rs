@@ -19,7 +19,7 @@ fuzz_target!(init: write_declarations(), |data: &[u8]| -> Corpus {
     let Some(tokens) = std::str::from_utf8(data).ok().and_then(|text| source::tokens(text).ok()) else {
         return Corpus::Reject;
     };
-    let expanded = inline::expand_inline(tokens, &expand::Runtime { path: quote!(::selvedge), has_allocator: true });
+    let expanded = inline::expand_inline(tokens, &expand::Runtime { path: quote!(::selvedge), greatest_feature: Some(expand::Feature::Store) });
     if let Err(error) = syn::parse2::<syn::File>(expanded.clone()) {
         panic!("the expansion is no Rust: {error}\n{expanded}");
     }

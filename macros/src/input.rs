@@ -1,6 +1,6 @@
 //! The input of the macro: the path to the runtime crate, and the declaration or the name of its file.
 
-use crate::expand::Runtime;
+use crate::expand::{Feature, Runtime};
 use proc_macro2::{Delimiter, Literal, Span, TokenStream, TokenTree};
 
 /// The macro's input.
@@ -18,15 +18,13 @@ pub(crate) enum Source {
 }
 
 impl Input {
-    /// Parses `[path to the runtime crate] declaration`. `selvedge::lifecycle!` adds the brackets, and perhaps
-    /// `no_alloc` before them.
-    pub(crate) fn parse(tokens: TokenStream) -> Result<Self, (Span, &'static str)> {
-        let mut tokens = tokens.into_iter().peekable();
-        let has_allocator = tokens.next_if(|it| matches!(it, TokenTree::Ident(word) if word == "no_alloc")).is_none();
+    /// Parses `[path to the runtime crate] declaration`. `selvedge::lifecycle!` adds the brackets.
+    pub(crate) fn parse(tokens: TokenStream, greatest_feature: Option<Feature>) -> Result<Self, (Span, &'static str)> {
+        let mut tokens = tokens.into_iter();
         match tokens.next() {
             Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Bracket => {
                 let rest: TokenStream = tokens.collect();
-                Ok(Self { runtime: Runtime { path: group.stream(), has_allocator }, source: parse_source(rest)? })
+                Ok(Self { runtime: Runtime { path: group.stream(), greatest_feature }, source: parse_source(rest)? })
             }
             _ => Err((Span::call_site(), "call `selvedge::lifecycle!`, which names the runtime crate for this macro")),
         }

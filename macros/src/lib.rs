@@ -1,6 +1,7 @@
 //! The procedural macro behind `selvedge::lifecycle!`: it reads a declaration, checks it, and expands it to Rust.
 //!
 //! Call the macro through the crate `selvedge`, which provides what the expansion refers to and has the examples.
+//! That crate picks the entry point for its features.
 //!
 //! | module | job |
 //! |---|---|
@@ -13,19 +14,45 @@ mod file;
 mod inline;
 mod input;
 
+use expand::Feature;
 use input::{Input, Source};
-use proc_macro2::TokenStream;
+use proc_macro::TokenStream;
 
-/// Expands a declaration. Only `selvedge::lifecycle!` calls this.
+/// Expands a declaration for a runtime without features.
 #[proc_macro]
-pub fn lifecycle_impl(tokens: proc_macro::TokenStream) -> proc_macro::TokenStream {
-    expand_lifecycle(tokens.into()).into()
+pub fn lifecycle_without_features(tokens: TokenStream) -> TokenStream {
+    expand_lifecycle(tokens, None)
 }
 
-fn expand_lifecycle(tokens: TokenStream) -> TokenStream {
-    match Input::parse(tokens) {
+/// Expands a declaration for a runtime with the feature `alloc`.
+#[proc_macro]
+pub fn lifecycle_with_alloc(tokens: TokenStream) -> TokenStream {
+    expand_lifecycle(tokens, Some(Feature::Alloc))
+}
+
+/// Expands a declaration for a runtime with the feature `serde`.
+#[proc_macro]
+pub fn lifecycle_with_serde(tokens: TokenStream) -> TokenStream {
+    expand_lifecycle(tokens, Some(Feature::Serde))
+}
+
+/// Expands a declaration for a runtime with the feature `json`.
+#[proc_macro]
+pub fn lifecycle_with_json(tokens: TokenStream) -> TokenStream {
+    expand_lifecycle(tokens, Some(Feature::Json))
+}
+
+/// Expands a declaration for a runtime with the feature `store`.
+#[proc_macro]
+pub fn lifecycle_with_store(tokens: TokenStream) -> TokenStream {
+    expand_lifecycle(tokens, Some(Feature::Store))
+}
+
+fn expand_lifecycle(tokens: TokenStream, greatest_feature: Option<Feature>) -> TokenStream {
+    let expansion = match Input::parse(tokens.into(), greatest_feature) {
         Ok(Input { runtime, source: Source::Inline(declaration) }) => inline::expand_inline(declaration, &runtime),
         Ok(Input { runtime, source: Source::File(name) }) => file::expand_file(&name, &runtime),
         Err((span, message)) => expand::compile_error(span, message),
-    }
+    };
+    expansion.into()
 }

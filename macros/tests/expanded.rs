@@ -182,6 +182,9 @@ fn of_file(system: &str) -> syn::File {
 }
 
 fn expansion(declaration: TokenStream) -> syn::File {
-    let tokens = inline::expand_inline(declaration, &expand::Runtime { path: quote!(::selvedge), has_allocator: true });
+    let tokens = inline::expand_inline(
+        declaration,
+        &expand::Runtime { path: quote!(::selvedge), greatest_feature: Some(expand::Feature::Store) },
+    );
     syn::parse2(tokens).expect("the expansion is a file of items")
 }

@@ -4,7 +4,7 @@
 //! #[inline] pub fn weight(&self) -> ::core::primitive::i64 { self.weight }      becomes      pub fn weight(&self) -> i64 {}
 //! ```
 
-use crate::expand::Runtime;
+use crate::expand::{Feature, Runtime};
 use crate::inline::expand_inline;
 use quote::quote;
 use selvedge_spec::{Diagnostic, examine, source};
@@ -27,7 +27,8 @@ pub(crate) fn public_items(text: &str) -> Result<String, String> {
         return Err(format!("In line {line}, {error}"));
     }
     let declaration = source::tokens(text).map_err(|error| error.message)?;
-    let expansion = expand_inline(declaration, &Runtime { path: quote!(::selvedge), has_allocator: true });
+    let expansion =
+        expand_inline(declaration, &Runtime { path: quote!(::selvedge), greatest_feature: Some(Feature::Store) });
     let mut file: syn::File = syn::parse2(expansion).map_err(|error| error.to_string())?;
 
     let mut items = shown_items(std::mem::take(&mut file.items));

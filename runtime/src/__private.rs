@@ -1,17 +1,21 @@
 //! The items that generated code and the other crates of Selvedge use. They can change in any release.
 
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "alloc")]
 mod allocating;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "alloc")]
 pub mod elements;
 mod integer;
 mod machine;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "json")]
 pub mod rust_value;
+#[cfg(feature = "serde")]
+mod serializing;
+#[cfg(feature = "store")]
+mod storing;
 pub mod time;
 pub mod typed;
 
-pub use crate::hold::KeyChecked;
+pub use crate::hold::{KeyChecked, Unboxed};
 pub use crate::{
     __selvedge_any_state as any_state, __selvedge_carrier as carrier, __selvedge_illegal as illegal,
     __selvedge_limited_text as limited_text, __selvedge_newtype as newtype, __selvedge_outcomes as outcomes,
@@ -20,12 +24,25 @@ pub use crate::{
     __selvedge_rust_type as rust_type, __selvedge_store_only as store_only, __selvedge_tagged_enum as tagged_enum,
     __selvedge_typed_row as typed_row, __selvedge_unit_enum as unit_enum,
 };
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "alloc")]
 pub use allocating::*;
 pub use integer::Integer;
 pub use machine::{DefaultHolder, Events, assert_fits, earliest, events, u64_fits, usize_fits};
 pub use selvedge_arithmetic::fnv1a;
-pub use selvedge_macros::lifecycle_impl;
+#[cfg(feature = "serde")]
+pub use serializing::*;
+#[cfg(feature = "store")]
+pub use storing::*;
+
+// The macro is compiled once for the host, while this crate can have other features for the target than for a build
+// script. So each build of this crate picks the entry point that expands to what it has.
+core::cfg_select! {
+    feature = "store" => { pub use selvedge_macros::lifecycle_with_store as lifecycle_impl; }
+    feature = "json" => { pub use selvedge_macros::lifecycle_with_json as lifecycle_impl; }
+    feature = "serde" => { pub use selvedge_macros::lifecycle_with_serde as lifecycle_impl; }
+    feature = "alloc" => { pub use selvedge_macros::lifecycle_with_alloc as lifecycle_impl; }
+    _ => { pub use selvedge_macros::lifecycle_without_features as lifecycle_impl; }
+}
 
 use crate::hold::Hold;
 use crate::{Timestamp, Unmet};

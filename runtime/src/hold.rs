@@ -1,10 +1,13 @@
 //! The ways in which a typed row holds its stored row: in a box, borrowed from a store, or next to a carried value.
 //!
-//! The box is the default, because a transition may copy a row that is held by value.
+//! The box is the default, because a transition may copy a row that is held by value. Without an allocator, `Unboxed`
+//! takes its place.
 
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub(crate) mod owned;
 
+#[cfg(feature = "alloc")]
+use alloc::boxed::Box;
 use core::fmt;
 use core::ops::{Deref, DerefMut};
 
@@ -20,6 +23,9 @@ pub trait Hold<Row>: DerefMut<Target = Row> + sealed::Hold<Row> {
 }
 
 impl<Row> Hold<Row> for &mut Row {}
+
+#[cfg(feature = "alloc")]
+impl<Row> Hold<Row> for Box<Row> {}
 
 /// A row without a box, and a value of the program that moves with it through every transition.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -51,6 +57,36 @@ impl<Row, T> DerefMut for With<Row, T> {
 
 impl<Row, T> Hold<Row> for With<Row, T> {}
 
+/// The default holder without an allocator.
+///
+/// It is not `With<Row, ()>`, which programs can name: they would break when another crate turns on `alloc`.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub struct Unboxed<Row>(pub(crate) Row);
+
+/// Writes only the row, as a box does.
+impl<Row: fmt::Debug> fmt::Debug for Unboxed<Row> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+impl<Row> Deref for Unboxed<Row> {
+    type Target = Row;
+
+    fn deref(&self) -> &Row {
+        &self.0
+    }
+}
+
+impl<Row> DerefMut for Unboxed<Row> {
+    fn deref_mut(&mut self) -> &mut Row {
+        &mut self.0
+    }
+}
+
+impl<Row> Hold<Row> for Unboxed<Row> {}
+
 /// A row that the dispatcher looked up by the key in the command.
 #[doc(hidden)]
 #[derive(Debug)]
@@ -78,6 +114,9 @@ mod sealed {
     pub trait Hold<Row> {}
 
     impl<Row> Hold<Row> for &mut Row {}
+    #[cfg(feature = "alloc")]
+    impl<Row> Hold<Row> for super::Box<Row> {}
+    impl<Row> Hold<Row> for super::Unboxed<Row> {}
     impl<Row, T> Hold<Row> for super::With<Row, T> {}
     impl<Row, H: super::Hold<Row>> Hold<Row> for super::KeyChecked<H> {}
 }

@@ -67,7 +67,7 @@
 //! | item | purpose |
 //! |---|---|
 //! | [`Store`] | trait of all generated stores |
-#![cfg_attr(feature = "std", doc = "| [`Shared`] | a store for several threads |")]
+#![cfg_attr(all(feature = "std", feature = "store"), doc = "| [`Shared`] | a store for several threads |")]
 //! | [`Slot`] | access to a row without a look-up by key |
 //! | [`Rejected`], [`RefusedTransition`], [`OtherState`], [`NeedsStore`], [`Unmet`] | errors of typed methods, with the unchanged row |
 //! | [`Timestamp`], [`Duration`], [`Json`], [`OutOfRange`] | field types and their errors |
@@ -83,67 +83,68 @@
 //!
 //! | feature | effect |
 //! |---|---|
-//! | `std` (default) | adds `Shared`. Without it, the crate is `no_std` and needs `alloc` |
-//! | `jiff` | converts [`Timestamp`] from and to `jiff::Timestamp` |
+//! | `alloc` | texts, lists and sets |
+//! | `serde` | `alloc`, and `Serialize` and `Deserialize` for generated types |
+//! | `json` | `serde`, the functions of [`wire`], [`Json`], and fields of Rust types |
+//! | `store` (default) | `json`, and stores, which a `context`, a view and the checker need |
+//! | `std` (default) | `alloc`, `Timestamp::now`, and with `store` also `Shared` |
+//! | `jiff` | `alloc`, and conversions of [`Timestamp`] from and to `jiff::Timestamp` |
 //!
-//! With `--cfg selvedge_no_alloc` and no features, it needs no allocator, and only serves sealed machines of numbers.
+//! Without features, the crate is `no_std`, needs no allocator, and serves machines of numbers, enums and times.
 #![no_std]
 #![allow(clippy::needless_doctest_main, reason = "an expansion must be outside of functions")]
 
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "alloc")]
 extern crate alloc;
 #[cfg(feature = "std")]
 extern crate std;
 
-#[cfg(all(selvedge_no_alloc, any(feature = "std", feature = "jiff")))]
-compile_error!("`--cfg selvedge_no_alloc` allows no features: depend on `selvedge` with `default-features = false`");
-
 mod authorize;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 mod built_key;
 mod hold;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "json")]
 mod json;
 mod macros;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 mod operation;
 mod out_of_range;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub mod query;
 mod rejected;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 mod row_event;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 mod rows;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub mod serve;
-#[cfg(feature = "std")]
+#[cfg(all(feature = "std", feature = "store"))]
 mod shared;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub mod storage;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 mod store;
 mod time;
 mod timestamp;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "serde")]
 pub mod wire;
 mod wrong_length;
 
 pub use authorize::{ActorOf, Authorize, Forbidden};
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub use hold::owned::Owned;
 pub use hold::{Hold, With};
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "json")]
 pub use json::Json;
 pub use out_of_range::OutOfRange;
 pub use rejected::{NeedsStore, OtherState, RefusedTransition, Rejected, Unmet};
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub use row_event::RowEvent;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub use rows::Slot;
-#[cfg(feature = "std")]
+#[cfg(all(feature = "std", feature = "store"))]
 pub use shared::Shared;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 pub use store::Store;
 pub use time::{Duration, Timer};
 pub use timestamp::{NoTimestamp, Timestamp};
@@ -153,20 +154,10 @@ pub use wrong_length::WrongLength;
 ///
 /// The declaration is between the braces, or in a file whose name is relative to the root of the crate:
 /// `selvedge::lifecycle!(file = "src/agent.life")`.
-#[cfg(not(selvedge_no_alloc))]
 #[macro_export]
 macro_rules! lifecycle {
     ($($tokens:tt)*) => {
         $crate::__private::lifecycle_impl! { [$crate] $($tokens)* }
-    };
-}
-
-/// Expands a sealed machine of numbers, without a store and a wire format.
-#[cfg(selvedge_no_alloc)]
-#[macro_export]
-macro_rules! lifecycle {
-    ($($tokens:tt)*) => {
-        $crate::__private::lifecycle_impl! { no_alloc [$crate] $($tokens)* }
     };
 }
 

@@ -1,7 +1,8 @@
 //! An event with its row.
 
 use crate::wire::shape::Shapes;
-use crate::wire::{Decode, FieldSource, Record, StructEncoder};
+use crate::wire::struct_encoder::StructEncoder;
+use crate::wire::{Decode, FieldSource, Record};
 use serde_core::{Serialize, Serializer};
 
 /// An element of a reply's `more_events`. The type arguments are the generated `RowKey` and `Event`.

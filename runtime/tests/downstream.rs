@@ -63,7 +63,7 @@ pub(crate) fn expansion(package: &str) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-fn cargo(subcommand: &str) -> Command {
+pub(crate) fn cargo(subcommand: &str) -> Command {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let folder = root.join("tests/downstream");
     // The versions that this workspace has, so that nothing is downloaded.

@@ -1,6 +1,7 @@
 //! Tests that run the compiler on code that uses a declaration. The tests of code that compiles are in `tests/generated`.
 
 mod downstream;
+mod features;
 mod illegal;
 mod legal;
 mod ways;

@@ -34,7 +34,10 @@ fn served(drawn: &Drawn) -> String {
     let code = crate::expand::expand(
         &analysis.system.expect("it is valid"),
         &analysis.spans,
-        &crate::expand::Runtime { path: quote::quote!(selvedge), has_allocator: true },
+        &crate::expand::Runtime {
+            path: quote::quote!(selvedge),
+            greatest_feature: Some(crate::expand::Feature::Store),
+        },
     );
     body_after(code, "Served").expect("every store is served")
 }

@@ -4,10 +4,9 @@
 #[cfg(test)]
 extern crate std;
 
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "alloc")]
 pub mod parser;
 pub mod sensor;
-#[cfg(not(selvedge_no_alloc))]
 pub mod tcp;
 #[cfg(test)]
 mod tests;

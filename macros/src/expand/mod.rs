@@ -26,7 +26,7 @@ mod states;
 mod store;
 mod types;
 
-pub(crate) use scope::{Runtime, compile_error};
+pub(crate) use scope::{Feature, Runtime, compile_error};
 pub(crate) use skeleton::expand_skeleton;
 
 use commands::illegal_calls::{IllegalCalls, expand_accepts_traits, expand_calls_in_any_state};
@@ -45,7 +45,7 @@ use types::payloads;
 pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> TokenStream {
     let system = &*system.service();
     let scope = Scope::new(system, spans, runtime);
-    if let Some(error) = scope.missing_allocator() {
+    if let Some(error) = scope.missing_feature() {
         return error;
     }
 
@@ -54,7 +54,7 @@ pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> Token
     let single_row = system.commands.iter().filter(|command| !is_multi_row(command));
     let effects = single_row.map(|command| effects::expand_effects(command, &scope));
     let entities = (0..system.entities.len()).map(|index| expand_entity(EntityId(index), &scope));
-    let dispatching = if scope.has_allocator { expand_dispatching(&scope) } else { TokenStream::new() };
+    let dispatching = if scope.has(Feature::Store) { expand_dispatching(&scope) } else { TokenStream::new() };
     let range_tests = types::narrowed::expand_range_tests(&scope);
     let transition_error = machine::results::expand_error_enum(&scope);
     let (target_names, target_enums): (Vec<_>, Vec<_>) =
@@ -71,7 +71,7 @@ pub(crate) fn expand(system: &System, spans: &Spans, runtime: &Runtime) -> Token
     };
 
     let mut module = exports::Module::new(items);
-    if scope.has_allocator {
+    if scope.has(Feature::Store) {
         module.export(&scope.names.reply);
     }
     module.show_if_sealed(target_names);
@@ -125,7 +125,7 @@ fn expand_entity(id: EntityId, scope: &Scope<'_>) -> TokenStream {
         .expand_entity_module(entity, &quote!(#state_types #state_modules #accepts_traits #may_become #illegal_traits));
 
     let state_methods = typed_methods::expand_typed_methods(id, scope);
-    let reply_conversions = if scope.has_allocator { modules.expand_reply_conversions(scope) } else { quote!() };
+    let reply_conversions = if scope.has(Feature::Store) { modules.expand_reply_conversions(scope) } else { quote!() };
     let illegal_methods = illegal.expand_methods(scope);
     let methods_in_any_state = store::any_row::expand_methods(id, scope);
     let calls_in_any_state = expand_calls_in_any_state(id, scope);

@@ -20,6 +20,10 @@ pub(crate) fn expand_skeleton(system: &System, spans: &Spans, runtime: &Runtime)
     let duplicates = drop_duplicates(&mut system);
     let mut scope = Scope::new(&system, spans, runtime);
     scope.duplicates = duplicates;
+    if let Some(error) = scope.missing_feature() {
+        return error;
+    }
+
     let states = system.entities.iter().map(|entity| {
         let state_types = expand_state_types(entity, &scope);
         scope.expand_entity_module(entity, &state_types)

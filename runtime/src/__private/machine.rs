@@ -1,6 +1,7 @@
 //! The functions that the generated code of machines calls.
 
 use super::typed::with;
+use crate::hold::Unboxed;
 use crate::{Timestamp, With};
 
 /// The holder of a row that carries no value. That of a sealed machine is no box.
@@ -19,6 +20,16 @@ impl<Row> DefaultHolder<Row> for With<Row, ()> {
 
     fn release(self) -> Row {
         self.row
+    }
+}
+
+impl<Row> DefaultHolder<Row> for Unboxed<Row> {
+    fn hold(row: Row) -> Self {
+        Self(row)
+    }
+
+    fn release(self) -> Row {
+        self.0
     }
 }
 

@@ -4,7 +4,7 @@ pub use crate::time::{Clock, duration};
 
 use crate::Timestamp;
 use selvedge_instant::millis;
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 use {crate::Timer, alloc::vec::Vec};
 
 /// The reading of a clock, rounded down.
@@ -43,7 +43,7 @@ pub fn next(anchor: i128, period: i128, now: Timestamp) -> i128 {
 }
 
 /// Sorts timers by their instants. Equal ones keep their order.
-#[cfg(not(selvedge_no_alloc))]
+#[cfg(feature = "store")]
 #[must_use]
 pub fn sorted<C>(mut timers: Vec<Timer<C>>) -> Vec<Timer<C>> {
     timers.sort_by_key(|timer| timer.at);

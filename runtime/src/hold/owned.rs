@@ -1,10 +1,7 @@
 //! Rows that a store can take over, for which it needs a box.
 
-use super::{Hold, KeyChecked, With, sealed};
+use super::{Hold, KeyChecked, With};
 use alloc::boxed::Box;
-
-impl<Row> sealed::Hold<Row> for Box<Row> {}
-impl<Row> Hold<Row> for Box<Row> {}
 
 /// An owned row. A command that may delete the row requires it.
 #[diagnostic::on_unimplemented(

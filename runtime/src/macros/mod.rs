@@ -4,7 +4,7 @@
 //! `Serialize` and `From` need an implementation for each type. `macro_rules!` emits them faster than the procedural
 //! macro, which users compile without optimisation.
 //!
-//! The form `@plain` of a macro leaves out the wire form, for programs without an allocator.
+//! The form `@plain` of a macro leaves out the wire form, for programs without the feature `serde`.
 //!
 //! Generated code implements `Eq` without the derive, whose hidden method takes time to compile.
 

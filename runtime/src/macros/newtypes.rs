@@ -139,7 +139,7 @@ macro_rules! __selvedge_ranged_duration {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __selvedge_limited_text {
-    ($name:ident($string:ty), $low:literal, $high:literal) => {
+    (@plain $name:ident($string:ty), $low:literal, $high:literal) => {
         impl $name {
             /// Wraps a string.
             ///
@@ -172,6 +172,9 @@ macro_rules! __selvedge_limited_text {
                 self.0
             }
         }
+    };
+    ($name:ident($string:ty), $low:literal, $high:literal) => {
+        $crate::__selvedge_limited_text! { @plain $name($string), $low, $high }
 
         #[automatically_derived]
         impl $crate::wire::Decode for $name {

@@ -2,8 +2,8 @@
 
 /// Implements `Debug`, `Eq`, `Hash` and on request `Clone` for a typed row, all with those of its holder, and `TryFrom`.
 ///
-/// Three more forms add the ways to a typed row that take no transition. `@boxed` converts from and to stored rows, and
-/// decodes the enum over typed rows as one. `@sealed` only decodes it, and never unchecked. `@wire` derives the rest of
+/// Four more forms add the ways to a typed row that take no transition. `@stored` converts from and to stored rows.
+/// `@boxed` decodes the enum over typed rows as one, and `@sealed` does so never unchecked. `@wire` derives the rest of
 /// the wire form from either.
 #[doc(hidden)]
 #[macro_export]
@@ -55,28 +55,29 @@ macro_rules! __selvedge_typed_row {
             }
         }
     };
-    (@boxed $name:ident<$row:ident, $any:ident>) => {
+    (@stored $name:ident<$row:ident, $any:ident>) => {
         #[automatically_derived]
         impl<S> ::core::convert::From<$name<S>> for $row {
             fn from(typed: $name<S>) -> Self {
-                *typed.row
+                $crate::__private::DefaultHolder::release(typed.row)
             }
         }
 
         #[automatically_derived]
         impl ::core::convert::From<$row> for $any {
             fn from(row: $row) -> Self {
-                Self::of($crate::__private::Box::new(row))
+                Self::of($crate::__private::DefaultHolder::hold(row))
             }
         }
 
         #[automatically_derived]
         impl ::core::convert::From<$any> for $row {
             fn from(any: $any) -> Self {
-                *any.into_row()
+                $crate::__private::DefaultHolder::release(any.into_row())
             }
         }
-
+    };
+    (@boxed $row:ident, $any:ident) => {
         #[automatically_derived]
         impl $crate::wire::Decode for $any {
             fn decode(doc: $crate::__private::Doc) -> ::core::result::Result<Self, $crate::wire::WireError> {

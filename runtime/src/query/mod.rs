@@ -12,6 +12,7 @@ pub(crate) mod subquery;
 pub use request::PageRequest;
 
 use crate::Store;
+use crate::wire::struct_encoder::StructEncoder;
 use crate::wire::{self, Decode, WireError};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -70,7 +71,7 @@ impl Page<Value> {
 
 impl<R: Serialize> Serialize for Page<R> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut page = wire::StructEncoder::with_length(serializer, "Page", 1 + usize::from(self.next.is_some()))?;
+        let mut page = StructEncoder::with_length(serializer, "Page", 1 + usize::from(self.next.is_some()))?;
         page.required("rows", self.rows.as_slice())?;
         page.optional("next", &self.next.as_deref())?;
         page.end()

@@ -31,10 +31,12 @@ pub struct Reader<'t> {
 }
 
 impl<'t> Reader<'t> {
+    #[cfg(feature = "json")]
     pub(super) fn new(text: &'t str) -> Self {
         Self { text, rest: text.as_bytes(), depth: 0 }
     }
 
+    #[cfg(feature = "json")]
     pub(super) fn is_at_end(&self) -> bool {
         self.rest.is_empty()
     }

@@ -7,7 +7,6 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use serde_core::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
-use serde_json::{Map, Number, Value};
 
 /// A JSON document as written. Unlike `serde_json::Value`, it keeps duplicate keys, so that decoding can reject them.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,57 +42,6 @@ impl Doc {
             Self::Text(_) => "a text",
             Self::List(_) => "a list",
             Self::Map(_) => "a map",
-        }
-    }
-
-    /// Converts the document to a `Value`, unless a map in it has duplicate keys.
-    pub(crate) fn into_value(self) -> Result<Value, WireError> {
-        Ok(match self {
-            Self::Null => Value::Null,
-            Self::Bool(value) => Value::Bool(value),
-            Self::Int(value) => Value::from(value),
-            Self::Unsigned(value) => Value::from(value),
-            Self::Float(value) => Value::Number(
-                Number::from_f64(value).ok_or_else(|| WireError::new("expected a finite number, found none"))?,
-            ),
-            Self::Text(value) => Value::String(value),
-            Self::List(items) => Value::Array(
-                items
-                    .into_iter()
-                    .enumerate()
-                    .map(|(index, item)| item.into_value().map_err(|error| error.at_index(index)))
-                    .collect::<Result<_, _>>()?,
-            ),
-            Self::Map(entries) => Value::Object(into_map(entries)?),
-        })
-    }
-}
-
-fn into_map(entries: Vec<(String, Doc)>) -> Result<Map<String, Value>, WireError> {
-    let mut map = Map::new();
-    for (key, doc) in entries {
-        let value = doc.into_value().map_err(|error| error.under(&key))?;
-        if map.contains_key(&key) {
-            return Err(WireError::new("this key occurs twice").under(&key));
-        }
-        map.insert(key, value);
-    }
-    Ok(map)
-}
-
-impl From<&Value> for Doc {
-    fn from(value: &Value) -> Self {
-        match value {
-            Value::Null => Self::Null,
-            Value::Bool(value) => Self::Bool(*value),
-            Value::Number(number) => match (number.as_i64(), number.as_u64()) {
-                (Some(value), _) => Self::Int(value),
-                (None, Some(value)) => Self::Unsigned(value),
-                (None, None) => Self::Float(number.as_f64().unwrap_or(f64::NAN)),
-            },
-            Value::String(value) => Self::Text(value.clone()),
-            Value::Array(items) => Self::List(items.iter().map(Self::from).collect()),
-            Value::Object(map) => Self::Map(map.iter().map(|(key, value)| (key.clone(), Self::from(value))).collect()),
         }
     }
 }

@@ -33,15 +33,6 @@ impl WireError {
         Self::new(format!("expected {what}, found {}", found.kind()))
     }
 
-    /// Converts a syntax error of `serde_json`.
-    pub(super) fn syntax(error: &serde_json::Error) -> Self {
-        let place = (error.line(), error.column());
-        let text = error.to_string();
-        let suffix = format!(" at line {} column {}", place.0, place.1);
-        let message = text.strip_suffix(&suffix).unwrap_or(&text).to_string();
-        Self { path: String::new(), message, place: Some(place) }
-    }
-
     /// Prepends a key to the path.
     #[must_use]
     pub fn under(mut self, key: &str) -> Self {

@@ -2,27 +2,9 @@
 //! values, and both write the same text.
 
 use super::scan::plain_prefix;
+use super::unsupported::{Unsupported, unsupported};
 use alloc::string::String;
-use core::fmt::{self, Display};
-use serde_core::ser::{self, Impossible, Serialize, SerializeSeq, SerializeStruct, Serializer};
-
-/// The value has a type that only `serde_json` can write.
-#[derive(Debug)]
-pub(super) struct Unsupported;
-
-impl Display for Unsupported {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("not a value of a generated type")
-    }
-}
-
-impl core::error::Error for Unsupported {}
-
-impl ser::Error for Unsupported {
-    fn custom<T: Display>(_: T) -> Self {
-        Self
-    }
-}
+use serde_core::ser::{Impossible, Serialize, SerializeSeq, SerializeStruct, Serializer};
 
 /// Appends JSON to a string.
 pub(super) struct Writer<'t>(pub(super) &'t mut String);
@@ -69,14 +51,6 @@ impl Writer<'_> {
         self.0.push_str(short);
     }
 }
-
-macro_rules! unsupported {
-    ($($method:ident($($type:ty),*) -> $ok:ty;)*) => {
-        $(fn $method(self, $(_: $type),*) -> Result<$ok, Unsupported> { Err(Unsupported) })*
-    };
-}
-
-pub(super) use unsupported;
 
 macro_rules! as_i64 {
     ($($method:ident($type:ty);)*) => {

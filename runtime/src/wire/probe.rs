@@ -1,6 +1,6 @@
 //! A look at a value that is written as a text or as `null`, without writing it.
 
-use super::fast_writer::{Unsupported, unsupported};
+use super::unsupported::{Unsupported, unsupported};
 use serde_core::ser::{Impossible, Serialize, Serializer};
 
 /// Calls `look` with the text of a value, or with `None` for `null`. Returns `None` for any other value.

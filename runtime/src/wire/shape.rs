@@ -182,6 +182,7 @@ impl<'de> Visitor<'de> for Expected<'_> {
 
     fn visit_bytes<E: Error>(self, bytes: &[u8]) -> Result<Doc, E> {
         match self.shape {
+            #[cfg(feature = "json")]
             Shape::Json => serde_json::from_slice(bytes).map_err(E::custom),
             _ => DocVisitor.visit_bytes(bytes),
         }

@@ -2,8 +2,9 @@
 //! the general code. Other tests would not notice if they left too much, because the result is the same, only slower.
 
 use super::forms::{TaggedEnum, VariantData, decode_tagged_enum, decode_unit_enum, read_tagged_enum, read_unit_enum};
+use super::json::from_any_str;
 use super::{Decode, Doc, FieldSource, NotCanonical, Reader, Record, WireError};
-use super::{fast_writer, from_any_str, to_string};
+use super::{fast_writer, to_string};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;

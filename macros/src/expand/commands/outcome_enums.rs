@@ -16,11 +16,11 @@ pub(super) fn expand_outcome_enum(states: &[&CommandInState<'_>], scope: &Scope<
     let command = states[0];
     let ident = command.outcome_enum(scope);
     let row = scope.row_type(command.entity);
-    let private = scope.private();
     let root = scope.root_from_state();
     let state = command.keeps_state().then(|| quote!(S,));
     let state_eq = command.keeps_state().then(|| quote!(S: ::core::cmp::Eq,));
-    let holder = if scope.is_sealed() { quote!() } else { quote!(= #private::Box<#root #row>) };
+    let unsealed_holder = scope.unsealed_holder(&quote!(#root #row));
+    let holder = if scope.is_sealed() { quote!() } else { quote!(= #unsealed_holder) };
     let generics = command.returns_row().then(|| quote!(<#state R #holder>));
     let bounds = command.returns_row().then(|| quote!(<#state_eq R: ::core::cmp::Eq>));
     let arguments = command.outcome_enum_arguments(&quote!(S));

@@ -5,7 +5,7 @@ use super::illegal_calls::expand_absent_calls;
 use super::outcome_enums::{expand_outcome_enum, expand_rejection_enum};
 use super::replies::expand_reply_conversion;
 use super::typed_methods::{expand_function, legal_commands};
-use crate::expand::scope::{Scope, docs};
+use crate::expand::scope::{Feature, Scope, docs};
 use proc_macro2::{Ident, TokenStream};
 use quote::quote;
 use selvedge_spec::ir::{Entity, EntityId, Outcome};
@@ -28,7 +28,7 @@ impl<'a> StateModules<'a> {
     pub(crate) fn expand_modules(&self, scope: &Scope<'_>) -> TokenStream {
         let (absent, in_states) = self.legal.split_last().expect("absence comes after the states");
         let in_states = in_states.iter().map(|legal| self.expand_module(legal, &TokenStream::new(), scope));
-        if !scope.has_allocator {
+        if !scope.has(Feature::Store) {
             return in_states.collect();
         }
         let hidden = expand_absent_calls(self.id, scope);

@@ -1,9 +1,9 @@
 //! Names in the expansion: identifiers, types, paths and documentation. Every `expand_` function takes a [`Scope`].
 
 mod added_names;
-mod allocation;
 mod clock;
 mod docs;
+mod features;
 mod ident;
 mod modules;
 mod ordered_types;
@@ -13,6 +13,7 @@ mod sealing;
 pub(crate) use added_names::AddedNames;
 pub(crate) use clock::Now;
 pub(crate) use docs::{Docs, code, docs, docs_or, list_names};
+pub(crate) use features::Feature;
 pub(crate) use ident::could_be_variable;
 
 use ident::identifier;
@@ -28,15 +29,15 @@ use std::collections::BTreeSet;
 pub(crate) struct Runtime {
     /// Its path, as the invoking crate names it.
     pub(crate) path: TokenStream,
-    /// False after `--cfg selvedge_no_alloc`. There is then no store and no wire format.
-    pub(crate) has_allocator: bool,
+    /// The greatest of its features that is on.
+    pub(crate) greatest_feature: Option<Feature>,
 }
 
 /// The declaration, the source locations of its names, and the path to the runtime crate.
 pub(crate) struct Scope<'a> {
     pub(crate) system: &'a System,
     pub(crate) names: AddedNames,
-    pub(crate) has_allocator: bool,
+    greatest_feature: Option<Feature>,
     krate: CachedTokens,
     private: CachedTokens,
     derives: CachedTokens,
@@ -53,7 +54,7 @@ impl<'a> Scope<'a> {
         Self {
             system,
             names: AddedNames::new(system, system.machine().and(system.entities.first())),
-            has_allocator: runtime.has_allocator,
+            greatest_feature: runtime.greatest_feature,
             krate: CachedTokens::new(krate.clone()),
             private: CachedTokens::new(quote!(#krate::__private)),
             derives: CachedTokens::new(derives),

@@ -1,6 +1,6 @@
 //! The differences of a sealed machine: what other crates see of it, and how it holds its row.
 
-use super::Scope;
+use super::{Feature, Scope};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, Entity, Field, Seal, Slot};
@@ -53,9 +53,14 @@ impl<'a> Scope<'a> {
     /// The holder of a typed row whose type names none.
     pub(crate) fn default_holder(&self, entity: &Entity) -> TokenStream {
         let krate = self.krate();
-        let private = self.private();
         let row = self.row_type(entity);
-        if self.is_sealed() { quote!(#krate::With<#row, ()>) } else { quote!(#private::Box<#row>) }
+        if self.is_sealed() { quote!(#krate::With<#row, ()>) } else { self.unsealed_holder(&quote!(#row)) }
+    }
+
+    /// The default holder of a row that is not sealed: a box, if there is an allocator.
+    pub(crate) fn unsealed_holder(&self, row: &TokenStream) -> TokenStream {
+        let private = self.private();
+        if self.has(Feature::Alloc) { quote!(#private::Box<#row>) } else { quote!(#private::Unboxed<#row>) }
     }
 
     /// The argument that gives a typed row a box, as a store needs it, unless that is its default.

@@ -6,7 +6,7 @@ use super::state_match::execute_method;
 use super::store_ident;
 use crate::expand::commands::signatures::expand_keyless_method;
 use crate::expand::commands::touched_rows::is_multi_row;
-use crate::expand::scope::{AddedNames, Now, Scope, docs};
+use crate::expand::scope::{AddedNames, Feature, Now, Scope, docs};
 use proc_macro2::TokenStream;
 use quote::quote;
 use selvedge_spec::ir::{Command, EntityId};
@@ -19,7 +19,7 @@ pub(crate) fn expand_methods(id: EntityId, scope: &Scope<'_>) -> TokenStream {
     let any = scope.any_type(entity);
     let row = scope.row_type(entity);
 
-    let mut methods = if scope.has_allocator { expand_execute(id, scope) } else { TokenStream::new() };
+    let mut methods = if scope.has(Feature::Store) { expand_execute(id, scope) } else { TokenStream::new() };
     for (command_id, command) in scope.system.commands_on(id).filter(|(_, command)| has_method(command, scope)) {
         methods.extend(if scope.is_machine() {
             expand_transition(command_id, scope)

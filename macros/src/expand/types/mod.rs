@@ -64,7 +64,6 @@ fn expand_newtype(id: TypeId, def: &TypeDef, base: &Type, scope: &Scope<'_>) -> 
 
 /// `pub struct Title(String)`, whose values always have one of these lengths.
 fn expand_limited_text(id: TypeId, def: &TypeDef, length: IntRange, scope: &Scope<'_>) -> TokenStream {
-    let private = scope.private();
     let ident = scope.ident(&def.name);
     let ty = scope.ty(&Type::String);
     let docs = docs(&def.docs, &format!("A text of {} to {} characters.", length.low, length.high));
@@ -73,12 +72,13 @@ fn expand_limited_text(id: TypeId, def: &TypeDef, length: IntRange, scope: &Scop
     let display = expand_newtype_display(&ident);
     let [low, high] = [length.low, length.high].map(Literal::i64_unsuffixed);
     let item = expand_tuple_struct(&quote!(#docs #[derive(#derives, #order)]), &ident, FieldAccess::Expansion, &ty);
+    let form = wire_form::expand_methods_and_form(&quote!(limited_text), &ident, &quote!((#ty), #low, #high), scope);
 
     quote! {
         #item
 
         #display
-        #private::limited_text! { #ident(#ty), #low, #high }
+        #form
     }
 }
 

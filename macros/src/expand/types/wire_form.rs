@@ -1,7 +1,7 @@
 //! Wire forms: the calls of the runtime's macros that implement encoding and strict decoding.
 
 use super::struct_field::StructField;
-use crate::expand::scope::{Scope, expand_eq};
+use crate::expand::scope::{Feature, Scope, expand_eq};
 use proc_macro2::{Ident, Literal, TokenStream};
 use quote::quote;
 
@@ -28,7 +28,7 @@ fn expand_checked_record_form(
     rules: Option<&TokenStream>,
     scope: &Scope<'_>,
 ) -> TokenStream {
-    if !scope.has_allocator {
+    if !scope.has(Feature::Serde) {
         return eq_only(ident);
     }
     let private = scope.private();
@@ -47,7 +47,7 @@ fn expand_checked_record_form(
 /// The wire form of an enum whose variants each contain a struct: a map with the variant's name as its only key.
 pub(super) fn expand_tagged_form(ty: &Ident, variants: &[(TokenStream, &str)], scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
-    if !scope.has_allocator {
+    if !scope.has(Feature::Serde) {
         let variants = variants.iter().map(|(variant, name)| quote!(#variant #name,));
         return expand_methods_and_form(&quote!(tagged_enum), ty, &quote!({ #(#variants)* }), scope);
     }
@@ -70,10 +70,10 @@ pub(super) fn expand_tagged_form(ty: &Ident, variants: &[(TokenStream, &str)], s
 /// The wire form of a newtype: that of the value it wraps.
 pub(super) fn expand_newtype_form(ident: &Ident, base: &TokenStream, scope: &Scope<'_>) -> TokenStream {
     let private = scope.private();
-    if scope.has_allocator { quote!(#private::newtype! { #ident(#base) }) } else { eq_only(ident) }
+    if scope.has(Feature::Serde) { quote!(#private::newtype! { #ident(#base) }) } else { eq_only(ident) }
 }
 
-/// Calls a macro that implements methods of a type and, if there is an allocator, its wire form.
+/// Calls a macro that implements methods of a type and, with the feature `serde`, its wire form.
 pub(super) fn expand_methods_and_form(
     name: &TokenStream,
     ty: &Ident,
@@ -81,7 +81,7 @@ pub(super) fn expand_methods_and_form(
     scope: &Scope<'_>,
 ) -> TokenStream {
     let private = scope.private();
-    if scope.has_allocator {
+    if scope.has(Feature::Serde) {
         return quote!(#private::#name! { #ty #rest });
     }
     let eq = eq_only(ty);

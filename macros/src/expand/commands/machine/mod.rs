@@ -50,8 +50,11 @@ pub(super) fn expand_constructors(scope: &Scope<'_>) -> Option<TokenStream> {
 
     let visibility = scope.transition_visibility(&[command]);
     let constant = const_keyword(command, scope);
-    let holder =
-        if scope.is_sealed() { quote!(#private::typed::with(row, ())) } else { quote!(#private::Box::new(row)) };
+    let holder = if scope.is_sealed() {
+        quote!(#private::typed::with(row, ()))
+    } else {
+        quote!(#private::DefaultHolder::hold(row))
+    };
     let new_with = scope.unreserved_method(entity, "new_with");
     Some(quote! {
         #[allow(clippy::too_many_arguments, clippy::new_without_default)]
