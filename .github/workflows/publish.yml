@@ -21,11 +21,11 @@ jobs:
     # The C library of this image decides on which systems the wheel installs.
     container: rust:1.95-bookworm
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium jq
@@ -33,12 +33,12 @@ jobs:
       - name: Compare the tag with the version
         run: test "$GITHUB_REF_NAME" = "v$(cargo pkgid --package selvedge-checker | sed 's/.*@//')"
       - run: .ci/release --again site wheel
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: wheel
           path: target/dist/wheel
           if-no-files-found: error
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/dist/site
 
@@ -50,7 +50,7 @@ jobs:
     permissions:
       id-token: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: wheel
           path: dist
@@ -68,4 +68,4 @@ jobs:
       pages: write
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
