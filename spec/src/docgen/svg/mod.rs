@@ -2,10 +2,18 @@
 //!
 //! The layout is layered (Sugiyama): ranks by breadth-first distance, few crossings, and positions that keep edges
 //! straight. It runs from left to right, or from top to bottom if that fits a page better. A diagram that is too large
-//! for layers becomes a list.
+//! for layers becomes a list, because a drawing can grow with the square of the number of states.
 //!
-//! A layout crate would replace only the ranks, their order and the positions, and everyone who tests with the engine
-//! would compile it. The list is needed because a drawing can grow with the square of the number of states.
+//! Layout crates draw edges through our labels, which have several lines and are often on self-loops. These are the sums
+//! over 71 diagrams of `model` and `examples`, with the same sizes of states, measured in Chromium:
+//!
+//! | layout | crossings of edges | lines of text that an edge crosses | area |
+//! |---|---|---|---|
+//! | ours | 12 | 0 | 1 |
+//! | `dagre` 0.1.2, with labels on self-loops centred | 17 | 85 | 0.95 |
+//! | `layout-rs` 0.1.3, without `tcp.life`, on which it panics | 10 | 239 | 3.1 |
+//!
+//! With those labels at the side, `dagre` crosses 61 lines, and puts labels under states.
 
 mod draw;
 mod figure;
