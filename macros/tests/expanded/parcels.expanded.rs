@@ -559,7 +559,10 @@ mod __lifecycle {
         Packed, Shipped Shipped, Delivered Delivered, }
     }
     ::selvedge::__private::typed_row! {
-        @ boxed Parcel < ParcelRow, AnyParcel >
+        @ stored Parcel < ParcelRow, AnyParcel >
+    }
+    ::selvedge::__private::typed_row! {
+        @ boxed ParcelRow, AnyParcel
     }
     ::selvedge::__private::typed_row! {
         @ wire Parcel < ParcelRow, AnyParcel, State >
