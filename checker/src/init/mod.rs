@@ -126,7 +126,7 @@ const OWN_WORKSPACE: &str = "
 ";
 
 const SERVICE_DEPENDENCIES: &str = r#"axum = { version = "0.8", default-features = false, features = ["json"] }
-base64 = "0.22"
+base64 = "0.23"
 jsonwebtoken = { version = "12", default-features = false }
 ring = "0.17"
 rustls = { version = "0.23", default-features = false, features = ["ring"] }

@@ -7,8 +7,8 @@ use super::{DockerEngine, DockerError, create, images, network, state};
 use crate::{ContainerId, ImageRef, Order};
 use bollard::models::{ContainerStateStatusEnum, PortSummary, PortSummaryTypeEnum};
 use bollard::query_parameters::{
-    CreateContainerOptionsBuilder, ListContainersOptionsBuilder, RemoveContainerOptionsBuilder, RenameContainerOptions,
-    RestartContainerOptions, StopContainerOptions,
+    CreateContainerOptionsBuilder, InspectImageOptions, ListContainersOptionsBuilder, RemoveContainerOptionsBuilder,
+    RenameContainerOptions, RestartContainerOptions, StopContainerOptions,
 };
 use futures_util::StreamExt;
 use futures_util::future::join_all;
@@ -105,7 +105,8 @@ impl Api for Calls<'_> {
     }
 
     async fn image_volumes(&self, image: &ImageRef) -> Result<Vec<String>, DockerError> {
-        let inspected = self.client.convert(self.client.docker.inspect_image(image.as_str()).await)?;
+        let inspected =
+            self.client.convert(self.client.docker.inspect_image(image.as_str(), None::<InspectImageOptions>).await)?;
         Ok(inspected.config.and_then(|config| config.volumes).unwrap_or_default())
     }
 
@@ -122,7 +123,7 @@ impl Api for Calls<'_> {
 
     async fn start(&self, container: &ContainerId) -> Result<(), DockerError> {
         self.ensure_network(container).await?;
-        let started = self.client.convert(self.client.docker.start_container(container.as_str(), None).await);
+        let started = self.client.convert(self.client.docker.start_container(container.as_str(), None).await.map(drop));
         network::retry_start(&self.client, container, started).await
     }
 
@@ -192,7 +193,7 @@ impl Api for Calls<'_> {
 
 async fn stop(client: Client, container: ContainerId, seconds: Option<u32>) -> Result<(), DockerError> {
     let options = StopContainerOptions { t: signed(seconds), ..StopContainerOptions::default() };
-    gone_or(client.convert(client.docker.stop_container(container.as_str(), Some(options)).await))
+    gone_or(client.convert(client.docker.stop_container(container.as_str(), Some(options)).await.map(drop)))
 }
 
 fn signed(seconds: Option<u32>) -> Option<i32> {

@@ -7,7 +7,7 @@ use crate::relaxed::relaxed;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bollard::auth::DockerCredentials;
-use bollard::query_parameters::CreateImageOptionsBuilder;
+use bollard::query_parameters::{CreateImageOptionsBuilder, InspectImageOptions};
 use futures_util::TryStreamExt;
 use serde_json::Value;
 use std::fs;
@@ -21,7 +21,7 @@ const DOCKER_HUB: &str = "https://index.docker.io/v1/";
 /// Fetches an image unless it is available.
 pub(super) async fn ensure(client: &Client, name: &str, logins: Option<PathBuf>) -> Result<(), DockerError> {
     let about = |error: DockerError| error.about(&format!("image `{name}`"));
-    let inspected = client.convert(client.docker.inspect_image(name).await);
+    let inspected = client.convert(client.docker.inspect_image(name, None::<InspectImageOptions>).await);
     if found(inspected).map_err(about)?.is_some() {
         return Ok(());
     }

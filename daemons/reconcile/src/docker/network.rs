@@ -120,7 +120,7 @@ pub(super) async fn retry_start(
     };
 
     match reconnect(client, container).await {
-        Ok(true) => client.convert(client.docker.start_container(container.as_str(), None).await),
+        Ok(true) => client.convert(client.docker.start_container(container.as_str(), None).await.map(drop)),
         Ok(false) => Err(error),
         Err(later) => Err(error.followed_by(Some(later))),
     }
