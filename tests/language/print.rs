@@ -1,5 +1,6 @@
 //! Printed guards, effects and rules can be parsed again, with the same meaning.
 
+use selvedge_spec::ir::build::{self, any};
 use selvedge_spec::ir::{
     Command, EntityId, Expr, Fact, IntSet, Known, Literal, Outcome, Presence, Root, RuleBody, System,
 };
@@ -152,15 +153,12 @@ fn chains_of_one_or_no_operand_are_printed() {
     let system = door();
     let printer = Printer::new(&system).on(EntityId(0));
     let yes = Expr::Literal(Literal::Bool(true));
-    assert_eq!(printer.expr(&Expr::All(Vec::new())), "true");
-    assert_eq!(printer.expr(&Expr::Any(Vec::new())), "false");
-    let one = Expr::All(vec![Expr::Any(vec![yes.clone(), Expr::Exists(Root::Row, true)])]);
+    assert_eq!(printer.expr(&Expr::ALWAYS), "true");
+    assert_eq!(printer.expr(&Expr::NEVER), "false");
+    let one = build::all([any([yes.clone(), Expr::Exists(Root::Row, true)])]);
     assert_eq!(printer.expr(&Expr::Not(Box::new(one))), "!(true || present)");
     assert_eq!(printer.expr(&Expr::Not(Box::new(Expr::Exists(Root::Row, true)))), "!present");
-    assert_eq!(
-        printer.expr(&Expr::All(vec![Expr::All(vec![yes.clone(), yes.clone()]), yes])),
-        "(true && true) && true"
-    );
+    assert_eq!(printer.expr(&build::all([build::all([yes.clone(), yes.clone()]), yes])), "(true && true) && true");
 }
 
 #[test]

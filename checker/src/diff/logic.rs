@@ -6,6 +6,7 @@
 //!
 //! For example, `x > 4`, `x >= 5` and `!(x < 5)` all become `!(x <= 4)`.
 
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Arithmetic, Comparison, EntityId, Expr, Literal, Root, StateId};
 
 pub(super) const TRUE: Expr = constant(true);
@@ -68,8 +69,8 @@ fn chain(connective: Connective, parts: impl IntoIterator<Item = Expr>) -> Expr 
     match (flat.len(), connective) {
         (0, _) => neutral,
         (1, _) => flat.remove(0),
-        (_, Connective::And) => Expr::All(flat),
-        (_, Connective::Or) => Expr::Any(flat),
+        (_, Connective::And) => build::all(flat),
+        (_, Connective::Or) => build::any(flat),
     }
 }
 

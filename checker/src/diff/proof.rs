@@ -12,6 +12,7 @@ use super::restated_facts::with_new_facts;
 use super::{DiffDeadline, Versions};
 use selvedge_engine::__private::unbounded::{ConditionSolver, Satisfiability};
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::build::{all, any};
 use selvedge_spec::ir::{EntityId, Expr, System};
 use selvedge_spec::{guard_may_hold, ir};
 
@@ -113,7 +114,7 @@ impl<'a> ConditionProver<'a> {
 
             means = ProofMeans::Solver;
             let answer = match self.solver.get_or_insert_with(|| ConditionSolver::start(options, started)) {
-                Ok(solver) => solver.satisfiability(system, command, &Expr::Any(open)),
+                Ok(solver) => solver.satisfiability(system, command, &any(open)),
                 Err(cause) => Err(cause.clone()),
             };
             match answer {
@@ -138,13 +139,13 @@ fn open_cases(system: &System, command: &ir::Command, condition: &Expr, deadline
         let is_there =
             place.map_or(Expr::Exists(ir::Root::Row, false), |state| Expr::In(ir::Root::Row, [state].into()));
         let alternatives = match in_state(condition, place) {
-            Expr::Any(parts) => parts,
+            Expr::Any(chain) => chain.parts,
             single => vec![single],
         };
         for guard in alternatives.into_iter().filter(|guard| *guard != FALSE) {
             // Once a limit is reached, the analysis is skipped and the case stays open.
             if deadline.stop().is_some() || guard_may_hold(system, command, place, &guard) {
-                open.push(Expr::All(vec![is_there.clone(), guard]));
+                open.push(all([is_there.clone(), guard]));
             }
         }
     }

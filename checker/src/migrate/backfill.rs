@@ -26,7 +26,7 @@ use super::legal::{all_rows, field_has_type, field_path};
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
-use selvedge_spec::ir::build::{compare, not};
+use selvedge_spec::ir::build::{all, any, compare, not};
 use selvedge_spec::ir::{
     Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, Step, System, Target,
 };
@@ -60,7 +60,7 @@ pub(super) fn row_commands(union: &Union<'_>, phased: &mut System, template: &Co
         for change in convert_addressed_row(union, phased, conversion)? {
             // The condition of such a change reads the addressed row, so it serves as a guard.
             let Target::Each { condition, .. } = change.target else { unreachable!("a conversion has conditions") };
-            let guard = Some(Expr::All(vec![Expr::Exists(Root::Row, true), condition]));
+            let guard = Some(all([Expr::Exists(Root::Row, true), condition]));
             let mut outcome = Outcome { guard, effect: change.effect, sets: change.sets, ..otherwise.clone() };
             // These outcomes share their name, and a number tells them apart on the wire.
             "converted".clone_into(&mut outcome.name.text);
@@ -82,10 +82,10 @@ pub(super) fn settled(union: &Union<'_>) -> Option<Expr> {
         let fields = new_fields.flat_map(|field| settled_field(union, conversion, field));
         let parts: Vec<_> = settled_states(union, conversion).into_iter().chain(fields).collect();
         if !parts.is_empty() {
-            of_entities.push(all_rows(conversion.new, Expr::All(parts)));
+            of_entities.push(all_rows(conversion.new, all(parts)));
         }
     }
-    of_entities.into_iter().reduce(|first, second| Expr::All(vec![first, second]))
+    of_entities.into_iter().reduce(|first, second| all([first, second]))
 }
 
 /// For each split, the condition that it would not move a row. If `Open` becomes `Held` if `big`, and else `Done` if
@@ -106,10 +106,10 @@ fn settled_states(union: &Union<'_>, conversion: &RowConversion) -> Vec<Expr> {
             continue;
         }
 
-        let applies = |condition| Expr::All(vec![Expr::In(ROW, [from].into()), renumber.expr(condition)]);
+        let applies = |condition| all([Expr::In(ROW, [from].into()), renumber.expr(condition)]);
         let earlier = conversion.splits[..index].iter().filter(|it| it.from == split.from);
         let earlier_applies = earlier.map(|it| applies(&it.condition));
-        parts.push(Expr::Any(earlier_applies.chain([not(applies(&split.condition))]).collect()));
+        parts.push(any(earlier_applies.chain([not(applies(&split.condition))])));
     }
     parts
 }
@@ -138,7 +138,7 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
     for default in conversion.defaults.iter().filter(|it| it.field == id) {
         let in_state = default.state.map(|state| Expr::In(ROW, [state].into()));
         let condition = default.condition.as_ref().map(|it| renumber.expr(it));
-        let applies = Expr::All(in_state.into_iter().chain(condition).collect());
+        let applies = all(in_state.into_iter().chain(condition));
 
         let mut claim = vec![Expr::Is(path.clone(), true)];
         if is_recomputed {
@@ -148,11 +148,11 @@ fn settled_field(union: &Union<'_>, conversion: &RowConversion, id: FieldId) -> 
             };
             claim.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
         }
-        parts.push(Expr::Any([&earlier_applies[..], &[not(applies.clone()), Expr::All(claim)]].concat()));
+        parts.push(any([&earlier_applies[..], &[not(applies.clone()), all(claim)]].concat()));
         earlier_applies.push(applies);
     }
     if is_recomputed {
-        parts.push(Expr::Any([&earlier_applies[..], &[Expr::Is(path, false)]].concat()));
+        parts.push(any([&earlier_applies[..], &[Expr::Is(path, false)]].concat()));
     }
     parts
 }
@@ -170,7 +170,7 @@ pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
                 let value = Renumber::of_conversion(union, conversion).expr(value);
                 claims.push(compare(Comparison::Eq, Expr::Path(path.clone()), value));
             }
-            let if_present = |claim| all_rows(conversion.new, Expr::Any(vec![Expr::Is(path.clone(), false), claim]));
+            let if_present = |claim| all_rows(conversion.new, any([Expr::Is(path.clone(), false), claim]));
             guesses.extend(claims.into_iter().map(if_present));
         }
     }

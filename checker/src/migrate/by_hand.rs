@@ -12,6 +12,7 @@
 
 use super::phases::add_move;
 use super::union::Union;
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{
     Assignment, Command, Effect, EntityId, Expr, FieldId, Outcome, Path, Root, SpanId, StateId, Step, System, ValueExpr,
 };
@@ -40,7 +41,7 @@ pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Comman
 
         let initial = entity.initial[0];
         let is_absent = Expr::Exists(Root::Row, false);
-        let may_create = Expr::All(vec![may_enter.clone(), is_absent]);
+        let may_create = all([may_enter.clone(), is_absent]);
         let sets = (0..entity.fields.len()).map(copy_from_input).collect();
         commands.push(entering(&blank, format!("enter {}", entity.name), may_create, Effect::Create(initial), sets));
 
@@ -49,7 +50,7 @@ pub(super) fn commands(union: &Union<'_>, phased: &mut System, template: &Comman
             let to_state = add_move(union, phased, id, [initial, state]);
             let name = format!("enter {} in {}", entity.name, entity.state(state).name);
             let is_initial = Expr::In(Root::Row, [initial].into());
-            let may_move = Expr::All(vec![may_enter.clone(), is_initial]);
+            let may_move = all([may_enter.clone(), is_initial]);
             commands.push(entering(&blank, name, may_move, Effect::Move(to_state), Vec::new()));
         }
     }

@@ -7,7 +7,7 @@
 //! (in Placed && payer is none) || (in Paid && payer is some)
 //! ```
 
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, any, not};
 use selvedge_spec::ir::{
     Comparison, EntityId, Expr, Fact, Field, FieldId, Known, Literal, Path, Presence, Root, Rule, RuleBody, RuleKind,
     Slot, Step, System, Type, TypeKind, range,
@@ -15,7 +15,7 @@ use selvedge_spec::ir::{
 use selvedge_spec::storage::record_fields;
 use selvedge_sql_schema::is_constraint;
 
-const TRUE: Expr = Expr::All(Vec::new());
+const TRUE: Expr = Expr::ALWAYS;
 
 /// The condition that all rows have their types and the facts of their states, and satisfy the rules that the schema
 /// enforces. A *fact* is what the static analysis knows about a field in a state.
@@ -23,7 +23,7 @@ pub(super) fn legal_world(system: &System) -> Expr {
     let entities = (0..system.entities.len()).map(EntityId);
     let rows = entities.map(|entity| all_rows(entity, legal_row(system, entity, &Root::Bound(0))));
     let rules = system.rules.iter().filter(|rule| is_constraint(system, rule)).filter_map(condition_of_rule);
-    Expr::All(rows.chain(rules).collect())
+    build::all(rows.chain(rules))
 }
 
 /// The condition that a safety rule over worlds claims for every world.
@@ -68,13 +68,13 @@ pub(super) fn legal_row(system: &System, id: EntityId, row: &Root) -> Expr {
         }
         alternatives.push(all(in_state));
     }
-    parts.push(Expr::Any(alternatives));
+    parts.push(any(alternatives));
     all(parts)
 }
 
 /// A flat conjunction. That of no parts is true.
 fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    Expr::All(parts.into_iter().flat_map(|part| if let Expr::All(parts) = part { parts } else { vec![part] }).collect())
+    build::all(parts.into_iter().flat_map(|part| if let Expr::All(chain) = part { chain.parts } else { vec![part] }))
 }
 
 fn record_field(path: &Path, index: usize) -> Path {
@@ -99,7 +99,7 @@ fn between(path: &Path, low: i64, high: i64) -> Expr {
 /// The condition that a value of the enum `ty` is one of these variants.
 fn one_of(system: &System, ty: &Type, path: &Path, variants: impl Iterator<Item = usize>) -> Expr {
     let Type::Named(id) = system.underlying_type(ty) else { return TRUE };
-    Expr::Any(variants.map(|index| compare(path, Comparison::Eq, Literal::Variant(*id, index))).collect())
+    any(variants.map(|index| compare(path, Comparison::Eq, Literal::Variant(*id, index))))
 }
 
 fn is_present(path: &Path) -> Expr {
@@ -111,7 +111,7 @@ fn is_absent(path: &Path) -> Expr {
 }
 
 fn if_present(path: &Path, condition: Expr) -> Expr {
-    if condition == TRUE { condition } else { Expr::Any(vec![is_absent(path), condition]) }
+    if condition == TRUE { condition } else { any([is_absent(path), condition]) }
 }
 
 pub(super) fn field_has_type(system: &System, field: &Field, path: &Path) -> Expr {
@@ -135,7 +135,7 @@ fn satisfies(system: &System, field: &Field, fact: &Fact, path: &Path) -> Expr {
     let value = match &fact.value {
         Known::Any => TRUE,
         Known::Bool(value) => compare(path, Comparison::Eq, Literal::Bool(*value)),
-        Known::Int(set) => Expr::Any(set.ranges.iter().map(|(low, high)| between(path, *low, *high)).collect()),
+        Known::Int(set) => any(set.ranges.iter().map(|(low, high)| between(path, *low, *high))),
         Known::Enum(set) => one_of(system, &field.ty, path, set.iter().copied()),
         Known::Record(facts) => {
             let each = record_fields(system, &field.ty).iter().zip(facts).enumerate();

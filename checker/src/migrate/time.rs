@@ -11,7 +11,7 @@
 use super::bounds::{BoundChoice, bound_or_first};
 use super::legal::all_rows;
 use super::union::{CodeVersion, Union};
-use selvedge_spec::ir::build::{compare, compute, implies};
+use selvedge_spec::ir::build::{all, any, compare, compute, implies};
 use selvedge_spec::ir::{Arithmetic, Bound, Comparison, Due, Expr, Literal, Root, System, Time};
 use std::collections::BTreeMap;
 
@@ -140,7 +140,7 @@ pub(super) fn punctual(union: &Union<'_>, choice: BoundChoice, version: CodeVers
         let body = implies(of_row(&due.condition, &row_of_quantifier), is_in_time);
         all_rows(union.system.commands[command].entity, body)
     });
-    Expr::All(conditions.collect())
+    all(conditions)
 }
 
 /// Prepares a phased system for an induction. Lets each timer with `due months(anchor, count)` fire from its anchor
@@ -153,9 +153,8 @@ pub(super) fn without_calendar(union: &Union<'_>, system: &mut System) {
         let has_begun = compare(Comparison::Ge, Expr::Time(Time::Now), (**anchor).clone());
         let goes_back = compare(Comparison::Lt, (**count).clone(), Expr::Literal(Literal::Int(0)));
 
-        let may_fire =
-            vec![Expr::Exists(Root::Row, true), due.condition.clone(), Expr::Any(vec![has_begun, goes_back])];
-        system.commands[*command].outcomes[Due::NOT_DUE.0].guard = Some(Expr::Not(Expr::All(may_fire).into()));
+        let may_fire = vec![Expr::Exists(Root::Row, true), due.condition.clone(), any([has_begun, goes_back])];
+        system.commands[*command].outcomes[Due::NOT_DUE.0].guard = Some(Expr::Not(all(may_fire).into()));
     }
 }
 

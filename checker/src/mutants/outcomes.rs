@@ -4,7 +4,7 @@
 //! list: it changes the guards to the same effect.
 
 use super::{Mutant, OutcomeRef, outcomes_of};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::{Expr, Literal, Outcome, System};
 
 /// Every fault of this family.
@@ -34,7 +34,7 @@ fn swap_guards(outcomes: &mut [Outcome], upper: usize, lower: usize) {
 
     let guard = moves_up.unwrap_or_else(|| {
         let later_guards = outcomes[upper + 1..].iter().filter_map(|outcome| outcome.guard.clone());
-        Expr::All(later_guards.map(not).rev().collect())
+        all(later_guards.map(not).rev())
     });
     outcomes[upper].guard = Some(guard);
 }
@@ -47,6 +47,6 @@ fn evaluated_after_the_next(outcome_ref: &OutcomeRef<'_>) -> Option<Mutant> {
     let next = outcome_ref.command.outcomes.get(id.0 + 1)?;
     let place = format!("{}.{}/{}", outcome_ref.command.name, next.name, outcome_ref.outcome.name);
     let next_guard = next.guard.clone().unwrap_or(Expr::Literal(Literal::Bool(true)));
-    let both = Expr::All(vec![not(next_guard), guard]);
+    let both = all([not(next_guard), guard]);
     Some(outcome_ref.mutant("order-swapped", &place, move |outcome| outcome.guard = Some(both.clone())))
 }

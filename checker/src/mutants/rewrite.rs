@@ -12,7 +12,7 @@
 
 use super::Variation;
 use super::numbers::wrong_numbers;
-use selvedge_spec::ir::build::{compare, not};
+use selvedge_spec::ir::build::{self, compare, not};
 use selvedge_spec::ir::{
     Comparison, Elements, EntityId, Expr, ListQuery, Literal, PathRoots, StateId, System, TypeKind,
 };
@@ -122,8 +122,8 @@ impl ConditionScope<'_> {
             }
             Expr::Elements(elements) => list_queries(elements),
             Expr::Not(inner) => vec![GuardRewrite::new("guard-part-dropped", "not".to_owned(), (**inner).clone())],
-            Expr::All(parts) => chain_rewrites(parts, Expr::All, Expr::Any),
-            Expr::Any(parts) => chain_rewrites(parts, Expr::Any, Expr::All),
+            Expr::All(parts) => chain_rewrites(parts, build::all, build::any),
+            Expr::Any(parts) => chain_rewrites(parts, build::any, build::all),
             _ => Vec::new(),
         }
     }

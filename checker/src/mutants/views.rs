@@ -5,7 +5,7 @@
 
 use super::Mutant;
 use super::rewrite::{GuardRewrite, rewrites};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, not};
 use selvedge_spec::ir::{Entity, Expr, Root, Slot, System, View};
 use std::collections::BTreeSet;
 
@@ -40,7 +40,7 @@ fn with_filter(index: usize, fault: &'static str, place: &str, filter: Option<Ex
 fn hidden(index: usize, view: &View, entity: &Entity) -> Vec<Mutant> {
     let mutants = entity.state_ids().map(|state| {
         let elsewhere = not(Expr::In(Root::Row, BTreeSet::from([state])));
-        let filter = Expr::All(view.filter.iter().cloned().chain([elsewhere]).collect());
+        let filter = build::all(view.filter.iter().cloned().chain([elsewhere]));
         let place = format!("{}/{}", view.name, entity.state(state).name);
         with_filter(index, "view-hides-state", &place, Some(filter))
     });

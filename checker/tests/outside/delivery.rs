@@ -6,6 +6,7 @@ use crate::unbounded::support::{checked, rule, shown};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Expr, RuleBody};
 use std::sync::Arc;
 
@@ -84,11 +85,7 @@ fn a_message_beyond_the_bound_proves_nothing() {
 #[test]
 fn a_rule_that_has_no_value_after_a_lost_message_is_not_violated() {
     fn without_presence(expr: &Expr) -> Expr {
-        if let Expr::Is(..) = expr {
-            Expr::All(Vec::new())
-        } else {
-            expr.map_children(|part, _| without_presence(part))
-        }
+        if let Expr::Is(..) = expr { Expr::ALWAYS } else { expr.map_children(|part, _| without_presence(part)) }
     }
 
     let text = edited(

@@ -1,5 +1,6 @@
 //! Rules over every step, also those in which the row is absent: `every step of` and `=> impossible`.
 
+use crate::ir::build::{all, any};
 use crate::ir::{
     CommandId, Effect, Expr, Literal, Name, Outcome, OutcomeId, Root, Rule, RuleBody, RuleKind, RuleOrigin, Sides,
     StepBody, System,
@@ -31,7 +32,7 @@ pub(super) fn impossible_rule(system: &System, id: CommandId, outcome: OutcomeId
 /// States on which sides the row exists in all steps of some outcomes, as their effects show. `None` is any outcome.
 pub(super) fn certain_existence(outcomes: Option<&[Outcome]>) -> Expr {
     let before = existence(Root::Before, outcomes, |effect| matches!(effect, Effect::Delete));
-    Expr::All(vec![before, existence(Root::After, outcomes, Effect::creates)])
+    all([before, existence(Root::After, outcomes, Effect::creates)])
 }
 
 fn existence(side: Root, outcomes: Option<&[Outcome]>, needs_row: fn(&Effect) -> bool) -> Expr {
@@ -39,12 +40,12 @@ fn existence(side: Root, outcomes: Option<&[Outcome]>, needs_row: fn(&Effect) ->
     if outcomes.is_some_and(|outcomes| outcomes.iter().all(has_row)) {
         Expr::Exists(side, true)
     } else {
-        Expr::Any(vec![Expr::Exists(side.clone(), true), Expr::Exists(side, false)])
+        any([Expr::Exists(side.clone(), true), Expr::Exists(side, false)])
     }
 }
 
 /// Lets a claim over every step read its row. `given` comes from [`certain_existence`], so it is true in each selected
 /// step, and the result has the value of the claim.
 pub(super) fn every_step_condition(kind: RuleKind, given: Expr, claim: Expr) -> Expr {
-    if kind == RuleKind::Always { Expr::Implies(given.into(), claim.into()) } else { Expr::All(vec![given, claim]) }
+    if kind == RuleKind::Always { Expr::Implies(given.into(), claim.into()) } else { all([given, claim]) }
 }

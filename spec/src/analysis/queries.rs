@@ -11,6 +11,7 @@ use super::wire_names::check_distinct_fields;
 use crate::ast::{PathDecl, SortDecl, ViewDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::build;
 use crate::ir::{
     Aggregate, Comparison, Expr, Field, Name, Path, Query, Root, Selector, Slot, SortKey, SpanId, Step, View,
 };
@@ -152,9 +153,9 @@ impl QueryResolver<'_> {
         }
 
         if !tested.is_empty() {
-            self.test_after_index(Expr::All(tested))?;
+            self.test_after_index(build::all(tested))?;
         }
-        Some(Filter(if filter.len() > 1 { Some(Expr::All(filter)) } else { filter.pop() }))
+        Some(Filter(if filter.len() > 1 { Some(build::all(filter)) } else { filter.pop() }))
     }
 
     /// The columns of which the index finds a range. It has those that `==` fixes, and then the order, so these are the

@@ -30,8 +30,8 @@ pub(crate) struct RecordDecl {
     pub(crate) name: Name,
     /// The fields that are listed; `None` is `none`. A field that stands alone has been given its input.
     pub(crate) fields: Vec<(Name, Option<Operand>)>,
-    /// True if a database may select and lock rows by a comparison with it. A record that an earlier release accepted
-    /// there must not, because processes of that release would take other locks.
+    /// True if a database may select and lock rows by a comparison with it. That is so for a record that `let` names,
+    /// and for the key of an `also`. The locks follow from it, so it must be the same in all processes on a database.
     pub(crate) selects_rows: bool,
 }
 

@@ -1,5 +1,6 @@
 //! The commands and outcomes of a machine, in the words of its author.
 
+use crate::ir::build::all;
 use crate::ir::{Command, Expr, OutcomeId, Presence, Root, Slot, StateId, Step, System};
 use crate::print::Printer;
 
@@ -19,7 +20,7 @@ pub fn transition_label(system: &System, command: &Command, id: OutcomeId) -> St
         0 if command.due.is_none() && sources.iter().any(follows_another) => parts.push("else".to_owned()),
         0 => {}
         1 => parts.push(printer.expr(&tests[0])),
-        _ => parts.push(printer.expr(&Expr::All(tests))),
+        _ => parts.push(printer.expr(&all(tests))),
     }
 
     let name = command.written.text.clone();

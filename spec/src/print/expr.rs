@@ -30,7 +30,7 @@ impl Printer<'_> {
     #[must_use]
     pub fn expr(&self, expr: &Expr) -> String {
         match expr {
-            _ if let Some(part) = key_parts::marked(expr) => self.expr(part),
+            _ if let Some(part) = key_parts::key_part(expr) => self.expr(part),
             _ if let Some(records) = expr.as_record_comparison() => {
                 format!("{} {} {}", self.path(&records.left), records.comparison.symbol(), self.path(&records.right))
             }
@@ -257,7 +257,7 @@ impl Printer<'_> {
 
     fn tightness(&self, expr: &Expr) -> Tightness {
         match expr {
-            _ if expr.as_record_comparison().is_some() || key_parts::marked(expr).is_some() => Tightness::Test,
+            _ if expr.as_record_comparison().is_some() || key_parts::key_part(expr).is_some() => Tightness::Test,
             Expr::Elements(elements) if elements.is_number() => Tightness::Atom,
             Expr::Elements(elements) if self.sought_value(elements).is_some() => Tightness::Test,
             Expr::Quantified { .. } | Expr::Elements(_) => Tightness::Open,

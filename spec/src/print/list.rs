@@ -11,7 +11,7 @@ impl Printer<'_> {
         if let Some(value) = self.sought_value(elements) {
             return format!("{} in {list}", inner.expr(&value));
         }
-        let is_plain = elements.is_number() && elements.condition == Expr::All(Vec::new());
+        let is_plain = elements.is_number() && elements.condition == Expr::ALWAYS;
         let condition = if is_plain { String::new() } else { format!(": {}", inner.expr(&elements.condition)) };
         let each = format!("{name} in {list}{condition}");
         match &elements.query {

@@ -3,7 +3,9 @@
 //! It is stored with the revision of the method that computed it, and `open` ignores those of another revision.
 
 use super::{columns, moves, record_fields};
-use crate::ir::{Entity, EntityId, Expr, Fact, Field, Known, Limit, Presence, Slot, Step, System, Type, TypeKind};
+use crate::ir::{
+    ChainOrigin, Entity, EntityId, Expr, Fact, Field, Known, Limit, Presence, Slot, Step, System, Type, TypeKind,
+};
 use crate::print::Printer;
 use selvedge_core::fnv1a;
 use std::collections::{BTreeMap, BTreeSet};
@@ -127,6 +129,9 @@ fn word(system: &System, entity: &Entity, expr: &Expr) -> String {
         Expr::Arithmetic(operation, ..) => operation.symbol().to_owned(),
         Expr::In(_, states) => sorted(states.iter().map(|state| entity.state(*state).wire.clone())),
         Expr::Not(_) => "!".to_owned(),
+        // Stored fingerprints have two operators for a comparison of records.
+        Expr::All(chain) if chain.origin == ChainOrigin::Records => "&& &&".to_owned(),
+        Expr::Any(chain) if chain.origin == ChainOrigin::Records => "|| ||".to_owned(),
         Expr::All(_) => "&&".to_owned(),
         Expr::Any(_) => "||".to_owned(),
         _ => String::new(),

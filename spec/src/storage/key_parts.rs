@@ -1,28 +1,22 @@
 //! Comparisons with a built record by which a database selects rows.
 //!
-//! The analysis compares such a record field by field, and wraps each comparison in a chain of one part, which no text
-//! parses to. Without that mark they narrow no read, as in earlier releases.
+//! The analysis compares such a record field by field. Each of these comparisons is a *key part*: a chain with the
+//! origin [`ChainOrigin::KeyPart`].
 
 use super::record_fields;
-use crate::ir::{Comparison, Expr, Path, Step, System, Type};
+use crate::ir::{ChainOrigin, Comparison, Expr, Path, Step, System, Type};
 
-/// Marks the comparison of one field.
-pub(crate) fn mark(comparison: Comparison, part: Expr) -> Expr {
-    if comparison == Comparison::Eq { Expr::All(vec![part]) } else { Expr::Any(vec![part]) }
+/// The comparison in a key part.
+pub(crate) fn key_part(condition: &Expr) -> Option<&Expr> {
+    let (Expr::All(chain) | Expr::Any(chain)) = condition else { return None };
+    if chain.origin == ChainOrigin::KeyPart { chain.first() } else { None }
 }
 
-/// Reverses [`mark`].
-pub(crate) fn marked(condition: &Expr) -> Option<&Expr> {
-    let (Expr::All(parts) | Expr::Any(parts)) = condition else { return None };
-    let [part] = &parts[..] else { return None };
-    part.as_comparison().map(|_| part)
-}
-
-/// Collects the operands of the marked comparisons that are equal whenever a condition has the value `truth`.
+/// Collects the operands of the key parts that are equal whenever a condition has the value `truth`.
 pub(super) fn equalities(condition: &Expr, truth: bool, found: &mut Vec<[Expr; 2]>) {
     match (condition, truth) {
         _ if condition.as_record_comparison().is_some() => {}
-        _ if let Some((comparison, sides)) = marked(condition).and_then(Expr::as_comparison)
+        _ if let Some((comparison, sides)) = key_part(condition).and_then(Expr::as_comparison)
             && comparison == if truth { Comparison::Eq } else { Comparison::Ne } =>
         {
             found.push(sides);
@@ -55,9 +49,9 @@ pub(super) fn value_at(system: &System, path: &Path, ty: &Type, equalities: &[[E
     if values.is_empty() { None } else { Some(Expr::Record(*id, values)) }
 }
 
-/// The operator and the operands of the marked comparisons of which a condition consists, if it has nothing else.
+/// The operator and the operands of the key parts of which a condition consists, if it has nothing else.
 pub(super) fn compared_parts(condition: &Expr) -> Option<(Comparison, Vec<[Expr; 2]>)> {
-    if let Some(part) = marked(condition) {
+    if let Some(part) = key_part(condition) {
         return part.as_comparison().map(|(comparison, sides)| (comparison, vec![sides]));
     }
 

@@ -3,9 +3,8 @@
 //! A lookup reads a row by its key. A quantifier or an aggregate reads the rows that can influence it, narrowed by one
 //! equality and by the states that its condition requires.
 //!
-//! The reads determine the locks, and processes of two releases exclude each other only if they derive the same. So a
-//! condition that an earlier release accepted keeps its reads: records that are compared field by field narrow nothing,
-//! unless they have the mark of [`key_parts`].
+//! The reads determine the locks, and two processes exclude each other only if they derive the same. `tests/stored` pins
+//! them. Comparisons of the fields of a record narrow a read only as [`key_parts`].
 
 #![deny(clippy::wildcard_enum_match_arm)]
 

@@ -75,7 +75,7 @@ impl TimeScope<'_> {
             Expr::Path(path) => self.is_timed_path(path),
             Expr::Is(Path { root, .. }, _) | Expr::In(root, _) | Expr::Exists(root, _) => self.has_timed_key(root),
             Expr::Sum(path, rows) | Expr::Unique(path, rows) => self.binding(Some(rows.entity)).is_timed_path(path),
-            Expr::Elements(it) if it.summand().is_none() && it.condition == Expr::All(Vec::new()) => {
+            Expr::Elements(it) if it.summand().is_none() && it.condition == Expr::ALWAYS => {
                 self.has_timed_key(&it.list.root)
             }
             Expr::Elements(elements) => elements.paths().any(|path| self.is_timed_path(path)),

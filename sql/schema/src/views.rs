@@ -70,7 +70,7 @@ impl ViewSchema {
     fn add_timer(&mut self, view: &str, due: &Due, table: &Table<'_>, scope: &Scope<'_>) -> Translated<()> {
         let instant = scope.nearest_instant(&due.instant)?;
         let mut filter = String::new();
-        if due.condition != Expr::All(Vec::new()) {
+        if due.condition != Expr::ALWAYS {
             filter = format!("\n    WHERE {}", without_enum_casts(table, scope.is(&due.condition, true)?));
         }
         let key = table.column_names(&table.columns[0].name).join(", ");

@@ -1,6 +1,7 @@
 //! A desk with tickets: created, answered with a note, reopened and deleted.
 
 use selvedge_spec::interpret::{Input, Row, StepResult, Value, World, apply};
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{
     Answers, Assignment, Bound, Command, CommandId, Comparison, Effect, Emission, Entity, EntityId, ErrorId, EventId,
     Expr, Field, FieldId, Form, Freshness, Limit, Literal, Move, MoveId, Name, Outcome, Path, Payload, Role, Root,
@@ -143,7 +144,7 @@ fn reopen() -> Command {
         Box::new(Expr::Literal(Literal::Text("no".to_owned()))),
     );
     let reopened = Outcome {
-        guard: Some(Expr::All(vec![Expr::In(Root::Row, BTreeSet::from([CLOSED])), text_is_no])),
+        guard: Some(all([Expr::In(Root::Row, BTreeSet::from([CLOSED])), text_is_no])),
         clears: vec![NOTE],
         emits: vec![Emission { event: REOPENED, payload: vec![input(0)] }],
         ..outcome("reopened", Effect::Move(MoveId(1)))

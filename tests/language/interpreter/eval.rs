@@ -2,6 +2,7 @@
 
 use super::desk::{CLOSED, LEVEL, NOTE, OPEN, TICKET, closed, desk, open, path, world};
 use selvedge_spec::interpret::{Row, Scope, Value};
+use selvedge_spec::ir::build::{self, any};
 use selvedge_spec::ir::{Comparison, Expr, FieldId, Literal, Path, Root, Slot, Step};
 use std::collections::BTreeSet;
 
@@ -88,16 +89,16 @@ fn connectives_read_no_further_than_they_must() {
     let known = |value| Expr::Literal(Literal::Bool(value));
     let is_closed = Expr::In(Root::Row, BTreeSet::from([CLOSED]));
     let cases = [
-        (Expr::All(vec![known(false), absent()]), Some(false)),
-        (Expr::Any(vec![known(true), absent()]), Some(true)),
+        (build::all([known(false), absent()]), Some(false)),
+        (any([known(true), absent()]), Some(true)),
         (Expr::Implies(Box::new(known(false)), Box::new(absent())), Some(true)),
         (Expr::Not(Box::new(is_closed)), Some(false)),
-        (Expr::All(vec![]), Some(true)),
-        (Expr::Any(vec![]), Some(false)),
+        (Expr::ALWAYS, Some(true)),
+        (Expr::NEVER, Some(false)),
         (Expr::Is(column(Root::Row, NOTE), false), Some(true)),
         (Expr::Is(column(Root::Row, LEVEL), true), Some(true)),
-        (Expr::All(vec![known(true), absent()]), None),
-        (Expr::Any(vec![known(false), absent()]), None),
+        (build::all([known(true), absent()]), None),
+        (any([known(false), absent()]), None),
     ];
     for (condition, expected) in cases {
         assert_eq!(scope.holds(&condition).ok(), expected, "{condition:?}");

@@ -95,8 +95,8 @@ fn an_invalid_declaration_is_an_error_with_a_position() {
     refused(&system, vec![closed(None)], REOPEN, "Reopen.reopened: `self.note` is absent");
     let outcomes = &mut system.commands[REOPEN.0].outcomes;
     outcomes.remove(0);
-    let Some(Expr::All(parts)) = &mut outcomes[0].guard else { panic!("a guard of two parts") };
-    parts.remove(0);
+    let Some(Expr::All(chain)) = &mut outcomes[0].guard else { panic!("a guard of two parts") };
+    chain.parts.remove(0);
     refused(&system, vec![], REOPEN, "Reopen.reopened: `self` is read, and there is no such row");
     system.commands[REOPEN.0].outcomes.clear();
     refused(&system, vec![open(1)], REOPEN, "Reopen: no outcome answers");

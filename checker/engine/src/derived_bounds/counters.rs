@@ -8,6 +8,7 @@
 
 use crate::rules::compiled::sent_for_certain;
 use selvedge_spec::interpret::{Value, World};
+use selvedge_spec::ir::build::{self, any};
 use selvedge_spec::ir::{
     CommandId, Comparison, Elements, EntityId, Expr, Field, FieldId, Literal, Path, Root, Slot, Step, System, ValueExpr,
 };
@@ -133,7 +134,7 @@ impl<'s> Counter<'s> {
 
         if self.declared.optional {
             let is_present = Expr::Is(self.path(), true);
-            body = Expr::All(vec![is_present, body]);
+            body = build::all([is_present, body]);
         }
         Some(Expr::Quantified { all: false, entity: self.entity, body: body.into() })
     }
@@ -168,6 +169,6 @@ fn any_of(mut conditions: Vec<Expr>) -> Option<Expr> {
     match conditions.len() {
         0 => None,
         1 => conditions.pop(),
-        _ => Some(Expr::Any(conditions)),
+        _ => Some(any(conditions)),
     }
 }

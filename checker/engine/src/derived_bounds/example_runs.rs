@@ -6,7 +6,7 @@
 
 use crate::runs::RandomRuns;
 use crate::simulation::{Run, RunStep, TakenStep};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, not};
 use selvedge_spec::ir::{CommandId, Expr, RunBody};
 
 /// The number of runs that seek the goal after a premise.
@@ -17,7 +17,7 @@ const LONG_RUN: usize = 40;
 
 /// Returns a short run that reaches the premise of a rule, and if possible its goal afterwards.
 pub(super) fn run_through(runs: &mut RandomRuns<'_, '_>, rule: &RunBody) -> Option<Run> {
-    let is_waiting = Expr::All(rule.premise.iter().cloned().chain([not(rule.goal.clone())]).collect());
+    let is_waiting = build::all(rule.premise.iter().cloned().chain([not(rule.goal.clone())]));
     let some_row_waits = for_some_row(rule, is_waiting);
     let some_row_has_goal = for_some_row(rule, rule.goal.clone());
 

@@ -160,8 +160,8 @@ impl<'e> ListAtoms<'e> {
     fn replace_in(&mut self, condition: &'e Expr) -> Expr {
         match condition {
             Expr::Not(part) => not(self.replace_in(part)),
-            Expr::All(parts) => Expr::All(parts.iter().map(|part| self.replace_in(part)).collect()),
-            Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.replace_in(part)).collect()),
+            Expr::All(parts) => Expr::All(parts.map(|part| self.replace_in(part))),
+            Expr::Any(parts) => Expr::Any(parts.map(|part| self.replace_in(part))),
             atom if atom.reads_elements() => self.input_for(atom),
             atom => atom.clone(),
         }

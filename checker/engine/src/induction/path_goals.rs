@@ -93,7 +93,7 @@ fn moves_other_row(outcome: &Outcome, entity: EntityId, taken: MoveId) -> Option
 
 /// Returns the condition that is always true.
 fn always() -> Expr {
-    Expr::All(Vec::new())
+    Expr::ALWAYS
 }
 
 /// Returns a `reach` rule that asks for an example of the premise of the declared rule with an index.

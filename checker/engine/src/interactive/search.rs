@@ -231,7 +231,7 @@ mod tests {
     #[test]
     fn a_search_respects_its_time_limit_and_reports_completeness() {
         on_all(|| {
-            let never = Expr::Any(Vec::new());
+            let never = Expr::NEVER;
             let mut patient = loom_agent();
             patient.task.started = Instant::now().checked_sub(Duration::from_mins(1)).expect("a clock that runs");
             let found = patient.nearest(&never);

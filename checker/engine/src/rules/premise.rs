@@ -2,7 +2,7 @@
 //!
 //! A rule whose premise never holds is vacuous, not proved.
 
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, any, not};
 use selvedge_spec::ir::{Elements, Expr, ListQuery, Literal};
 
 /// Derives the premise of a rule's body. `holds` is true if the rule claims that the body holds (`always`), and false
@@ -26,9 +26,7 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
     match (body, holds) {
         // The author wrote one comparison, so no field is a premise for the others.
         _ if body.as_record_comparison().is_some() => Expr::Literal(Literal::Bool(true)),
-        (Expr::Implies(condition, conclusion), true) => {
-            Expr::All(vec![(**condition).clone(), premise(conclusion, true)])
-        }
+        (Expr::Implies(condition, conclusion), true) => build::all([(**condition).clone(), premise(conclusion, true)]),
         // `always all x: q` and `never some x: q` claim something of each row, so one row with its premise suffices.
         (Expr::Quantified { all, entity, body }, _) if *all == holds => {
             Expr::Quantified { all: false, entity: *entity, body: Box::new(premise(body, holds)) }
@@ -47,7 +45,7 @@ pub fn premise(body: &Expr, holds: bool) -> Expr {
 /// Reads `never p && q && r` as `always p && q implies !r`.
 fn premise_of_denied_conjunction(parts: &[Expr]) -> Expr {
     let (conditions, last) = parts.split_at(parts.len().saturating_sub(1));
-    Expr::All(conditions.iter().cloned().chain([premise_of_any(last, false)]).collect())
+    build::all(conditions.iter().cloned().chain([premise_of_any(last, false)]))
 }
 
 /// Reads `always !p || !q || r || s` as `always p && q implies r || s`. The last operand is always a claim.
@@ -57,12 +55,12 @@ fn premise_of_claimed_disjunction(parts: &[Expr]) -> Expr {
     let (negations, claims) = parts.split_at(leading);
 
     let conditions = negations.iter().map(|negation| not(negation.clone()));
-    Expr::All(conditions.chain([premise_of_any(claims, true)]).collect())
+    build::all(conditions.chain([premise_of_any(claims, true)]))
 }
 
 /// Returns the condition that the premise of at least one claim holds.
 fn premise_of_any(claims: &[Expr], holds: bool) -> Expr {
-    Expr::Any(claims.iter().map(|claim| premise(claim, holds)).collect())
+    any(claims.iter().map(|claim| premise(claim, holds)))
 }
 
 fn is_negation(part: &Expr) -> bool {
@@ -109,11 +107,11 @@ mod tests {
     fn equivalent_rules_have_equal_premises() {
         let claims = [
             (implies(in_state(0), in_state(1)), true),
-            (Expr::Any(vec![not(in_state(0)), in_state(1)]), true),
-            (Expr::All(vec![in_state(0), not(in_state(1))]), false),
-            (not(Expr::All(vec![in_state(0), in_state(1)])), true),
+            (any([not(in_state(0)), in_state(1)]), true),
+            (build::all([in_state(0), not(in_state(1))]), false),
+            (not(build::all([in_state(0), in_state(1)])), true),
             (all_rows(implies(in_state(0), in_state(1))), true),
-            (any_row(Expr::All(vec![in_state(0), in_state(1)])), false),
+            (any_row(build::all([in_state(0), in_state(1)])), false),
         ];
         for (body, holds) in claims {
             assert_eq!(satisfying_states(&premise(&body, holds)), [0], "{body:?}");
@@ -122,7 +120,7 @@ mod tests {
 
     #[test]
     fn a_rule_without_condition_is_exercised_in_every_state() {
-        let either = Expr::Any(vec![in_state(0), in_state(1)]);
+        let either = any([in_state(0), in_state(1)]);
         for (body, holds) in [(in_state(0), true), (in_state(0), false), (either.clone(), true), (either, false)] {
             assert_eq!(satisfying_states(&premise(&body, holds)), [0, 1, 2], "{body:?}");
         }

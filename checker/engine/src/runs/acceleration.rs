@@ -220,7 +220,7 @@ fn add_branches(expr: &Expr, scope: &Scope<'_>, branches: &mut Vec<RoundBranch>)
         // The clock stands still, so a computed instant is constant if its operands are.
         Expr::Time(_) => expr.for_each_child(|operand, _| branches.push(RoundBranch::Constant(value(operand)))),
         // An empty `All` selects every element, as for a length. No round edits a list, so the result is constant.
-        Expr::Elements(elements) if elements.condition == Expr::All(Vec::new()) => {}
+        Expr::Elements(elements) if elements.condition == Expr::ALWAYS => {}
         Expr::Arithmetic(Arithmetic::Add | Arithmetic::Sub, ..)
         | Expr::Literal(_)
         | Expr::Path(_)

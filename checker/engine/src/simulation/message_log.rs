@@ -12,7 +12,7 @@
 //! these commands: a [simulation](super::simulation) executes the declared ones, and fills the logs itself.
 
 use selvedge_spec::interpret::{Row, Value, World};
-use selvedge_spec::ir::build::compare;
+use selvedge_spec::ir::build::{all, any, compare};
 use selvedge_spec::ir::{
     Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
     Known, Lookup, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId, Step, System,
@@ -157,7 +157,7 @@ impl MessageLog {
         }
 
         for outcome in &mut command.outcomes {
-            outcome.guard = Some(Expr::All(tests.iter().cloned().chain(outcome.guard.take()).collect()));
+            outcome.guard = Some(all(tests.iter().cloned().chain(outcome.guard.take())));
         }
     }
 
@@ -241,10 +241,7 @@ fn equal(one: &Path, other: &Path) -> Expr {
 fn equal_or_both_absent(one: &Path, other: &Path) -> Expr {
     let is_absent = |path: &Path| Expr::Is(path.clone(), false);
     let is_present = |path: &Path| Expr::Is(path.clone(), true);
-    Expr::Any(vec![
-        Expr::All(vec![is_absent(one), is_absent(other)]),
-        Expr::All(vec![is_present(one), is_present(other), equal(one, other)]),
-    ])
+    any([all([is_absent(one), is_absent(other)]), all([is_present(one), is_present(other), equal(one, other)])])
 }
 
 fn input(index: usize) -> Path {

@@ -1,7 +1,7 @@
 //! Names the sender of the command of a step, and the messages that the step emits.
 
 use selvedge_spec::interpret::{self, Input, StepResult, Value, wire};
-use selvedge_spec::ir::{CommandId, EntityId, EventId, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, EntityId, EventId, OutcomeId, System, Type, TypeKind};
 
 /// The sender of a step, and the messages that it emits.
 #[derive(Clone, Debug, Default)]
@@ -12,8 +12,20 @@ pub struct StepFlow {
     pub row: Option<RowName>,
     /// The command with its input, without a word about its sender.
     pub call: String,
+    /// The same as data, if the step is a command.
+    pub(crate) invocation: Option<Invocation>,
     /// The messages that the step emits.
     pub sent: Vec<SentMessage>,
+}
+
+/// A command with its input and its answer.
+#[derive(Clone, Debug)]
+pub(crate) struct Invocation {
+    pub(crate) command: CommandId,
+    /// The declared inputs.
+    pub(crate) input: Input,
+    /// `None` if the command is only issued, or has no answer.
+    pub(crate) outcome: Option<OutcomeId>,
 }
 
 /// The sender of a step.
@@ -81,7 +93,8 @@ impl StepFlow {
             (Some(step), Some(addressed)) => emitted_messages(system, step, addressed),
             _ => Vec::new(),
         };
-        Self { sender, row, call: super::path::command_text(system, id, declared), sent }
+        let invocation = Invocation { command: id, input: declared.clone(), outcome: step.map(|step| step.outcome) };
+        Self { sender, row, call: super::path::command_text(system, id, declared), invocation: Some(invocation), sent }
     }
 }
 

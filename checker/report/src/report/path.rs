@@ -2,6 +2,7 @@
 
 mod describe;
 
+pub(crate) use describe::call_text;
 pub use describe::{command_text, describe_path, describe_path_from};
 
 use crate::report::flow::StepFlow;

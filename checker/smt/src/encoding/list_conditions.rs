@@ -161,7 +161,7 @@ impl SmtScript<'_> {
             }
 
             let list = self.list_at(&elements.list, scope);
-            let counts_every_element = elements.condition == Expr::All(Vec::new());
+            let counts_every_element = elements.condition == Expr::ALWAYS;
             if counts_every_element {
                 return list.length;
             }

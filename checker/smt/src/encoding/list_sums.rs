@@ -25,7 +25,7 @@ impl SmtScript<'_> {
     pub(super) fn law_of_sum(&self, function: ListFunctionId, list: &ListTerm, sum: &str) -> String {
         let ListFunction { element, query, condition } = self.list_functions.get(function);
         let adds_elements = matches!(query, ListQuery::Sum(summand) if summand.steps == [Step::Element]);
-        let is_unfiltered = *condition == Expr::All(Vec::new());
+        let is_unfiltered = *condition == Expr::ALWAYS;
         if !adds_elements {
             return TRUE.to_owned();
         }
@@ -77,8 +77,7 @@ impl SmtScript<'_> {
 
         let of_elements = limit_of_elements(elements, is_true)?;
         let element = self.places.element_type(self.places.of_path(&elements.list, &scope.roots)?).cloned();
-        let plain_sum =
-            ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::All(Vec::new()) };
+        let plain_sum = ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::ALWAYS };
         let Some(function) = self.list_functions.find(&plain_sum) else {
             self.list_functions.element_limits.insert(of_elements);
             return None;

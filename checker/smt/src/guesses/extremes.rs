@@ -13,7 +13,7 @@ use super::lists::lists_of_numbers;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{compare, element, int, over};
 use selvedge_spec::interpret::{Scope, Value};
-use selvedge_spec::ir::build::{compute, implies};
+use selvedge_spec::ir::build::{all, compute, implies};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, ListQuery, Path};
 use std::collections::BTreeMap;
 
@@ -174,7 +174,7 @@ impl<'t> SignedTerm<'t> {
         for (value, constant) in constants {
             cases.push(implies(compare(Comparison::Eq, self.quantity.number, &int(*value)), condition(*constant)?));
         }
-        Some(Expr::All(cases))
+        Some(all(cases))
     }
 }
 

@@ -4,6 +4,7 @@
 //! So the rule follows only if there was nothing to round. No declaration can state that, so no lemma could help.
 
 use super::terms::{ROW, column, compare, millis};
+use selvedge_spec::ir::build::any;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, FieldId, Slot, Step, System, Time, Type, rule_conditions};
 
 /// Returns that guess for a field, if a rule may compare it with another stored instant.
@@ -22,6 +23,6 @@ pub fn whole_millisecond(system: &System, entity: EntityId, field: FieldId) -> O
     let path = column(ROW, Slot::Field(field));
     let stored = Expr::Path(path.clone());
     let rounded = Expr::Time(Time::Instant(millis(stored.clone()).into()));
-    let body = Expr::Any(vec![Expr::Is(path, false), compare(Comparison::Eq, &stored, &rounded)]);
+    let body = any([Expr::Is(path, false), compare(Comparison::Eq, &stored, &rounded)]);
     Some(Expr::Quantified { all: true, entity, body: body.into() })
 }

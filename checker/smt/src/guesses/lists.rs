@@ -10,7 +10,7 @@
 use super::bound_row::BoundRow;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{ORDERS, ROW, RowValue, column, compare, conjunction, element, fields_of, int, lookup, not, over};
-use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::build::{any, compute};
 use selvedge_spec::ir::{
     Arithmetic, Comparison, EntityId, Expr, ListQuery, Literal, Path, Root, Slot, System, Type, TypeKind,
 };
@@ -21,7 +21,7 @@ const OUTER: usize = 0;
 const INNER: usize = 1;
 
 /// The condition of a count or a sum over all elements.
-const UNFILTERED: Expr = Expr::All(Vec::new());
+const UNFILTERED: Expr = Expr::ALWAYS;
 
 /// A list of a row whose elements can be compared as a whole.
 struct RowList<'s> {
@@ -89,7 +89,7 @@ impl Vocabulary<'_> {
         // One element may be on its way from list to list, and wait in a field meanwhile.
         for field in self.terms.iter().filter(|term| term.ty.as_ref() == Some(other.element_type)) {
             let is_waiting = compare(Comparison::Eq, &each, &field.expr);
-            conditions.push(Expr::Any(vec![is_waiting, contains(&other.path, INNER, &each)]));
+            conditions.push(any([is_waiting, contains(&other.path, INNER, &each)]));
         }
         conditions
     }

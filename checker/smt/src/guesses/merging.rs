@@ -76,7 +76,7 @@ pub fn excluding(system: &System, root: &Root, entity: EntityId, cases: &BTreeSe
         (true, false) => not(Expr::In(root, excluded)),
         (false, _) if excluded.is_empty() => Expr::Exists(root, true),
         // Nothing is left, so the condition is false.
-        (false, true) => Expr::Any(Vec::new()),
+        (false, true) => Expr::NEVER,
         (false, false) => Expr::In(root, allowed),
     }
 }

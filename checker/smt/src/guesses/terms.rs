@@ -2,6 +2,7 @@
 //!
 //! A *guess* is a condition that may be an invariant. Most guesses have the form `all a in Entity: ...`.
 
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{
     Comparison, Elements, Entity, EntityId, Expr, Field, FieldId, ListQuery, Literal, Lookup, Path, Root, Slot, Step,
     System, Time, Type, TypeKind, rust_integer_range,
@@ -100,7 +101,7 @@ pub fn not(condition: Expr) -> Expr {
 }
 
 pub fn conjunction(mut parts: Vec<Expr>) -> Expr {
-    if parts.len() == 1 { parts.remove(0) } else { Expr::All(parts) }
+    if parts.len() == 1 { parts.remove(0) } else { build::all(parts) }
 }
 
 pub(crate) fn lookup(entity: EntityId, key: &Path) -> Root {

@@ -24,7 +24,7 @@ use super::phases::add_move;
 use super::renumber::Renumber;
 use super::samples::literal;
 use super::union::Union;
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{all, not};
 use selvedge_spec::ir::{
     Assignment, Effect, Expr, FieldId, Literal, RelatedChange, Root, SpanId, StateId, System, Target, ValueExpr,
 };
@@ -184,7 +184,7 @@ impl StepBuilder<'_> {
         // A case that neither moves nor sets anything needs no change.
         cases.retain(|case| from != to || !case.sets.is_empty());
         let changes = cases.into_iter().map(|case| RelatedChange {
-            target: Target::Each { entity: conversion.new, condition: Expr::All(case.conditions) },
+            target: Target::Each { entity: conversion.new, condition: all(case.conditions) },
             effect: effect.clone(),
             sets: case.sets,
             clears: Vec::new(),

@@ -9,7 +9,7 @@
 //! the assumption excludes no real world.
 
 use crate::migrate::legal::{all_rows, field_path};
-use selvedge_spec::ir::build::compare;
+use selvedge_spec::ir::build::{all, compare};
 use selvedge_spec::ir::{Comparison, Entity, EntityId, Expr, Field, FieldId, Root, System, Type};
 
 /// The extra fields of one conversion.
@@ -22,7 +22,7 @@ pub(super) struct SumFields {
 impl SumFields {
     /// The condition that each extra field equals its sum.
     pub(super) fn into_equations(self) -> Expr {
-        Expr::All(self.equations)
+        all(self.equations)
     }
 
     /// Replaces each count and sum by a new field of the entity, whose row `expr` reads as the outermost bound one.
@@ -40,8 +40,8 @@ impl SumFields {
                 self.replace_sums(phased, entity, right);
             }
             Expr::Not(inner) | Expr::Convert(_, inner) => self.replace_sums(phased, entity, inner),
-            Expr::All(parts) | Expr::Any(parts) => {
-                for part in parts {
+            Expr::All(chain) | Expr::Any(chain) => {
+                for part in &mut chain.parts {
                     self.replace_sums(phased, entity, part);
                 }
             }

@@ -202,7 +202,7 @@ impl SliceWriter<'_, '_> {
         // The printer can name the row of an `also each` only inside a quantifier, so each such row gets one.
         let quantified = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
         // It takes the names of the inputs from a command, so a copy gets those of the slice. Its guard is not used.
-        let mut command = self.command.with_only_guard(Expr::All(Vec::new()));
+        let mut command = self.command.with_only_guard(Expr::ALWAYS);
         for (position, input) in command.inputs.iter_mut().enumerate() {
             input.name.text = self.input_name(position);
         }

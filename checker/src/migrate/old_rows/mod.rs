@@ -24,15 +24,15 @@ mod places;
 use super::phases::{OLD, PHASE_KEY, phase_entity};
 use super::union::Union;
 use places::{OldPlace, OldRow, OldValue};
-use selvedge_spec::ir::build::{compare, compute, implies};
+use selvedge_spec::ir::build::{self, any, compare, compute, implies};
 use selvedge_spec::ir::{
     Comparison, Elements, EntityId, Expr, ListQuery, Literal, Path, Root, Rows, StateId, Type, TypeId,
 };
 use selvedge_spec::storage::record_fields;
 use std::collections::BTreeSet;
 
-pub(super) const TRUE: Expr = Expr::All(Vec::new());
-const FALSE: Expr = Expr::Any(Vec::new());
+pub(super) const TRUE: Expr = Expr::ALWAYS;
+const FALSE: Expr = Expr::NEVER;
 
 /// The scope of an expression. A method returns `None` if the old version cannot express something.
 #[derive(Clone)]
@@ -207,8 +207,8 @@ impl<'a> OldRows<'a> {
             return rest.pop();
         }
         Some(match kind {
-            ChainKind::And => Expr::All(rest),
-            ChainKind::Or => Expr::Any(rest),
+            ChainKind::And => build::all(rest),
+            ChainKind::Or => any(rest),
         })
     }
 

@@ -18,6 +18,7 @@ use super::{FALSE, Phases, Purpose};
 use crate::migrate::conversion::{ConversionPass, ConversionStep, SumEncoding, convert_all_rows};
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{
     Command, CommandId, Effect, Entity, EntityId, Expr, Move, MoveId, Name, Outcome, OutcomeId, Root, SpanId, State,
     StateId, System,
@@ -129,7 +130,7 @@ impl Phases<'_> {
     /// visits only reachable worlds, and ignores that argument.
     fn advance(&self, mut command: Command, system: &mut System) -> Result<Command, String> {
         let ConversionStep { changes, equations } = self.conversion(system, ConversionPass::First)?;
-        let commits = Expr::All(vec![in_phase(CONVERTED), self.new_legal.clone()]);
+        let commits = all([in_phase(CONVERTED), self.new_legal.clone()]);
 
         let [created, _, converted, overlapping, switched, _] = &mut command.outcomes[..] else {
             unreachable!("the template has six outcomes")
@@ -183,6 +184,6 @@ impl Phases<'_> {
     fn added_tables_are_empty(&self) -> Expr {
         let entities = (0..self.union.new.entities.len()).map(EntityId);
         let added = entities.filter(|entity| !self.union.has_old_rows(*entity));
-        Expr::All(added.map(|entity| all_rows(entity, FALSE)).collect())
+        all(added.map(|entity| all_rows(entity, FALSE)))
     }
 }

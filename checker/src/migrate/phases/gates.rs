@@ -22,6 +22,7 @@
 
 use super::advance::{BOTH, NEW, OLD, WRITTEN};
 use super::{FALSE, Phases, change, guarded};
+use selvedge_spec::ir::build::{all, any};
 use selvedge_spec::ir::{Command, Effect, Expr, Outcome, OutcomeId, Rule, RuleBody, Target};
 
 /// The code that executes a command.
@@ -128,7 +129,7 @@ impl Phases<'_> {
                 if !self.union.offline {
                     periods.push(self.old_code_overlaps());
                 }
-                Expr::Any(periods)
+                any(periods)
             }
             Executor::NewCode => self.new_code_runs(),
             Executor::Backfill => before_conversion(),
@@ -144,7 +145,7 @@ impl Phases<'_> {
             // not enough to assume it below.
             overlaps.push(self.old_legal.clone());
         }
-        self.with_assumptions(Expr::All(overlaps), &[&self.old_legal, &self.new_legal])
+        self.with_assumptions(all(overlaps), &[&self.old_legal, &self.new_legal])
     }
 
     fn ending_gate(&self, executor: Executor, judged: JudgedSteps, pattern: &Outcome) -> Outcome {
@@ -157,7 +158,7 @@ impl Phases<'_> {
         let is_judged =
             if self.union.has_backfill() { self.is_in([BOTH, NEW, WRITTEN]) } else { self.is_in([BOTH, NEW]) };
 
-        let mut gate = guarded(pattern, Expr::All(vec![is_judged, ends_when]));
+        let mut gate = guarded(pattern, all([is_judged, ends_when]));
         gate.also = vec![change(Target::One(self.phase_row()), Effect::Delete)];
         gate
     }

@@ -20,6 +20,7 @@ use crate::migrate::bounds::{BoundChoice, empty_bound, first_worlds};
 use crate::migrate::events::with_new_events;
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{Bound, Command, CommandId, EventId, Expr, Name, Outcome, Rule, RuleBody, System};
 
 /// A phased system for runs. It lacks some commands of the union, so the others have ids of their own.
@@ -148,7 +149,7 @@ impl Phases<'_> {
 }
 
 fn only_if(condition: Expr, outcome: &Outcome) -> Outcome {
-    guarded(outcome, Expr::All([condition].into_iter().chain(outcome.guard.clone()).collect()))
+    guarded(outcome, all([condition].into_iter().chain(outcome.guard.clone())))
 }
 
 /// Returns true for an old command with a message that new code may be unable to take. The step fails while that waits.

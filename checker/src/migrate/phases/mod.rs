@@ -48,13 +48,14 @@ use super::time;
 use super::union::{CodeVersion, Union, as_old};
 use advance::{BOTH, CONVERTED, NEW, WRITE_MOVE};
 use gates::{Executor, JudgedSteps};
+use selvedge_spec::ir::build::{all, any};
 use selvedge_spec::ir::{
     Assignment, Command, Effect, EntityId, Expr, Literal, Lookup, Outcome, RelatedChange, Root, Rule, SpanId, StateId,
     System, Target,
 };
 
 /// The condition that never holds: a disjunction without alternatives.
-const FALSE: Expr = Expr::Any(Vec::new());
+const FALSE: Expr = Expr::NEVER;
 
 /// The use of a phased system.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -88,12 +89,12 @@ impl<'a> Phases<'a> {
     /// The builder for a search in which nothing happens, and no rule applies, while a timer is later than its `delay`.
     pub(super) fn punctual(union: &'a Union<'a>, choice: BoundChoice) -> Self {
         let phases = Self::new(union, Purpose::Safety);
-        let old_runs = Expr::All(vec![phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
+        let old_runs = all([phases.is_in([OLD, BOTH]), phases.old_legal.clone()]);
         let punctual_while =
             |runs: Expr, version| Expr::Implies(runs.into(), time::punctual(union, choice, version).into());
         let of_old_timers = punctual_while(old_runs, CodeVersion::Old);
         let of_new_timers = punctual_while(phases.step_has_succeeded(), CodeVersion::New);
-        Self { no_late_timer: Some(Expr::All(vec![of_old_timers, of_new_timers])), ..phases }
+        Self { no_late_timer: Some(all([of_old_timers, of_new_timers])), ..phases }
     }
 
     fn phase_row(&self) -> Lookup {
@@ -117,7 +118,7 @@ impl<'a> Phases<'a> {
             parts.extend(for_induction.iter().copied().cloned());
         }
         parts.extend(self.no_late_timer.clone());
-        Expr::All(parts)
+        all(parts)
     }
 
     /// A condition, to which a [punctual](Self::punctual()) search adds that no timer is late.
@@ -142,8 +143,8 @@ impl<'a> Phases<'a> {
 
     /// The condition that the step has been committed, or is about to be: in `Converted`, with legal rows.
     fn step_has_succeeded(&self) -> Expr {
-        let commits = Expr::All(vec![self.is_in([CONVERTED]), self.new_legal.clone()]);
-        self.without_late_timers(Expr::Any(vec![self.is_in([BOTH, NEW]), commits]))
+        let commits = all([self.is_in([CONVERTED]), self.new_legal.clone()]);
+        self.without_late_timers(any([self.is_in([BOTH, NEW]), commits]))
     }
 
     /// Builds the system with these rules, which [`Phases::rule`] and its like have made. It has no bound yet.

@@ -26,7 +26,7 @@ use super::{FALSE, Phases, Purpose};
 use crate::migrate::backfill;
 use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{all, any, not};
 use selvedge_spec::ir::{
     CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, RunBody, SpanId, StepBody,
 };
@@ -66,7 +66,7 @@ impl Phases<'_> {
     fn is_judged_step(&self) -> Expr {
         // With a backfill, an old command that writes ends in the phase `Written`.
         if self.union.has_backfill() {
-            Expr::Any(vec![self.new_code_runs(), self.is_in([WRITTEN])])
+            any([self.new_code_runs(), self.is_in([WRITTEN])])
         } else {
             self.new_code_runs()
         }
@@ -82,7 +82,7 @@ impl Phases<'_> {
 
         let claim =
             if kind == RuleKind::Always { step.condition.clone() } else { Expr::Not(step.condition.clone().into()) };
-        let condition = Expr::Implies(Expr::All(premise).into(), claim.into());
+        let condition = Expr::Implies(all(premise).into(), claim.into());
         let outcome = step.outcome.map(|declared| self.gates_of_new_code().shift(declared));
         StepBody { condition, outcome, ..step.clone() }
     }
@@ -106,11 +106,11 @@ impl Phases<'_> {
         let mut restricted = run.clone();
         let nested = restricted.nested.iter_mut().flat_map(|it| it.trigger.iter_mut().chain([&mut it.condition]));
         for condition in restricted.premise.iter_mut().chain(nested).chain([&mut restricted.goal]) {
-            *condition = Expr::All(vec![self.new_code_runs(), condition.clone()]);
+            *condition = all([self.new_code_runs(), condition.clone()]);
         }
 
-        let migration_has_failed = Expr::All(vec![self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
-        restricted.goal = Expr::Any(vec![restricted.goal, migration_has_failed]);
+        let migration_has_failed = all([self.is_in([CONVERTED]), Expr::Not(self.new_legal.clone().into())]);
+        restricted.goal = any([restricted.goal, migration_has_failed]);
         restricted
     }
 

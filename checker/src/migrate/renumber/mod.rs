@@ -192,8 +192,8 @@ impl<'a> Renumber<'a> {
             }
             Expr::Time(time) => Expr::Time(time.map_operands(|operand| self.expr(operand))),
             Expr::Not(part) => Expr::Not(inner(part)),
-            Expr::All(parts) => Expr::All(parts.iter().map(|part| self.expr(part)).collect()),
-            Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.expr(part)).collect()),
+            Expr::All(parts) => Expr::All(parts.map(|part| self.expr(part))),
+            Expr::Any(parts) => Expr::Any(parts.map(|part| self.expr(part))),
             Expr::Implies(premise, conclusion) => Expr::Implies(inner(premise), inner(conclusion)),
             Expr::Quantified { all, entity, body } => Expr::Quantified {
                 all: *all,

@@ -29,7 +29,7 @@ impl<'a> CommandInState<'a> {
         let command = system.command(id);
         let mut outcomes = Vec::new();
         for outcome in command.answers.at(state).iter().map(|id| command.outcome(*id)) {
-            let guard = outcome.guard.as_ref().map_or(Expr::All(Vec::new()), |guard| guard_in(state, guard, scope));
+            let guard = outcome.guard.as_ref().map_or(Expr::ALWAYS, |guard| guard_in(state, guard, scope));
             let always_holds = is_true(&guard);
             outcomes.push((outcome, guard));
             if always_holds {
@@ -206,7 +206,7 @@ fn without_implied_tests(guard: &Expr, state: StateId, scope: &Scope<'_>) -> Exp
         && scope.system.machine().is_some_and(|machine| machine.state_fields.contains(id))
         && entity.facts[state.0].as_ref().is_some_and(|facts| facts.fields[id.0].presence == Presence::Present)
     {
-        return Expr::All(Vec::new());
+        return Expr::ALWAYS;
     }
     guard.map_children(|child, _| without_implied_tests(child, state, scope))
 }

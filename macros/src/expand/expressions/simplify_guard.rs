@@ -4,10 +4,11 @@
 //! the row is absent. `simplify` replaces the parts that this knowledge decides.
 
 use super::addressed_row::AddressedRow;
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Expr, Literal, Root};
 
-const TRUE: Expr = Expr::All(Vec::new());
-const FALSE: Expr = Expr::Any(Vec::new());
+const TRUE: Expr = Expr::ALWAYS;
+const FALSE: Expr = Expr::NEVER;
 
 fn constant(value: bool) -> Expr {
     if value { TRUE } else { FALSE }
@@ -57,15 +58,15 @@ fn join(parts: &[Expr], known: AddressedRow, all: bool) -> Expr {
     }
     match flat.len() {
         1 => flat.remove(0),
-        _ if all => Expr::All(flat),
-        _ => Expr::Any(flat),
+        _ if all => build::all(flat),
+        _ => build::any(flat),
     }
 }
 
 fn negate(expr: Expr) -> Expr {
     match expr {
-        Expr::All(parts) => Expr::Any(parts.into_iter().map(negate).collect()),
-        Expr::Any(parts) => Expr::All(parts.into_iter().map(negate).collect()),
+        Expr::All(parts) => build::any(parts.into_iter().map(negate)),
+        Expr::Any(parts) => build::all(parts.into_iter().map(negate)),
         Expr::Not(inner) => *inner,
         Expr::Compare(comparison, left, right) => Expr::Compare(comparison.negated(), left, right),
         Expr::Is(path, some) => Expr::Is(path, !some),
@@ -99,8 +100,8 @@ mod tests {
     fn combine(ones: &[Expr], others: &[Expr]) -> Vec<Expr> {
         let pairs = || ones.iter().flat_map(|one| others.iter().map(move |other| (one.clone(), other.clone())));
         let negated = others.iter().map(|one| Expr::Not(Box::new(one.clone())));
-        let all = pairs().map(|(one, other)| Expr::All(vec![one, other]));
-        let any = pairs().map(|(one, other)| Expr::Any(vec![one, other]));
+        let all = pairs().map(|(one, other)| build::all([one, other]));
+        let any = pairs().map(|(one, other)| build::any([one, other]));
         let implied = pairs().map(|(one, other)| Expr::Implies(Box::new(other), Box::new(one)));
         others.iter().cloned().chain(negated).chain(all).chain(any).chain(implied).collect()
     }

@@ -75,7 +75,7 @@ impl Binder {
                 self.shift(right);
             }
             Expr::Not(inner) | Expr::Quantified { body: inner, .. } | Expr::Convert(_, inner) => self.shift(inner),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter_mut().for_each(|part| self.shift(part)),
+            Expr::All(chain) | Expr::Any(chain) => chain.parts.iter_mut().for_each(|part| self.shift(part)),
             Expr::Record(_, fields) => fields.iter_mut().flatten().for_each(|field| self.shift(field)),
             Expr::Time(time) => *time = time.map_operands(|operand| self.expr(operand)),
             Expr::Count(rows) => self.shift(&mut rows.condition),

@@ -11,13 +11,13 @@ pub fn not(condition: Expr) -> Expr {
 /// Creates `a && b && ...`, which is true without parts.
 #[must_use]
 pub fn all(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    Expr::All(parts.into_iter().collect())
+    Expr::All(Vec::from_iter(parts).into())
 }
 
 /// Creates `a || b || ...`, which is false without parts.
 #[must_use]
 pub fn any(parts: impl IntoIterator<Item = Expr>) -> Expr {
-    Expr::Any(parts.into_iter().collect())
+    Expr::Any(Vec::from_iter(parts).into())
 }
 
 /// Creates `premise implies conclusion`.

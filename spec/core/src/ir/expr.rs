@@ -1,6 +1,6 @@
 //! Conditions of guards, view filters and rules.
 
-use super::{Arithmetic, Elements, EntityId, Slot, StateId, Time, Type, TypeId};
+use super::{Arithmetic, Chain, Elements, EntityId, Slot, StateId, Time, Type, TypeId};
 use std::collections::BTreeSet;
 
 /// A condition, or an operand of one.
@@ -23,9 +23,9 @@ pub enum Expr {
     /// `!a`.
     Not(Box<Expr>),
     /// `a && b && ...`. An empty chain is true.
-    All(Vec<Expr>),
+    All(Chain),
     /// `a || b || ...`. An empty chain is false.
-    Any(Vec<Expr>),
+    Any(Chain),
     /// `premise implies conclusion`.
     Implies(Box<Expr>, Box<Expr>),
     /// `all x in Entity: body` (true) or `some x in Entity: body` (false).

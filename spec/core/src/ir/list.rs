@@ -33,7 +33,7 @@ impl Elements {
     /// Creates `len(list)`.
     #[must_use]
     pub fn length(list: Path) -> Self {
-        Self { query: ListQuery::Count, list, condition: Expr::All(Vec::new()) }
+        Self { query: ListQuery::Count, list, condition: Expr::ALWAYS }
     }
 
     /// Returns true for a number, and false for a condition.

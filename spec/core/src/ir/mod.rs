@@ -9,6 +9,7 @@ pub(crate) mod aggregate;
 pub(crate) mod binders;
 pub(crate) mod bound_size;
 pub mod build;
+mod chain;
 pub(crate) mod clock_start;
 pub(crate) mod command;
 pub(crate) mod constants;
@@ -42,6 +43,7 @@ pub use actor::Actor;
 pub use aggregate::Aggregate;
 pub use binders::{Binder, PathRoots};
 pub use bound_size::{Oversize, single_values, values_in};
+pub use chain::{Chain, ChainOrigin};
 pub use clock_start::names_time_beyond_clock;
 pub use command::{
     Answers, Assignment, Change, Command, Effect, Emission, Outcome, RelatedChange, Target, ValueExpr, declared_paths,

@@ -1,41 +1,42 @@
 //! Comparisons of records, and keys that are built of their fields.
 //!
 //! The analysis expands `a == b` to the comparisons of the fields, so every consumer of conditions can evaluate it without
-//! knowing of it. It wraps their chain in a chain of one part, which no text parses to. By that mark the printer and the
-//! storage find the whole comparison again.
+//! knowing of it. Their chain has the origin [`ChainOrigin::Records`], so the printer and the storage can treat it as
+//! one comparison.
 //!
 //! Only a built key has a form of its own: as a search over rows, it could not give a value or create a row.
 
-use super::{Comparison, Expr, Path, Root, Step};
+use super::{Chain, ChainOrigin, Comparison, Expr, Path, Root, Step};
 
 /// `left == right` or `left != right`, for two records that are present.
 #[derive(Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct RecordComparison {
+    /// `==` or `!=`.
     pub comparison: Comparison,
+    /// The record before the operator.
     pub left: Path,
+    /// The record after it.
     pub right: Path,
 }
 
 impl Expr {
-    /// The comparison of two records, given those of all their fields in declared order.
-    #[doc(hidden)]
+    /// Joins the comparisons of fields: all must be equal for `==`, and one must differ for `!=`.
     #[must_use]
-    pub fn of_field_comparisons(comparison: Comparison, fields: Vec<Self>) -> Self {
-        let chain = if comparison == Comparison::Eq { Self::All } else { Self::Any };
-        chain(vec![chain(fields)])
+    pub fn of_field_comparisons(comparison: Comparison, parts: Vec<Self>, origin: ChainOrigin) -> Self {
+        let chain = Chain { parts, origin };
+        if comparison == Comparison::Eq { Self::All(chain) } else { Self::Any(chain) }
     }
 
-    /// Reverses [`of_field_comparisons`](Self::of_field_comparisons). Returns `None` for any other condition, also for
-    /// a seeded fault that has changed the comparison of one field.
-    #[doc(hidden)]
+    /// The two records that this condition compares. Returns `None` for any other condition, also for a seeded fault
+    /// that has changed the comparison of one field.
     #[must_use]
     pub fn as_record_comparison(&self) -> Option<RecordComparison> {
-        let (comparison, fields) = match self {
-            Self::All(outer) if let [Self::All(fields)] = &outer[..] => (Comparison::Eq, fields),
-            Self::Any(outer) if let [Self::Any(fields)] = &outer[..] => (Comparison::Ne, fields),
-            _ => return None,
-        };
+        let (Self::All(fields) | Self::Any(fields)) = self else { return None };
+        if fields.origin != ChainOrigin::Records {
+            return None;
+        }
+
+        let comparison = if matches!(self, Self::All(_)) { Comparison::Eq } else { Comparison::Ne };
         let mut wholes = fields.iter().enumerate().map(|(index, field)| field.records_of_field(index));
         let first = wholes.next()??;
         (first.comparison == comparison && wholes.all(|whole| whole.as_ref() == Some(&first))).then_some(first)

@@ -87,8 +87,8 @@ impl Expr {
                 Self::Record(*id, fields.iter().map(|field| field.as_ref().map(|field| *map(field, VALUE))).collect())
             }
             Self::Not(inner) => Self::Not(map(inner, CONDITION)),
-            Self::All(parts) => Self::All(parts.iter().map(|part| *map(part, CONDITION)).collect()),
-            Self::Any(parts) => Self::Any(parts.iter().map(|part| *map(part, CONDITION)).collect()),
+            Self::All(parts) => Self::All(parts.map(|part| *map(part, CONDITION))),
+            Self::Any(parts) => Self::Any(parts.map(|part| *map(part, CONDITION))),
             Self::Implies(premise, conclusion) => Self::Implies(map(premise, CONDITION), map(conclusion, CONDITION)),
             Self::Quantified { all, entity, body } => {
                 Self::Quantified { all: *all, entity: *entity, body: map(body, CONDITION.binding(*entity)) }

@@ -5,7 +5,7 @@ use crate::analysis::wire_names::WireStyles;
 use crate::ast::{CommandDecl, DueDecl, KeyDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::build::{compare, not};
+use crate::ir::build::{any, compare, not};
 use crate::ir::{Comparison, Due, Effect, Expr, Name, Outcome, Role, Root, Time};
 
 /// Resolves the timer of a command. Returns `None` after reporting an error.
@@ -22,7 +22,7 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
     }
     let mut local = local.clone();
     local.known = Narrowing::present();
-    let condition = decl.condition.as_ref().map_or(Some(Expr::All(Vec::new())), |decl| local.condition(decl));
+    let condition = decl.condition.as_ref().map_or(Some(Expr::ALWAYS), |decl| local.condition(decl));
     local.known.learn(condition.as_ref(), true);
     local.is_deadline = true;
     let instant = local.number(&decl.instant)?;
@@ -53,7 +53,7 @@ fn beyond_the_row(expr: &Expr) -> Option<(&'static str, &'static str)> {
 /// The outcome that answers before the declared ones, unless the command is due.
 pub(super) fn not_due(due: &Due, styles: &WireStyles) -> Outcome {
     let mut reasons = vec![Expr::Exists(Root::Row, false)];
-    if due.condition != Expr::All(Vec::new()) {
+    if due.condition != Expr::ALWAYS {
         reasons.push(not(due.condition.clone()));
     }
     reasons.push(compare(Comparison::Lt, Expr::Time(Time::Now), due.instant.clone()));
@@ -63,7 +63,7 @@ pub(super) fn not_due(due: &Due, styles: &WireStyles) -> Outcome {
         wire: styles.outcomes.spell("not_due"),
         role: Role::NotDue,
         written_sources: None,
-        guard: Some(Expr::Any(reasons)),
+        guard: Some(any(reasons)),
         guard_at: due.at,
         effect: Effect::Keep,
         sets: Vec::new(),

@@ -10,6 +10,7 @@ use crate::analysis::value_exprs::ValueResolver;
 use crate::ast::{AlsoDecl, ConditionDecl, EffectDecl, Operand, OutcomeDecl, PathDecl, TargetDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::build;
 use crate::ir::{
     Comparison, Effect, EntityId, Expr, MoveId, Name, Path, RelatedChange, Root, Slot, SpanId, Step, Target,
 };
@@ -61,7 +62,7 @@ fn target<'a>(at: SpanId, decl: &AlsoDecl, local: &LocalScope<'a>) -> Option<(Ch
             let (entity, mut inner) = local.bind(row, &decl.entity)?;
             let condition = match condition {
                 Some(condition) => inner.condition(condition)?,
-                None => Expr::All(Vec::new()),
+                None => Expr::ALWAYS,
             };
             inner.known.learn(Some(&condition), true);
             let name = format!("`{row}`");
@@ -107,7 +108,7 @@ fn one_row_if<'a>(
     let own_key = PathDecl::of(vec![row, local.system.entity(entity).key.name.clone()]);
     let has_key = ConditionDecl::Compare(Comparison::Eq, at, Operand::Path(own_key), key);
     let has_key = local.scope.resolve_again(|| inner.condition(&has_key))?;
-    Some((changed, Target::Each { entity, condition: Expr::All(vec![condition, has_key]) }))
+    Some((changed, Target::Each { entity, condition: build::all([condition, has_key]) }))
 }
 
 /// Resolves the change of these rows.

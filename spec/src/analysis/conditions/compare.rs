@@ -8,7 +8,10 @@ use crate::ast::{LiteralDecl, Operand, PathDecl, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::{Diagnostic, Edit};
 use crate::foreign_words;
-use crate::ir::{Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind};
+use crate::ir::build;
+use crate::ir::{
+    ChainOrigin, Comparison, Expr, Name, Path, Root, RustType, Slot, SpanId, Step, Type, TypeDef, TypeKind,
+};
 
 /// The most fields of two records that are compared, with those of inner records. Nesting can double them at each level.
 const MAX_FIELDS: usize = 64;
@@ -126,7 +129,7 @@ impl LocalScope<'_> {
             return self.wrong_place(at, &message, "compare its fields one by one");
         }
 
-        Some(Expr::of_field_comparisons(op, parts))
+        Some(Expr::of_field_comparisons(op, parts, ChainOrigin::Records))
     }
 
     fn is_scalar(&self, ty: &Type) -> bool {
@@ -279,7 +282,7 @@ impl LocalScope<'_> {
 fn with_absence(op: Comparison, comparison: Expr, optional: &[Path]) -> Expr {
     // The form for `!=` is the dual of that for `==`.
     let is_equal = op == Comparison::Eq;
-    let chain = |all: bool, parts| if all == is_equal { Expr::All(parts) } else { Expr::Any(parts) };
+    let chain = |all: bool, parts: Vec<Expr>| if all == is_equal { build::all(parts) } else { build::any(parts) };
     let are = |some: bool| optional.iter().map(move |path| Expr::Is(path.clone(), some == is_equal));
     if optional.is_empty() {
         return comparison;

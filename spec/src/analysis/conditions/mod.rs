@@ -21,6 +21,7 @@ use super::scope::GlobalScope;
 use crate::ast::{ConditionDecl, LiteralDecl, Operand, PathDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
+use crate::ir::build;
 use crate::ir::{EntityId, Expr, Field, Literal, Name, Root, SpanId, StateId, System, Type};
 use crate::print::Printer;
 use std::collections::BTreeSet;
@@ -104,8 +105,8 @@ impl<'a> LocalScope<'a> {
                 self.refuse_negated_number(*at, inner);
                 Some(Expr::Not(Box::new(comparison)))
             }
-            ConditionDecl::All(parts) => self.sequence(parts, true).map(Expr::All),
-            ConditionDecl::Any(parts) => self.sequence(parts, false).map(Expr::Any),
+            ConditionDecl::All(parts) => self.sequence(parts, true).map(build::all),
+            ConditionDecl::Any(parts) => self.sequence(parts, false).map(build::any),
             ConditionDecl::Implies(premise, conclusion) => {
                 let premise = self.condition(premise);
                 let mut after = self.clone();

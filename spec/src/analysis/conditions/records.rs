@@ -8,8 +8,7 @@ use crate::analysis::ranges::Range;
 use crate::ast::{Operand, RecordDecl};
 use crate::code::Code;
 use crate::diagnostics::Diagnostic;
-use crate::ir::{Comparison, Expr, Field, Literal, Name, Path, SpanId, Step, Type, TypeId, TypeKind};
-use crate::storage::key_parts;
+use crate::ir::{ChainOrigin, Comparison, Expr, Field, Literal, Name, Path, SpanId, Step, Type, TypeId, TypeKind};
 
 impl<'a> LocalScope<'a> {
     /// Resolves a record that must be of this type.
@@ -119,7 +118,11 @@ impl<'a> LocalScope<'a> {
     ) -> Option<Expr> {
         let Expr::Record(_, values) = built else {
             let part = self.compare_values(op, at, [Expr::Path(path.clone()), built], ty, &mut 0)?;
-            return Some(if selects_rows { key_parts::mark(op, part) } else { part });
+            return Some(if selects_rows {
+                Expr::of_field_comparisons(op, vec![part], ChainOrigin::KeyPart)
+            } else {
+                part
+            });
         };
         // This reports the records that cannot be compared, and an operator that asks for their order.
         self.compare_values(op, at, [path, path].map(|side| Expr::Path(side.clone())), ty, &mut 0)?;
@@ -136,12 +139,7 @@ impl<'a> LocalScope<'a> {
                 selects_rows,
             )?);
         }
-        // A chain of one part would mark the comparison of two paths.
-        Some(match parts.len() {
-            1 => parts.remove(0),
-            _ if op == Comparison::Eq => Expr::All(parts),
-            _ => Expr::Any(parts),
-        })
+        if parts.len() == 1 { parts.pop() } else { Some(Expr::of_field_comparisons(op, parts, ChainOrigin::Operator)) }
     }
 }
 

@@ -79,7 +79,7 @@ impl LocalScope<'_> {
     pub(super) fn selection(mut self, decl: &AggregateDecl) -> Option<(Expr, Option<TypedPath>)> {
         let condition = match &decl.condition {
             Some(condition) => self.condition(condition),
-            None => Some(Expr::All(Vec::new())),
+            None => Some(Expr::ALWAYS),
         };
         // The value is read only where the condition holds.
         self.known.learn(condition.as_ref(), true);

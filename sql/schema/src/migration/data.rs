@@ -9,6 +9,7 @@ use crate::dialect::{Dialect, name};
 use crate::query::{Scope, Translated, Translator};
 use crate::table::Table;
 use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Expr, Root};
 use selvedge_spec::storage::{self, column_name};
 
@@ -32,12 +33,12 @@ pub(super) fn save_results(all: &Mapping<'_>, mapping: &TableMapping<'_>, dialec
     let mut columns: Vec<_> = key.map(|(index, part)| format!("{}.{part} AS key_{index}", row.alias)).collect();
     let mut cases = String::new();
     for (index, split) in mapping.splits.iter().enumerate() {
-        let selects = Expr::All(vec![Expr::In(Root::Bound(0), [split.from].into()), split.condition.clone()]);
+        let selects = build::all([Expr::In(Root::Bound(0), [split.from].into()), split.condition.clone()]);
         cases += &format!(" WHEN {} THEN {index}", scope.is(&selects, true)?);
     }
     columns.extend((!cases.is_empty()).then(|| format!("CASE{cases} END AS split")));
     for (index, default) in mapping.defaults.iter().enumerate().filter(|(_, it)| it.constant().is_none()) {
-        let applies = scope.is(default.condition.as_ref().unwrap_or(&Expr::All(Vec::new())), true)?;
+        let applies = scope.is(default.condition.as_ref().unwrap_or(&Expr::ALWAYS), true)?;
         columns.push(format!("{applies} AS applies_{index}"));
         if let DefaultValue::Computed(value, _) = &default.value {
             columns.push(format!("CASE WHEN {applies} THEN {} END AS value_{index}", scope.value(value)?));

@@ -6,6 +6,7 @@ use super::values::misfit;
 use crate::dialect::Dialect;
 use crate::table::Table;
 use selvedge_spec::interpret::wire::{decode_value, encode_value};
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{Expr, Field, FieldId, Path, Root, Slot, Step, Type};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{StoredType, record_fields, stored_type};
@@ -88,7 +89,7 @@ impl OptionReader<'_> {
             Expr::Path(path) if is_optional => Some(Expr::Is(path.clone(), true)),
             _ => None,
         };
-        let condition = condition.into_iter().chain(present).reduce(|first, second| Expr::All(vec![first, second]));
+        let condition = condition.into_iter().chain(present).reduce(|first, second| all([first, second]));
         Ok((DefaultValue::Computed(value, ty), condition))
     }
 

@@ -13,6 +13,7 @@ use super::rows::DefaultValue;
 use super::{Problem, ProblemKind};
 use crate::dialect::Dialect;
 use selvedge_spec::interpret::Value;
+use selvedge_spec::ir::build::{self, any};
 use selvedge_spec::ir::{Comparison, Elements, Entity, Expr, Field, ListQuery, Path, Root, Slot, Step, System, Type};
 use selvedge_spec::storage::{column_name, record_fields};
 
@@ -202,13 +203,13 @@ struct SameTenant<'a> {
 impl<'a> SameTenant<'a> {
     fn field(&self, field: &'a Field, path: &Path, lists: usize, entered: &mut Vec<&'a Type>) -> Option<Expr> {
         let same = self.value(&field.ty, path, lists, entered)?;
-        Some(if field.optional { Expr::Any(vec![Expr::Is(path.clone(), false), same]) } else { same })
+        Some(if field.optional { any([Expr::Is(path.clone(), false), same]) } else { same })
     }
 
     /// `lists` is the number of lists around the value.
     fn value(&self, ty: &'a Type, path: &Path, lists: usize, entered: &mut Vec<&'a Type>) -> Option<Expr> {
         if !self.system.contains_tenant(ty) || path == self.own {
-            return Some(Expr::All(Vec::new()));
+            return Some(Expr::ALWAYS);
         }
         if self.system.is_tenant(ty) {
             let [value, own] = [path, self.own].map(|it| Box::new(Expr::Path(it.clone())));
@@ -225,12 +226,12 @@ impl<'a> SameTenant<'a> {
             Elements { query: ListQuery::All, list: path.clone(), condition }.into()
         } else {
             // Two chains of one part each would stand for the comparison of whole records.
-            let mut parts = vec![Expr::All(Vec::new())];
+            let mut parts = vec![Expr::ALWAYS];
             for (index, field) in record_fields(self.system, ty).iter().enumerate() {
                 let steps = [&path.steps[..], &[Step::Field(index)]].concat();
                 parts.push(self.field(field, &Path { root: path.root.clone(), steps }, lists, entered)?);
             }
-            Expr::All(parts)
+            build::all(parts)
         };
         entered.pop();
         Some(same)

@@ -9,6 +9,7 @@ use super::{ClaimBody, ClaimRole, InductiveClaim};
 use crate::induction::Prover;
 use crate::rules::RuleId;
 use selvedge_smt::guesses::instants::whole_millisecond;
+use selvedge_spec::ir::build::any;
 use selvedge_spec::ir::{EntityId, Expr, FieldId, Lookup, Path, Root, RuleBody, RuleKind, Slot, Step, Type};
 
 impl<'a> Prover<'_, 'a> {
@@ -91,5 +92,5 @@ fn leads_to_row(entity: EntityId, reference: FieldId, target: EntityId) -> Expr 
     let key = Path { root: quantified_row, steps: vec![Step::Slot(Slot::Field(reference))] };
     let is_none = Expr::Is(key.clone(), false);
     let exists = Expr::Exists(Root::Other(Box::new(Lookup { entity: target, key })), true);
-    Expr::Quantified { all: true, entity, body: Box::new(Expr::Any(vec![is_none, exists])) }
+    Expr::Quantified { all: true, entity, body: Box::new(any([is_none, exists])) }
 }

@@ -50,7 +50,7 @@ fn without_constant_comparisons(system: &System, condition: &Expr) -> Expr {
         && let Ok(value) = Scope::world(system, &World::empty(system)).holds(condition)
     {
         // The empty conjunction is `true`, and the empty disjunction `false`.
-        return if value { Expr::All(Vec::new()) } else { Expr::Any(Vec::new()) };
+        return if value { Expr::ALWAYS } else { Expr::NEVER };
     }
     condition.map_children(|child, _| without_constant_comparisons(system, child))
 }

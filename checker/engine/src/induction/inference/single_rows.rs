@@ -17,7 +17,7 @@ use crate::induction::solver::SolverError;
 use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, not};
 use selvedge_spec::ir::{EntityId, Expr, System};
 use selvedge_spec::places::number;
 
@@ -131,7 +131,7 @@ impl<'a> Prover<'_, 'a> {
         let known = facts_about(*entity, &state.proved);
         for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
             if let Some(invariant) = self.invariant_for(tuple, &known, &RowGoal::Condition(limit.clone()), BRIEF) {
-                let lemma = guess_for_each_row(*entity, Expr::All(vec![limit, invariant]));
+                let lemma = guess_for_each_row(*entity, build::all([limit, invariant]));
                 let claims = [&state.proved[..], &[lemma]].concat();
                 self.confirm(state, claims, ProofTarget::AllClaims)?;
             }

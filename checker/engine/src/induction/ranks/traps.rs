@@ -15,6 +15,7 @@ use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::or;
 use selvedge_smt::guesses::progress::{facts_of_rows, flags};
 use selvedge_spec::interpret::Row;
+use selvedge_spec::ir::build::all;
 use selvedge_spec::ir::{Expr, Fairness, FieldId, Root, Slot, StateId};
 use std::collections::BTreeSet;
 
@@ -96,7 +97,7 @@ fn like_row(rule: RowLiveness<'_>, row: &Row, fields: &BTreeSet<FieldId>) -> Exp
             parts.push(Expr::Is(column(Slot::Field(field)), is_present));
         }
     }
-    Expr::All(parts)
+    all(parts)
 }
 
 /// If Z3 fails, these methods return `false` or `None`, which claims nothing. [`RowQuestions::check`] then

@@ -88,7 +88,7 @@ impl RowLowering {
     fn aggregate(self, elements: &Elements) -> Option<RowNumber> {
         let term = match &elements.query {
             // A count without a condition is the length.
-            ListQuery::Count if elements.condition == Expr::All(Vec::new()) => {
+            ListQuery::Count if elements.condition == Expr::ALWAYS => {
                 return source(&elements.list).map(RowNumber::Length);
             }
             ListQuery::Count => RowNumber::Constant(1),

@@ -15,7 +15,7 @@ use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::{self, Input, Value, World};
-use selvedge_spec::ir::build::not;
+use selvedge_spec::ir::build::{self, not};
 use selvedge_spec::ir::{CommandId, ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody, System};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -166,7 +166,7 @@ fn forbid_symmetry(task: &mut Task) {
 /// rule is about an entity. Such a world keeps the rule from being vacuous. The rule must not have several `leads to`.
 fn obligation_starts(rule: &RunBody) -> Expr {
     let is_pending = not(rule.goal.clone());
-    let body = Expr::All([is_pending].into_iter().chain(rule.premise.clone()).collect());
+    let body = build::all([is_pending].into_iter().chain(rule.premise.clone()));
     match rule.entity {
         Some(entity) => Expr::Quantified { all: false, entity, body: Box::new(body) },
         None => body,

@@ -2,7 +2,7 @@
 
 use super::{ABSENT, Change, ChangedRow, Late, StepReport};
 use crate::declaration::Declaration;
-use crate::report::flow::StepFlow;
+use crate::report::flow::{Invocation, StepFlow};
 use crate::report::messages::repeat_text;
 use crate::report::{FirstRowReport, first_rows_text, time};
 use crate::steps::Delivery;
@@ -109,7 +109,11 @@ fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &
 
     let expected = match interpret::step_at(system, before, id, input, step.act.reading(now)) {
         Ok(expected) => expected,
-        Err(error) => return without_outcome(command, on_wire, &error.to_string()),
+        Err(error) => {
+            let mut report = without_outcome(command, on_wire, &error.to_string());
+            report.flow.invocation = Some(Invocation { command: id, input: declared, outcome: None });
+            return report;
+        }
     };
 
     let outcome = system.command(id).outcome(expected.outcome);
@@ -217,7 +221,8 @@ fn row_event_text(system: &System, RowEvent { row, event: (id, values) }: &RowEv
     format!("{}[{}]: {event}", entity.name, wire::encode_value(system, &entity.key.ty, key))
 }
 
-fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>]) -> String {
+/// `name(a: 1, b: "x")`, without absent fields.
+pub(crate) fn call_text(system: &System, name: &str, fields: &[Field], values: &[Option<Value>]) -> String {
     let fields = fields.iter().zip(values).filter_map(|(field, value)| {
         value.as_ref().map(|value| format!("{}: {}", field.name, wire::encode_value(system, &field.ty, value)))
     });

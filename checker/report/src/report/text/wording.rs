@@ -1,5 +1,4 @@
-//! Describes steps. A `machine` is checked as its translation to the long form, so this module rewrites
-//! the texts of its report into the words that its author has used:
+//! Describes steps. Those of a `machine` get the words that its author has used:
 //!
 //! | in the long form | in a machine |
 //! |---|---|
@@ -7,8 +6,10 @@
 //! | `paid: Placed → Paid by the move pay` | `Placed → Paid` |
 
 use crate::report::StepReport;
+use crate::report::flow::Invocation;
+use crate::report::path::call_text;
 use crate::report::phrases::{short_step, step_result};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::System;
 
 /// The words for the steps of one path.
 pub(super) struct Wording<'a> {
@@ -25,25 +26,25 @@ impl<'a> Wording<'a> {
         Self { system, hides_key: system.has_added_key() && !has_first_rows && keys.all(|key| Some(key) == first) }
     }
 
-    /// Returns the command of a step, if that is a call of a machine, and the text after its `(`.
-    fn transition<'s>(&self, step: &'s StepReport) -> Option<(CommandId, &'s str)> {
-        let (name, inputs) = step.command.split_once('(')?;
-        let index = self.system.commands.iter().position(|command| command.name.text == name)?;
-        if self.system.is_machine() { Some((CommandId(index), inputs)) } else { None }
+    /// Returns the call in a step, if that is a call of a machine.
+    fn transition<'s>(&self, step: &'s StepReport) -> Option<&'s Invocation> {
+        if self.system.is_machine() { step.flow.invocation.as_ref() } else { None }
     }
 
     pub(super) fn call(&self, step: &StepReport) -> String {
-        let Some((id, mut inputs)) = self.transition(step) else { return step.command.clone() };
+        let Some(call) = self.transition(step) else { return step.command.clone() };
+        let command = self.system.command(call.command);
+        let mut values = call.input.0.clone();
         if self.hides_key {
-            // The key is the first input.
-            inputs = inputs.split_once(", ").map_or(")", |(_, others)| others);
+            values[command.key_input] = None;
         }
-        format!("{}({inputs}", self.system.command(id).written)
+        call_text(self.system, command.written.as_str(), &command.inputs, &values)
     }
 
     /// The step in a word or two.
     pub(super) fn short(&self, step: &StepReport) -> String {
-        self.transition(step).map_or_else(|| short_step(step), |(id, _)| self.system.command(id).written.text.clone())
+        let Some(call) = self.transition(step) else { return short_step(step) };
+        self.system.command(call.command).written.text.clone()
     }
 
     pub(super) fn result(&self, step: &StepReport) -> String {
@@ -53,9 +54,8 @@ impl<'a> Wording<'a> {
     fn result_of_transition(&self, step: &StepReport) -> Option<String> {
         // Only the long form says that a command is late or its clock wrong.
         let StepReport { from, to, late: None, skew_ms: None, .. } = step else { return None };
-        let (id, _) = self.transition(step)?;
-        let command = self.system.command(id);
-        let outcome = command.outcomes.iter().find(|outcome| outcome.wire == step.outcome)?;
+        let call = self.transition(step)?;
+        let outcome = self.system.command(call.command).outcome(call.outcome?);
         if outcome.role.is_implicit() {
             return Some(format!("no transition applies in {from}"));
         }

@@ -19,11 +19,12 @@ use super::candidates::{Breadth, implication};
 use super::flow::ValueFlow;
 use super::templates::Vocabulary;
 use super::terms::{add_new, column, compare, not};
+use selvedge_spec::ir::build::{self};
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Root, Slot, StateId, System};
 use std::collections::BTreeSet;
 
 /// The conclusion which says that no rows satisfy the premises.
-pub const NO_ROWS: Expr = Expr::Any(Vec::new());
+pub const NO_ROWS: Expr = Expr::NEVER;
 
 /// The clauses over different rows of some entities.
 #[derive(Clone, PartialEq)]
@@ -61,7 +62,7 @@ impl ClauseSpace {
         let mut parts = Vec::new();
         self.require(system, &condition, &mut parts);
         parts.push(condition);
-        Expr::All(parts)
+        build::all(parts)
     }
 
     /// Returns the body of the rule that states a clause. `states[i]` has the states of the row at index `i`.

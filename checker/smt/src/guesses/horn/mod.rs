@@ -138,7 +138,7 @@ impl<'s> RowTuple<'s> {
         self.variables.push(Variable::number(RowPart::Length(id), (0, i64::MAX.into()), length));
 
         if is_plain_number(self.system, item) {
-            let sum = over(ListQuery::Sum(element(0)), &path, Expr::All(Vec::new()));
+            let sum = over(ListQuery::Sum(element(0)), &path, Expr::ALWAYS);
             let (_, (least_item, _)) = sort_of(self.system, item);
             let least = if least_item < 0 { i64::MIN } else { 0 };
             self.variables.push(Variable::number(RowPart::Sum(id), (least.into(), i64::MAX.into()), as_int(sum, item)));

@@ -14,7 +14,7 @@ use selvedge_spec::ir::{Arithmetic, Comparison, Elements, Expr, ListQuery, Path}
 use selvedge_spec::places::number;
 
 /// The condition that is always true, with which a count or a sum covers a whole list.
-const EVERY_ELEMENT: Expr = Expr::All(Vec::new());
+const EVERY_ELEMENT: Expr = Expr::ALWAYS;
 
 /// Translates the expressions of one scope, and adds their unknowns to a clause.
 pub(super) struct Translator<'a> {

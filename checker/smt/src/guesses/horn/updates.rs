@@ -99,7 +99,7 @@ impl Translator<'_> {
                     ListTotal::Length => ListQuery::Count,
                     ListTotal::Sum => ListQuery::Sum(element(0)),
                 };
-                self.number(&over(query, path, Expr::All(Vec::new())))
+                self.number(&over(query, path, Expr::ALWAYS))
             }
             ValueExpr::List(base, edits) => self.total_after_edits(base, edits, wanted),
             ValueExpr::Literal(_) | ValueExpr::Number(_) | ValueExpr::Record(..) | ValueExpr::Absent => {

@@ -105,7 +105,7 @@ fn is_plain_fact(condition: &Expr, read: &BTreeSet<FieldId>) -> bool {
     });
     // A length is encoded as a count of the elements that satisfy an empty condition.
     let looks_into_list = |part: &Expr| match part {
-        Expr::Elements(it) => it.query != ListQuery::Count || it.condition != Expr::All(Vec::new()),
+        Expr::Elements(it) => it.query != ListQuery::Count || it.condition != Expr::ALWAYS,
         _ => false,
     };
     is_read && !condition.relates_rows() && !condition.uses_time() && !condition.contains(looks_into_list)

@@ -9,7 +9,7 @@
 use super::{Guesses, MAX_FACTOR, Vocabulary, guess_constant, times};
 use crate::guesses::restated::for_same_named_fields;
 use crate::guesses::terms::{COMPARISONS, EQUALITIES, INNER_ROW, RowValue, compare, fields_of, is_aggregate, not};
-use selvedge_spec::ir::build::compute;
+use selvedge_spec::ir::build::{self, compute};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, Literal, Time, Type};
 use selvedge_spec::places::number;
 
@@ -136,7 +136,7 @@ impl Vocabulary<'_> {
                 }
                 for own in self.terms.iter().filter(|term| term.ty.as_ref() == Some(&field.ty)) {
                     let shares = compare(Comparison::Eq, &Expr::Path(path.clone()), &own.expr);
-                    let body = Expr::All(vec![(**body).clone(), shares]).into();
+                    let body = build::all([(**body).clone(), shares]).into();
                     guesses.add([Expr::Quantified { all: false, entity: *entity, body }]);
                 }
             }

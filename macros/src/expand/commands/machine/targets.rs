@@ -1,7 +1,7 @@
 //! The type of a machine after a transition.
 //!
 //! If guards choose among several targets, a sealed machine returns an enum of just those, such as `ClosedOrListen`.
-//! Other machines return the enum over all states, as they do in the releases.
+//! Other machines return the enum over all states.
 
 use crate::expand::commands::command_in_state::CommandInState;
 use crate::expand::scope::{Scope, docs, docs_or, expand_eq};

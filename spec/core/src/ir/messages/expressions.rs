@@ -40,7 +40,7 @@ pub(super) fn is_in(row: &Root, states: &[StateId]) -> Expr {
 }
 
 pub(super) fn constant(value: bool) -> Expr {
-    if value { all([]) } else { any([]) }
+    if value { Expr::ALWAYS } else { Expr::NEVER }
 }
 
 pub(super) fn number(value: usize) -> Expr {
@@ -87,14 +87,12 @@ pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
 
     match value {
         ValueExpr::Absent => Expr::Is(stored, false),
-        ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::Any(Vec::new()),
-        ValueExpr::Literal(literal) => {
-            Expr::All(vec![is_present, is_equal(Expr::Path(stored), Expr::Literal(literal.clone()))])
-        }
+        ValueExpr::List(..) | ValueExpr::Literal(Literal::List(_)) => Expr::NEVER,
+        ValueExpr::Literal(literal) => all([is_present, is_equal(Expr::Path(stored), Expr::Literal(literal.clone()))]),
         ValueExpr::Number(condition) if condition.is_condition() => {
             let sides = [Expr::Path(stored), (**condition).clone()];
-            let are_equal = Expr::Any(vec![Expr::All(sides.to_vec()), Expr::All(sides.map(not).into())]);
-            Expr::All(vec![is_present, are_equal])
+            let are_equal = any([all(sides.clone()), all(sides.map(not))]);
+            all([is_present, are_equal])
         }
         ValueExpr::Number(number) => {
             let same = match &**number {
@@ -103,19 +101,19 @@ pub(super) fn equals(stored: Path, value: &ValueExpr) -> Expr {
                 }
                 number => is_equal(Expr::Path(stored), number.clone()),
             };
-            Expr::All(vec![is_present, same])
+            all([is_present, same])
         }
         ValueExpr::Path(path) => {
-            let both_absent = Expr::All(vec![Expr::Is(stored.clone(), false), Expr::Is(path.clone(), false)]);
+            let both_absent = all([Expr::Is(stored.clone(), false), Expr::Is(path.clone(), false)]);
             let both_equal = vec![is_present, Expr::Is(path.clone(), true), same(stored, path.clone())];
-            Expr::Any(vec![both_absent, Expr::All(both_equal)])
+            any([both_absent, all(both_equal)])
         }
         ValueExpr::Record(_, fields) => {
             let fields = fields.iter().enumerate().map(|(index, field)| {
                 let steps = [&stored.steps[..], &[Step::Field(index)]].concat();
                 equals(Path { root: stored.root.clone(), steps }, field)
             });
-            Expr::All(std::iter::once(is_present).chain(fields).collect())
+            all(std::iter::once(is_present).chain(fields))
         }
     }
 }

@@ -103,7 +103,7 @@ impl Command {
 
     /// Adds a last outcome that [stands for no step](Self::lacks_message).
     pub fn add_idle_outcome(&mut self) {
-        self.restrict_to(&Expr::All(Vec::new()));
+        self.restrict_to(&Expr::ALWAYS);
     }
 
     /// Lets the outcomes answer only under a condition, and adds one that stands for no step.

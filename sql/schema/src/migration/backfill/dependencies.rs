@@ -4,6 +4,7 @@
 
 use crate::migration::mapping::TableMapping;
 use crate::migration::rows::{DefaultValue, FieldDefault};
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::build::compare;
 use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, StateId, Step};
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,7 +122,7 @@ impl Dependencies {
     /// Adds a read of the rows for which a condition has the value `truth`.
     fn add_set(&mut self, entity: EntityId, condition: &Expr, truth: bool, bound: &[EntityId]) {
         let link = Some(equalities(condition, truth)).filter(|all| bound.len() == 1 && !all.is_empty());
-        self.0.entry(entity).or_default().links.insert(link.map(Expr::All));
+        self.0.entry(entity).or_default().links.insert(link.map(build::all));
     }
 }
 

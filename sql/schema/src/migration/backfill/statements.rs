@@ -12,6 +12,7 @@ use crate::migration::rows::DefaultValue;
 use crate::migration::steps::{LOCK_TIMEOUT, refuse_version, system_lock};
 use crate::query::{Scope, Translated, Translator};
 use selvedge_spec::interpret::wire::encode_value;
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Expr, FieldId, Root, System};
 use selvedge_spec::storage::{self, column_name};
 
@@ -164,7 +165,7 @@ impl<'a> TableWriter<'a> {
         let spelled = |state: &str| self.dialect.stored_constant(column, &state.into());
         let mut cases = String::new();
         for split in splits {
-            let selects = Expr::All(vec![Expr::In(Root::Bound(0), [split.from].into()), split.condition.clone()]);
+            let selects = build::all([Expr::In(Root::Bound(0), [split.from].into()), split.condition.clone()]);
             let to = spelled(self.table.state_name(split.to));
             cases += &format!(" WHEN {} THEN {to}", self.scope(row).is(&selects, true)?);
         }
@@ -180,7 +181,7 @@ impl<'a> TableWriter<'a> {
         let field = new.entity.field(id);
         let scope = self.scope(row);
         let each = defaults.iter().filter(|it| it.field == id).map(|default| {
-            let mut applies = scope.is(default.condition.as_ref().unwrap_or(&Expr::All(Vec::new())), true)?;
+            let mut applies = scope.is(default.condition.as_ref().unwrap_or(&Expr::ALWAYS), true)?;
             if let Some(state) = default.state {
                 let is_in = self.dialect.is_one_of(&old.columns[1], &self.state(row)?, &[self.table.state_name(state)]);
                 applies = format!("{is_in} AND {applies}");

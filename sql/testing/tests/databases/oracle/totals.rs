@@ -1,6 +1,7 @@
 //! Lets the interpreter use the aggregates that the database has computed. The tools compute them from rows, so each run
 //! compares both ways.
 
+use selvedge_spec::ir::build;
 use selvedge_spec::ir::{CommandId, Effect, Expr, Literal, System, Target, ValueExpr};
 use selvedge_spec::storage::stored_totals;
 use std::borrow::Cow;
@@ -44,7 +45,7 @@ impl Known {
     fn replaced(&self, expr: &Expr) -> Expr {
         match self.0.iter().find(|(aggregate, _)| aggregate == expr) {
             Some((Expr::Quantified { all, .. }, found)) => {
-                Expr::All(vec![Expr::Literal(Literal::Bool(*all == (*found == 0)))])
+                build::all([Expr::Literal(Literal::Bool(*all == (*found == 0)))])
             }
             Some((_, number)) => Expr::Literal(Literal::Int(*number)),
             None => {

@@ -93,7 +93,7 @@ const MAX_INEQUALITIES: usize = 200;
 /// Lists inequalities between the numbers of a row that hold in some state. Rules about lists or several rows may need them.
 pub(super) fn inequalities(system: &System, entity: EntityId) -> Vec<Expr> {
     let Some(tuple) = &RowTuple::new(system, entity) else { return Vec::new() };
-    let clauses = tuple.clauses(&RowFacts::default(), &RowGoal::Condition(Expr::All(Vec::new())));
+    let clauses = tuple.clauses(&RowFacts::default(), &RowGoal::Condition(Expr::ALWAYS));
     let work = Work::default();
     let mut found = BTreeSet::new();
     for precision in precisions_without_goal(tuple, &clauses) {
