@@ -70,7 +70,7 @@ pub use search_condition::{parse_lemma, parse_row_condition, parse_search_condit
 #[doc(inline)]
 pub use selvedge_core::{interpret, places, proof_scope, values};
 #[doc(inline)]
-pub use selvedge_core::{ir, sort};
+pub use selvedge_core::{ir, linear, sort};
 #[cfg(feature = "checks")]
 pub use without_clocks::{NeedsClocks, WithoutClocks};
 

@@ -7,6 +7,7 @@ mod deliveries;
 #[cfg(feature = "interpreter")]
 pub mod interpret;
 pub mod ir;
+pub mod linear;
 #[cfg(feature = "interpreter")]
 pub mod places;
 #[cfg(feature = "interpreter")]

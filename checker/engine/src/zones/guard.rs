@@ -59,7 +59,7 @@ impl Unknown {
 fn limits_of_sum(sum: &LinearSum, unknown: ZoneVariable, zone: &Zone) -> Vec<Constraint> {
     let limits = (0..unknown).flat_map(|earlier| {
         let difference = sum.clone().minus(&LinearSum::variable(earlier));
-        let least = -zone.above(&difference.clone().times(-1));
+        let least = -zone.above(&difference.times(-1));
         difference_within(unknown, earlier, least, zone.above(&difference))
     });
     limits.filter(|limit| limit.most != UNLIMITED).collect()

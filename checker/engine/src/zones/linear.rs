@@ -1,24 +1,24 @@
 //! Sums of variables with constant factors: the numbers that depend on time.
 
 use super::zone::{Constraint, Offset, ZERO, ZoneVariable};
+use selvedge_spec::linear::Linear;
 
 /// The largest constant of a zone, about 35,000 years. Thousands of them can be added without overflow.
 const MAX_CONSTANT: i128 = 1 << 50;
 
-/// A constant plus multiples of variables.
+/// A linear sum of the variables of a zone.
 ///
 /// The static analysis guarantees that no value exceeds 128 bits. Factors and the constant saturate there, and
 /// [`LinearSum::is_small`] refuses far smaller ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct LinearSum {
-    /// The variables in ascending order, each with a factor other than 0. [`ZERO`] is never among them.
-    terms: Vec<(ZoneVariable, i128)>,
-    constant: i128,
+    /// [`ZERO`] is never among its variables.
+    sum: Linear<ZoneVariable>,
 }
 
 impl From<i128> for LinearSum {
     fn from(constant: i128) -> Self {
-        Self { terms: Vec::new(), constant }
+        Self { sum: Linear::constant(constant) }
     }
 }
 
@@ -30,79 +30,73 @@ impl From<i64> for LinearSum {
 
 impl LinearSum {
     pub(super) fn variable(variable: ZoneVariable) -> Self {
-        Self { terms: if variable == ZERO { Vec::new() } else { vec![(variable, 1)] }, constant: 0 }
+        if variable == ZERO { Self::default() } else { Self { sum: Linear::variable(variable) } }
     }
 
     pub(super) fn terms(&self) -> &[(ZoneVariable, i128)] {
-        &self.terms
+        self.sum.terms()
     }
 
     pub(super) fn constant(&self) -> i128 {
-        self.constant
+        self.sum.constant
     }
 
     /// Returns the value if it depends on no variable.
     pub(super) fn as_constant(&self) -> Option<i128> {
-        self.terms.is_empty().then_some(self.constant)
+        self.sum.as_constant()
     }
 
     /// Returns true if zones can compute with the factors and the constant.
     pub(super) fn is_small(&self) -> bool {
-        let mut numbers = self.terms.iter().map(|(_, factor)| factor).chain([&self.constant]);
-        numbers.all(|number| (-MAX_CONSTANT..=MAX_CONSTANT).contains(number))
+        self.sum.coefficients().all(|number| (-MAX_CONSTANT..=MAX_CONSTANT).contains(&number))
     }
 
-    pub(super) fn plus(mut self, other: &Self) -> Self {
-        self.constant = self.constant.saturating_add(other.constant);
-        for (variable, factor) in &other.terms {
-            match self.terms.binary_search_by_key(variable, |(known, _)| *known) {
-                Ok(index) => self.terms[index].1 = self.terms[index].1.saturating_add(*factor),
-                Err(index) => self.terms.insert(index, (*variable, *factor)),
-            }
-        }
-        self.terms.retain(|(_, factor)| *factor != 0);
-        self
+    pub(super) fn plus(self, other: &Self) -> Self {
+        self.plus_times(1, other)
     }
 
     pub(super) fn minus(self, other: &Self) -> Self {
-        self.plus(&other.clone().times(-1))
+        self.plus_times(-1, other)
     }
 
     pub(super) fn shifted(mut self, by: impl Into<i128>) -> Self {
-        self.constant = self.constant.saturating_add(by.into());
+        self.sum.constant = self.sum.constant.saturating_add(by.into());
         self
     }
 
-    pub(super) fn times(mut self, number: i128) -> Self {
-        self.constant = self.constant.saturating_mul(number);
-        self.terms.iter_mut().for_each(|(_, factor)| *factor = factor.saturating_mul(number));
-        self.terms.retain(|(_, factor)| *factor != 0);
-        self
+    pub(super) fn times(&self, factor: i128) -> Self {
+        Self::default().plus_times(factor, self)
+    }
+
+    fn plus_times(self, factor: i128, other: &Self) -> Self {
+        Self { sum: self.sum.saturating_plus_times(factor, &other.sum) }
     }
 
     /// Returns the sum without its constant.
     pub(super) fn variable_part(&self) -> Self {
-        Self { terms: self.terms.clone(), constant: 0 }
+        let mut part = self.clone();
+        part.sum.constant = 0;
+        part
     }
 
     /// Replaces each variable by a sum.
     pub(super) fn substituted(&self, value: impl Fn(ZoneVariable) -> Self) -> Self {
-        let mut sum = Self::from(self.constant);
-        for &(variable, factor) in &self.terms {
-            sum = sum.plus(&value(variable).times(factor));
+        let mut sum = Self::from(self.constant());
+        for &(variable, factor) in self.terms() {
+            sum = sum.plus_times(factor, &value(variable));
         }
         sum
     }
 
     /// Returns the value at a point.
     pub(super) fn at(&self, point: &[i64]) -> i128 {
-        self.substituted(|variable| point[variable].into()).constant
+        self.substituted(|variable| point[variable].into()).constant()
     }
 
     /// Returns the sum as one variable plus a constant, if it is that.
     pub(super) fn as_offset(&self) -> Option<Offset> {
-        let by = i64::try_from(self.constant).ok()?;
-        match self.terms[..] {
+        let by = i64::try_from(self.constant()).ok()?;
+        match *self.terms() {
             [] => Some(Offset { variable: ZERO, by }),
             [(variable, 1)] => Some(Offset { variable, by }),
             _ => None,
@@ -111,7 +105,7 @@ impl LinearSum {
 
     /// Returns `self <= 0` as a limit on one difference, if it is that. So `2x - 2y - 5` gives `x - y <= 2`.
     pub(super) fn as_constraint(&self) -> Option<Constraint> {
-        let (left, right, factor) = match self.terms[..] {
+        let (left, right, factor) = match *self.terms() {
             [] => (ZERO, ZERO, 1),
             [(left, factor)] => (left, ZERO, factor),
             [(left, factor), (right, opposite)] if factor.checked_add(opposite) == Some(0) => (left, right, factor),
@@ -120,7 +114,7 @@ impl LinearSum {
 
         // Variables are integers, so rounding the quotient down loses no point.
         let (left, right) = if factor > 0 { (left, right) } else { (right, left) };
-        let most = self.constant.checked_neg()?.div_euclid(factor.checked_abs()?);
+        let most = self.constant().checked_neg()?.div_euclid(factor.checked_abs()?);
         Some(Constraint { left, right, most: i64::try_from(most).ok()? })
     }
 }

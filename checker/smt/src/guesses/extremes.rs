@@ -6,15 +6,15 @@
 //!
 //! The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
-use super::equations::greatest_common_divisor;
 use super::hull::{MIN_POINTS, upper_edges};
-use super::linear::Linear;
+use super::linear::compared_with_zero;
 use super::lists::lists_of_numbers;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};
 use super::terms::{compare, element, int, over};
 use selvedge_spec::interpret::{Scope, Value};
 use selvedge_spec::ir::build::{compute, implies};
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, ListQuery, Path};
+use selvedge_spec::linear::{Linear, greatest_common_divisor};
 use std::collections::BTreeMap;
 
 /// The maximum number of numbers of a row that are combined in pairs.
@@ -118,9 +118,13 @@ impl<'t> SignedTerm<'t> {
     }
 
     /// States `term <= limit`, for each element if the quantity is a list.
-    fn at_most(&self, limit: &Linear) -> Option<Expr> {
-        let own = Linear { factors: [(self.quantity.number.clone(), self.sign)].into(), constant: 0 };
-        let condition = own.plus(-1, limit)?.compared_with_zero(Comparison::Le);
+    fn at_most(&self, limit: &Linear<Expr>) -> Option<Expr> {
+        let excess = Linear::new([(self.quantity.number.clone(), self.sign.into())], 0).minus(limit)?;
+        if excess.coefficients().any(|coefficient| i64::try_from(coefficient).is_err()) {
+            return None;
+        }
+
+        let condition = compared_with_zero(&excess, Comparison::Le);
         Some(match self.quantity.list {
             Some(list) => over(ListQuery::All, list, condition),
             None => condition,
@@ -130,14 +134,13 @@ impl<'t> SignedTerm<'t> {
     /// States that the term is at most its greatest observed value.
     fn below_constant(&self) -> Option<Expr> {
         let greatest = self.values.iter().flatten().max()?;
-        self.at_most(&Linear::of_constant(*greatest))
+        self.at_most(&Linear::constant((*greatest).into()))
     }
 
     /// States that the term is at most a multiple of another, plus a constant.
     fn below_lines(&self, x: &Self) -> Vec<Expr> {
         let edges = upper_edges(&self.grouped_by(x, i64::max)).into_iter().filter(|edge| edge.slope != 0);
-        let lines = edges
-            .map(|edge| Linear { factors: [(x.quantity.number.clone(), edge.slope)].into(), constant: edge.offset });
+        let lines = edges.map(|edge| Linear::new([(x.quantity.number.clone(), edge.slope.into())], edge.offset.into()));
         lines.filter_map(|line| self.at_most(&line)).collect()
     }
 
@@ -148,7 +151,7 @@ impl<'t> SignedTerm<'t> {
         if !is_monotonic {
             return None;
         }
-        x.by_case(&limits, &|limit| self.at_most(&Linear::of_constant(limit)))
+        x.by_case(&limits, &|limit| self.at_most(&Linear::constant(limit.into())))
     }
 
     /// States a divisor for each value of another term, if it grows with that. A register that is shifted at each
@@ -179,5 +182,5 @@ impl<'t> SignedTerm<'t> {
 }
 
 fn common_divisor(one: i64, other: i64) -> i64 {
-    greatest_common_divisor(one.unsigned_abs().into(), other.unsigned_abs().into()).try_into().unwrap_or(1)
+    greatest_common_divisor(one.into(), other.into()).try_into().unwrap_or(1)
 }

@@ -5,8 +5,9 @@
 //! | `terms`, `links`, `bound_row` | the values of a row, the rows that it names, and the conditions under which they can be read |
 //! | `flow`, `flow_analysis` | the values that have to do with each other |
 //! | `restated`, `templates`, `aggregates`, `limits`, `lists`, `equations` | guess conditions: from the declaration's own, from templates, and from worlds |
-//! | `rings`, `updates`, `linear` | guess how the counters of a row keep in step if they wrap around |
+//! | `rings`, `updates` | guess how the counters of a row keep in step if they wrap around |
 //! | `extremes`, `hull` | guess limits from the rows that runs have reached |
+//! | `linear` | writes a linear sum as an expression |
 //! | `nonlinear` | guesses products and alignments |
 //! | `instants` | guesses that an instant has no fraction of a millisecond |
 //! | `clauses` | the premises and conclusions from which the engine builds invariants over one to three rows |

@@ -7,13 +7,14 @@
 //! that may be an invariant. The engine proves each before relying on it, so a wrong guess can only lose a proof.
 
 use super::equations::equations_of;
-use super::linear::Linear;
+use super::linear::written;
 use super::templates::{Guesses, Vocabulary};
 use super::terms::{add_new, compare, int};
 use super::updates::{CounterCopy, constant_of};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr, FieldId, Root, ValueExpr, add_fields};
+use selvedge_spec::linear::Linear;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of counters with one modulus. The guesses grow with the cube of their number.
@@ -122,7 +123,7 @@ impl RingGuesses<'_> {
             self.guesses.add([compare(Comparison::Lt, index, &int(ring.modulus))]);
 
             let differences = ring.indices[position + 1..].iter().map(|later| difference(index, later));
-            for base in differences.chain([Linear::of(index.clone())]) {
+            for base in differences.chain([Linear::variable(index.clone())]) {
                 self.guess_remainder(&base, ring.modulus);
                 for sum in self.with_third_number(&base) {
                     self.guess_remainder(&sum, ring.modulus);
@@ -147,10 +148,12 @@ impl RingGuesses<'_> {
     }
 
     /// Lists `base + n` and `base - n` for each number `n` of the row that is not in `base`.
-    fn with_third_number(&self, base: &Linear) -> Vec<Linear> {
+    fn with_third_number(&self, base: &Linear<Expr>) -> Vec<Linear<Expr>> {
         let mut sums = Vec::new();
-        for third in self.numbers.iter().filter(|number| !base.factors.contains_key(number)) {
-            sums.extend([1, -1].into_iter().filter_map(|sign| base.clone().plus(sign, &Linear::of(third.clone()))));
+        for third in self.numbers.iter().filter(|number| base.factor(number) == 0) {
+            sums.extend(
+                [1, -1].into_iter().filter_map(|sign| base.clone().plus_times(sign, &Linear::variable(third.clone()))),
+            );
         }
         sums
     }
@@ -166,8 +169,8 @@ impl RingGuesses<'_> {
     }
 
     /// Guesses that a sum keeps the one remainder that it has in some state. An index alone counts as no sum.
-    fn guess_remainder(&mut self, sum: &Linear, modulus: i64) {
-        let has_several_terms = sum.factors.len() > 1;
+    fn guess_remainder(&mut self, sum: &Linear<Expr>, modulus: i64) {
+        let has_several_terms = sum.terms().len() > 1;
         let number = remainder(sum, modulus);
         for (least, greatest) in self.observed_ranges(&number) {
             if least == greatest && has_several_terms {
@@ -185,10 +188,10 @@ fn modulus_of(value: &Expr) -> Option<i64> {
     }
 }
 
-fn difference(one: &Expr, other: &Expr) -> Linear {
-    Linear { factors: [(one.clone(), 1), (other.clone(), -1)].into(), constant: 0 }
+fn difference(one: &Expr, other: &Expr) -> Linear<Expr> {
+    Linear::new([(one.clone(), 1), (other.clone(), -1)], 0)
 }
 
-fn remainder(sum: &Linear, modulus: i64) -> Expr {
-    compute(Arithmetic::Rem, sum.to_expr(), int(modulus))
+fn remainder(sum: &Linear<Expr>, modulus: i64) -> Expr {
+    compute(Arithmetic::Rem, written(sum), int(modulus))
 }

@@ -1,13 +1,14 @@
 //! Relations between numbers that guards establish.
 
 use super::StateOrAbsent;
-use super::linear::{Linear, integer};
+use super::linear::{integer, linear_form};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
 use crate::ir::{
     Arithmetic, Command, Comparison, Elements, EntityId, Expr, Field, Literal, OutcomeId, Root, Step, System, Time,
     Type,
 };
+use crate::linear::Linear;
 use crate::storage::record_fields;
 use selvedge_core::ir::Binder;
 use selvedge_core::sort::sort;
@@ -28,7 +29,7 @@ pub(super) struct Relations<'s> {
     /// The entity of the row that `also each` binds.
     bound: Option<EntityId>,
     read: Option<ReadRanges<'s>>,
-    known: Vec<Linear>,
+    known: Vec<Linear<Expr>>,
     /// The other conditions whose truth value is known.
     truths: Vec<(Expr, bool)>,
 }
@@ -62,7 +63,8 @@ impl<'s> Relations<'s> {
     pub(super) fn bind(mut self, entity: EntityId, condition: &Expr) -> Option<Self> {
         let binder = Binder::Row(0);
         for relation in &mut self.known {
-            relation.parts = relation.parts.iter().map(|(part, factor)| (binder.expr(part), *factor)).collect();
+            let terms = relation.terms().iter().map(|(part, factor)| (binder.expr(part), *factor));
+            *relation = Linear::new(terms, relation.constant);
         }
         self.truths.iter_mut().for_each(|(known, _)| *known = binder.expr(known));
         Self { bound: Some(entity), ..self }.learn(condition, true)
@@ -82,7 +84,7 @@ impl<'s> Relations<'s> {
             Expr::Implies(premise, conclusion) => {
                 self.chain([(&**premise, true), (&**conclusion, false)].into_iter(), !truth)
             }
-            Expr::Compare(comparison, a, b) => match (Linear::of(a), Linear::of(b)) {
+            Expr::Compare(comparison, a, b) => match (linear_form(a), linear_form(b)) {
                 (Some(left), Some(right)) => {
                     let comparison = if truth { *comparison } else { comparison.negated() };
                     (self.compare(comparison, &left, &right) && self.compare_instants(comparison, a, b)).then_some(self)
@@ -121,7 +123,7 @@ impl<'s> Relations<'s> {
     }
 
     /// Adds the relations of a comparison that is true. Returns false if the known ones exclude it.
-    fn compare(&mut self, comparison: Comparison, left: &Linear, right: &Linear) -> bool {
+    fn compare(&mut self, comparison: Comparison, left: &Linear<Expr>, right: &Linear<Expr>) -> bool {
         match comparison {
             Comparison::Lt => self.relate(right, left, 1),
             Comparison::Le => self.relate(right, left, 0),
@@ -130,7 +132,7 @@ impl<'s> Relations<'s> {
             Comparison::Eq => self.relate(left, right, 0) && self.relate(right, left, 0),
             // A number that differs from the end of its range is beyond it: `n != 0` is `n > 0` if `n >= 0`.
             Comparison::Ne => [(left, right), (right, left)].into_iter().all(|(a, b)| {
-                let difference = a.clone().plus(b, -1);
+                let difference = a.clone().minus(b);
                 let is_end = difference.is_some_and(|difference| self.least(&difference) == Some(0));
                 !is_end || self.relate(a, b, 1)
             }),
@@ -154,18 +156,15 @@ impl<'s> Relations<'s> {
             Comparison::Eq => Comparison::Eq,
             Comparison::Ne => return true,
         };
-        let [left, right] = [left, right].map(|it| Linear::part(&Expr::Time(Time::Millis(Box::new(it.clone())))));
+        let [left, right] = [left, right].map(|it| Linear::variable(Expr::Time(Time::Millis(Box::new(it.clone())))));
         self.compare(rounded, &left, &right)
     }
 
     /// Adds `a - b >= distance`. Returns false if the known relations exclude it.
-    fn relate(&mut self, a: &Linear, b: &Linear, distance: i128) -> bool {
-        let relation = a.clone().plus(b, -1).and_then(|mut relation| {
-            relation.constant = relation.constant.checked_sub(distance)?;
-            Some(relation)
-        });
+    fn relate(&mut self, a: &Linear<Expr>, b: &Linear<Expr>, distance: i128) -> bool {
+        let relation = a.clone().minus(b).and_then(|difference| difference.minus(&Linear::constant(distance)));
         let Some(relation) = relation else { return true };
-        let opposite = Linear::default().plus(&relation, -1);
+        let opposite = relation.times(-1);
         if opposite.and_then(|opposite| self.least(&opposite)) >= Some(1) {
             return false;
         }
@@ -178,12 +177,11 @@ impl<'s> Relations<'s> {
     /// The range of a number.
     pub(super) fn range(&self, number: &Expr) -> Range {
         let types = self.range_of_types(number);
-        let Some(linear) = Linear::of(number) else { return types };
+        let Some(linear) = linear_form(number) else { return types };
         // Both limits share one proof. With one each, the work would double for each level of nested operands.
         let proof = self.proof_about(&linear);
         let low = proof.least(&linear, MAX_STEPS);
-        let high =
-            Linear::default().plus(&linear, -1).and_then(|negated| proof.least(&negated, MAX_STEPS)?.checked_neg());
+        let high = linear.times(-1).and_then(|negated| proof.least(&negated, MAX_STEPS)?.checked_neg());
         Range {
             low: low.map_or(types.low, |low| low.max(types.low)),
             high: high.map_or(types.high, |high| high.min(types.high)),
@@ -191,18 +189,18 @@ impl<'s> Relations<'s> {
     }
 
     /// A lower limit of a linear expression.
-    fn least(&self, linear: &Linear) -> Option<i128> {
+    fn least(&self, linear: &Linear<Expr>) -> Option<i128> {
         self.proof_about(linear).least(linear, MAX_STEPS)
     }
 
     /// Collects what is known about the parts of a linear expression.
-    fn proof_about<'r>(&'r self, linear: &'r Linear) -> Proof<'r, 's> {
+    fn proof_about<'r>(&'r self, linear: &'r Linear<Expr>) -> Proof<'r, 's> {
         let mut relations = self.known.clone();
-        let parts = relations.iter().flat_map(|relation| relation.parts.keys()).chain(linear.parts.keys());
-        let inherent: Vec<Linear> = parts.flat_map(inherent).collect();
+        let parts = relations.iter().flat_map(Linear::variables).chain(linear.variables());
+        let inherent: Vec<Linear<Expr>> = parts.flat_map(inherent).collect();
         relations.extend(inherent);
         // What is known of the operands narrows a product, a minimum and the like.
-        let compound = linear.parts.keys().filter_map(|part| {
+        let compound = linear.variables().filter_map(|part| {
             let Expr::Arithmetic(operator, left, right) = part else { return None };
             let range = self.range(left).combine(*operator, self.range(right))?;
             Some((part, self.share(part).map_or(range, |share| range.within(share))))
@@ -219,7 +217,7 @@ impl<'s> Relations<'s> {
         let Expr::Arithmetic(Arithmetic::Max, whole, _) = &**whole else { return None };
 
         let is_part = |part: &Expr| {
-            let rest = Linear::of(whole).zip(Linear::of(part)).and_then(|(whole, part)| whole.plus(&part, -1));
+            let rest = linear_form(whole).zip(linear_form(part)).and_then(|(whole, part)| whole.minus(&part));
             self.range(part).low >= 0 && rest.and_then(|rest| self.least(&rest)) >= Some(0)
         };
         let (_, amount) = [(one, other), (other, one)].into_iter().find(|(part, _)| is_part(part))?;
@@ -290,41 +288,40 @@ fn without_shared_start<'e>(guard: &'e Expr, true_guard: Option<&Expr>) -> &'e E
 struct Proof<'r, 's> {
     all: &'r Relations<'s>,
     /// The known relations, and those that hold anyway.
-    relations: Vec<Linear>,
+    relations: Vec<Linear<Expr>>,
     /// The ranges of the parts that are computed themselves, sorted by part.
     compound: Vec<(&'r Expr, Range)>,
 }
 
 impl Proof<'_, '_> {
     /// Subtracting a relation, which is at least 0, from an expression leaves a lower limit of the expression.
-    fn least(&self, linear: &Linear, steps: usize) -> Option<i128> {
+    fn least(&self, linear: &Linear<Expr>, steps: usize) -> Option<i128> {
         let mut best = self.least_by_ranges(linear);
-        if steps == 0 || linear.parts.is_empty() {
+        if steps == 0 || linear.terms().is_empty() {
             return best;
         }
         for relation in &self.relations {
             for factor in factors(linear, relation) {
-                let rest = linear.clone().plus(relation, -factor);
+                let rest = linear.clone().plus_times(-factor, relation);
                 best = best.max(rest.and_then(|rest| self.least(&rest, steps - 1)));
             }
         }
         best
     }
 
-    fn least_by_ranges(&self, linear: &Linear) -> Option<i128> {
-        linear.parts.iter().try_fold(linear.constant, |sum, (part, factor)| {
+    fn least_by_ranges(&self, linear: &Linear<Expr>) -> Option<i128> {
+        linear.evaluate(|part, factor| {
             let found = self.compound.binary_search_by_key(&part, |(part, _)| part);
             let range = found.map_or_else(|_| self.all.range_of_types(part), |index| self.compound[index].1);
-            let end = if *factor > 0 { range.low } else { range.high };
-            sum.checked_add(end.checked_mul(*factor)?)
+            if factor > 0 { range.low } else { range.high }
         })
     }
 }
 
 /// The positive factors with which subtracting a relation removes a part of an expression.
-fn factors(linear: &Linear, relation: &Linear) -> Vec<i128> {
-    let shared = relation.parts.iter().filter_map(|(part, theirs)| {
-        let ours = linear.parts.get(part)?;
+fn factors(linear: &Linear<Expr>, relation: &Linear<Expr>) -> Vec<i128> {
+    let shared = relation.terms().iter().filter_map(|(part, theirs)| {
+        let ours = linear.factor(part);
         (ours % theirs == 0 && ours / theirs > 0).then_some(ours / theirs)
     });
     let mut factors: Vec<i128> = shared.collect();
@@ -334,19 +331,17 @@ fn factors(linear: &Linear, relation: &Linear) -> Vec<i128> {
 }
 
 /// The relations that hold for a quotient, a minimum or a maximum whatever its operands are.
-fn inherent(part: &Expr) -> Vec<Linear> {
+fn inherent(part: &Expr) -> Vec<Linear<Expr>> {
     let Expr::Arithmetic(operator, left, right) = part else { return Vec::new() };
-    let (Some(left), Some(right)) = (Linear::of(left), Linear::of(right)) else { return Vec::new() };
-    let whole = Linear::part(part);
+    let (Some(left), Some(right)) = (linear_form(left), linear_form(right)) else { return Vec::new() };
+    let whole = Linear::variable(part.clone());
     let differences = match operator {
-        Arithmetic::Min => vec![left.plus(&whole, -1), right.plus(&whole, -1)],
-        Arithmetic::Max => vec![whole.clone().plus(&left, -1), whole.plus(&right, -1)],
+        Arithmetic::Min => vec![left.minus(&whole), right.minus(&whole)],
+        Arithmetic::Max => vec![whole.clone().minus(&left), whole.minus(&right)],
         // `a - 3 * (a / 3)` is from 0 to 2.
-        Arithmetic::Div if right.parts.is_empty() => {
-            let rest = left.plus(&whole, -right.constant);
-            let above = rest
-                .clone()
-                .and_then(|rest| Linear { constant: right.constant - 1, ..Linear::default() }.plus(&rest, -1));
+        Arithmetic::Div if let Some(divisor) = right.as_constant() => {
+            let rest = left.plus_times(-divisor, &whole);
+            let above = rest.as_ref().and_then(|rest| Linear::constant(divisor - 1).minus(rest));
             vec![rest, above]
         }
         _ => Vec::new(),
@@ -358,10 +353,11 @@ fn inherent(part: &Expr) -> Vec<Linear> {
 fn common(mut cases: Vec<Relations<'_>>) -> Option<Relations<'_>> {
     let mut joined = cases.pop()?;
     for case in cases {
-        let holds =
-            |one: &Relations<'_>, relation: &Linear| one.known.contains(relation) || one.least(relation) >= Some(0);
+        let holds = |one: &Relations<'_>, relation: &Linear<Expr>| {
+            one.known.contains(relation) || one.least(relation) >= Some(0)
+        };
         let theirs = case.known.iter().filter(|relation| !joined.known.contains(relation) && holds(&joined, relation));
-        let theirs: Vec<Linear> = theirs.cloned().collect();
+        let theirs: Vec<Linear<Expr>> = theirs.cloned().collect();
         joined.known.retain(|relation| holds(&case, relation));
         joined.known.extend(theirs);
         joined.truths.retain(|truth| case.truths.contains(truth));

@@ -8,7 +8,7 @@ mod linear;
 mod tests;
 
 use crate::condition::{ColumnPath, Condition, Operand};
-use linear::Sum;
+use linear::{Sum, value_at};
 use selvedge_instant::Instant;
 use selvedge_spec::ir::{Arithmetic, Comparison, IntRange, Lengths};
 use selvedge_spec::storage::StoredType;
@@ -176,7 +176,7 @@ impl Solver {
                 Variable::Present(place) => _ = model.present.insert(place.clone(), number > 0),
                 Variable::Value(place) => _ = model.values.insert(place.clone(), self.value(place.ty, number)?),
                 Variable::Computed(operation @ (Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem), a, b)
-                    if operation.apply(a.value(values)?, b.value(values)?)? != number =>
+                    if operation.apply(value_at(a, values)?, value_at(b, values)?)? != number =>
                 {
                     return None;
                 }
@@ -253,12 +253,13 @@ impl Solver {
             Operand::Computed(operation, a, b) => (*operation, self.sum(a)?, self.sum(b)?),
         };
         match operation {
-            Arithmetic::Add => Sum::of(&[(1, &a), (1, &b)]),
-            Arithmetic::Sub => Sum::of(&[(1, &a), (-1, &b)]),
-            Arithmetic::Mul if a.factors.is_empty() => Sum::of(&[(a.constant, &b)]),
-            Arithmetic::Mul if b.factors.is_empty() => Sum::of(&[(b.constant, &a)]),
-            Arithmetic::Rem if b.factors.is_empty() => {
-                Sum::of(&[(1, &a), (-b.constant, &self.variable(Variable::Computed(Arithmetic::Div, a.clone(), b))?)])
+            Arithmetic::Add => a.plus(&b),
+            Arithmetic::Sub => a.minus(&b),
+            Arithmetic::Mul if let Some(factor) = a.as_constant() => b.times(factor),
+            Arithmetic::Mul if let Some(factor) = b.as_constant() => a.times(factor),
+            Arithmetic::Rem if let Some(divisor) = b.as_constant() => {
+                let quotient = self.variable(Variable::Computed(Arithmetic::Div, a.clone(), b))?;
+                a.plus_times(-divisor, &quotient)
             }
             Arithmetic::Mul | Arithmetic::Div | Arithmetic::Rem | Arithmetic::Min | Arithmetic::Max => {
                 self.variable(Variable::Computed(operation, a, b))
@@ -281,8 +282,8 @@ impl Solver {
             Variable::Value(ColumnPath { ty: StoredType::Bool, .. }) => between(&own, 0, 1)?,
             Variable::Value(ColumnPath { ty: StoredType::Int, .. }) => between(&own, i64::MIN.into(), i64::MAX.into())?,
             Variable::Length(_) => between(&own, 0, i64::MAX.into())?,
-            Variable::Computed(Arithmetic::Div, a, b) if b.factors.is_empty() => {
-                between(&Sum::of(&[(1, a), (-b.constant, &own)])?, 0, b.constant - 1)?
+            Variable::Computed(Arithmetic::Div, a, b) if let Some(divisor) = b.as_constant() => {
+                between(&a.clone().plus_times(-divisor, &own)?, 0, divisor - 1)?
             }
             Variable::Computed(operation @ (Arithmetic::Min | Arithmetic::Max), a, b) => {
                 let order = if *operation == Arithmetic::Min { Comparison::Le } else { Comparison::Ge };
@@ -303,7 +304,7 @@ impl Solver {
 }
 
 fn compare(comparison: Comparison, a: &Sum, b: &Sum) -> Option<Formula> {
-    let exceeds = |a, b, gap| Sum::of(&[(1, a), (-1, b), (-1, &Sum::constant(gap))]).map(Formula::NotNegative);
+    let exceeds = |a: &Sum, b, gap| a.clone().minus(b)?.minus(&Sum::constant(gap)).map(Formula::NotNegative);
     match comparison {
         Comparison::Ge => exceeds(a, b, 0),
         Comparison::Gt => exceeds(a, b, 1),
@@ -316,7 +317,7 @@ fn compare(comparison: Comparison, a: &Sum, b: &Sum) -> Option<Formula> {
 
 fn holds(formula: &Formula, values: &[i128]) -> bool {
     match formula {
-        Formula::NotNegative(sum) => sum.value(values).is_some_and(|value| value >= 0),
+        Formula::NotNegative(sum) => value_at(sum, values).is_some_and(|value| value >= 0),
         Formula::All(parts) => parts.iter().all(|part| holds(part, values)),
         Formula::Any(parts) => parts.iter().any(|part| holds(part, values)),
     }

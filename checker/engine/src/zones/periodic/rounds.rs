@@ -127,7 +127,7 @@ impl<'a> ScheduledLasso<'a> {
     fn repeating_point(&self, period: i64) -> Option<Vec<i64>> {
         let mut solver = self.schedule.solver.clone();
         let mut require_period = |earlier: &LinearSum, later: LinearSum| {
-            solver.require_between(period.into(), later.minus(earlier), period.into())
+            solver.require_between(period.into(), &later.minus(earlier), period.into())
         };
         for round in &self.rounds {
             require_period(&round.start[NOW], round.end[NOW].clone())?;

@@ -72,7 +72,7 @@ impl Schedule<'_> {
     fn skewed_reading(&mut self, skew: i64) -> Option<LinearSum> {
         let now = self.values.of(NOW);
         let reading = self.solver.fresh_variable();
-        self.solver.require_between(-i128::from(skew), reading.clone().minus(&now), skew.into())?;
+        self.solver.require_between(-i128::from(skew), &reading.clone().minus(&now), skew.into())?;
         Some(reading)
     }
 
@@ -85,7 +85,7 @@ impl Schedule<'_> {
         let length = periods * i128::from(period);
         self.jumps.push(Jump::Periods(periods));
 
-        self.solver.require_between(length - i128::from(period), elapsed, length - 1)?;
+        self.solver.require_between(length - i128::from(period), &elapsed, length - 1)?;
         Some(from.shifted(length))
     }
 }

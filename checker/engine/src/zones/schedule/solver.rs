@@ -61,7 +61,7 @@ impl Solver {
             return SumRange { low: None, high: None };
         }
 
-        let negated_low = finite(self.zone.above(&sum.clone().times(-1)));
+        let negated_low = finite(self.zone.above(&sum.times(-1)));
         SumRange { low: negated_low.map(|limit| -limit), high: finite(self.zone.above(sum)) }
     }
 
@@ -72,7 +72,7 @@ impl Solver {
     }
 
     /// Requires `low <= sum <= high`.
-    pub(in crate::zones) fn require_between(&mut self, low: i128, sum: LinearSum, high: i128) -> Option<()> {
+    pub(in crate::zones) fn require_between(&mut self, low: i128, sum: &LinearSum, high: i128) -> Option<()> {
         self.require_not_positive(sum.clone().shifted(-high))?;
         self.require_not_positive(sum.times(-1).shifted(low))
     }

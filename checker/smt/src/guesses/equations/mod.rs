@@ -14,8 +14,6 @@
 //! | `tables` | chooses the columns |
 //! | `null_space` | finds the factors of the equations |
 //! | `writing` | turns the factors into a condition |
-//!
-//! `num-integer` has the greatest common divisor, but adds three crates and a CPU second to the first build of a test.
 
 mod null_space;
 mod tables;
@@ -27,6 +25,7 @@ use null_space::{Observation, last_column, null_space};
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::ir::build::compute;
 use selvedge_spec::ir::{Arithmetic, Comparison, Expr};
+use selvedge_spec::linear::greatest_common_divisor;
 use std::collections::BTreeSet;
 use tables::{Column, MAX_COLUMNS, by_state, own_columns, wider_tables};
 use writing::equation;
@@ -147,9 +146,4 @@ pub fn halves(equation: &Expr) -> Vec<Expr> {
     } else {
         Vec::new()
     }
-}
-
-/// Returns the greatest common divisor of two numbers, of which neither may be negative.
-pub(super) fn greatest_common_divisor(one: i128, other: i128) -> i128 {
-    if other == 0 { one } else { greatest_common_divisor(other, one % other) }
 }

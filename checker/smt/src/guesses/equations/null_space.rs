@@ -3,7 +3,7 @@
 //! The observations `[1, 0, 7]` and `[1, 1, 10]` of `[1, x, y]` leave the one vector of factors `[-7, -3, 1]`. It stands
 //! for `-7 - 3 * x + y == 0`.
 
-use super::greatest_common_divisor;
+use selvedge_spec::linear::greatest_common_divisor;
 use selvedge_spec::sort::sort_by_key;
 
 /// The value of each column in one world; `None` if the value is absent there.

@@ -5,8 +5,8 @@
 //! from it. `column += 8` and `column -= 12` give `column` the stride 4.
 
 use super::{HornClause, Number, RowTuple};
-use crate::guesses::equations::greatest_common_divisor;
 use selvedge_spec::ir::Arithmetic;
+use selvedge_spec::linear::greatest_common_divisor;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns for each divisor the variables that are worth dividing by it, as indices into `tuple`. A set may be empty.
@@ -61,7 +61,7 @@ fn strides(clauses: &[HornClause]) -> BTreeMap<usize, i128> {
     for (variable, value) in clauses.iter().flat_map(HornClause::assignments) {
         for stride in value.parts().into_iter().filter_map(|part| stride_of(variable, part)) {
             let common = strides.entry(variable).or_default();
-            *common = greatest_common_divisor(*common, stride.abs());
+            *common = greatest_common_divisor(*common, stride);
         }
     }
     strides

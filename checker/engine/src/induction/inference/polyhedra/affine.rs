@@ -1,4 +1,7 @@
 //! Sums of multiples of variables and a constant, and the inequalities that they give.
+//!
+//! Unlike a [`Linear`](selvedge_spec::linear::Linear), such a sum is a dense vector. The inner loops multiply it with the
+//! generators of a polyhedron, and the facets are found as generators of the dual cone.
 
 use super::vector::{Vector, combination, common_divisor, negated, unit};
 use selvedge_smt::guesses::horn::Number;

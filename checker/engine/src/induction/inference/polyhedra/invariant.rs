@@ -14,10 +14,11 @@ use super::generators::Interval;
 use super::region::{CellRegions, Region};
 use super::steps::Steps;
 use selvedge_smt::guesses::horn::{Meaning, RowTuple};
-use selvedge_smt::guesses::linear::Linear;
+use selvedge_smt::guesses::linear::compared_with_zero;
 use selvedge_smt::guesses::terms::conjunction;
 use selvedge_spec::ir::build::any;
 use selvedge_spec::ir::{Comparison, Expr, Root, StateId};
+use selvedge_spec::linear::Linear;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The interval of a sum without limits.
@@ -179,12 +180,11 @@ pub(super) fn comparisons(tuple: &RowTuple<'_>, sum: &Direction, interval: Inter
 
 /// Compares a sum with a limit, in terms of the numbers of the row.
 fn comparison(tuple: &RowTuple<'_>, sum: &Direction, order: Comparison, limit: i64) -> Expr {
-    let mut factors = BTreeMap::new();
+    let mut terms = Vec::new();
     for (variable, factor) in sum.terms() {
         if let Meaning::Number(number) = &tuple.variables[variable].meaning {
-            factors.insert(number.clone(), factor);
+            terms.push((number.clone(), factor.into()));
         }
     }
-    let sum_less_limit = Linear { factors, constant: limit.saturating_neg() };
-    sum_less_limit.compared_with_zero(order)
+    compared_with_zero(&Linear::new(terms, -i128::from(limit)), order)
 }

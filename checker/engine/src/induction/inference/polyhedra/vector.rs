@@ -1,6 +1,6 @@
 //! Arithmetic on vectors of integers.
-//!
-//! `num-integer` has the greatest common divisor, but adds three crates and a CPU second to the first build of a test.
+
+use selvedge_spec::linear::greatest_common_divisor;
 
 /// Coordinates that are missing at the end are 0.
 pub(super) type Vector = Vec<i64>;
@@ -24,13 +24,7 @@ pub(super) fn reduced(vector: &[i128]) -> Option<Vector> {
 
 /// Returns the greatest common divisor, which is 0 if all numbers are.
 pub(super) fn common_divisor(numbers: impl Iterator<Item = i128>) -> i128 {
-    let mut divisor = 0;
-    for mut rest in numbers.map(i128::saturating_abs) {
-        while rest != 0 && divisor != 1 {
-            (divisor, rest) = (rest, divisor % rest);
-        }
-    }
-    divisor
+    numbers.fold(0, greatest_common_divisor)
 }
 
 pub(super) fn dot(one: &[i64], other: &[i64]) -> i128 {
