@@ -36,6 +36,7 @@ mod inputs;
 pub mod lsp;
 pub mod migrate;
 pub mod mutants;
+mod pairing;
 mod sync;
 
 #[doc(hidden)]

@@ -15,7 +15,8 @@ use super::proof::{ProofMeans, ProofResult, ScopedCondition};
 use super::timers::runs_unasked;
 use super::translate::{Gap, Translator};
 use super::walk::{DifferenceSearch, Sought};
-use super::{Paired, VersionComparison, Versions, paired};
+use super::{VersionComparison, Versions};
+use crate::pairing::{Named, kept};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{Command, CommandId, Entity, Expr, Root, Slot, System, View};
 
@@ -79,7 +80,7 @@ fn conditions_of_change(versions: Versions<'_>, before: &Command, after: &Comman
 
 /// The id of the command with this one's name, which the system must have.
 fn id_in(system: &System, command: &Command) -> CommandId {
-    let index = system.commands.iter().position(|other| other.name.text == command.name.text);
+    let index = command.position_in(&system.commands);
     CommandId(index.expect("only commands that both versions have are compared"))
 }
 
@@ -103,8 +104,7 @@ pub(super) fn view_rows<'a>(
 fn rows_differ(versions @ Versions { old, new }: Versions<'_>, before: &View, after: &View) -> Result<Expr, Gap> {
     let old_entity = old.entity(before.entity);
     let new_entity = new.entity(after.entity);
-    let columns = paired(&before.fields, &after.fields, |field| field.wire.as_str());
-    let mut columns = columns.into_iter().filter_map(Paired::both);
+    let mut columns = kept(&before.fields, &after.fields);
     if old_entity.name.text != new_entity.name.text
         || columns.any(|(was, is)| column_source(old_entity, was.slot) != column_source(new_entity, is.slot))
     {

@@ -3,6 +3,7 @@
 use super::Versions;
 use super::first_worlds::{FirstWorlds, world_outside};
 use super::notes::Notes;
+use crate::pairing::Named;
 use selvedge_spec::interpret::{Value, wire};
 use selvedge_spec::ir::{Bound, Literal, System, Type};
 use selvedge_spec::print::Printer;
@@ -96,7 +97,7 @@ impl BoundExtent {
             delays.map(|(command, delay)| (format!("{}.delay", command.name), delay.unwrap_or(UNLIMITED_DELAY)));
         let skews = system.actors.iter().zip(skew).map(|(actor, skew)| (format!("{}.skew", actor.name), *skew));
 
-        let index = system.bounds.iter().position(|it| it.name.text == bound.name.text);
+        let index = bound.position_in(&system.bounds);
         let end = index.and_then(|index| system.end_of_runs(index)).map(|end| Printer::new(system).expr(end));
         Self { starts, end, values: dimensions, tolerances: delays.chain(skews).collect() }
     }

@@ -5,9 +5,10 @@
 
 use super::notes::{Grounds, Notes};
 use super::{
-    Concern, Paired, VersionComparison, Versions, behaviour, bindings, facts, first_worlds, paired, promises, requests,
-    rules, timers, wire,
+    Concern, VersionComparison, Versions, behaviour, bindings, facts, first_worlds, promises, requests, rules, timers,
+    wire,
 };
+use crate::pairing::{Paired, kept, paired};
 use selvedge_spec::ir::{Command, Entity, Payload, Rule, System, View};
 
 /// A part of the declarations of which it has to be shown that it breaks no client.
@@ -67,27 +68,23 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         version: _,
         docs: _,
     } = old;
-    let commands = || paired(commands, &new.commands, |command| command.name.as_str()).into_iter();
-    let entities = || paired(entities, &new.entities, |entity| entity.name.as_str()).into_iter();
-    let views = || paired(views, &new.views, |view| view.name.as_str()).into_iter();
 
     let mut claims = vec![DiffClaim::Context];
-    claims.extend(commands().map(DiffClaim::Messages));
+    claims.extend(paired(commands, &new.commands).map(DiffClaim::Messages));
     for (noun, old, new) in [("event", events, &new.events), ("error", errors, &new.errors)] {
-        let payloads = paired(old, new, |payload| payload.name.as_str());
-        claims.extend(payloads.into_iter().map(|payload| DiffClaim::Payload(noun, payload)));
+        claims.extend(paired(old, new).map(|payload| DiffClaim::Payload(noun, payload)));
     }
-    claims.extend(entities().map(DiffClaim::Rows));
-    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Behaviour(old, new)));
-    claims.extend(commands().filter_map(Paired::both).map(|(old, new)| DiffClaim::Actor(old, new)));
-    claims.extend(commands().filter(runs_unasked_in_some_version).map(DiffClaim::Unasked));
+    claims.extend(paired(entities, &new.entities).map(DiffClaim::Rows));
+    claims.extend(kept(commands, &new.commands).map(|(old, new)| DiffClaim::Behaviour(old, new)));
+    claims.extend(kept(commands, &new.commands).map(|(old, new)| DiffClaim::Actor(old, new)));
+    claims.extend(paired(commands, &new.commands).filter(runs_unasked_in_some_version).map(DiffClaim::Unasked));
     if old.reads_clock() || new.reads_clock() {
         claims.push(DiffClaim::Skews);
     }
-    claims.extend(entities().filter_map(Paired::both).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
-    claims.extend(views().map(DiffClaim::View));
-    claims.extend(views().filter_map(Paired::both).map(|(old, new)| DiffClaim::ViewRows(old, new)));
-    claims.extend(paired(rules, &new.rules, |rule| rule.name.as_str()).into_iter().map(DiffClaim::Rule));
+    claims.extend(kept(entities, &new.entities).map(|(old, new)| DiffClaim::Lifecycle(old, new)));
+    claims.extend(paired(views, &new.views).map(DiffClaim::View));
+    claims.extend(kept(views, &new.views).map(|(old, new)| DiffClaim::ViewRows(old, new)));
+    claims.extend(paired(rules, &new.rules).map(DiffClaim::Rule));
     claims.extend(old.outside_rules().map(DiffClaim::OutsideRule));
     claims.extend([DiffClaim::Exemptions, DiffClaim::FirstRows]);
     claims

@@ -1,6 +1,7 @@
 //! Passes values, inputs and rows from one declaration to another. Their ids differ, so all goes through JSON.
 
-use super::{Paired, Versions, paired};
+use super::Versions;
+use crate::pairing::{Named, Paired, entity_in, paired};
 use selvedge_spec::interpret::{Input, Row, Value, World, wire};
 use selvedge_spec::ir::{CommandId, Entity, EntityId, Field, StateId, System};
 use serde_json::Value as Json;
@@ -8,12 +9,8 @@ use serde_json::Value as Json;
 impl Versions<'_> {
     /// Returns true if both declarations have an entity of this name.
     pub(super) fn share(self, entity: &Entity) -> bool {
-        [self.old, self.new].iter().all(|system| entity_named(system, entity.name.as_str()).is_some())
+        [self.old, self.new].iter().all(|system| entity_in(system, entity).is_some())
     }
-}
-
-pub(super) fn entity_named(system: &System, name: &str) -> Option<EntityId> {
-    system.entities.iter().position(|entity| entity.name.text == name).map(EntityId)
 }
 
 /// Converts a value to that of a field of another declaration, as the wire does.
@@ -33,7 +30,7 @@ fn convert_fields(
 ) -> Option<Vec<Option<Value>>> {
     let mut converted = Vec::new();
     for target in targets {
-        converted.push(match sources.iter().zip(values).find(|(source, _)| source.wire == target.wire) {
+        converted.push(match target.position_in(sources).map(|index| (&sources[index], &values[index])) {
             Some((source, Some(value))) => Some(convert_value((from, source), value, (to, target))?),
             _ if target.optional => None,
             _ => return None,
@@ -53,7 +50,7 @@ pub(super) fn convert_row(
     row: &Row,
     (to, entity): (&System, &Entity),
 ) -> Option<Row> {
-    let state = entity.states.iter().position(|state| state.wire == source.state(row.state).wire)?;
+    let state = source.state(row.state).position_in(&entity.states)?;
     let key = convert_value((from, &source.key), &row.key, (to, &entity.key))?;
     let fields = convert_fields((from, &source.fields), &row.fields, (to, &entity.fields))?;
     Some(Row { key, state: StateId(state), fields })
@@ -63,8 +60,7 @@ pub(super) fn convert_row(
 /// has, and with sets in the order of the old one.
 pub(super) fn row_json(Versions { old, new }: Versions<'_>, system: &System, id: EntityId, row: &Row) -> Json {
     let entity = system.entity(id);
-    let (Some(in_old), Some(in_new)) = (entity_named(old, &entity.name.text), entity_named(new, &entity.name.text))
-    else {
+    let (Some(in_old), Some(in_new)) = (entity_in(old, entity), entity_in(new, entity)) else {
         return wire::encode_row(system, id, row);
     };
 
@@ -73,7 +69,7 @@ pub(super) fn row_json(Versions { old, new }: Versions<'_>, system: &System, id:
         // The old declaration has no such row, as with a new state, so the row keeps its own form.
         None => wire::encode_row(system, id, row),
     };
-    for field in paired(&old.entity(in_old).fields, &new.entity(in_new).fields, |field| field.wire.as_str()) {
+    for field in paired(&old.entity(in_old).fields, &new.entity(in_new).fields) {
         if let Paired::Removed(unshared) | Paired::Added(unshared) = field
             && let Some(object) = json.as_object_mut()
         {

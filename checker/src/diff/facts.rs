@@ -2,8 +2,9 @@
 //!
 //! A *fact* is what the static analysis knows about a field in a state, such as "in `Paid`, `payer` is present".
 
+use super::Versions;
 use super::notes::Notes;
-use super::{Paired, Versions, paired};
+use crate::pairing::{Named, kept};
 use selvedge_spec::ir::{Comparison, Entity, Fact, Field, IntSet, Known, Presence, System, TypeKind, range};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::record_fields;
@@ -17,10 +18,16 @@ struct FieldFact<'a> {
     fact: &'a Fact,
 }
 
+impl Named for FieldFact<'_> {
+    fn lasting_name(&self) -> &str {
+        self.field.lasting_name()
+    }
+}
+
 /// Notes each old fact of an entity that the new declaration does not keep. A stronger fact breaks no client.
 pub(super) fn compare(versions: Versions<'_>, before: &Entity, after: &Entity, notes: &mut Notes) {
     for (state, old_facts) in before.states.iter().zip(&before.facts) {
-        let namesake = after.states.iter().position(|other| other.wire == state.wire);
+        let namesake = state.position_in(&after.states);
         let new_facts = namesake.and_then(|index| after.facts[index].as_ref());
         // Otherwise one of the versions has no rows in this state.
         let (Some(old_facts), Some(new_facts)) = (old_facts, new_facts) else { continue };
@@ -42,8 +49,7 @@ pub(super) fn compare(versions: Versions<'_>, before: &Entity, after: &Entity, n
 
 /// Lists the old facts that do not follow from the new ones. `wire` reports a field that one version lacks.
 fn weakened<'a>(versions: Versions<'_>, old: &[FieldFact<'a>], new: &[FieldFact<'a>]) -> Vec<FieldFact<'a>> {
-    let shared = paired(old, new, |it| it.field.wire.as_str()).into_iter().filter_map(Paired::both);
-    shared.filter(|(old, new)| !is_kept(versions, **old, **new)).map(|(old, _)| *old).collect()
+    kept(old, new).filter(|(old, new)| !is_kept(versions, **old, **new)).map(|(old, _)| *old).collect()
 }
 
 /// Pairs each field with its fact. `facts` is empty for a record of which nothing is known.

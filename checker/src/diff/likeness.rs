@@ -8,6 +8,7 @@ use super::logic::any;
 use super::outcomes::Differences;
 use super::proof::{ConditionProver, ProofResult, ScopedCondition};
 use super::{DiffDeadline, Versions};
+use crate::pairing::Named;
 use selvedge_engine::Options;
 use selvedge_spec::ir::{Command, Expr, System};
 use std::time::Instant;
@@ -35,7 +36,7 @@ pub(crate) fn command_likenesses(original: &System, changed: &System, options: &
 
 /// Compares a command of `versions.old`, the changed declaration, with its namesake.
 fn likeness(prover: &mut ConditionProver<'_>, versions: Versions<'_>, command: &Command) -> CommandLikeness {
-    let namesake = versions.new.commands.iter().find(|original| original.name.text == command.name.text);
+    let namesake = command.namesake_in(&versions.new.commands);
     let Some(Ok(differences)) = namesake.map(|original| Differences::new(versions, command, original)) else {
         return CommandLikeness::Unknown;
     };

@@ -3,7 +3,7 @@
 //! If a field was a `ref Order` and is now a `ref Invoice`, the key 7 still decodes, but names another row. The *writer*
 //! is the declaration that encodes a value, and the *reader* decodes it.
 
-use super::{Paired, paired};
+use crate::pairing::kept;
 use selvedge_spec::ir::{Entering, Field, Legality, RustType, System, Type, TypeKind};
 use selvedge_spec::print::Printer;
 
@@ -92,8 +92,7 @@ impl<'a> MeaningSearch<'a> {
 
         let outer_records = &[self.outer_records, &[records]].concat();
         let inner = MeaningSearch { outer_records, ..self };
-        let fields = paired(written_fields, read_fields, |field| field.wire.as_str());
-        let mut shared = fields.into_iter().filter_map(Paired::both);
+        let mut shared = kept(written_fields, read_fields);
         shared.find_map(|(written, read)| inner.in_types(TypePair { written: &written.ty, read: &read.ty }))
     }
 

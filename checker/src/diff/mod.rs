@@ -195,29 +195,3 @@ struct VersionComparison<'a> {
     deadline: DiffDeadline<'a>,
     prover: ConditionProver<'a>,
 }
-
-/// An item of the old declaration, of the new one, or of both.
-enum Paired<'a, T> {
-    Both(&'a T, &'a T),
-    Removed(&'a T),
-    Added(&'a T),
-}
-
-impl<'a, T> Paired<'a, T> {
-    fn item(&self) -> &'a T {
-        let (Self::Both(item, _) | Self::Removed(item) | Self::Added(item)) = self;
-        item
-    }
-
-    fn both(self) -> Option<(&'a T, &'a T)> {
-        if let Self::Both(old, new) = self { Some((old, new)) } else { None }
-    }
-}
-
-/// Pairs the items with the same name: first the old ones in their order, then the added ones.
-fn paired<'a, T>(old: &'a [T], new: &'a [T], name: impl Fn(&T) -> &str) -> Vec<Paired<'a, T>> {
-    let find = |all: &'a [T], sought: &T| all.iter().find(|item| name(item) == name(sought));
-    let kept =
-        old.iter().map(|item| find(new, item).map_or(Paired::Removed(item), |namesake| Paired::Both(item, namesake)));
-    kept.chain(new.iter().filter(|item| find(old, item).is_none()).map(Paired::Added)).collect()
-}

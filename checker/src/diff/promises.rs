@@ -6,7 +6,8 @@
 use super::bounds::LimitedClaim;
 use super::notes::Notes;
 use super::timers::runs_unasked;
-use super::{Paired, Versions, covers_bound, paired};
+use super::{Versions, covers_bound};
+use crate::pairing::{Named, Paired, kept, paired};
 use selvedge_spec::ir::{
     ALLOWABLE_RULES, ActorId, Command, CommandId, Entity, Freshness, Move, Rule, RuleBody, RuleKind, State, System,
     View, ViewField, initial_names,
@@ -60,7 +61,7 @@ pub(super) fn actor(versions: Versions<'_>, before: &Command, after: &Command, n
 /// Compares a rule about items of other systems (`outside`) by its text and its bounds.
 pub(super) fn outside_rule(Versions { old, new }: Versions<'_>, before: &Rule, notes: &mut Notes) {
     let [old, new] = [old, new].map(System::as_declared);
-    match new.rules.iter().find(|after| after.name.text == before.name.text) {
+    match before.namesake_in(&new.rules) {
         None => notes.breaks(format!("the rule `{}` is removed", before.name), None),
         Some(after) if RuleWording::new(old, before) == RuleWording::new(new, after) => {
             for (old_index, new_index) in before.within.iter().zip(&after.within) {
@@ -136,7 +137,7 @@ pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity,
         }
         (None, None) => {}
     }
-    for (old, new) in paired(states, &after.states, |state| state.wire.as_str()).into_iter().filter_map(Paired::both) {
+    for (old, new) in kept(states, &after.states) {
         let State { name: state, is_final, wire: _, docs: _ } = old;
         match (is_final, new.is_final) {
             (true, false) => notes.breaks(format!("the state `{state}` of `{name}` is no longer final"), None),
@@ -199,7 +200,7 @@ pub(super) fn view(view: &Paired<'_, View>, notes: &mut Notes) {
         }
         (Freshness::Eventual, Freshness::Eventual) | (Freshness::ReadYourWrites, Freshness::ReadYourWrites) => {}
     }
-    for column in paired(fields, &after.fields, |field| field.wire.as_str()) {
+    for column in paired(fields, &after.fields) {
         let ViewField { wire, slot: _ } = column.item();
         match column {
             Paired::Both(..) => {}

@@ -6,18 +6,19 @@
 //! A change *breaks* if it is incompatible with the old version. Its note can have an example, for which all notes here
 //! pass `None`.
 
+use super::Versions;
 use super::notes::Notes;
 use super::promises::ActorChange;
 use super::timers::runs_unasked;
 use super::wire_query::WireForm;
-use super::{Paired, Versions, paired};
+use crate::pairing::{Paired, kept, paired};
 use selvedge_spec::ir::{Field, System, View};
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
 
 /// A change of a supplied value changes what clients must send, or which rows they reach.
 pub(super) fn supplied(versions @ Versions { old, new }: Versions<'_>, notes: &mut Notes) {
-    for value in paired(&old.supplied, &new.supplied, |it| it.field.name.as_str()) {
+    for value in paired(&old.supplied, &new.supplied) {
         let name = &value.item().field.name;
         let what = match value {
             Paired::Added(_) => format!("the server now supplies `{name}`"),
@@ -32,8 +33,7 @@ pub(super) fn supplied(versions @ Versions { old, new }: Versions<'_>, notes: &m
     if old.supplied.is_empty() {
         return;
     }
-    let commands = paired(&old.commands, &new.commands, |it| it.name.as_str());
-    for (before, after) in commands.into_iter().filter_map(Paired::both).filter(|(_, after)| !runs_unasked(after)) {
+    for (before, after) in kept(&old.commands, &new.commands).filter(|(_, after)| !runs_unasked(after)) {
         let owner = format!("`{}`", before.name);
         compare_supplied_parts(versions, [&before.declared_inputs(), &after.declared_inputs()], &owner, notes);
     }
@@ -47,7 +47,7 @@ fn compare_supplied_parts(
     owner: &str,
     notes: &mut Notes,
 ) {
-    for (before, after) in paired(old_inputs, new_inputs, |it| it.wire.as_str()).into_iter().filter_map(Paired::both) {
+    for (before, after) in kept(old_inputs, new_inputs) {
         if supplied_places(old, before) != supplied_places(new, after) {
             notes.breaks(format!("the server supplies other parts of `{}` of {owner}", before.wire), None);
         }
@@ -95,7 +95,7 @@ pub(super) fn query(versions @ Versions { old, new }: Versions<'_>, before: &Vie
         notes.undecided(format!("{view} has another filter after its index; compare the two conditions"));
     }
     compare_supplied_parts(versions, [&old_query.parameters, &new_query.parameters], &view, notes);
-    for parameter in paired(&old_query.parameters, &new_query.parameters, |it| it.wire.as_str()) {
+    for parameter in paired(&old_query.parameters, &new_query.parameters) {
         let name = &parameter.item().wire;
         match parameter {
             Paired::Removed(_) => notes.breaks(format!("{view} no longer has the parameter `{name}`"), None),

@@ -4,16 +4,16 @@
 //! state without facts is one in which no row can be.
 
 use super::Versions;
-use super::convert::entity_named;
+use crate::pairing::Named;
 use selvedge_spec::ir::{Fact, Facts, Field, Known, Presence, System, TypeKind};
 
 /// The old declaration with the facts that hold in the worlds of the new one.
 pub(super) fn with_new_facts(versions @ Versions { old, new }: Versions<'_>) -> System {
     let mut system = old.clone();
     for entity in &mut system.entities {
-        let Some(new_entity) = entity_named(new, entity.name.as_str()).map(|id| new.entity(id)) else { continue };
+        let Some(new_entity) = entity.namesake_in(&new.entities) else { continue };
         for (state, facts) in entity.states.iter().zip(&mut entity.facts) {
-            let index = new_entity.states.iter().position(|other| other.wire == state.wire);
+            let index = state.position_in(&new_entity.states);
             let new_facts = index.and_then(|index| new_entity.facts[index].as_ref());
             *facts = new_facts.map(|known| Facts {
                 fields: restated_facts(versions, &entity.fields, &new_entity.fields, &known.fields),
@@ -31,7 +31,7 @@ fn restated_facts(versions: Versions<'_>, old_fields: &[Field], new_fields: &[Fi
 /// Restates the fact of one old field. What cannot be restated becomes unknown, which only adds worlds.
 fn restated_fact(versions: Versions<'_>, old_field: &Field, new_fields: &[Field], new_facts: &[Fact]) -> Fact {
     let declared = if old_field.optional { Presence::Either } else { Presence::Present };
-    let Some(position) = new_fields.iter().position(|new_field| new_field.wire == old_field.wire) else {
+    let Some(position) = old_field.position_in(new_fields) else {
         return Fact { presence: declared, value: Known::Any };
     };
     let new_type = &new_fields[position].ty;
@@ -42,7 +42,7 @@ fn restated_fact(versions: Versions<'_>, old_field: &Field, new_fields: &[Field]
     let value = match (&new_fact.value, kinds) {
         (Known::Enum(possible), (Some(TypeKind::Enum(old_variants)), Some(TypeKind::Enum(new_variants)))) => {
             let is_possible =
-                |old: &usize| possible.iter().any(|new| new_variants[*new].0.text == old_variants[*old].0.text);
+                |old: &usize| old_variants[*old].position_in(new_variants).is_some_and(|new| possible.contains(&new));
             Known::Enum((0..old_variants.len()).filter(is_possible).collect())
         }
         (Known::Record(of_parts), (Some(TypeKind::Record(old_parts)), Some(TypeKind::Record(new_parts)))) => {

@@ -4,9 +4,10 @@
 //! The instant and the condition of a timer are the guard of its first outcome, `not_due`. So the module `behaviour`
 //! compares them, as it does any guard. The notes of this module have no witness, so their last argument is `None`.
 
+use super::Versions;
 use super::notes::Notes;
-use super::{Paired, Versions, paired};
-use selvedge_spec::ir::{Command, Effect, Name, Outcome, System};
+use crate::pairing::{Named, Paired, kept};
+use selvedge_spec::ir::{Actor, Command, Effect, Name, Outcome, System};
 use selvedge_spec::print::duration;
 
 /// Returns true if a timer or a message sends the command, and no client.
@@ -117,18 +118,17 @@ fn added(versions @ Versions { old, new }: Versions<'_>, command: &Command, note
 
 /// The greatest `delay` that a bound states for a command. `selvedge trace` holds a system to it.
 fn delay(system: &System, command: &Command) -> Option<i64> {
-    let index = system.commands.iter().position(|other| other.name.text == command.name.text)?;
+    let index = command.position_in(&system.commands)?;
     system.bounds.iter().filter_map(|bound| bound.delay[index]).max()
 }
 
 /// Compares the greatest skew of each actor. A smaller one demands a better clock of the actor; a greater one lets its
 /// timers and messages come earlier and later.
 pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
-    let actors = paired(&old.actors, &new.actors, |actor| actor.name.as_str());
-    for (actor, _) in actors.into_iter().filter_map(Paired::both) {
+    for (actor, _) in kept(&old.actors, &new.actors) {
         let name = &actor.name;
-        let before = skew(old, name);
-        let after = skew(new, name);
+        let before = skew(old, actor);
+        let after = skew(new, actor);
         let mut unasked = new.commands.iter().filter(|command| runs_unasked(command));
         let acts_unasked = unasked.any(|command| new.actor_names(&command.by).contains(&name.as_str()));
         if before != after {
@@ -140,7 +140,7 @@ pub(super) fn skews(Versions { old, new }: Versions<'_>, notes: &mut Notes) {
 }
 
 /// The greatest `skew` that a bound states for an actor.
-fn skew(system: &System, actor: &Name) -> i64 {
-    let index = system.actors.iter().position(|other| other.name.text == actor.text);
+fn skew(system: &System, actor: &Actor) -> i64 {
+    let index = actor.position_in(&system.actors);
     system.bounds.iter().filter_map(|bound| Some(bound.skew[index?])).max().unwrap_or(0)
 }

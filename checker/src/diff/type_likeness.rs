@@ -3,6 +3,7 @@
 //! The enums `{ Low, High }` and `{ High, Low }` agree in meaning, because JSON has the names of variants. They do not
 //! agree in layout, because `Low` has another index.
 
+use crate::pairing::Named;
 use selvedge_spec::ir::{Field, System, Type, TypeKind};
 
 /// The degree to which two types agree. Ranges of integers never matter: they do not change what a value means.
@@ -45,7 +46,7 @@ fn are_alike_within(
         }
         (Some(TypeKind::Record(first_fields)), Some(TypeKind::Record(second_fields))) => {
             let has_counterpart = |field: &Field| {
-                second_fields.iter().any(|other| other.wire == field.wire && are_parts_alike(&field.ty, &other.ty))
+                field.namesake_in(second_fields).is_some_and(|other| are_parts_alike(&field.ty, &other.ty))
             };
             (likeness == Likeness::Meaning || have_same_layout(first_fields, second_fields))
                 && first_fields.iter().all(has_counterpart)

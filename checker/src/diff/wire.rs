@@ -13,10 +13,11 @@
 //! The results go into [`Notes`]: `breaks` adds an incompatible change and `fits` a compatible one, each with an
 //! optional example. If nothing breaks or is undecided, the report gives `notes.grounds` as the reason.
 
+use super::Versions;
 use super::meaning::meaning_mismatch;
 use super::notes::{Grounds, Notes};
 use super::samples::samples;
-use super::{Paired, Versions, paired};
+use crate::pairing::{Named, Paired, kept, paired};
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::{Command, Entity, Field, Legality, Payload, System, TypeDef, key_sources};
 use selvedge_spec::values::doubts;
@@ -70,7 +71,7 @@ pub(super) fn messages(Versions { old, new }: Versions<'_>, command: &Paired<'_,
             notes.breaks(format!("`{name}` builds its key from other inputs"), None);
         }
     }
-    for outcome in paired(outcomes, &after.outcomes, |outcome| outcome.wire.as_str()) {
+    for outcome in paired(outcomes, &after.outcomes) {
         let wire = &outcome.item().wire;
         match outcome {
             Paired::Both(..) => {}
@@ -130,7 +131,7 @@ pub(super) fn rows(Versions { old, new }: Versions<'_>, entity: &Paired<'_, Enti
         (new, &new_columns),
         (old, &old_columns),
     );
-    for state in paired(&before.states, &after.states, |state| state.wire.as_str()) {
+    for state in paired(&before.states, &after.states) {
         let text = &state.item().wire;
         let what = match state {
             Paired::Both(..) => continue,
@@ -149,7 +150,7 @@ fn note_unreadable(
     (reader, read): (&System, &[Field]),
 ) {
     for field in written {
-        match read.iter().find(|it| it.wire == field.wire) {
+        match field.namesake_in(read) {
             Some(counterpart) => note_unreadable_values(notes, subject, (writer, field), (reader, counterpart)),
             None => note_unknown_field(notes, subject, writer, field),
         }
@@ -207,9 +208,7 @@ fn note_wider_reader(
     (writer, written_fields): (&System, &[Field]),
     (reader, read_fields): (&System, &[Field]),
 ) {
-    for (written, read) in
-        paired(written_fields, read_fields, |field| field.wire.as_str()).into_iter().filter_map(Paired::both)
-    {
+    for (written, read) in kept(written_fields, read_fields) {
         // With the roles exchanged, a refused sample is a value that only the reader has.
         if refused((writer, written), (reader, read)).is_empty()
             && let Some((json, _)) = refused((reader, read), (writer, written)).first()

@@ -1,5 +1,6 @@
 //! Describes the query of a view by names on the wire, so that the queries of two declarations can be compared.
 
+use crate::pairing::Named;
 use selvedge_spec::ir::{Expr, Field, Literal, Path, PathRoots, Query, Root, Step, System, TypeKind, View};
 use selvedge_spec::print::Printer;
 use selvedge_spec::storage::{self, SortKind};
@@ -85,7 +86,7 @@ impl WireForm<'_> {
     /// of paths `[total, least]` to `[Equal, Greater]`.
     pub(super) fn selectors(&self, parameter: &Field) -> BTreeMap<[Vec<&str>; 2], Vec<Ordering>> {
         let mut selecting = BTreeMap::new();
-        let Some(index) = self.query.parameters.iter().position(|it| it.wire == parameter.wire) else {
+        let Some(index) = parameter.position_in(&self.query.parameters) else {
             return selecting;
         };
 

@@ -22,7 +22,7 @@ pub(super) fn namesake(union: &Union<'_>, rule: &Rule) -> Result<Option<Namesake
         return Ok(None);
     }
     let Some(new) = step.command.map(|id| union.new.command(id)) else { return Ok(None) };
-    let Some(command) = union.command_named(CodeVersion::Old, &new.name).map(CommandId) else { return Ok(None) };
+    let Some(command) = union.namesake_of(new, CodeVersion::Old).map(CommandId) else { return Ok(None) };
     let old = union.system.command(command);
     let is_judged = |id: &OutcomeId| step.outcome.is_none_or(|named| new.outcome(named).wire == old.outcome(*id).wire);
     let outcomes: Vec<_> = old.outcome_ids().filter(is_judged).collect();

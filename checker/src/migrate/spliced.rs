@@ -108,7 +108,7 @@ impl Splicer<'_> {
     /// Translates a command of the path's version in two steps: to its namesake in the executing version, which must
     /// accept the input as it is declared there, and on to the phased system.
     fn command(&self, command: &TimedCommand, executor: CodeVersion) -> Option<TimedCommand> {
-        let union_index = self.union.command_named(executor, &self.version.command(command.id).name)?;
+        let union_index = self.union.namesake_of(self.version.command(command.id), executor)?;
         let (_, executor_id) = self.union.locate(union_index);
         let phased_id = self.phased.command_for(union_index)?;
 

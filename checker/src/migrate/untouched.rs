@@ -102,7 +102,7 @@ fn reads_in_both_versions<'a>(union: &'a Union<'a>, rule: &Rule) -> Cone<'a> {
     let mut cone = Cone::of_rule(union, rule);
     if let RuleBody::Step(step) = &rule.body
         && let Some(new) = step.command.map(|id| union.new.command(id))
-        && let Some(old) = union.command_named(CodeVersion::Old, &new.name)
+        && let Some(old) = union.namesake_of(new, CodeVersion::Old)
     {
         let read_names: Vec<_> = cone.inputs().iter().map(|read| new.inputs[read.position].name.as_str()).collect();
         for (position, input) in union.declared_command(old).inputs.iter().enumerate() {
@@ -120,7 +120,7 @@ fn stand_ins<'a>(union: &Union<'a>, likenesses: &[CommandLikeness], rule: &Rule)
     let mut names = BTreeSet::new();
     // The union begins with the new commands, so these have the same index in it.
     for (new_index, (new, likeness)) in union.new.commands.iter().zip(likenesses).enumerate() {
-        let Some(old_index) = union.command_named(CodeVersion::Old, &new.name) else { continue };
+        let Some(old_index) = union.namesake_of(new, CodeVersion::Old) else { continue };
 
         let adds_no_step = match likeness {
             CommandLikeness::Equal => true,

@@ -11,9 +11,9 @@
 //! The result is a [`Gap`] if the old declaration cannot express what the outcome does.
 
 use super::{Existence, NormalPayload, NormalResult, RelatedResult, RowResult, WrittenValue};
-use crate::diff::convert::entity_named;
 use crate::diff::translate::{Gap, Translator, Types};
 use crate::diff::type_likeness::Likeness;
+use crate::pairing::Named;
 use selvedge_spec::ir::{
     Assignment, Change, Effect, Emission, Entity, EntityId, Expr, Field, FieldId, Lookup, Outcome, Payload,
     RelatedChange, Target, TypeKind, ValueExpr,
@@ -126,14 +126,13 @@ impl<'a> Translator<'a> {
         writes: impl Iterator<Item = (FieldId, &'v ValueExpr)>,
     ) -> Result<BTreeMap<FieldId, WrittenValue>, Gap> {
         let new = self.versions.new;
-        let new_fields = entity_named(new, source_entity.name.as_str()).map_or(&[][..], |id| &new.entity(id).fields);
+        let new_fields = source_entity.namesake_in(&new.entities).map_or(&[][..], |entity| &entity.fields);
 
         let mut written = BTreeMap::new();
         for (source_id, value) in writes {
             let source_field = source_entity.field(source_id);
-            let is_namesake = |other: &Field| other.wire == source_field.wire;
-            if let Some(old_index) = old_entity.fields.iter().position(is_namesake)
-                && new_fields.iter().any(is_namesake)
+            if let Some(old_index) = source_field.position_in(&old_entity.fields)
+                && source_field.namesake_in(new_fields).is_some()
             {
                 let types = Types { old: &old_entity.fields[old_index].ty, source: &source_field.ty };
                 written.insert(FieldId(old_index), self.written_value(value, types)?);
@@ -149,8 +148,7 @@ impl<'a> Translator<'a> {
         source: &'a Payload,
         values: &[ValueExpr],
     ) -> Result<NormalPayload<'a>, Gap> {
-        let old = old_payloads.iter().find(|old| old.name.text == source.name.text);
-        let old = old.ok_or_else(|| Gap::Unknown(format!("`{}`", source.name)))?;
+        let old = source.namesake_in(old_payloads).ok_or_else(|| Gap::Unknown(format!("`{}`", source.name)))?;
         Ok(NormalPayload { declared: old, values: self.written_values(&old.fields, &source.fields, values)? })
     }
 
@@ -161,7 +159,7 @@ impl<'a> Translator<'a> {
         source: &'a [Field],
         values: &[ValueExpr],
     ) -> Result<Vec<WrittenValue>, Gap> {
-        let written = old.iter().map(|field| match source.iter().position(|other| other.wire == field.wire) {
+        let written = old.iter().map(|field| match field.position_in(source) {
             Some(index) => self.written_value(&values[index], Types { old: &field.ty, source: &source[index].ty }),
             None => Ok(WrittenValue::Absent),
         });

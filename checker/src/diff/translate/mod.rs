@@ -2,9 +2,8 @@
 //!
 //! The *source* is the declaration that a condition comes from, which may be the old one itself.
 //!
-//! Entities and variants are matched by their names, and states and fields by their names on the wire. Names of types and
-//! the order of declarations play no part. The result describes what the source does with rows and inputs that the old
-//! declaration can encode.
+//! Each item becomes its [namesake](crate::pairing). Names of types and the order of declarations play no part. The
+//! result describes what the source does with rows and inputs that the old declaration can encode.
 //!
 //! This file has the scope, and translates names, constants and keys. `places` translates paths, and `conditions` whole
 //! expressions.
@@ -24,6 +23,7 @@ mod places;
 
 use super::Versions;
 use super::type_likeness::{Likeness, are_alike};
+use crate::pairing::{Named, entity_in};
 use selvedge_spec::ir::{
     Command, EntityId, Expr, Literal, Lookup, Path, PathRoots, Root, StateId, System, Type, TypeKind,
 };
@@ -91,7 +91,7 @@ impl<'a> Translator<'a> {
     pub(super) fn in_command(self, command: &'a Command) -> Result<Self, Gap> {
         let entity = self.entity(command.entity)?;
         let key = |command: &'a Command| &command.inputs[command.key_input];
-        let namesake = self.versions.old.commands.iter().find(|old| old.name.text == command.name.text);
+        let namesake = command.namesake_in(&self.versions.old.commands);
         let on_same_row = namesake.filter(|old| old.entity == entity && key(old).wire == key(command).wire);
         let old = on_same_row.ok_or_else(|| Gap::Unknown(format!("the row that `{}` addresses", command.name)))?;
         Ok(Self { command: Some(CommandVersions { old, source: command }), ..self })
@@ -104,16 +104,14 @@ impl<'a> Translator<'a> {
 
     /// Translates the id of an entity of the source.
     pub(super) fn entity(&self, id: EntityId) -> Result<EntityId, Gap> {
-        let name = &self.source.entity(id).name;
-        super::convert::entity_named(self.versions.old, name.as_str())
-            .ok_or_else(|| Gap::Unknown(format!("the entity `{name}`")))
+        let entity = self.source.entity(id);
+        entity_in(self.versions.old, entity).ok_or_else(|| Gap::Unknown(format!("the entity `{}`", entity.name)))
     }
 
     pub(super) fn state(&self, entity: EntityId, id: StateId) -> Result<StateId, Gap> {
-        let name = &self.source.entity(entity).state(id).wire;
-        let states = &self.versions.old.entity(self.entity(entity)?).states;
-        let index = states.iter().position(|state| state.wire == *name);
-        index.map(StateId).ok_or_else(|| Gap::Unknown(format!("the state `{name}`")))
+        let state = self.source.entity(entity).state(id);
+        let index = state.position_in(&self.versions.old.entity(self.entity(entity)?).states);
+        index.map(StateId).ok_or_else(|| Gap::Unknown(format!("the state `{}`", state.wire)))
     }
 
     pub(super) fn item_types(&self, list: Types<'a>) -> Result<Types<'a>, Gap> {
@@ -129,7 +127,7 @@ impl<'a> Translator<'a> {
         let system = self.versions.old;
         if let (Type::Named(old_id), Some(TypeKind::Enum(old_variants)), TypeKind::Enum(variants)) =
             (system.underlying_type(old), system.underlying_kind(old), &self.source.type_def(*id).kind)
-            && let Some(index) = old_variants.iter().position(|(name, _)| name.text == variants[*index].0.text)
+            && let Some(index) = variants[*index].position_in(old_variants)
         {
             return Ok(Literal::Variant(*old_id, index));
         }

@@ -3,6 +3,7 @@
 //! address and is the second in the source, the last step changes from `Field(1)` to `Field(0)`.
 
 use super::{Gap, TranslatedPath, Translator, Types};
+use crate::pairing::Named;
 use selvedge_spec::ir::{Command, EntityId, Field, FieldId, Path, Root, Slot, Step, Type, TypeKind};
 
 /// The field that a step chooses in the source, and the old fields among which its namesake must be.
@@ -24,7 +25,7 @@ impl<'a> Translator<'a> {
         let (root, entity) = self.root(root)?;
         let first_step = steps[0];
         let translate = |step: Step, FieldChoice { source, old_fields }: FieldChoice<'a>| {
-            let Some(index) = old_fields.iter().position(|old| old.wire == source.wire) else {
+            let Some(index) = source.position_in(old_fields) else {
                 return Err(self.gap_at(first_step, source));
             };
             let types = Types { old: &old_fields[index].ty, source: &source.ty };

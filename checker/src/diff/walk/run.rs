@@ -1,8 +1,9 @@
 //! Executes a run under one declaration, the *leader*, and keeps the same rows in the form of the other.
 
 use crate::diff::Versions;
-use crate::diff::convert::{convert_row, convert_value, entity_named};
+use crate::diff::convert::{convert_row, convert_value};
 use crate::diff::observe::Worlds;
+use crate::pairing::entity_in;
 use selvedge_engine::__private::unbounded::TimedCommand;
 use selvedge_spec::interpret::{self, Input, RowChange, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, System};
@@ -101,7 +102,7 @@ impl<'a> LeaderRun<'a> {
         let source = leader.entity(entity);
         for (version, world) in [(Leader::Old, &mut worlds.old), (Leader::New, &mut worlds.new)] {
             let system = version.system(self.versions);
-            let Some(id) = entity_named(system, source.name.as_str()) else { continue };
+            let Some(id) = entity_in(system, source) else { continue };
             let target = system.entity(id);
             match change {
                 RowChange::Created(row) | RowChange::Replaced(row) if version == self.leader => {

@@ -26,6 +26,7 @@ use super::{FALSE, Phases, Purpose};
 use crate::migrate::backfill;
 use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
+use crate::pairing::Named;
 use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{
     CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, RunBody, SpanId, StepBody,
@@ -153,7 +154,7 @@ impl Phases<'_> {
     /// The old steps that a rule judges too. A rule that cannot be evaluated on them never comes here, because
     /// `RuleClaims::classify` has set it aside as incomplete.
     fn namesake(&self, rule: &Rule) -> Option<Namesake> {
-        let declared = self.union.new.rules.iter().find(|declared| declared.name.text == rule.name.text)?;
+        let declared = rule.namesake_in(&self.union.new.rules)?;
         namesake(self.union, declared).ok().flatten()
     }
 

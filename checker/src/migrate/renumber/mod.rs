@@ -174,27 +174,19 @@ impl<'a> Renumber<'a> {
     }
 
     pub(super) fn expr(&self, expr: &Expr) -> Expr {
-        let inner = |expr: &Expr| Box::new(self.expr(expr));
         match expr {
             Expr::Literal(literal) => Expr::Literal(self.literal(literal)),
             Expr::Path(path) => Expr::Path(self.path(path)),
-            Expr::Compare(comparison, left, right) => Expr::Compare(*comparison, inner(left), inner(right)),
             Expr::Is(path, some) => Expr::Is(self.path(path), *some),
             Expr::In(root, states) => {
                 let entity = self.roots.entity_of(root);
                 Expr::In(self.root(root), states.iter().map(|state| self.ids.state_in_union(entity, *state)).collect())
             }
             Expr::Exists(root, exists) => Expr::Exists(self.root(root), *exists),
-            Expr::Gone => Expr::Gone,
             Expr::Record(id, fields) => {
                 let fields = fields.iter().map(|field| field.as_ref().map(|field| self.expr(field)));
                 Expr::Record(self.ids.type_in_union(*id), self.arranged(*id, fields, None))
             }
-            Expr::Time(time) => Expr::Time(time.map_operands(|operand| self.expr(operand))),
-            Expr::Not(part) => Expr::Not(inner(part)),
-            Expr::All(parts) => Expr::All(parts.iter().map(|part| self.expr(part)).collect()),
-            Expr::Any(parts) => Expr::Any(parts.iter().map(|part| self.expr(part)).collect()),
-            Expr::Implies(premise, conclusion) => Expr::Implies(inner(premise), inner(conclusion)),
             Expr::Quantified { all, entity, body } => Expr::Quantified {
                 all: *all,
                 entity: self.ids.entity_in_union(*entity),
@@ -203,9 +195,19 @@ impl<'a> Renumber<'a> {
             Expr::Count(rows) => Expr::Count(self.rows(rows)),
             Expr::Sum(path, rows) => Expr::Sum(self.bind(rows.entity).path(path), self.rows(rows)),
             Expr::Unique(path, rows) => Expr::Unique(self.bind(rows.entity).path(path), self.rows(rows)),
-            Expr::Arithmetic(operation, left, right) => Expr::Arithmetic(*operation, inner(left), inner(right)),
-            Expr::Convert(id, number) => Expr::Convert(id.map(|id| self.ids.type_in_union(id)), inner(number)),
+            Expr::Convert(id, number) => {
+                Expr::Convert(id.map(|id| self.ids.type_in_union(id)), self.expr(number).into())
+            }
             Expr::Elements(elements) => self.elements(elements).into(),
+            // These have no ids of their own, and bind nothing.
+            Expr::Gone
+            | Expr::Compare(..)
+            | Expr::Arithmetic(..)
+            | Expr::Time(_)
+            | Expr::Not(_)
+            | Expr::All(_)
+            | Expr::Any(_)
+            | Expr::Implies(..) => expr.map_children(|child, _| self.expr(child)),
         }
     }
 

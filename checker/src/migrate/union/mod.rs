@@ -25,6 +25,7 @@ pub(super) use ids::IdMap;
 
 use super::MigrateOptions;
 use super::time::UnionTimer;
+use crate::pairing::Named;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Name, StateId, System};
 use selvedge_sql_schema::RowConversion;
 
@@ -138,9 +139,9 @@ impl<'a> Union<'a> {
         self.new.commands.len() + index
     }
 
-    /// The index in the union of the command of a version that has this name.
-    pub(super) fn command_named(&self, version: CodeVersion, name: &Name) -> Option<usize> {
-        let index = self.version(version).commands.iter().position(|command| command.name.text == name.text)?;
+    /// The index in the union of the namesake that a command has in a version.
+    pub(super) fn namesake_of(&self, command: &Command, version: CodeVersion) -> Option<usize> {
+        let index = command.position_in(&self.version(version).commands)?;
         Some(if version == CodeVersion::Old { self.old_command_index(index) } else { index })
     }
 

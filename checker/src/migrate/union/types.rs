@@ -8,6 +8,7 @@
 //! ```
 
 use super::ids::TypePlace;
+use crate::pairing::Named;
 use selvedge_spec::ir::{Field, IntRange, Lengths, System, Type, TypeDef, TypeId, TypeKind, range};
 
 pub(super) struct TypeMerger<'a> {
@@ -24,7 +25,7 @@ impl<'a> TypeMerger<'a> {
     pub(super) fn new(old: &'a System, new: &'a System, definitions: &'a mut [TypeDef]) -> Self {
         let mut places = Vec::new();
         for (old_index, old_type) in old.types.iter().enumerate() {
-            let index = match new.types.iter().position(|it| it.name.text == old_type.name.text) {
+            let index = match old_type.position_in(&new.types) {
                 // The versions share an unchanged newtype, so that a tenant in an old command is known as one.
                 Some(namesake) if is_same_newtype(old_type, &new.types[namesake]) => namesake,
                 // `with_old_items` appends a copy of each old type to the new ones.
@@ -84,8 +85,8 @@ impl<'a> TypeMerger<'a> {
         let mut members = Vec::new();
         match (&self.old.type_def(old).kind, &mut merged) {
             (TypeKind::Enum(old_variants), TypeKind::Enum(variants)) => {
-                for variant @ (old_name, _) in old_variants {
-                    if let Some(known) = variants.iter().position(|(name, _)| name.text == old_name.text) {
+                for variant in old_variants {
+                    if let Some(known) = variant.position_in(variants) {
                         members.push(known);
                     } else {
                         members.push(variants.len());
@@ -108,7 +109,7 @@ impl<'a> TypeMerger<'a> {
 
     /// Widens the field of a new record that has the wire name of an old one, and returns its position.
     fn merge_field(&mut self, old: &Field, fields: &mut [Field]) -> Option<usize> {
-        let position = fields.iter().position(|field| field.wire == old.wire)?;
+        let position = old.position_in(fields)?;
         let field = &mut fields[position];
         field.ty = self.merge(&old.ty, &field.ty)?;
         field.optional |= old.optional;
