@@ -19,6 +19,7 @@ mod inherit;
 mod labels;
 mod network;
 mod obstacles;
+mod occupants;
 mod retries;
 mod settings;
 mod slot;

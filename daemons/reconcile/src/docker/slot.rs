@@ -14,6 +14,7 @@ use super::DockerError;
 use super::api::{Api, DEFAULT_STOP_TIMEOUT, Evidence, Inspected, Role};
 use super::driver::{Driver, slot_of};
 use super::error::gone_or;
+use super::occupants::{Occupants, cause};
 use crate::{Container, ContainerId, ContainerState, ImageRef, Order, Others, WorkloadId};
 use std::collections::BTreeSet;
 
@@ -26,21 +27,20 @@ pub(super) struct Slot<'a, A> {
     api: &'a A,
     /// All containers with the agent's labels, as listed.
     listed: &'a [Inspected],
-    /// The agent's containers of this slot, with the changes since the listing.
-    own: Vec<Inspected>,
+    own: Occupants,
 }
 
 impl<'a, A: Api> Slot<'a, A> {
     pub(super) fn new(driver: &'a Driver, api: &'a A, listed: &'a [Inspected], id: &(WorkloadId, i32)) -> Self {
         let own = listed.iter().filter(|it| slot_of(&it.container) == *id && driver.labels.owns(it));
-        Self { driver, api, listed, own: own.cloned().collect() }
+        Self { driver, api, listed, own: Occupants::new(own.cloned().collect()) }
     }
 
     /// Removes the containers that no replacement needs any more. Without an order, the slot is not desired.
     pub(super) async fn tidy(&mut self, order: Option<&Order<'_>>) -> Result<(), DockerError> {
-        let serving = self.find(Role::Live, Inspected::is_in_service);
-        let has_lasted = self.find(Role::Live, has_lasted).is_some();
-        let is_excused = self.find(Role::Failed, |it| self.driver.is_excused(it, self.listed)).is_some();
+        let serving = self.own.find(Role::Live, Inspected::is_in_service);
+        let has_lasted = self.own.find(Role::Live, has_lasted).is_some();
+        let is_excused = self.own.find(Role::Failed, |it| self.driver.is_excused(it, self.listed)).is_some();
         let is_done = order.is_none_or(|order| serving.as_ref().is_some_and(|it| order.is_met_by(&it.container)));
         self.remove_all(|it| match it.role() {
             Role::Live => false,
@@ -61,7 +61,7 @@ impl<'a, A: Api> Slot<'a, A> {
     ) -> Result<(), DockerError> {
         let Some(old) = self.get(id) else { return Ok(()) };
         let stays = |it: &Inspected| it.id() != id && it.is_in_service() && !ending.contains(it.id());
-        if let Some(live) = self.find(Role::Live, stays) {
+        if let Some(live) = self.own.find(Role::Live, stays) {
             if old.is_in_service() && order.is_met_by(&live.container) {
                 self.driver.may_free_address(self.api, self.listed)?;
             }
@@ -72,21 +72,21 @@ impl<'a, A: Api> Slot<'a, A> {
         if let Err(error) = self.prepare_roll(order, repair, ending).await {
             // An outdated successor that was never started is not worth a trial. It has not failed either, and must not
             // keep its version from being tried if that is wanted again.
-            if old.container.state == ContainerState::Pending && self.needs_predecessor(Some(id)) {
+            if old.container.state == ContainerState::Pending && self.own.needs_predecessor(Some(id)) {
                 if let Err(later) = self.remove(id).await {
                     return Err(error.followed_by(Some(later)));
                 }
                 return Err(self.fall_back(None, error).await);
             }
             // An earlier agent stopped it in favour of another container of the slot.
-            if let Some(other) = self.find(Role::Live, |it| it.id() != id).filter(|_| old.is_marked()) {
+            if let Some(other) = self.own.find(Role::Live, |it| it.id() != id).filter(|_| old.is_marked()) {
                 // As a predecessor, it would take the slot back if the other one has merely crashed.
                 let is_needless = other.evidence > Evidence::None && !needs(&other, &old);
                 let ended = if is_needless { self.remove(id).await } else { self.retire(&old, order).await };
                 return Err(error.followed_by(ended.err()));
             }
             // The old container lies beyond the slots, and an interrupted update has left this one empty.
-            if self.needs_predecessor(None) && self.find(Role::Live, |_| true).is_none() {
+            if self.own.needs_predecessor(None) && self.own.find(Role::Live, |_| true).is_none() {
                 return Err(self.fall_back(None, error).await);
             }
             if repair.is_none() || old.is_stopping {
@@ -105,7 +105,7 @@ impl<'a, A: Api> Slot<'a, A> {
     async fn retire(&mut self, old: &Inspected, order: &Order<'_>) -> Result<(), DockerError> {
         let has_failed = !old.container.serves() && !old.is_marked();
         let is_better = |it: &Inspected| it.evidence > old.evidence || (it.evidence == old.evidence && has_failed);
-        if old.container.replica != order.replica || self.find(Role::Previous, is_better).is_some() {
+        if old.container.replica != order.replica || self.own.find(Role::Previous, is_better).is_some() {
             return self.remove(old.id()).await;
         }
         self.remove_all(|it| it.role() == Role::Previous).await?;
@@ -154,12 +154,12 @@ impl<'a, A: Api> Slot<'a, A> {
             Ok(id) => return Ok(id),
             Err(error) => error,
         };
-        let successor = self.successor(order);
+        let successor = self.own.successor(order);
         // Neither says that the successor cannot work, so the next round continues with it.
         if error.is_unanswered() || (error.is_in_progress() && successor.is_some()) {
             return Err(error);
         }
-        if self.needs_predecessor(successor.as_ref().map(Inspected::id)) {
+        if self.own.needs_predecessor(successor.as_ref().map(Inspected::id)) {
             // A successor that finds its name or port taken has not failed, and can wait without an outage.
             let failed = successor.filter(|_| !error.is_occupied());
             return Err(self.fall_back(failed, error).await);
@@ -182,7 +182,7 @@ impl<'a, A: Api> Slot<'a, A> {
             self.give(&found, Role::Live).await?;
             return self.api.start(id).await;
         }
-        let is_successor = self.needs_predecessor(Some(id)) && self.own.iter().any(|it| it.id() == id);
+        let is_successor = self.own.needs_predecessor(Some(id)) && self.own.all().iter().any(|it| it.id() == id);
         let error = match found.container.state {
             ContainerState::Pending => match self.api.start(id).await {
                 Err(error) if is_successor && !error.is_unanswered() => error,
@@ -197,11 +197,7 @@ impl<'a, A: Api> Slot<'a, A> {
     /// Keeps one container of the slot running, although no desired state says which. Returns `None` if nothing is due.
     pub(super) async fn keep_running(&mut self) -> Option<Result<(), DockerError>> {
         // Only one container is started, because two could share a volume.
-        let rank = |it: &&Inspected| {
-            let is_up = it.container.paused || it.container.runs();
-            (it.role() == Role::Live, is_up, is_up && !it.container.failed(), it.evidence)
-        };
-        let best = self.own.iter().filter(|it| it.may_run()).max_by_key(rank)?.clone();
+        let best = self.own.best_to_run()?;
         if best.is_stopping || (best.role() == Role::Previous && self.has_heir(&best)) {
             return None;
         }
@@ -243,9 +239,9 @@ impl<'a, A: Api> Slot<'a, A> {
     async fn remove(&mut self, id: &ContainerId) -> Result<(), DockerError> {
         let Some(found) = self.get(id) else { return self.api.remove(id, None).await };
         self.stop_marked(&found, self.api.remove(id, self.stop_timeout(&found))).await?;
-        self.own.retain(|it| it.id() != id);
+        self.own.note_removed(id);
         if found.container.has_image_volumes && found.may_run() {
-            let is_mounted = |volume| self.own.iter().any(|it| it.mounts.values().any(|other| other == volume));
+            let is_mounted = |volume| self.own.all().iter().any(|it| it.mounts.values().any(|other| other == volume));
             for (path, volume) in found.mounts.iter().filter(|(_, volume)| !is_mounted(*volume)) {
                 let Container { workload, replica, .. } = &found.container;
                 self.driver.warn(format!(
@@ -264,25 +260,25 @@ impl<'a, A: Api> Slot<'a, A> {
         ending: &BTreeSet<&ContainerId>,
     ) -> Result<(), DockerError> {
         if repair.is_none_or(|count| count % TURNS != 0) {
-            self.has_not_failed(order)?;
+            self.own.has_not_failed(order)?;
         }
-        self.driver.can_publish(self.api, order, &self.own).await?;
+        self.driver.can_publish(self.api, order, self.own.all()).await?;
         self.prepare(order).await?;
         self.driver.is_free(self.api, order, self.listed, ending).await
     }
 
     async fn launch(&mut self, order: &Order<'_>) -> Result<ContainerId, DockerError> {
-        if self.own.iter().any(Inspected::may_run) {
-            self.has_not_failed(order)?;
+        if self.own.all().iter().any(Inspected::may_run) {
+            self.own.has_not_failed(order)?;
         }
-        self.driver.can_publish(self.api, order, &self.own).await?;
+        self.driver.can_publish(self.api, order, self.own.all()).await?;
         let successor = self.prepare(order).await?;
         if successor.role() == Role::Next {
             self.driver.is_free(self.api, order, self.listed, &BTreeSet::new()).await?;
             if order.others == Others::Replace {
                 self.remove_all(|it| it.role() == Role::Live).await?;
             }
-            if self.driver.shares_hostnames(order, &self.own, self.listed) {
+            if self.driver.shares_hostnames(order, self.own.all(), self.listed) {
                 self.api.withhold_hostnames(successor.id()).await?;
             }
             self.give(&successor, Role::Live).await?;
@@ -293,13 +289,13 @@ impl<'a, A: Api> Slot<'a, A> {
 
     /// Step 1: returns the container of an order, and creates it if necessary.
     async fn prepare(&mut self, order: &Order<'_>) -> Result<Inspected, DockerError> {
-        if let Some(successor) = self.successor(order) {
+        if let Some(successor) = self.own.successor(order) {
             return Ok(successor);
         }
 
         self.driver.has_variables(order, self.listed)?;
         self.api.ensure_image(&order.spec.image).await?;
-        let mounts = self.driver.image_mounts(self.api, order, &self.own).await?;
+        let mounts = self.driver.image_mounts(self.api, order, self.own.all()).await?;
         self.driver.keeps_volumes(order, &mounts, self.listed)?;
 
         self.remove_all(|it| matches!(it.role(), Role::Next | Role::Failed)).await?;
@@ -320,18 +316,8 @@ impl<'a, A: Api> Slot<'a, A> {
             evidence: Evidence::None,
             is_inherited: false,
         };
-        self.own.push(successor.clone());
+        self.own.note_created(successor.clone());
         Ok(successor)
-    }
-
-    fn has_not_failed(&self, order: &Order<'_>) -> Result<(), DockerError> {
-        let Some(Inspected { container, name, .. }) = self.find(Role::Failed, |it| it.fulfils(order)) else {
-            return Ok(());
-        };
-        Err(DockerError::refused(format!(
-            "the update failed and was undone{}; to try it again, change the workload or run `docker rm {name}`",
-            cause(&container)
-        )))
     }
 
     /// Puts the predecessor back into service. Returns the successor's error, with the result.
@@ -348,7 +334,7 @@ impl<'a, A: Api> Slot<'a, A> {
             self.remove_all(|it| it.role() == Role::Failed).await?;
             self.give(&successor, Role::Failed).await?;
         }
-        let Some(previous) = self.find(Role::Previous, |_| true) else { return Ok(()) };
+        let Some(previous) = self.own.find(Role::Previous, |_| true) else { return Ok(()) };
         self.give(&previous, Role::Live).await?;
         self.api.start(previous.id()).await
     }
@@ -356,12 +342,12 @@ impl<'a, A: Api> Slot<'a, A> {
     async fn give(&mut self, found: &Inspected, role: Role) -> Result<(), DockerError> {
         let name = role.name(found.live_name());
         self.api.rename(found.id(), &name).await?;
-        self.own.iter_mut().filter(|it| it.id() == found.id()).for_each(|it| it.name.clone_from(&name));
+        self.own.note_renamed(found.id(), &name);
         Ok(())
     }
 
     async fn remove_all(&mut self, is_such: impl Fn(&Inspected) -> bool) -> Result<(), DockerError> {
-        let ids: Vec<_> = self.own.iter().filter(|it| is_such(it)).map(|it| it.id().clone()).collect();
+        let ids: Vec<_> = self.own.all().iter().filter(|it| is_such(it)).map(|it| it.id().clone()).collect();
         for id in ids {
             self.remove(&id).await?;
         }
@@ -374,25 +360,8 @@ impl<'a, A: Api> Slot<'a, A> {
         wanted.map(|wanted| wanted.max(found.stop_timeout.unwrap_or(DEFAULT_STOP_TIMEOUT))).or(found.stop_timeout)
     }
 
-    fn successor(&self, order: &Order<'_>) -> Option<Inspected> {
-        self.find(Role::Live, |it| order.is_met_by(&it.container))
-            .or_else(|| self.find(Role::Next, |it| it.fulfils(order)))
-    }
-
     fn get(&self, id: &ContainerId) -> Option<Inspected> {
-        self.own.iter().chain(self.listed).find(|it| it.id() == id).cloned()
-    }
-
-    /// Returns true if the slot has a predecessor, and no container but the failed one is healthy or starting.
-    fn needs_predecessor(&self, failed: Option<&ContainerId>) -> bool {
-        let is_up = |it: &Inspected| {
-            Some(it.id()) != failed && it.container.runs() && !it.container.failed() && !it.is_marked()
-        };
-        self.own.iter().any(|it| it.role() == Role::Previous) && self.find(Role::Live, is_up).is_none()
-    }
-
-    fn find(&self, role: Role, is_such: impl Fn(&Inspected) -> bool) -> Option<Inspected> {
-        self.own.iter().find(|it| it.role() == role && is_such(it)).cloned()
+        self.own.all().iter().chain(self.listed).find(|it| it.id() == id).cloned()
     }
 }
 
@@ -406,9 +375,4 @@ fn has_lasted(live: &Inspected) -> bool {
 /// start period. A predecessor that was never healthy would be no better then.
 fn needs(live: &Inspected, predecessor: &Inspected) -> bool {
     live.evidence <= Evidence::ShortRun && predecessor.evidence > Evidence::None
-}
-
-/// The engine's reason for the failure of a container, as the end of a sentence.
-fn cause(container: &Container) -> String {
-    container.trouble.as_ref().map_or(String::new(), |trouble| format!(": {trouble}"))
 }
