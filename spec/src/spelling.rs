@@ -1,4 +1,15 @@
-//! Case conversion, and spelling suggestions for unknown names.
+//! Case conversion, lists in prose, and spelling suggestions for unknown names.
+
+use std::borrow::Borrow;
+
+/// Joins items as in "a, b and c", with "and" as the conjunction.
+#[must_use]
+pub fn enumeration(items: &[impl Borrow<str>], conjunction: &str) -> String {
+    match items {
+        [others @ .., last] if !others.is_empty() => format!("{} {conjunction} {}", others.join(", "), last.borrow()),
+        _ => items.concat(),
+    }
+}
 
 /// `exit_code` to `exitCode`.
 #[must_use]

@@ -6,6 +6,7 @@ use crate::rules::{RuleId, Ruling};
 use crate::simulation::Run;
 use crate::support::numbers::plural;
 use selvedge_spec::ir::{FieldId, StateId};
+use selvedge_spec::spelling::enumeration;
 use std::collections::BTreeSet;
 
 /// The origin that the report prints for a hang.
@@ -105,8 +106,5 @@ fn describe(rule: RowLiveness<'_>, hang: &Hang) -> String {
 /// Joins names as in "`a`, `b` and `c`".
 fn listed<'n>(names: impl Iterator<Item = &'n str>, conjunction: &str) -> String {
     let names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
-    match &names[..] {
-        [others @ .., last] if !others.is_empty() => format!("{} {conjunction} {last}", others.join(", ")),
-        _ => names.concat(),
-    }
+    enumeration(&names, conjunction)
 }

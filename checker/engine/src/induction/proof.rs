@@ -14,6 +14,7 @@ use crate::evidence::RuleEvidence;
 use crate::rules::RuleId;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sums::limit_rows;
+use selvedge_spec::spelling::enumeration;
 
 /// A claim that induction does not prove.
 #[derive(Clone)]
@@ -214,11 +215,7 @@ impl<'a> Prover<'_, 'a> {
             (system.commands.iter().any(|it| it.from.is_some()), "messages in any order, with any delay and repeats"),
         ];
         let parts: Vec<_> = parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| *text).collect();
-        match &parts[..] {
-            [] => String::new(),
-            [only] => format!(", for {only}"),
-            [others @ .., last] => format!(", for {} and {last}", others.join(", ")),
-        }
+        if parts.is_empty() { String::new() } else { format!(", for {}", enumeration(&parts, "and")) }
     }
 
     /// Proves that every transition keeps the claim with an index, if `all` claims hold before it.

@@ -1,6 +1,7 @@
 //! Time in words.
 
 use crate::report::StepReport;
+use selvedge_instant::millis::UNITS;
 use selvedge_spec::interpret::Value;
 
 /// Formats milliseconds since 1970 as in RFC 3339.
@@ -12,7 +13,8 @@ pub fn instant_text(instant: i64) -> String {
 /// Formats a length of time: `59 min`, `1 h 1 ms`.
 fn length_text(mut rest: u64) -> String {
     let mut parts = Vec::new();
-    for (unit, length) in [("d", 86_400_000), ("h", 3_600_000), ("min", 60_000), ("s", 1_000), ("ms", 1)] {
+    for (unit, length) in UNITS {
+        let length = length.unsigned_abs();
         if rest >= length {
             parts.push(format!("{} {unit}", rest / length));
             rest %= length;

@@ -2,6 +2,7 @@
 
 use proc_macro2::{Delimiter, Group, Punct, Spacing, TokenStream};
 use quote::{ToTokens, TokenStreamExt, quote};
+use selvedge_spec::spelling::enumeration;
 
 /// The lines of a documentation comment.
 ///
@@ -34,12 +35,8 @@ pub(crate) fn docs_or(declared: &str, description: &str) -> Docs {
 
 /// Lists names in backquotes: "`A`", "`A` and `B`", "`A`, `B` and `C`".
 pub(crate) fn list_names<'n>(names: impl IntoIterator<Item = &'n str>) -> String {
-    let mut names: Vec<_> = names.into_iter().map(|name| format!("`{name}`")).collect();
-    match names.pop() {
-        None => "none".to_owned(),
-        Some(last) if names.is_empty() => last,
-        Some(last) => format!("{} and {last}", names.join(", ")),
-    }
+    let names: Vec<_> = names.into_iter().map(|name| format!("`{name}`")).collect();
+    if names.is_empty() { "none".to_owned() } else { enumeration(&names, "and") }
 }
 
 /// Formats any text as code in Markdown.
