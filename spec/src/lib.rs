@@ -31,6 +31,7 @@ pub mod docgen;
 mod examine;
 #[cfg(feature = "tools")]
 pub mod export;
+pub mod flow;
 mod foreign_words;
 #[cfg(feature = "tools")]
 pub mod format;

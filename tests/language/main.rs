@@ -10,6 +10,7 @@ mod drawing;
 mod earlier_guards;
 mod exports;
 mod facts;
+mod flow;
 mod format;
 mod interpreter;
 mod language;

@@ -85,3 +85,28 @@ fn an_outcome_relates_rows_by_what_it_compares_writes_and_reports() {
     let relates: Vec<bool> = system.commands[0].outcomes.iter().map(Outcome::relates_rows).collect();
     assert_eq!(relates, [false, true, true, true, true, false]);
 }
+
+#[test]
+fn a_value_depends_on_the_input_that_finds_its_row() {
+    for (value, reads) in [
+        ("Door[input.other].next", true),
+        ("Door[Door[input.other].next].next", true),
+        ("min(Door[input.other].next, 3)", true),
+        ("Door[self.next].next", false),
+    ] {
+        let text = format!(
+            "context doors {{
+                entity Door {{ key number: Int; next: Int; states initial final Shut; }}
+                command Link(number: Int, other: Int) on Door[number] {{
+                    hung   when absent                               => create, set {{ next = 3 }};
+                    last   when Door[self.next] is none              => keep;
+                    lost   when Door[input.other] is none            => keep;
+                    cut    when Door[Door[input.other].next] is none => keep;
+                    linked otherwise                                 => set {{ next = {value} }};
+                }}
+            }}"
+        );
+        let system = declare(source::tokens(&text).expect("tokens")).system.expect("it can be read");
+        assert_eq!(system.commands[0].outcomes[4].sets[0].value.reads_input(), reads, "{value}");
+    }
+}

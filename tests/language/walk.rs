@@ -1,7 +1,7 @@
 //! Walks over expressions skip nothing.
 
 use crate::format::declarations::declarations;
-use selvedge_spec::ir::{Expr, RuleBody, System};
+use selvedge_spec::ir::{Expr, Read, RuleBody, System};
 use selvedge_spec::{declare, source};
 
 const KEYS: &str = "context rooms {
@@ -41,7 +41,13 @@ fn every_constant_and_path_is_visited_once_and_both_walks_agree() {
             assert_eq!((&copy, visited), (part, mapped));
         });
         assert_eq!((literals, paths), (printed.matches("Literal(").count(), printed.matches("Path {").count()));
-        computed_keys += printed.matches("root: Key(").count();
+
+        // A path that only wraps a computed key reads nothing itself.
+        let keys = printed.matches("root: Key(").count();
+        let reads = condition.reads().into_iter();
+        let read_paths = reads.filter(|read| matches!(read, Read::Slot(..) | Read::Input(..) | Read::Element(_)));
+        assert_eq!(read_paths.count() + keys, paths, "{printed}");
+        computed_keys += keys;
     }
     assert!(computed_keys >= 4, "{computed_keys}");
 }

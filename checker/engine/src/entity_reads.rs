@@ -2,7 +2,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use selvedge_spec::ir::{EntityId, Expr, Outcome, Path, Root, Rule, RuleBody, System, Target, ValueExpr};
+use selvedge_spec::ir::{EntityId, Expr, Outcome, Read, Rule, RuleBody, System, Target, operands};
 use std::collections::BTreeSet;
 
 /// The entities that expressions read by key or through a quantifier.
@@ -15,7 +15,7 @@ impl EntityReads {
     /// added.
     pub(crate) fn outcome(&mut self, outcome: &Outcome) {
         outcome.guard.iter().for_each(|guard| self.expr(guard));
-        outcome.sources().for_each(|value| self.value(value));
+        outcome.sources().flat_map(operands).for_each(|operand| self.expr(&operand));
         for also in &outcome.also {
             match &also.target {
                 Target::One(lookup) => self.expr(&Expr::Path(lookup.key.clone())),
@@ -40,51 +40,8 @@ impl EntityReads {
         }
     }
 
-    fn value(&mut self, value: &ValueExpr) {
-        match value {
-            ValueExpr::Path(path) => self.expr(&Expr::Path(path.clone())),
-            ValueExpr::Number(number) => self.expr(number),
-            ValueExpr::Literal(_) | ValueExpr::Record(..) | ValueExpr::Absent | ValueExpr::List(..) => {
-                value.parts().into_iter().for_each(|part| self.value(part));
-            }
-        }
-    }
-
     pub(crate) fn expr(&mut self, expr: &Expr) {
-        expr.visit(&mut |part| match part {
-            Expr::Quantified { entity, .. } => _ = self.0.insert(*entity),
-            Expr::Count(rows) => _ = self.0.insert(rows.entity),
-            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
-                self.0.insert(rows.entity);
-                self.root(&path.root);
-            }
-            Expr::Path(Path { root, .. })
-            | Expr::Is(Path { root, .. }, _)
-            | Expr::In(root, _)
-            | Expr::Exists(root, _) => {
-                self.root(root);
-            }
-            Expr::Elements(elements) => elements.paths().for_each(|path| self.root(&path.root)),
-            Expr::Literal(_)
-            | Expr::Compare(..)
-            | Expr::Gone
-            | Expr::Not(_)
-            | Expr::All(_)
-            | Expr::Any(_)
-            | Expr::Implies(..)
-            | Expr::Arithmetic(..)
-            | Expr::Time(_)
-            | Expr::Record(..)
-            | Expr::Convert(..) => {}
-        });
-    }
-
-    /// Follows a chain of lookups. A computed key at its end is a part of the expression, and is visited as one.
-    fn root(&mut self, mut root: &Root) {
-        while let Root::Other(lookup) = root {
-            self.0.insert(lookup.entity);
-            root = &lookup.key.root;
-        }
+        self.0.extend(expr.reads().into_iter().filter_map(Read::related_entity));
     }
 }
 

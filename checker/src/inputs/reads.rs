@@ -2,7 +2,7 @@
 
 use super::CandidateValues;
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Command, Expr, Outcome, Path, Root, Step, ValueExpr};
+use selvedge_spec::ir::{Command, Expr, Outcome, Read, Root, Step, ValueExpr, constants_in, operands};
 
 /// The paths and constants in the guards of a command, and in the numbers that its outcomes compute.
 #[derive(Clone, Debug, Default)]
@@ -39,7 +39,7 @@ impl GuardReads {
             ValueExpr::Number(number) => self.add_expr(number),
             ValueExpr::Record(_, fields) => fields.iter().for_each(|field| self.add_computation(field)),
             ValueExpr::List(_, edits) => edits.iter().for_each(|(_, element)| match element {
-                ValueExpr::Path(path) => self.add_path(path),
+                ValueExpr::Path(path) => self.add_expr(&Expr::Path(path.clone())),
                 other => self.add_computation(other),
             }),
             ValueExpr::Path(_) | ValueExpr::Literal(_) | ValueExpr::Absent => {}
@@ -47,59 +47,26 @@ impl GuardReads {
     }
 
     /// Adds the paths and the constants of a condition or a number.
-    pub(super) fn add_expr(&mut self, condition: &Expr) {
-        match condition {
-            Expr::Literal(literal) => self.literals.push(Value::from(literal)),
-            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path),
-            Expr::Compare(_, left, right) | Expr::Implies(left, right) => {
-                self.add_expr(left);
-                self.add_expr(right);
+    pub(super) fn add_expr(&mut self, expr: &Expr) {
+        self.literals.extend(constants_in(&[expr], &[]).iter().map(Value::from));
+        self.computes |= expr.contains(|part| matches!(part, Expr::Arithmetic(..)));
+        for read in expr.reads() {
+            match read {
+                Read::Input(_, path) => self.input_paths.push(path.steps.clone()),
+                Read::Slot(_, path) if path.root == Root::Row => self.row_paths.push(path.steps.clone()),
+                _ => {}
             }
-            Expr::Arithmetic(_, left, right) => {
-                self.computes = true;
-                self.add_expr(left);
-                self.add_expr(right);
-            }
-            Expr::Convert(_, inner) | Expr::Not(inner) | Expr::Quantified { body: inner, .. } => self.add_expr(inner),
-            Expr::All(parts) | Expr::Any(parts) => parts.iter().for_each(|part| self.add_expr(part)),
-            Expr::Elements(elements) => {
-                elements.paths().for_each(|path| self.add_path(path));
-                self.add_expr(&elements.condition);
-            }
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.add_expr(&rows.condition),
-            Expr::In(Root::Other(lookup), _) | Expr::Exists(Root::Other(lookup), _) => self.add_path(&lookup.key),
-            Expr::Record(_, fields) => fields.iter().flatten().for_each(|field| self.add_expr(field)),
-            Expr::Time(time) => time.operands().for_each(|operand| self.add_expr(operand)),
-            Expr::In(..) | Expr::Exists(..) | Expr::Gone => {}
-        }
-    }
-
-    /// Adds a path into the input or the addressed row. For a path into a row that is looked up, it adds the key.
-    fn add_path(&mut self, path: &Path) {
-        match &path.root {
-            Root::Input => self.input_paths.push(path.steps.clone()),
-            Root::Row => self.row_paths.push(path.steps.clone()),
-            Root::Other(lookup) => self.add_path(&lookup.key),
-            Root::Key(_, key) => self.add_expr(key),
-            _ => {}
         }
     }
 
     /// Adds the paths of all inputs from which a value is made, also those that it only copies.
     pub(super) fn add_inputs_of(&mut self, value: &ValueExpr) {
-        match value {
-            ValueExpr::Path(path) => self.add_if_new_input(path),
-            ValueExpr::Record(..) | ValueExpr::List(..) => {
-                value.parts().into_iter().for_each(|part| self.add_inputs_of(part));
+        for read in operands(value).iter().flat_map(Expr::reads) {
+            if let Read::Input(_, path) = read
+                && !self.input_paths.contains(&path.steps)
+            {
+                self.input_paths.push(path.steps.clone());
             }
-            ValueExpr::Number(number) => number.visit_paths(&mut |path| self.add_if_new_input(path)),
-            ValueExpr::Literal(_) | ValueExpr::Absent => {}
-        }
-    }
-
-    fn add_if_new_input(&mut self, path: &Path) {
-        if path.root == Root::Input && !self.input_paths.contains(&path.steps) {
-            self.input_paths.push(path.steps.clone());
         }
     }
 }

@@ -28,7 +28,7 @@ use super::samples::literal;
 use super::union::Union;
 use selvedge_spec::ir::build::{compare, not};
 use selvedge_spec::ir::{
-    Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, Step, System, Target,
+    Command, Comparison, Effect, Expr, FieldId, Outcome, Root, Rule, RuleBody, Slot, System, Target,
 };
 use selvedge_sql_schema::{DefaultValue, RowConversion};
 
@@ -183,8 +183,7 @@ pub(super) fn guesses(union: &Union<'_>) -> Vec<Expr> {
 pub(super) fn reads_converted_columns(union: &Union<'_>, rule: &Rule) -> bool {
     let RuleBody::Step(step) = &rule.body else { return false };
     // The cone of a rule over steps always has the state of its entity, so only the condition shows whether it is read.
-    let mut names_states = step.condition.contains(|part| matches!(part, Expr::In(..)));
-    step.condition.visit_paths(&mut |path| names_states |= path.steps[0] == Step::Slot(Slot::State));
+    let names_states = step.condition.has_read(|read| matches!(read.slot(), Some((_, Slot::State))));
     let cone = Cone::of_rule(union, rule);
     union.backfilled().any(|conversion| {
         let is_read = |slot| cone.has(conversion.new, slot);

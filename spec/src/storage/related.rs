@@ -160,13 +160,7 @@ pub fn is_searched(root: &Root) -> bool {
 /// Returns true if a condition reads the row that a search binds.
 #[must_use]
 pub fn reads_searched_row(condition: &Expr) -> bool {
-    reads(condition, &Root::Bound(0))
-}
-
-fn reads(condition: &Expr, row: &Root) -> bool {
-    let mut reads = condition.contains(|part| matches!(part, Expr::In(root, _) | Expr::Exists(root, _) if root == row));
-    condition.visit_paths(&mut |path| reads |= path.root == *row);
-    reads
+    condition.reads_root(&Root::Bound(0))
 }
 
 fn has_aggregate(condition: &Expr) -> bool {
@@ -175,7 +169,7 @@ fn has_aggregate(condition: &Expr) -> bool {
 
 /// Returns true if one SQL view can compute a condition.
 fn is_column(condition: &Expr) -> bool {
-    let is_correlated = reads(condition, &Root::Row) && reads_searched_row(condition);
+    let is_correlated = condition.reads_root(&Root::Row) && reads_searched_row(condition);
     !(condition.reads_input() || has_aggregate(condition) || is_correlated)
 }
 

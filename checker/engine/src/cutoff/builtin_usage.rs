@@ -11,9 +11,8 @@
 
 use super::usage::{PlaceUsage, ValueUse};
 use crate::rules::Builtin;
-use selvedge_spec::ir::{
-    Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, PathRoots, Presence, System,
-};
+use selvedge_spec::flow::{Flow, FlowScope, FlowVisitor, FlowWalk, Holder};
+use selvedge_spec::ir::{Command, CommandId, Emission, EntityId, Fact, FieldId, Known, Outcome, Presence, System};
 use selvedge_spec::places::PlaceId;
 
 /// An outcome as `events_rebuild_rows` sees it.
@@ -60,7 +59,7 @@ impl PlaceUsage<'_> {
                 None if rebuilt.is_checked => self.compare_writes(entity, rebuilt.outcome),
                 // The rule compares the payloads of two steps, and then what these steps write.
                 Some(emission) if can_be_mistaken(rebuilt, &outcomes) => {
-                    self.compare_payload(emission, &PathRoots::new(Some(entity), Some(rebuilt.id)));
+                    self.compare_payload(entity, rebuilt.id, emission);
                     self.compare_writes(entity, rebuilt.outcome);
                 }
                 // The outcome is exempt, or no other outcome can be mistaken for it.
@@ -70,13 +69,9 @@ impl PlaceUsage<'_> {
     }
 
     /// Records that the values of a payload are copied to the fields of its event, and compared there.
-    fn compare_payload(&mut self, emission: &Emission, roots: &PathRoots) {
-        let first_field = self.places.events[emission.event.0].start;
-        for (index, source) in emission.payload.iter().enumerate() {
-            let field = self.places.sibling(first_field, index);
-            self.copy(Some(field), source, roots);
-            self.mark(field, ValueUse::Equated);
-        }
+    fn compare_payload(&mut self, entity: EntityId, command: CommandId, emission: &Emission) {
+        FlowWalk(&mut PayloadCopies(self)).emission(entity, emission, &FlowScope::new(Some(entity), Some(command)));
+        self.places.events[emission.event.0].iter().for_each(|field| self.mark(field, ValueUse::Equated));
     }
 
     /// Records that the fields which an outcome sets are compared, and that those which it clears are tested for presence.
@@ -84,6 +79,19 @@ impl PlaceUsage<'_> {
         let places = self.places;
         outcome.sets.iter().for_each(|set| self.mark(places.field(entity, set.field), ValueUse::Equated));
         outcome.clears.iter().for_each(|field| self.tests_presence[places.field(entity, *field)] = true);
+    }
+}
+
+/// Records the copies into a payload. All other flows within it are recorded with its command.
+struct PayloadCopies<'u, 'a>(&'u mut PlaceUsage<'a>);
+
+impl FlowVisitor for PayloadCopies<'_, '_> {
+    fn visit(&mut self, flow: Flow<'_>, scope: &FlowScope<'_>) {
+        if let Flow::Copy { target, value, cause: _ } = flow
+            && matches!(target.holder, Holder::Event(..))
+        {
+            self.0.relate(target.id(self.0.places), &[value], ValueUse::Copied, scope);
+        }
     }
 }
 

@@ -41,7 +41,7 @@ impl<'a> ValueClasses<'a> {
         let mut index: PerPlace<usize> = PerPlace::default();
         let mut members_by_class: Vec<Vec<PlaceId>> = Vec::new();
         for place in places.all.ids().iter() {
-            let leader = usage.leader(place);
+            let leader = usage.classes.leader(place);
             if leader == place {
                 index.push(members_by_class.len());
                 members_by_class.push(vec![place]);

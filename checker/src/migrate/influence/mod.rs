@@ -15,7 +15,6 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `reads` | what one expression reads |
 //! | `relevance` | the outcomes and changes that concern a cone |
 //! | `slice` | what one command does to a cone, as a text |
 //! | `closure` | all that a cone depends on, and whether the migration changes it |
@@ -25,7 +24,6 @@
 
 mod changes;
 mod closure;
-mod reads;
 mod relevance;
 mod slice;
 
@@ -34,8 +32,7 @@ pub(super) use closure::Leniency;
 
 use super::renumber::Renumber;
 use super::union::Union;
-use reads::ExprReads;
-use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, FieldId, PathRoots, Rule, RuleBody, Slot};
+use selvedge_spec::ir::{CommandId, EntityId, Expr, Fairness, FieldId, PathRoots, Read, Rule, RuleBody, Slot};
 use selvedge_sql_schema::DefaultValue;
 use std::collections::BTreeSet;
 
@@ -185,15 +182,21 @@ impl<'a> Cone<'a> {
         self.inputs.insert(input);
     }
 
+    /// Adds what an expression reads. Whatever reads a row also depends on its existence.
     fn add_expr(&mut self, expr: &Expr, scope: &PathRoots) {
-        self.add_reads(&ExprReads::of(expr, scope), scope.command);
-    }
+        expr.visit_reads(scope, &mut |read, scope| {
+            if let Some((row, slot)) = read.slot() {
+                let entity = scope.entity_of(row);
+                self.add_rows(entity);
+                self.columns.insert((entity, slot));
+            }
 
-    /// Adds what an expression reads. Its inputs are those of `command`.
-    fn add_reads(&mut self, reads: &ExprReads, command: CommandId) {
-        self.columns.extend(&reads.columns);
-        self.inputs
-            .extend(reads.inputs.iter().map(|position| CommandInput { command: command.0, position: *position }));
-        self.has_time |= reads.reads_clock;
+            match read {
+                Read::Rows(rows) => self.add_rows(rows.entity),
+                Read::Input(position, _) => self.add_input(CommandInput { command: scope.command.0, position }),
+                Read::Clock => self.has_time = true,
+                Read::Slot(..) | Read::StateTest(..) | Read::Existence(_) | Read::Element(_) => {}
+            }
+        });
     }
 }

@@ -21,14 +21,13 @@
 //! So a slice has all that decides what a step does to the cone: when the command can come (`timing`), with which
 //! inputs (`describe_inputs`), which outcome answers (the guards), and what that writes and emits (`describe_change`).
 
-use super::reads::ExprReads;
 use super::relevance::{ChangeOfRows, affects, changes_of_rows};
 use super::{CommandInput, Cone};
 use crate::migrate::inputs::values;
 use crate::migrate::legal::all_rows;
 use crate::migrate::union::Union;
 use selvedge_spec::ir::{
-    Command, CommandId, Effect, Emission, Expr, ListEdit, Name, Outcome, PathRoots, Root, Slot, Target, ValueExpr,
+    Command, CommandId, Effect, Emission, Expr, ListEdit, Name, Outcome, PathRoots, Read, Root, Slot, Target, ValueExpr,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeSet;
@@ -63,8 +62,8 @@ pub(super) fn add_slice(cone: &mut Cone<'_>, index: usize, deadlines: Deadlines)
 struct InputsRead(Vec<usize>);
 
 impl InputsRead {
-    fn record(&mut self, positions: impl IntoIterator<Item = usize>) {
-        self.0.extend(positions);
+    fn record(&mut self, position: usize) {
+        self.0.push(position);
     }
 
     /// The first place of the input at a position, or `None` if it has not been read yet.
@@ -195,9 +194,12 @@ impl SliceWriter<'_, '_> {
 
     /// Describes an expression, and adds what it reads to the cone.
     fn describe_expr(&mut self, expr: &Expr, scope: &PathRoots) -> String {
-        let reads = ExprReads::of(expr, scope);
-        self.cone.add_reads(&reads, scope.command);
-        self.inputs_read.record(reads.inputs);
+        self.cone.add_expr(expr, scope);
+        for read in expr.reads() {
+            if let Read::Input(position, _) = read {
+                self.inputs_read.record(position);
+            }
+        }
 
         // The printer can name the row of an `also each` only inside a quantifier, so each such row gets one.
         let quantified = scope.bound.iter().rev().fold(expr.clone(), |body, entity| all_rows(*entity, body));
@@ -235,7 +237,7 @@ impl SliceWriter<'_, '_> {
 
     fn read_input(&mut self, position: usize) {
         self.cone.add_input(CommandInput { command: self.index, position });
-        self.inputs_read.record([position]);
+        self.inputs_read.record(position);
     }
 
     /// Names an input by its rank, once its read is recorded. It keeps its declared name if the cone is that of a rule

@@ -3,7 +3,7 @@
 //! Take `tick: Busy when self.left > 0 => set { left = self.left - self.step, ticks = self.ticks + 1 }`. The guard reads
 //! `left`, which is computed from `step`. So both have an influence, and `ticks` has none.
 
-use super::{EntityId, Expr, FieldId, Path, Root, Slot, Step, System, ValueExpr};
+use super::{EntityId, Expr, FieldId, Root, Slot, System, ValueExpr};
 use std::collections::BTreeSet;
 
 /// Lists the fields that the guards of an entity or some conditions on one of its rows read, and those from which these
@@ -34,11 +34,13 @@ pub fn influencing_fields(system: &System, entity: EntityId, conditions: &[&Expr
 
 /// Collects the fields of one row that an expression reads.
 pub fn add_fields(expr: &Expr, row: &Root, fields: &mut BTreeSet<FieldId>) {
-    expr.visit_paths(&mut |Path { root, steps }| {
-        if let (true, Some(Step::Slot(Slot::Field(field)))) = (root == row, steps.first()) {
-            fields.insert(*field);
+    for read in expr.reads() {
+        if let Some((root, Slot::Field(field))) = read.slot()
+            && root == row
+        {
+            fields.insert(field);
         }
-    });
+    }
 }
 
 /// Lists the expressions from which a value is made.

@@ -62,6 +62,7 @@ pub use messages::Inbox;
 pub(crate) use messages::{OPEN, WAITING};
 pub use outside::{Boundary, Trigger};
 pub use query::{Query, Selector, SortKey};
+pub use reads::Read;
 pub use records::RecordComparison;
 pub use role::Role;
 pub use rule::{

@@ -5,7 +5,7 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::{Command, CommandId, EntityId, EventId, ExemptPart, Expr, Fairness, Name, Root, Rule, RuleBody, System};
+use super::{Command, CommandId, EntityId, EventId, ExemptPart, Expr, Fairness, Name, Rule, RuleBody, System};
 use std::borrow::Cow;
 use std::sync::Arc;
 
@@ -123,27 +123,6 @@ impl System {
     }
 
     fn reads_outside(&self, condition: &Expr) -> bool {
-        let is_outside = |root: &Root| matches!(root, Root::Other(lookup) if self.is_outside(lookup.entity));
-        let mut reads = condition.contains(|part| match part {
-            Expr::Quantified { entity, .. } => self.is_outside(*entity),
-            Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => self.is_outside(rows.entity),
-            Expr::In(root, _) | Expr::Exists(root, _) => is_outside(root),
-            Expr::Literal(_)
-            | Expr::Path(_)
-            | Expr::Compare(..)
-            | Expr::Is(..)
-            | Expr::Gone
-            | Expr::Not(_)
-            | Expr::All(_)
-            | Expr::Any(_)
-            | Expr::Implies(..)
-            | Expr::Arithmetic(..)
-            | Expr::Convert(..)
-            | Expr::Elements(_)
-            | Expr::Time(_)
-            | Expr::Record(..) => false,
-        });
-        condition.visit_paths(&mut |path| reads |= is_outside(&path.root));
-        reads
+        condition.has_read(|read| read.related_entity().is_some_and(|entity| self.is_outside(entity)))
     }
 }

@@ -1,10 +1,138 @@
-//! The data that conditions and outcomes read, and the dependencies between rows that follow.
+//! What an expression reads. [`Expr::visit_reads`] is the only analysis of that; a tool keeps the reads that concern it.
+//!
+//! For example, `Room[input.room].size > count(g in Guest: g in Inside)` reads the slot `size` of a room, the input
+//! `room`, the rows of `Guest`, and the state of the bound row.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::{Expr, ListQuery, Lookup, Outcome, Root, RuleBody, System, ValueExpr};
+use super::{
+    Aggregate, EntityId, Expr, ListQuery, Lookup, Outcome, Path, PathRoots, Root, RuleBody, Slot, StateId, Step,
+    System, Time, ValueExpr, operands,
+};
 use crate::sort::inserted;
 use std::collections::BTreeSet;
+
+/// Something on which the value of an expression depends.
+#[derive(Clone, Copy, Debug)]
+pub enum Read<'a> {
+    /// The key, the state or a field of the row at the root of the path. The path may select a part of it.
+    Slot(Slot, &'a Path),
+    /// Whether a row is in one of these states.
+    StateTest(&'a Root, &'a BTreeSet<StateId>),
+    /// Whether a row exists. For `basis is gone`, that row is [`Root::Basis`].
+    Existence(&'a Root),
+    /// Which rows an entity has. What the aggregate reads of each row are further reads.
+    Rows(Aggregate<'a>),
+    /// The input with this index. The path may select a part of it.
+    Input(usize, &'a Path),
+    /// An element of a list. That list is another read.
+    Element(&'a Path),
+    /// `now`.
+    Clock,
+}
+
+impl<'a> Read<'a> {
+    /// The row and the slot, if a single row is read. [`Slot::Key`] also stands for the existence of the row.
+    #[must_use]
+    pub fn slot(self) -> Option<(&'a Root, Slot)> {
+        match self {
+            Self::Slot(slot, path) => Some((&path.root, slot)),
+            Self::StateTest(row, _) => Some((row, Slot::State)),
+            Self::Existence(row) => Some((row, Slot::Key)),
+            Self::Rows(_) | Self::Input(..) | Self::Element(_) | Self::Clock => None,
+        }
+    }
+
+    /// The lookup, if a row is read that is found by its key.
+    #[must_use]
+    pub fn lookup(self) -> Option<&'a Lookup> {
+        if let Some((Root::Other(lookup), _)) = self.slot() { Some(lookup) } else { None }
+    }
+
+    /// The entity, if rows are read that are not in scope: one that is found by its key, or all.
+    #[must_use]
+    pub fn related_entity(self) -> Option<EntityId> {
+        if let Self::Rows(rows) = self { Some(rows.entity) } else { self.lookup().map(|lookup| lookup.entity) }
+    }
+
+    /// Visits this read, and then those of the key by which its row is found.
+    fn visit(self, roots: &PathRoots, visit: &mut VisitRead<'a, '_>) {
+        visit(self, roots);
+        if let Some(lookup) = self.lookup() {
+            lookup.key.visit_read(roots, visit);
+        }
+    }
+}
+
+/// A function that gets each read, and the meaning of the roots at its position.
+type VisitRead<'a, 'f> = dyn FnMut(Read<'a>, &PathRoots) + 'f;
+
+impl Path {
+    fn visit_read<'a>(&'a self, roots: &PathRoots, visit: &mut VisitRead<'a, '_>) {
+        let read = match self.steps[0] {
+            // The path only wraps a computed key, which is a child of the expression.
+            _ if matches!(self.root, Root::Key(..)) => return,
+            Step::Slot(slot) => Read::Slot(slot, self),
+            Step::Input(index) => Read::Input(index, self),
+            Step::Element | Step::Field(_) => Read::Element(self),
+        };
+        read.visit(roots, visit);
+    }
+}
+
+impl Expr {
+    /// Calls `visit` for each read, also for those in the keys of other rows. `roots` are those outside the expression,
+    /// and `visit` gets them with the rows that are bound around the read.
+    pub fn visit_reads<'a>(&'a self, roots: &PathRoots, visit: &mut VisitRead<'a, '_>) {
+        if let Some(rows) = Aggregate::of(self) {
+            visit(Read::Rows(rows), roots);
+        }
+
+        match self {
+            Self::Path(path) | Self::Is(path, _) => path.visit_read(roots, visit),
+            Self::Sum(path, rows) | Self::Unique(path, rows) => path.visit_read(&roots.bind(rows.entity), visit),
+            Self::Elements(elements) => elements.paths().for_each(|path| path.visit_read(roots, visit)),
+            Self::In(row, states) => Read::StateTest(row, states).visit(roots, visit),
+            Self::Exists(row, _) => Read::Existence(row).visit(roots, visit),
+            Self::Gone => visit(Read::Existence(&Root::Basis), roots),
+            Self::Time(Time::Now | Time::Next(..)) => visit(Read::Clock, roots),
+            // These read nothing more than their children.
+            Self::Time(Time::Millis(_) | Time::Months(..) | Time::Instant(_))
+            | Self::Literal(_)
+            | Self::Compare(..)
+            | Self::Not(_)
+            | Self::All(_)
+            | Self::Any(_)
+            | Self::Implies(..)
+            | Self::Quantified { .. }
+            | Self::Count(_)
+            | Self::Arithmetic(..)
+            | Self::Convert(..)
+            | Self::Record(..) => {}
+        }
+
+        self.for_each_child(|child, role| match role.bound {
+            Some(entity) => child.visit_reads(&roots.bind(entity), visit),
+            None => child.visit_reads(roots, visit),
+        });
+    }
+
+    /// Lists the reads, for a caller that does not ask for the entities of the rows in scope.
+    #[must_use]
+    pub fn reads(&self) -> Vec<Read<'_>> {
+        let mut reads = Vec::new();
+        self.visit_reads(&PathRoots::new(None, None), &mut |read, _| reads.push(read));
+        reads
+    }
+
+    /// Returns true if some read passes the test.
+    #[must_use]
+    pub fn has_read(&self, test: impl Fn(Read<'_>) -> bool) -> bool {
+        let mut found = false;
+        self.visit_reads(&PathRoots::new(None, None), &mut |read, _| found = found || test(read));
+        found
+    }
+}
 
 impl Expr {
     /// Returns true for a number of rows or elements, which is never negative.
@@ -44,58 +172,37 @@ impl Expr {
     /// Returns true if the expression reads an input.
     #[must_use]
     pub fn reads_input(&self) -> bool {
-        let mut reads = false;
-        self.visit_paths(&mut |path| reads |= path.root == Root::Input);
-        reads
+        self.has_read(|read| matches!(read, Read::Input(..)))
+    }
+
+    /// Returns true if the value of the expression depends on `now`.
+    #[must_use]
+    pub fn reads_clock(&self) -> bool {
+        self.has_read(|read| matches!(read, Read::Clock))
     }
 
     /// The rows that the expression looks up by their keys.
     #[must_use]
     pub fn lookups(&self) -> BTreeSet<Lookup> {
-        let mut roots = Vec::new();
-        self.visit_paths(&mut |path| roots.push(path.root.clone()));
-        self.visit(&mut |part| {
-            if let Self::In(root, _) | Self::Exists(root, _) = part {
-                roots.push(root.clone());
-            }
-        });
-        inserted(roots.into_iter().filter_map(|root| if let Root::Other(lookup) = root { Some(*lookup) } else { None }))
+        inserted(self.reads().into_iter().filter_map(Read::lookup).cloned())
     }
 
     /// Returns true if the condition reads `basis`.
     #[must_use]
     pub fn reads_basis(&self) -> bool {
-        self.contains(|part| matches!(part, Self::Gone)) || self.reads_root(&Root::Basis)
+        self.reads_root(&Root::Basis)
     }
 
     /// Returns true if the condition reads the state, a field or the existence of a row.
     #[must_use]
     pub fn reads_root(&self, row: &Root) -> bool {
-        let mut reads = self.contains(|part| matches!(part, Self::In(root, _) | Self::Exists(root, _) if root == row));
-        self.visit_paths(&mut |path| reads |= path.root == *row);
-        reads
+        self.has_read(|read| read.slot().is_some_and(|(root, _)| root == row))
     }
 
     /// Returns true if the condition reads rows other than those in its scope.
     #[must_use]
     pub fn relates_rows(&self) -> bool {
-        self.contains(|part| match part {
-            Self::Quantified { .. } | Self::Count(_) | Self::Sum(..) | Self::Unique(..) => true,
-            Self::In(root, _) | Self::Exists(root, _) => root.is_other(),
-            Self::Path(path) | Self::Is(path, _) => path.root.is_other(),
-            Self::Elements(elements) => elements.paths().any(|path| path.root.is_other()),
-            Self::Literal(_)
-            | Self::Compare(..)
-            | Self::Gone
-            | Self::Not(_)
-            | Self::All(_)
-            | Self::Any(_)
-            | Self::Implies(..)
-            | Self::Arithmetic(..)
-            | Self::Convert(..)
-            | Self::Time(_)
-            | Self::Record(..) => false,
-        })
+        self.has_read(|read| read.related_entity().is_some())
     }
 
     /// Returns true if the condition reads the elements of a list or a set.
@@ -131,12 +238,7 @@ impl ValueExpr {
     /// Returns true if the value depends on the input.
     #[must_use]
     pub fn reads_input(&self) -> bool {
-        match self {
-            Self::Path(path) => path.root == Root::Input,
-            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::reads_input),
-            Self::Number(number) => number.reads_input(),
-            Self::Literal(_) | Self::Absent => false,
-        }
+        operands(self).iter().any(Expr::reads_input)
     }
 
     fn computes_numbers(&self) -> bool {
@@ -150,12 +252,7 @@ impl ValueExpr {
     /// Returns true if the expression reads rows other than those in its scope.
     #[must_use]
     pub fn relates_rows(&self) -> bool {
-        match self {
-            Self::Path(path) => path.root.is_other(),
-            Self::Record(..) | Self::List(..) => self.parts().into_iter().any(Self::relates_rows),
-            Self::Number(expr) => expr.relates_rows(),
-            Self::Literal(_) | Self::Absent => false,
-        }
+        operands(self).iter().any(Expr::relates_rows)
     }
 }
 

@@ -94,12 +94,6 @@ impl Expr {
     pub fn uses_time(&self) -> bool {
         self.contains(|part| matches!(part, Self::Time(_)))
     }
-
-    /// Returns true if the value of the expression depends on `now`.
-    #[must_use]
-    pub fn reads_clock(&self) -> bool {
-        self.contains(|part| matches!(part, Self::Time(Time::Now | Time::Next(..))))
-    }
 }
 
 /// Lists the paths and constants of type `Timestamp` among the operands of a `max`, also of a nested one.

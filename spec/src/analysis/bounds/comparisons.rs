@@ -2,17 +2,15 @@
 //!
 //! This only guides the choice of values for a bound, and the report lists them. So no verdict depends on its precision.
 
+use crate::flow::{Flow, FlowScope, FlowVisitor, FlowWalk, Holder, Partition, Place};
 use crate::ir::{
-    Assignment, Command, Comparison, Emission, EntityId, Expr, Field, Literal, Path, Root, RuleBody, Slot, SpanId,
-    Step, System, Target, Time, Type, TypeKind, ValueExpr, declared_paths,
+    CommandId, Comparison, Expr, Field, Literal, Slot, SpanId, Step, System, Time, Type, TypeKind, ValueExpr,
 };
-use std::collections::BTreeMap;
 
 /// Inputs and fields are *linked* if values pass between them, or are compared. Each is known by the place of its name.
 #[derive(Default)]
 pub(super) struct Comparisons {
-    /// For each field, an earlier one with which it is linked.
-    links: BTreeMap<SpanId, SpanId>,
+    links: Partition<SpanId>,
     /// The comparisons of each field, with the other side if that is a constant. A text is compared with an integer
     /// by its length.
     found: Vec<(SpanId, Comparison, Option<Literal>)>,
@@ -21,30 +19,20 @@ pub(super) struct Comparisons {
 impl Comparisons {
     /// Collects the comparisons of a system without errors.
     pub(super) fn of(system: &System) -> Self {
-        let mut walk = Walk {
-            system,
-            comparisons: Self::default(),
-            inputs: &[],
-            entity: None,
-            rows: Vec::new(),
-            lists: Vec::new(),
-        };
+        let mut collector = Collector { system, comparisons: Self::default() };
+        let mut walk = FlowWalk(&mut collector);
 
-        system.commands.iter().for_each(|command| walk.command(command));
-        system.rules.iter().for_each(|rule| walk.rule(&rule.body));
+        (0..system.commands.len()).for_each(|index| walk.command(system, CommandId(index)));
+        system.rules.iter().for_each(|rule| walk.rule(rule));
         for view in &system.views {
-            walk.entity = Some(view.entity);
-            view.filter.iter().for_each(|filter| walk.expr(filter));
+            view.filter.iter().for_each(|filter| walk.condition(filter, &FlowScope::new(Some(view.entity), None)));
         }
-        walk.comparisons
+        collector.comparisons
     }
 
     /// Returns the first of the fields that are linked with this one.
-    pub(super) fn class(&self, mut field: SpanId) -> SpanId {
-        while let Some(earlier) = self.links.get(&field) {
-            field = *earlier;
-        }
-        field
+    pub(super) fn class(&self, field: SpanId) -> SpanId {
+        self.links.leader(field)
     }
 
     /// Iterates over the comparisons of a field and of those linked with it.
@@ -54,215 +42,92 @@ impl Comparisons {
     }
 
     fn link(&mut self, one: &Field, others: &[&Field]) {
-        for other in others {
-            let [one, other] = [one, other].map(|field| self.class(field.name.at));
-            if one != other {
-                self.links.insert(one.max(other), one.min(other));
-            }
-        }
+        others.iter().for_each(|other| self.links.join(one.name.at, other.name.at));
     }
 }
 
-/// A walk through a system, with the scope of the current expression.
-struct Walk<'a> {
+struct Collector<'a> {
     system: &'a System,
     comparisons: Comparisons,
-    inputs: &'a [Field],
-    entity: Option<EntityId>,
-    /// The entities of the bound rows, outermost first.
-    rows: Vec<EntityId>,
-    /// The lists of the bound elements. A list stands for its elements.
-    lists: Vec<Option<&'a Field>>,
 }
 
-impl<'a> Walk<'a> {
-    fn command(&mut self, command: &'a Command) {
-        let system = self.system;
-        let entity = system.entity(command.entity);
-        self.inputs = &command.inputs;
-        self.entity = Some(command.entity);
-
-        self.comparisons.link(&entity.key, &[&command.inputs[command.key_input]]);
-        for (input, field) in &command.reads {
-            self.comparisons.link(entity.field(*field), &[&command.inputs[*input]]);
-        }
-        if let Some(from) = &command.from
-            && let Some(event) = from.event
-        {
-            for (path, field) in declared_paths(command).iter().zip(&from.fields) {
-                let Some(input) = self.field(path) else { continue };
-                self.comparisons.link(input, &[&system.events[event.0].fields[*field]]);
-            }
-        }
-
-        for outcome in &command.outcomes {
-            outcome.guard.iter().for_each(|guard| self.expr(guard));
-            self.assignments(command.entity, &outcome.sets);
-            outcome.emits.iter().for_each(|emission| self.emission(emission));
-
-            for also in &outcome.also {
-                match &also.target {
-                    Target::One(lookup) => self.lookup(&Root::Other(Box::new(lookup.clone()))),
-                    Target::Each { entity, condition } => {
-                        self.rows.push(*entity);
-                        self.expr(condition);
-                    }
-                }
-                self.assignments(also.entity(), &also.sets);
-                also.emits.iter().for_each(|emission| self.emission(emission));
-                self.rows.clear();
-            }
-        }
-    }
-
-    fn rule(&mut self, body: &RuleBody) {
-        match body {
-            RuleBody::World(condition) => self.expr(condition),
-            RuleBody::Step(step) => {
-                self.entity = Some(step.entity);
-                self.inputs = step.command.map_or(&[], |id| &self.system.command(id).inputs);
-                self.expr(&step.condition);
-            }
-            RuleBody::Run(run) => {
-                self.rows.extend(run.entity);
-                run.conditions().for_each(|condition| self.expr(condition));
-                self.rows.clear();
-            }
-            RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
-        }
-    }
-
-    fn assignments(&mut self, entity: EntityId, sets: &[Assignment]) {
-        sets.iter().for_each(|set| self.store(self.system.entity(entity).field(set.field), &set.value));
-    }
-
-    fn emission(&mut self, emission: &Emission) {
-        let fields = &self.system.events[emission.event.0].fields;
-        fields.iter().zip(&emission.payload).for_each(|(field, value)| self.store(field, value));
-    }
-
-    fn store(&mut self, target: &Field, value: &ValueExpr) {
-        match value {
-            ValueExpr::Path(path) => self.copy(target, &Expr::Path(path.clone())),
-            ValueExpr::Number(number) => self.copy(target, number),
-            ValueExpr::Record(_, parts) => {
-                self.fields_of(&target.ty).iter().zip(parts).for_each(|(field, part)| self.store(field, part));
-            }
-            ValueExpr::List(..) => value.parts().into_iter().for_each(|part| self.store(target, part)),
-            ValueExpr::Literal(_) | ValueExpr::Absent => {}
-        }
-    }
-
-    fn copy(&mut self, target: &Field, value: &Expr) {
-        match value {
-            Expr::Path(Path { root: Root::Key(_, key), .. }) => self.copy(target, key),
-            Expr::Record(_, parts) => {
-                for (field, part) in self.fields_of(&target.ty).iter().zip(parts) {
-                    part.iter().for_each(|part| self.copy(field, part));
+impl FlowVisitor for Collector<'_> {
+    fn visit(&mut self, flow: Flow<'_>, scope: &FlowScope<'_>) {
+        match flow {
+            Flow::Address { key: source, input } | Flow::Send { source, input } => {
+                if let (Some(source), Some(input)) = (self.field(source), self.field(input)) {
+                    self.comparisons.link(source, &[input]);
                 }
             }
-            _ => {
-                let sources = self.operands(value);
-                self.comparisons.link(target, &sources);
-                self.expr(value);
+            Flow::Copy { target, value, cause: _ } => {
+                if let Some(target) = self.field(target) {
+                    self.comparisons.link(target, &self.operands(value, scope));
+                }
             }
-        }
-    }
-
-    fn lookup(&mut self, root: &Root) {
-        if let Root::Other(lookup) = root {
-            self.copy(&self.system.entity(lookup.entity).key, &Expr::Path(lookup.key.clone()));
-        }
-    }
-
-    fn expr(&mut self, expr: &Expr) {
-        let lists = self.lists.len();
-        match expr {
-            Expr::Path(Path { root, .. })
-            | Expr::Is(Path { root, .. }, _)
-            | Expr::In(root, _)
-            | Expr::Exists(root, _) => {
-                return self.lookup(root);
+            Flow::Compare { comparison, sides: [left, right], expr: _ } => {
+                self.compare(left, comparison, right, scope);
+                self.compare(right, comparison.mirrored(), left, scope);
             }
-            Expr::Compare(comparison, left, right) => {
-                self.compare(left, *comparison, right);
-                self.compare(right, comparison.mirrored(), left);
-            }
-            Expr::Unique(..) => self.compare(expr, Comparison::Eq, expr),
-            Expr::Elements(elements) => self.lists.push(self.field(&elements.list)),
             _ => {}
         }
-
-        let rows = self.rows.len();
-        expr.for_each_child(|child, role| {
-            self.rows.extend(role.bound);
-            self.expr(child);
-            self.rows.truncate(rows);
-        });
-        self.lists.truncate(lists);
     }
 
-    fn compare(&mut self, side: &Expr, comparison: Comparison, other: &Expr) {
+    /// No command gets the payload of an error.
+    fn follows(&self, target: &Place, _: &ValueExpr) -> bool {
+        !matches!(target.holder, Holder::Error(..))
+    }
+}
+
+impl<'a> Collector<'a> {
+    fn compare(&mut self, side: &Expr, comparison: Comparison, other: &Expr, scope: &FlowScope<'_>) {
         if let Expr::Elements(elements) = side
-            && let Some(text) = self.field(&elements.list)
+            && let Some(text) = self.field(&scope.place(&elements.list))
             && *self.system.underlying_type(&text.ty) == Type::String
         {
             self.comparisons.found.push((text.name.at, comparison, constant(other).cloned()));
         }
 
-        let others = self.operands(other);
-        for field in self.operands(side) {
+        let others = self.operands(other, scope);
+        for field in self.operands(side, scope) {
             self.comparisons.link(field, &others);
             self.comparisons.found.push((field.name.at, comparison, constant(other).cloned()));
         }
     }
 
     /// Lists the fields from which a value is computed.
-    fn operands(&mut self, value: &Expr) -> Vec<&'a Field> {
+    fn operands(&self, value: &Expr, scope: &FlowScope<'_>) -> Vec<&'a Field> {
         let mut fields = Vec::new();
         match value {
-            Expr::Path(path) => fields.extend(self.field(path)),
-            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
-                self.rows.push(rows.entity);
-                fields.extend(self.field(path));
-                self.rows.pop();
-            }
-            Expr::Elements(elements) => {
-                self.lists.push(self.field(&elements.list));
-                fields.extend(elements.summand().and_then(|path| self.field(path)));
-                self.lists.pop();
+            Expr::Path(path) => fields.extend(self.field(&scope.place(path))),
+            Expr::Sum(summand, rows) => fields.extend(self.field(&scope.bind(rows.entity).place(summand))),
+            Expr::Elements(elements) if let Some(summand) = elements.summand() => {
+                fields.extend(self.field(&scope.bind_elements(value, &elements.list).place(summand)));
             }
             Expr::Arithmetic(..) | Expr::Convert(..) | Expr::Time(_) => {
-                value.for_each_child(|child, _| fields.extend(self.operands(child)));
+                value.for_each_child(|child, _| fields.extend(self.operands(child, scope)));
             }
             _ => {}
         }
         fields
     }
 
-    /// Returns the field at the end of a path.
-    fn field(&self, path: &Path) -> Option<&'a Field> {
-        let mut field = None;
-        let mut entity = self.entity;
-        match &path.root {
-            Root::Bound(depth) => entity = self.rows.get(*depth).copied(),
-            Root::Other(lookup) => entity = Some(lookup.entity),
-            Root::Key(id, _) => entity = Some(*id),
-            Root::Element(depth) => field = *self.lists.get(*depth)?,
-            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => {}
-        }
+    /// Returns the declaration of the field at a place. A list stands for its elements.
+    fn field(&self, place: &Place) -> Option<&'a Field> {
+        let system = self.system;
+        let mut field = match (place.holder, place.steps[0]) {
+            (Holder::Row(entity), Step::Slot(Slot::Key)) => &system.entity(entity).key,
+            (Holder::Row(entity), Step::Slot(Slot::Field(id))) => system.entity(entity).field(id),
+            (Holder::Inputs(command), Step::Input(index)) => &system.command(command).inputs[index],
+            (Holder::Event(event, _), Step::Field(index)) => &system.events[event.0].fields[index],
+            _ => return None,
+        };
 
-        for step in &path.steps {
-            field = match step {
-                Step::Slot(Slot::Key) => Some(&self.system.entity(entity?).key),
-                Step::Slot(Slot::Field(id)) => self.system.entity(entity?).fields.get(id.0),
-                Step::Slot(Slot::State) => None,
-                Step::Input(index) => self.inputs.get(*index),
-                Step::Field(index) => self.fields_of(&field?.ty).get(*index),
-                Step::Element => field,
-            };
+        for step in &place.steps[1..] {
+            if let Step::Field(index) = step {
+                field = self.fields_of(&field.ty).get(*index)?;
+            }
         }
-        field
+        Some(field)
     }
 
     /// Returns the fields of a record, or of the records in a list.

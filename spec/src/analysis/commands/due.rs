@@ -37,8 +37,6 @@ pub(super) fn due(command: &CommandDecl, decl: &DueDecl, local: &LocalScope<'_>)
 /// Describes what an expression reads other than single values of `self`, with a remedy. A store could not find such
 /// a timer in an index.
 fn beyond_the_row(expr: &Expr) -> Option<(&'static str, &'static str)> {
-    let mut reads_input = false;
-    expr.visit_paths(&mut |path| reads_input |= path.root == Root::Input);
     if expr.reads_clock() {
         Some(("`now`", "store the deadline when it is known, as in `set { expires = now + 1h }`"))
     } else if expr.relates_rows() {
@@ -46,7 +44,7 @@ fn beyond_the_row(expr: &Expr) -> Option<(&'static str, &'static str)> {
     } else if expr.reads_elements() {
         Some(("a list", "keep the result in a field of its own"))
     } else {
-        reads_input.then_some(("`input`", "read the key from `self`"))
+        expr.reads_input().then_some(("`input`", "read the key from `self`"))
     }
 }
 

@@ -106,10 +106,8 @@ impl ProductSearch<'_> {
             return Vec::new();
         }
 
-        let no_bound_rows = &[];
-        let tells_keys_apart = |condition| distinguishes_keys(condition, no_bound_rows);
         let rules = self.cross_row_rules.iter();
-        let rules = rules.filter(|rule| tells_keys_apart(rule.body) || tells_keys_apart(rule.premise));
+        let rules = rules.filter(|rule| distinguishes_keys(rule.body) || distinguishes_keys(rule.premise));
         let printer = Printer::new(&self.task.system);
         rules.map(|rule| format!("`{}` may tell keys apart", printer.expr(rule.body))).collect()
     }

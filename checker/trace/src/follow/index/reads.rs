@@ -5,7 +5,7 @@
 //! `count(b in Booking: b.show == s.id)` reads the slot `show` at depth 1, and the key at depth 0.
 
 use crate::follow::symbolic::RowRef;
-use selvedge_spec::ir::{Aggregate, Change, Effect, EntityId, Expr, Path, Root, Slot, Step, Time};
+use selvedge_spec::ir::{Change, Effect, EntityId, Expr, Path, PathRoots, Read, Root, Slot};
 use std::collections::BTreeSet;
 
 /// Everything on which the value of an expression depends.
@@ -24,15 +24,14 @@ pub(crate) struct Reads {
 impl Reads {
     /// `scope` has the entities of the enclosing aggregates, outermost first.
     pub(crate) fn of(expr: &Expr, scope: &[EntityId]) -> Self {
+        let roots = PathRoots { bound: scope.to_vec(), ..PathRoots::new(None, None) };
         let mut reads = Self::default();
-        reads.add(expr, scope);
+        expr.visit_reads(&roots, &mut |read, roots| reads.add(read, roots));
         reads
     }
 
     pub(super) fn of_path(path: &Path, scope: &[EntityId]) -> Self {
-        let mut reads = Self::default();
-        reads.add(&Expr::Path(path.clone()), scope);
-        reads
+        Self::of(&Expr::Path(path.clone()), scope)
     }
 
     pub(super) fn has_row(&self, depth: usize) -> bool {
@@ -72,50 +71,19 @@ impl Reads {
         }
     }
 
-    fn add(&mut self, expr: &Expr, scope: &[EntityId]) {
-        if let Some(aggregate) = Aggregate::of(expr) {
-            self.has_aggregate = true;
-            self.entities.insert(aggregate.entity);
-            aggregate.value.into_iter().for_each(|path| self.add_path(path, &[scope, &[aggregate.entity]].concat()));
+    fn add(&mut self, read: Read<'_>, roots: &PathRoots) {
+        self.entities.extend(read.related_entity());
+        self.has_aggregate |= matches!(read, Read::Rows(_));
+        self.has_step |= matches!(read, Read::Input(..) | Read::Clock);
+
+        let Some((row, slot)) = read.slot() else { return };
+        if let Root::Bound(depth) = row {
+            self.bound.insert(*depth);
         }
-
-        expr.for_each_child(|child, role| {
-            // If `expr` binds a row for this child, as an aggregate does for its condition, the scope grows by it.
-            let newly_bound = role.bound.as_slice();
-            self.add(child, &[scope, newly_bound].concat());
-        });
-
-        match expr {
-            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, scope),
-            Expr::In(root, _) => self.add_root(root, Slot::State, scope),
-            Expr::Exists(root, _) => self.add_root(root, Slot::Key, scope),
-            // `Gone` is `basis is gone`: the addressed row was deleted after the command was issued.
-            Expr::Gone | Expr::Time(Time::Now | Time::Next(..)) => self.has_step = true,
-            Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, scope)),
-            _ => {}
-        }
-    }
-
-    fn add_path(&mut self, path: &Path, scope: &[EntityId]) {
-        // A path that does not begin with a slot counts as reading the key, if its root is a row.
-        let slot = if let Some(Step::Slot(slot)) = path.steps.first() { *slot } else { Slot::Key };
-        self.add_root(&path.root, slot, scope);
-    }
-
-    fn add_root(&mut self, root: &Root, slot: Slot, scope: &[EntityId]) {
-        match root {
-            Root::Input | Root::Row | Root::Before | Root::After | Root::Basis => self.has_step = true,
-            Root::Bound(depth) => {
-                self.bound.insert(*depth);
-                self.slots.insert((scope[*depth], slot));
-            }
-            Root::Other(lookup) => {
-                self.entities.insert(lookup.entity);
-                self.slots.insert((lookup.entity, slot));
-                self.add_path(&lookup.key, scope);
-            }
-            // A computed key is a child of the expression.
-            Root::Key(..) | Root::Element(_) => {}
+        if matches!(row, Root::Bound(_) | Root::Other(_)) {
+            self.slots.insert((roots.entity_of(row), slot));
+        } else {
+            self.has_step = true;
         }
     }
 }

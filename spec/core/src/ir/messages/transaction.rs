@@ -16,7 +16,7 @@ use super::mailbox::{Outbox, Receiver};
 use crate::ir::build::{all, any, compare, implies, not};
 use crate::ir::{
     Change, Command, Comparison, Effect, EntityId, Expr, Literal, Lookup, Outcome, Path, RelatedChange, Root, RuleBody,
-    RuleKind, Slot, SpanId, Step, System, ValueExpr,
+    RuleKind, Slot, SpanId, System, ValueExpr,
 };
 
 /// The conditions under which a routed command runs, given that its message is ready for it.
@@ -138,32 +138,11 @@ fn may_change(command: &Command, condition: &Expr) -> bool {
         let mut changes = command.outcomes.iter().flat_map(|outcome| outcome.changes(command.entity));
         changes.any(|change| change.entity == entity && writes(change, column))
     };
-    let changes_row = |root: &Root, column| matches!(root, Root::Other(lookup) if changes(lookup.entity, Some(column)));
 
-    let mut is_changed = condition.contains(|part| match part {
-        Expr::Quantified { entity, .. } => changes(*entity, None),
-        Expr::Count(rows) | Expr::Sum(_, rows) | Expr::Unique(_, rows) => changes(rows.entity, None),
-        Expr::In(root, _) => changes_row(root, Slot::State),
-        Expr::Exists(root, _) => changes_row(root, Slot::Key),
-        Expr::Literal(_)
-        | Expr::Path(_)
-        | Expr::Compare(..)
-        | Expr::Is(..)
-        | Expr::Gone
-        | Expr::Not(_)
-        | Expr::All(_)
-        | Expr::Any(_)
-        | Expr::Implies(..)
-        | Expr::Arithmetic(..)
-        | Expr::Convert(..)
-        | Expr::Elements(_)
-        | Expr::Time(_)
-        | Expr::Record(..) => false,
-    });
-    condition.visit_paths(&mut |path| {
-        is_changed |= matches!(path.steps[0], Step::Slot(column) if changes_row(&path.root, column));
-    });
-    is_changed
+    condition.has_read(|read| {
+        let column = read.slot().map(|(_, column)| column);
+        read.related_entity().is_some_and(|entity| changes(entity, column))
+    })
 }
 
 /// Returns true if a change writes a column; without one, if it writes any.

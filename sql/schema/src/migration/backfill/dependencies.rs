@@ -5,7 +5,7 @@
 use crate::migration::mapping::TableMapping;
 use crate::migration::rows::{DefaultValue, FieldDefault};
 use selvedge_spec::ir::build::compare;
-use selvedge_spec::ir::{Comparison, EntityId, Expr, Path, Root, Slot, StateId, Step};
+use selvedge_spec::ir::{Aggregate, Comparison, EntityId, Expr, Path, PathRoots, Read, Root, Slot, StateId, Step};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The converted row.
@@ -33,7 +33,7 @@ impl Dependencies {
     /// The reads of the splits of a table, and of some of its defaults.
     pub(in crate::migration) fn of(table: &TableMapping<'_>, counts: impl Fn(&FieldDefault) -> bool) -> Self {
         let mut all = Self::default();
-        table.splits.iter().for_each(|split| all.add(&split.condition, &[table.old.id]));
+        table.splits.iter().for_each(|split| all.add(&split.condition, table.old.id));
         table.defaults.iter().filter(|it| counts(it)).for_each(|default| all.add_default(table, default));
         all
     }
@@ -51,77 +51,51 @@ impl Dependencies {
     }
 
     fn add_default(&mut self, table: &TableMapping<'_>, default: &FieldDefault) {
-        default.condition.iter().for_each(|condition| self.add(condition, &[table.old.id]));
+        default.condition.iter().for_each(|condition| self.add(condition, table.old.id));
         if let DefaultValue::Computed(value, _) = &default.value {
-            self.add(value, &[table.old.id]);
+            self.add(value, table.old.id);
         }
     }
 
-    fn add(&mut self, expr: &Expr, bound: &[EntityId]) {
-        match expr {
-            Expr::Path(path) | Expr::Is(path, _) => self.add_path(path, bound),
-            Expr::In(root, states) => {
-                if let Some(dependency) = self.add_row(root, bound) {
+    /// Adds the reads of an expression about a converted row of this entity.
+    fn add(&mut self, expr: &Expr, converted: EntityId) {
+        expr.visit_reads(&PathRoots::new(None, None).bind(converted), &mut |read, roots| match read {
+            Read::Slot(slot, path) => {
+                if let Some(dependency) = self.add_row(&path.root, roots) {
+                    dependency.slots.insert(slot);
+                }
+            }
+            Read::StateTest(row, states) => {
+                if let Some(dependency) = self.add_row(row, roots) {
                     dependency.state_tests.insert(states.clone());
                 }
             }
-            Expr::Exists(root, _) => _ = self.add_row(root, bound),
-            // Only counterexamples matter to `all`.
-            Expr::Quantified { all, entity, body } => self.add_set(*entity, body, !all, bound),
-            Expr::Count(rows) => self.add_set(rows.entity, &rows.condition, true, bound),
-            Expr::Sum(path, rows) | Expr::Unique(path, rows) => {
-                self.add_set(rows.entity, &rows.condition, true, bound);
-                self.add_path(path, &[bound, &[rows.entity]].concat());
-            }
-            Expr::Elements(elements) => elements.paths().for_each(|path| self.add_path(path, bound)),
-            Expr::Literal(_)
-            | Expr::Gone
-            | Expr::Compare(..)
-            | Expr::Not(_)
-            | Expr::All(_)
-            | Expr::Any(_)
-            | Expr::Implies(..)
-            | Expr::Arithmetic(..)
-            | Expr::Convert(..)
-            | Expr::Record(..)
-            | Expr::Time(_) => {}
-        }
-        expr.for_each_child(|child, role| self.add(child, &[bound, role.bound.as_slice()].concat()));
-    }
-
-    fn add_path(&mut self, path: &Path, bound: &[EntityId]) {
-        if let (Some(dependency), Step::Slot(slot)) = (self.add_row(&path.root, bound), path.steps[0]) {
-            dependency.slots.insert(slot);
-        }
+            Read::Existence(row) => _ = self.add_row(row, roots),
+            Read::Rows(rows) => self.add_rows(rows, roots),
+            Read::Input(..) | Read::Element(_) | Read::Clock => {}
+        });
     }
 
     /// Returns the reads of the entity, if the root is another row than the converted one.
-    fn add_row(&mut self, root: &Root, bound: &[EntityId]) -> Option<&mut Dependency> {
-        match root {
-            Root::Bound(depth @ 1..) => Some(self.0.entry(bound[*depth]).or_default()),
-            Root::Other(lookup) => {
-                self.add_path(&lookup.key, bound);
-                let key = Expr::Path(Path { root: OTHER, steps: vec![Step::Slot(Slot::Key)] });
-                let link = compare(Comparison::Eq, key, Expr::Path(lookup.key.clone()));
-                let dependency = self.0.entry(lookup.entity).or_default();
-                dependency.links.insert((lookup.key.root == OWN).then_some(link));
-                Some(dependency)
-            }
-            Root::Input
-            | Root::Row
-            | Root::Before
-            | Root::After
-            | Root::Basis
-            | Root::Bound(_)
-            | Root::Key(..)
-            | Root::Element(_) => None,
+    fn add_row(&mut self, root: &Root, roots: &PathRoots) -> Option<&mut Dependency> {
+        if !matches!(root, Root::Bound(1..) | Root::Other(_)) {
+            return None;
         }
+
+        let dependency = self.0.entry(roots.entity_of(root)).or_default();
+        if let Root::Other(lookup) = root {
+            let key = Expr::Path(Path { root: OTHER, steps: vec![Step::Slot(Slot::Key)] });
+            let link = compare(Comparison::Eq, key, Expr::Path(lookup.key.clone()));
+            dependency.links.insert((lookup.key.root == OWN).then_some(link));
+        }
+        Some(dependency)
     }
 
-    /// Adds a read of the rows for which a condition has the value `truth`.
-    fn add_set(&mut self, entity: EntityId, condition: &Expr, truth: bool, bound: &[EntityId]) {
-        let link = Some(equalities(condition, truth)).filter(|all| bound.len() == 1 && !all.is_empty());
-        self.0.entry(entity).or_default().links.insert(link.map(Expr::All));
+    /// Adds a read of the rows that matter to an aggregate. Only one outside all others can have a link.
+    fn add_rows(&mut self, rows: Aggregate<'_>, roots: &PathRoots) {
+        let link =
+            Some(equalities(rows.condition, rows.wanted)).filter(|all| roots.bound.len() == 1 && !all.is_empty());
+        self.0.entry(rows.entity).or_default().links.insert(link.map(Expr::All));
     }
 }
 

@@ -13,7 +13,7 @@
 //! | module | job |
 //! |---|---|
 //! | `atoms` | number the interchangeable values, and store a renaming as a table |
-//! | `shapes`, `sorts`, `uses`, `bound_items`, `renamings` | derive the renamings from the declaration and the bound |
+//! | `shapes`, `sorts`, `uses`, `quotes`, `bound_items`, `renamings` | derive the renamings from the declaration and the bound |
 //! | `labelling`, `images`, `representatives` | find the representative of a world, and the size of its class |
 //! | `mode`, `search` | decide whether to use the reduction, and join it to the search |
 //! | `code` | test that the code under check is symmetric too |
@@ -27,6 +27,7 @@ mod images;
 mod labelling;
 mod mode;
 mod paths;
+mod quotes;
 mod renamings;
 mod representatives;
 mod search;

@@ -9,6 +9,7 @@
 
 use super::shapes::{PlaceNumber, ValueShape};
 use crate::rules::facts::is_one_of;
+use selvedge_spec::flow::Partition;
 use selvedge_spec::interpret::{Value, admits};
 use selvedge_spec::ir::{Fact, Field, Known, System, Type, TypeKind};
 use std::sync::Arc;
@@ -19,8 +20,6 @@ const MAX_PLACES: usize = 100_000;
 
 /// The type of a place, and the uses that restrict its renaming.
 struct PlaceData {
-    /// An earlier place of the same sort, or this one if it is the first.
-    earlier: PlaceNumber,
     ty: Type,
     /// The values that the static analysis allows here, for each state that has such a fact.
     facts: Vec<Known>,
@@ -36,10 +35,11 @@ struct NamedConstant {
     expression: String,
 }
 
-/// The places of a system, and their sorts as a union-find structure.
+/// The places of a system, and their sorts.
 #[derive(Default)]
 pub(super) struct Sorts {
     places: Vec<PlaceData>,
+    partition: Partition<PlaceNumber>,
     /// The types whose places are being added. A record that contains itself is [`ValueShape::Fixed`] there.
     enclosing_types: Vec<Type>,
 }
@@ -65,7 +65,7 @@ impl Sorts {
             return ValueShape::Fixed;
         }
         // A record or a Boolean takes a place too, so that it counts towards `MAX_PLACES`.
-        let data = PlaceData { earlier: place, ty: ty.clone(), facts: vec![], fixed_by: None, constants: vec![] };
+        let data = PlaceData { ty: ty.clone(), facts: vec![], fixed_by: None, constants: vec![] };
         self.places.push(data);
 
         self.enclosing_types.push(ty.clone());
@@ -82,21 +82,14 @@ impl Sorts {
     }
 
     /// Returns the sort of a place, as the number of its first place.
-    pub(super) fn sort(&self, mut place: PlaceNumber) -> PlaceNumber {
-        while self.places[place].earlier != place {
-            place = self.places[place].earlier;
-        }
-        place
+    pub(super) fn sort(&self, place: PlaceNumber) -> PlaceNumber {
+        self.partition.leader(place)
     }
 
     /// Records that values are copied between two shapes, or compared for equality.
     pub(super) fn join(&mut self, left: &ValueShape, right: &ValueShape, expression: &dyn Fn() -> String) {
         match (left, right) {
-            (ValueShape::Scalar(left), ValueShape::Scalar(right)) => {
-                let left = self.sort(*left);
-                let right = self.sort(*right);
-                self.places[left.max(right)].earlier = left.min(right);
-            }
+            (ValueShape::Scalar(left), ValueShape::Scalar(right)) => self.partition.join(*left, *right),
             (ValueShape::Record(left), ValueShape::Record(right)) if left.len() == right.len() => {
                 left.iter().zip(right.iter()).for_each(|(left, right)| self.join(left, right, expression));
             }

@@ -10,24 +10,25 @@
 //! - `==`, `!=`, `unique`, and finding a row or an element by a value,
 //! - a test for presence, and a quantifier, a count or a sum over rows or elements, whose order does not matter.
 //!
-//! A constant in such a use keeps its name. Every other use fixes all values of its sort, and an expression that this
-//! module does not know fixes all sorts. Items of the declaration are taken apart without `..`, so that a new part does
-//! not compile until it has an answer here.
+//! A constant in such a use keeps its name. Every other use fixes all values of its sort:
 //!
-//! For example, `a.owner == b.owner` leaves all owners interchangeable, `a.owner == 1` all but the owner 1, and
-//! `a.owner < b.owner` none.
+//! | use | recorded by | consequence |
+//! |---|---|---|
+//! | `a.owner == b.owner`, or a copy | `Sorts::join` | both places are renamed alike |
+//! | `a.owner == 1` | `Sorts::pin` | all owners but 1 are interchangeable |
+//! | `a.owner < b.owner`, or any other | `Sorts::fix` | no value of these places is renamed |
+//!
+//! A parameter `text` quotes the use, which the report shows as the reason.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-mod expressions;
-mod scope;
-
+use super::quotes::Quotes;
 use super::shapes::ValueShape;
 use super::sorts::Sorts;
-use scope::UseScope;
+use selvedge_spec::flow::{Flow, FlowScope, FlowVisitor, FlowWalk, Holder, Place};
+use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Assignment, Command, CommandId, Comparison, Effect, Emission, EntityId, EventId, Outcome, Query, RelatedChange,
-    Rule, RuleBody, StepBody, System, Target, View,
+    CommandId, Comparison, Expr, Field, ListEdit, ListQuery, Query, Rule, RuleBody, Slot, Step, System, View,
 };
 use selvedge_spec::print::Printer;
 use std::collections::BTreeMap;
@@ -40,9 +41,10 @@ pub(super) struct ValueUses<'a> {
     pub(super) rows: Vec<ValueShape>,
     /// For each command, the record of its inputs.
     pub(super) inputs: Vec<ValueShape>,
-    /// `events_rebuild_rows` compares the payloads of all outcomes that emit one event for one entity.
-    payloads: BTreeMap<(EntityId, EventId), ValueShape>,
-    /// The text of an expression whose uses are unknown. If there is one, the search does without the reduction.
+    /// The record of each payload. All outcomes that emit one event for one entity share it, because
+    /// `events_rebuild_rows` compares their payloads.
+    payloads: BTreeMap<Holder, ValueShape>,
+    /// The text of a construct whose uses are unknown. If there is one, the search does without the reduction.
     pub(super) unknown: Option<String>,
 }
 
@@ -57,7 +59,7 @@ impl<'a> ValueUses<'a> {
         let mut uses = Self { system, sorts, rows, inputs, payloads: BTreeMap::new(), unknown: None };
 
         uses.facts();
-        system.commands.iter().enumerate().for_each(|(index, command)| uses.command(CommandId(index), command));
+        (0..system.commands.len()).for_each(|index| uses.command(CommandId(index)));
         system.views.iter().for_each(|view| uses.view(view, checks_code));
         system.rules.iter().for_each(|rule| uses.rule(rule));
         uses
@@ -75,156 +77,197 @@ impl<'a> ValueUses<'a> {
         }
     }
 
-    fn scope(&self, item: &'a str, entity: Option<EntityId>, command: Option<CommandId>) -> UseScope<'a> {
-        let printer = Printer::new(self.system);
-        let printer = match (command, entity) {
-            (Some(command), _) => printer.in_command(self.system.command(command)),
-            (None, Some(entity)) => printer.on(entity),
-            (None, None) => printer,
-        };
-        UseScope {
-            item,
-            printer,
-            enclosing: None,
-            entity,
-            command,
-            parameters: None,
-            bound: Vec::new(),
-            elements: Vec::new(),
-        }
-    }
-
-    fn key(&self, entity: EntityId) -> ValueShape {
-        self.rows[entity.0].row_key().clone()
-    }
-
-    fn command(&mut self, id: CommandId, command: &'a Command) {
-        // The guards and the changes of a lowered system say all about its messages and timers.
-        let Command {
-            name,
-            entity,
-            key_input,
-            key_parts: _,
-            due: _,
-            reads,
-            outcomes,
-            docs: _,
-            inputs: _,
-            by: _,
-            written: _,
-            derives: _,
-            is_public: _,
-            from: _,
-            inbox: _,
-            answers: _,
-        } = command;
-        let scope = self.scope(name.as_str(), Some(*entity), Some(id));
-        // With `reads`, the sender copies fields of the row into inputs. This module does not follow such copies.
-        if !reads.is_empty() {
-            self.unknown = Some(scope.quote("reads"));
-        }
-        self.sorts.join(&self.key(*entity), self.inputs[id.0].field(*key_input), &|| scope.quote("on"));
-        outcomes.iter().for_each(|outcome| self.outcome(*entity, outcome, &scope));
-    }
-
-    fn outcome(&mut self, entity: EntityId, outcome: &'a Outcome, scope: &UseScope<'a>) {
-        let Outcome {
-            guard,
-            effect,
-            sets,
-            also,
-            emits,
-            name: _,
-            docs: _,
-            wire: _,
-            role: _,
-            written_sources: _,
-            guard_at: _,
-            clears: _,
-        } = outcome;
-        guard.iter().for_each(|guard| self.condition(guard, scope));
-        self.change(entity, effect, sets, emits, scope);
-        also.iter().for_each(|also| self.related_change(also, scope));
-    }
-
-    fn related_change(&mut self, also: &'a RelatedChange, scope: &UseScope<'a>) {
-        let RelatedChange { target, effect, sets, emits, clears: _, at: _ } = also;
-        match target {
-            Target::One(lookup) => {
-                self.lookup(lookup, scope);
-                self.change(lookup.entity, effect, sets, emits, scope);
-            }
-            Target::Each { entity, condition } => {
-                // The reply lists these events in the order of the keys.
-                if !emits.is_empty() {
-                    self.sorts.fix(&self.key(*entity), &|| format!("`emit` within {}", scope.quote("also each")));
-                }
-                let scope = scope.bind(*entity);
-                self.condition(condition, &scope);
-                self.change(*entity, effect, sets, emits, &scope);
-            }
-        }
-    }
-
-    fn change(
-        &mut self,
-        entity: EntityId,
-        effect: &'a Effect,
-        sets: &'a [Assignment],
-        emits: impl IntoIterator<Item = &'a Emission>,
-        scope: &UseScope<'a>,
-    ) {
+    fn command(&mut self, id: CommandId) {
         let system = self.system;
-        match effect {
-            Effect::Create(_) | Effect::Move(_) | Effect::Update | Effect::Keep | Effect::Delete => {}
-            Effect::Reject { error, payload } => {
-                let record = self.sorts.add_record(system, &system.errors[error.0].fields);
-                self.copy_fields(&record, payload, scope);
-            }
+        let command = system.command(id);
+        let quotes = Quotes { item: command.name.as_str(), printer: Printer::new(system).in_command(command) };
+
+        // With `reads`, the sender copies fields of the row into inputs. This module does not follow such copies.
+        if !command.reads.is_empty() {
+            self.unknown = Some(quotes.text("reads"));
         }
-        for Assignment { field, value, at: _ } in sets {
-            self.copy(&self.rows[entity.0].row_field(field.0).clone(), value, scope);
-        }
-        for Emission { event, payload } in emits {
-            let add = || self.sorts.add_record(system, &system.events[event.0].fields);
-            let record = self.payloads.entry((entity, *event)).or_insert_with(add).clone();
-            self.copy_fields(&record, payload, scope);
-        }
+        FlowWalk(&mut ItemUses::new(self, &quotes, &[])).command(system, id);
     }
 
-    fn view(&mut self, view: &'a View, checks_code: bool) {
+    fn view(&mut self, view: &View, checks_code: bool) {
         let View { name, entity, filter, query, by: _, docs: _, fields: _, freshness: _ } = view;
-        let scope = self.scope(name.as_str(), Some(*entity), None);
-        filter.iter().for_each(|filter| self.condition(filter, &scope));
+        let scope = FlowScope::new(Some(*entity), None);
+        let quotes = Quotes { item: name.as_str(), printer: Printer::new(self.system).on(*entity) };
+        if let Some(filter) = filter {
+            FlowWalk(&mut ItemUses::new(self, &quotes, &[])).condition(filter, &scope);
+        }
 
         // The order of a view and its tests of other rows matter only for the pages that generated code returns.
         // Elsewhere, a check compares the sorted rows that pass the filter.
         if let Some(Query { selectors, order, related, parameters, condition: _, tenant: _ }) = query
             && checks_code
         {
-            let printer = scope.printer.clone().with_inputs(parameters);
-            let parameters = Some(self.sorts.add_record(self.system, parameters));
-            let scope = UseScope { printer, parameters, ..scope };
-            related.iter().for_each(|related| self.condition(related, &scope));
+            let quotes = Quotes { printer: quotes.printer.with_inputs(parameters), ..quotes };
+            let mut item = ItemUses::new(self, &quotes, parameters);
+            related.iter().for_each(|related| FlowWalk(&mut item).condition(related, &scope));
 
             // A selector compares a column with a parameter of the view. Any but `==` depends on the order of values.
             let ranges = selectors.iter().filter(|it| it.comparison != Comparison::Eq).map(|it| &it.column);
             for column in order.iter().map(|key| &key.column).chain(ranges) {
-                let shape = self.path(column, &scope);
-                self.sorts.fix(&shape, &|| format!("the order of {}", scope.quote(&scope.printer.path(column))));
+                FlowWalk(&mut item).value(&Expr::Path(column.clone()), &scope);
+                item.fix(&scope.place(column), &|| {
+                    format!("the order of {}", quotes.text(&quotes.printer.path(column)))
+                });
             }
         }
     }
 
-    fn rule(&mut self, rule: &'a Rule) {
-        let Rule { name, body, docs: _, origin: _, kind: _, within: _ } = rule;
-        match body {
-            RuleBody::World(body) => self.condition(body, &self.scope(name.as_str(), None, None)),
-            RuleBody::Step(StepBody { entity, command, condition, outcome: _, needs: _, covers_absent: _ }) => {
-                self.condition(condition, &self.scope(name.as_str(), Some(*entity), *command));
-            }
+    fn rule(&mut self, rule: &Rule) {
+        let system = self.system;
+        let printer = Printer::new(system);
+        let printer = match &rule.body {
+            RuleBody::World(_) => printer,
+            RuleBody::Step(body) if let Some(command) = body.command => printer.in_command(system.command(command)),
+            RuleBody::Step(body) => printer.on(body.entity),
             // Liveness rules are checked without the reduction, and rules about coverage read no value.
-            RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => {}
+            RuleBody::Run(_) | RuleBody::EveryOutcome | RuleBody::EveryMove | RuleBody::EveryState => return,
+        };
+        FlowWalk(&mut ItemUses::new(self, &Quotes { item: rule.name.as_str(), printer }, &[])).rule(rule);
+    }
+
+    /// Returns the record of a payload with these fields, and adds its places at its first use.
+    fn payload(&mut self, holder: Holder, fields: &[Field]) -> &ValueShape {
+        self.payloads.entry(holder).or_insert_with(|| self.sorts.add_record(self.system, fields))
+    }
+}
+
+/// Records the uses within one command, view or rule.
+struct ItemUses<'u, 'a> {
+    uses: &'u mut ValueUses<'a>,
+    quotes: &'u Quotes<'u>,
+    /// The record of the parameters of a view.
+    parameters: ValueShape,
+}
+
+/// The value of an expression.
+enum UsedValue {
+    At(ValueShape),
+    Constant(Value),
+}
+
+impl<'u, 'a> ItemUses<'u, 'a> {
+    fn new(uses: &'u mut ValueUses<'a>, quotes: &'u Quotes<'u>, parameters: &[Field]) -> Self {
+        let parameters = uses.sorts.add_record(uses.system, parameters);
+        Self { uses, quotes, parameters }
+    }
+
+    /// Returns the places within the value at a place. The result is [`ValueShape::Fixed`] only if no renaming changes
+    /// that value.
+    fn shape(&mut self, place: &Place) -> ValueShape {
+        let system = self.uses.system;
+        let mut shape = match place.holder {
+            Holder::Row(entity) => &self.uses.rows[entity.0],
+            Holder::Inputs(command) => &self.uses.inputs[command.0],
+            Holder::Parameters => &self.parameters,
+            Holder::Event(event, _) => self.uses.payload(place.holder, &system.events[event.0].fields),
+            Holder::Error(error, ..) => self.uses.payload(place.holder, &system.errors[error.0].fields),
+        };
+
+        for step in &place.steps {
+            shape = match (*step, shape) {
+                (Step::Slot(Slot::Key), row) => row.row_key(),
+                (Step::Slot(Slot::Field(field)), row) => row.row_field(field.0),
+                (Step::Input(index) | Step::Field(index), record) => record.field(index),
+                (Step::Element, ValueShape::List(element) | ValueShape::Set(element)) => element,
+                (Step::Element | Step::Slot(Slot::State), _) => &ValueShape::Fixed,
+            };
         }
+        shape.clone()
+    }
+
+    /// Returns the value of an expression. No renaming changes one that is computed, because its operands are fixed.
+    fn value(&mut self, expr: &Expr, scope: &FlowScope<'_>) -> UsedValue {
+        if let Expr::Literal(literal) = expr {
+            UsedValue::Constant(literal.into())
+        } else if let Expr::Path(path) = expr {
+            UsedValue::At(self.shape(&scope.place(path)))
+        } else {
+            UsedValue::At(ValueShape::Fixed)
+        }
+    }
+
+    /// Records that a use may tell the value at a place from any other.
+    fn fix(&mut self, place: &Place, text: &dyn Fn() -> String) {
+        let shape = self.shape(place);
+        self.uses.sorts.fix(&shape, text);
+    }
+
+    /// Records that a renaming must treat two values alike. Equating a value with a computed one fixes it.
+    fn equate(&mut self, values: &[UsedValue; 2], text: &dyn Fn() -> String) {
+        match values {
+            [UsedValue::At(left), UsedValue::At(right)] => self.uses.sorts.join(left, right, text),
+            [UsedValue::At(shape), UsedValue::Constant(value)] | [UsedValue::Constant(value), UsedValue::At(shape)] => {
+                self.uses.sorts.pin(shape, value, text);
+            }
+            [UsedValue::Constant(_), UsedValue::Constant(_)] => {}
+        }
+    }
+}
+
+impl FlowVisitor for ItemUses<'_, '_> {
+    fn visit(&mut self, flow: Flow<'_>, scope: &FlowScope<'_>) {
+        let quotes = self.quotes;
+        match flow {
+            Flow::Address { key, input } => {
+                let values = [key, input].map(|place| UsedValue::At(self.shape(place)));
+                self.equate(&values, &|| quotes.text("on"));
+            }
+            Flow::Copy { target, value, cause } => {
+                let values = [UsedValue::At(self.shape(target)), self.value(value, scope)];
+                self.equate(&values, &|| quotes.copy(value, cause, scope));
+            }
+            Flow::Compare { expr, comparison: Comparison::Eq | Comparison::Ne, sides } => {
+                let values = sides.map(|side| self.value(side, scope));
+                self.equate(&values, &|| quotes.expr(expr, scope));
+            }
+            Flow::Operand { place, of } => self.fix(place, &|| quotes.expr(of, scope)),
+            Flow::EventOrder(entity) => {
+                self.fix(&Place::key(entity), &|| format!("`emit` within {}", quotes.text("also each")));
+            }
+            Flow::Edit { list, edit, value } => {
+                if !commutes_with_edit(&self.shape(list), edit) {
+                    self.fix(list, &|| quotes.text(&quotes.printer.source(value)));
+                }
+            }
+            Flow::Elements { expr, elements } => {
+                let list = scope.place(&elements.list);
+                if !commutes_with_query(&self.shape(&list), &elements.query) {
+                    self.fix(&list, &|| quotes.expr(expr, scope));
+                }
+            }
+            // Each operand of an order or a computation is a flow of its own. No renaming changes a Boolean or the
+            // presence of a value. A message is a hidden row here, and `reads` rules out the reduction.
+            Flow::Compare { .. }
+            | Flow::Arithmetic(_)
+            | Flow::Truth(_)
+            | Flow::Presence(_)
+            | Flow::KeyField(_)
+            | Flow::Send { .. } => {}
+        }
+    }
+}
+
+/// Returns true if it is known not to matter whether a renaming comes before an edit or after it.
+fn commutes_with_edit(list: &ValueShape, edit: ListEdit) -> bool {
+    matches!(
+        (list, edit),
+        (ValueShape::List(_), ListEdit::Append | ListEdit::Remove)
+            | (ValueShape::Set(_), ListEdit::Insert | ListEdit::Remove)
+    )
+}
+
+/// Returns true if a query has the same result after a renaming, provided that its condition and its summand do. The
+/// first element of a set is its smallest, and texts differ in their lengths.
+fn commutes_with_query(list: &ValueShape, query: &ListQuery) -> bool {
+    match query {
+        ListQuery::All | ListQuery::Some | ListQuery::Count | ListQuery::Sum(_) => {
+            matches!(list, ValueShape::List(_) | ValueShape::Set(_))
+        }
+        ListQuery::First => matches!(list, ValueShape::List(_)),
     }
 }
