@@ -2,13 +2,13 @@
 
 use crate::format::declarations::declarations;
 use selvedge_spec::flow::{CopyCause, Flow, FlowScope, FlowVisitor, FlowWalk, Partition};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, System, rule_conditions};
 use selvedge_spec::{declare, source};
 
 /// Lookups in each position that has a path.
 const LOOKUPS: &str = "context rooms {
     entity Room { key id: Int; next: Int; seats: List<Int>; states initial Free; }
-    always keys: all r in Room: Room[r.id + 1] is some && Room[Room[r.id + 1].next] in Free
+    always keys: all r in Room: Room[r.id + 1] is some && Room[Room[r.id + 1].next] in Free && Room[r.next + 1] is some
         implies sum(Room[r.id + 1].next for s in Room: len(Room[r.next + 1].seats) > 2) > 3
             && unique(Room[r.id + 1].next for s in Room);
 }";
@@ -47,7 +47,7 @@ fn every_lookup_comparison_and_computation_is_one_flow() {
         system.rules.iter().for_each(|rule| walk.rule(rule));
 
         let outcomes: Vec<_> = system.commands.iter().map(|command| &command.outcomes).collect();
-        let conditions: Vec<_> = system.rules.iter().flat_map(selvedge_spec::ir::rule_conditions).collect();
+        let conditions: Vec<_> = system.rules.iter().flat_map(rule_conditions).collect();
         let printed = format!("{outcomes:?} {conditions:?}");
         let count = |text| printed.matches(text).count();
         let expected = Counts {

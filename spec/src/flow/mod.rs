@@ -6,7 +6,7 @@
 //! comparison and a copy.
 //!
 //! A visitor decides what follows from that. Most join the places that meet into the classes of a [`Partition`].
-//! Proofs and symmetry reduction rely on it that no flow is missing.
+//! A missing flow would make proofs and symmetry reduction unsound.
 
 mod partition;
 mod place;
