@@ -3,8 +3,9 @@
 
 use selvedge::Store;
 use selvedge_benches::two_phase::TwoPhaseStore;
-use selvedge_checker::check::{CheckOptions, check_subject};
+use selvedge_engine::__private::check::check_subject;
 use selvedge_engine::__private::subject::Generated;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_model::worker_deployment::WorkerDeploymentStore;
@@ -27,18 +28,14 @@ fn main() -> Result<(), String> {
         TwoPhaseStore::SYSTEM => check::<TwoPhaseStore>,
         other => return Err(format!("this program contains no generated code of `{other}`")),
     };
-    let options = CheckOptions {
-        bound: Some(bound.clone()),
-        threads: Some(threads),
-        no_symmetry: true,
-        ..CheckOptions::default()
-    };
+    let options =
+        Options { bound: Some(bound.clone()), threads: Some(threads), no_symmetry: true, ..Options::default() };
     let report = check(&declaration, &options)?;
     println!("{}", json(report.verdict, std::slice::from_ref(&report)));
     Ok(())
 }
 
-fn check<S: Store + 'static>(declaration: &Declaration, options: &CheckOptions) -> Result<Report, String> {
+fn check<S: Store + 'static>(declaration: &Declaration, options: &Options) -> Result<Report, String> {
     check_subject(declaration, options, |system, commands| Generated::<S>::new(Arc::clone(system), commands))
         .map_err(|error| error.message)
 }

@@ -1,9 +1,11 @@
 //! The items that only the other crates of Selvedge use. They may change in any release.
 
 pub mod check {
-    pub use crate::check::{check_interpreted, check_subject, check_with_clocks_last};
+    pub use crate::check::{check_subject, check_with_clocks_last};
     pub use crate::options::{EngineChoice, all_threads};
-    pub use crate::plan::{PlanProgress, RefutationPlan, require_rules, trying_proofs, without_methods};
+    pub use crate::plan::{
+        PlanProgress, RefutationPlan, require_rules, trying_proofs, without_derived_bounds, without_methods,
+    };
 }
 
 pub mod comparison {
@@ -11,7 +13,9 @@ pub mod comparison {
 }
 
 pub mod interactive {
-    pub use crate::interactive::{DynSession, RuleStatus, SearchResult, Session, SessionInput, StateView, StepPreview};
+    pub use crate::interactive::{
+        DynSession, RuleStatus, SearchResult, Session, SessionInput, StateView, StepPreview, start_interpreted_session,
+    };
 }
 
 pub mod limits {

@@ -54,7 +54,7 @@ pub(crate) fn check_with_engine(
         Ok(subject) => subject,
         Err(fault) => return Ok(Report::unusable(declaration, bound, options.engine, fault)),
     };
-    let described = subject.describe();
+    let subject_kind = subject.kind();
     let first = match subject.first_worlds(system, bound) {
         Ok(first) => first,
         Err(fault) => return Ok(Report::unusable(declaration, bound, options.engine, fault)),
@@ -82,7 +82,7 @@ pub(crate) fn check_with_engine(
             bound,
             commands: &commands,
             engine: options.engine,
-            subject: described,
+            subject: subject_kind,
             symmetry: options.symmetry,
             took: started.elapsed(),
         };

@@ -1,10 +1,9 @@
-//! Checks within one bound, for the command and for tests.
+//! Single searches of one bound, outside the plan, for mutants and for tests.
 
 use crate::bounded::{check_with_engine, check_within_bound};
 use crate::declaration::{CommandError, Declaration};
 use crate::explored::Explored;
 use crate::options::Options;
-use crate::plan::CheckPlan;
 use crate::report::Report;
 use crate::search::Engine;
 use crate::subject::{Interpreted, Opaque, Subject};
@@ -13,14 +12,6 @@ use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
 use std::sync::Arc;
-
-/// Checks the declaration by interpretation alone: within one bound, or else without one. [`CheckPlan`] does both.
-///
-/// # Errors
-/// If the bound is unknown or too large, or this build lacks the engine.
-pub fn check_interpreted(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-    CheckPlan::restricted().check_interpreted(declaration, options)
-}
 
 /// Checks a subject that `make` creates for the commands of the bound.
 ///

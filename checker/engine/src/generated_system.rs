@@ -114,20 +114,11 @@ impl GeneratedSystem {
         Ok(with_proof_file(declaration, &Path::new(self.root).join(self.path)))
     }
 
-    /// Checks the generated code either within one bound or without a bound, but not both. It uses no bound if the
-    /// options ask for that, or if none is declared.
-    ///
-    /// # Errors
-    /// If the bound is unknown or too large.
-    pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-        self.check_with(declaration, options, CheckPlan::restricted())
-    }
-
     /// Checks the generated code with the methods of a plan.
     ///
     /// # Errors
     /// If a rule is unknown, or the bound is unknown or too large.
-    pub fn check_with(
+    pub fn check(
         &self,
         declaration: &Declaration,
         options: &Options,
@@ -188,7 +179,7 @@ impl GeneratedSystem {
     pub fn assert_all_hold(&self) {
         let declaration = self.declaration(false).unwrap_or_else(|error| panic!("{}", error.message));
         let options = Options::default();
-        assert_passed(self.check_with(&declaration, &options, CheckPlan::new()));
+        assert_passed(self.check(&declaration, &options, CheckPlan::new()));
 
         // The proofs are about the declaration, and the check has executed the code only in the worlds that it has met.
         let compared = compare(&declaration, &options, &self.make_subject);
@@ -210,16 +201,12 @@ impl GeneratedSystem {
             options.unbounded.after_full_room = true;
 
             let asks_for_no_bound = bound == "unbounded" && declaration.bound(Some(bound)).is_err();
-            let plan = if asks_for_no_bound {
-                // Begin with the proofs.
+            if asks_for_no_bound {
                 options.unbounded.enabled = true;
-                CheckPlan::new()
             } else {
-                // Search this bound alone.
                 options.bound = Some(bound.to_owned());
-                CheckPlan::restricted()
-            };
-            self.check_with(&declaration, &options, plan)
+            }
+            self.check(&declaration, &options, CheckPlan::new())
         });
         assert_passed(checked);
     }

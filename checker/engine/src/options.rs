@@ -10,7 +10,7 @@ use std::sync::Arc;
 /// Options of a check.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The bound's name; the first declared bound by default. A declaration without any is checked without a bound.
+    /// The name of the one bound to which all rules are limited. By default, every bound counts.
     pub bound: Option<String>,
     /// The engine.
     pub engine: EngineChoice,

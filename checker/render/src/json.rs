@@ -121,19 +121,14 @@ pub fn json(verdict: Verdict, reports: &[Report]) -> String {
     text
 }
 
-/// The name of a policy in version 1 of this format, in which `published` is called `seed`.
-fn released_policy(policy: &str) -> &str {
-    if policy == "published" { "seed" } else { policy }
-}
-
 fn system(report: &Report) -> CheckEntry<'_> {
     CheckEntry {
         name: &report.system,
         declaration: &report.path,
-        bound: &report.bound,
-        policy: report.policy.map(released_policy),
-        engine: report.engine,
-        subject: report.subject,
+        bound: report.bound.word(),
+        policy: report.subject.policy().map(|policy| policy.in_json),
+        engine: report.engine.word(),
+        subject: report.subject.words(),
         method: &report.method,
         assumptions: report.assumptions(),
         clock_start_ms: report.early_clock_start(),

@@ -4,6 +4,7 @@
 //! error, so that no build passes on it.
 
 use selvedge_report::checklist::Finding;
+use selvedge_report::report::ReportBound;
 use selvedge_report::report::phrases::{numbered_steps, on_one_line, sizes};
 use selvedge_report::report::{Report, RuleReport, finding_of};
 use selvedge_report::rules::Kind;
@@ -104,9 +105,9 @@ fn properties(out: &mut String, report: &Report) {
     let [outcomes, moves, states, cells] = shares.map(|share| format!("{}/{}", share.reached, share.declared));
     let all = [
         ("declaration", report.path.clone()),
-        ("bound", report.bound.clone()),
-        ("engine", report.engine.to_owned()),
-        ("subject", report.subject.to_owned()),
+        ("bound", report.bound.to_string()),
+        ("engine", report.engine.to_string()),
+        ("subject", report.subject.to_string()),
         ("method", report.method_with_assumptions()),
         ("verdict", report.verdict.word().to_owned()),
         ("commands", report.commands.to_string()),
@@ -123,7 +124,10 @@ fn properties(out: &mut String, report: &Report) {
     out.push_str("    <properties>\n");
     let saturated = if report.has_saturated_counts() { Some(("counts_saturated", true.to_string())) } else { None };
     let gaps = report.checklist().gaps().map(|gaps| ("gaps", gaps));
-    let scope = if report.has_no_bound() { Some(("scope", report.bound_says.clone())) } else { None };
+    let scope = match &report.bound {
+        ReportBound::Unbounded { summary } => Some(("scope", summary.clone())),
+        ReportBound::Named { .. } => None,
+    };
     for (name, value) in all.into_iter().chain(saturated).chain(gaps).chain(scope) {
         let _ = writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", xml(&value));
     }

@@ -1,7 +1,7 @@
 //! The report as Markdown, for the summary of a job or a comment on a pull request.
 
-use selvedge_report::declaration::{NextStep, Omissions};
 use selvedge_report::numbers::{grouped, plural};
+use selvedge_report::report::NextStep;
 use selvedge_report::report::grounds::NumberedGrounds;
 use selvedge_report::report::phrases::{
     field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason,
@@ -25,7 +25,7 @@ pub fn markdown(verdict: Verdict, reports: &[Report]) -> String {
         for report in reports {
             let [worlds, steps] = [report.worlds as u128, report.steps].map(|count| report.qualified(grouped(count)));
             let verdict = badge(report.verdict).to_owned();
-            table.row([code(&report.system), code(&report.bound), verdict, worlds, steps]);
+            table.row([code(&report.system), code(report.bound.word()), verdict, worlds, steps]);
         }
         table.write(&mut out);
     }
@@ -74,15 +74,15 @@ fn system(out: &mut String, report: &Report) {
     let _ = writeln!(out, "### {name}, {bound}: {}{}\n", badge(report.verdict), report.gaps_text());
     let _ = writeln!(out, "{}\n", sizes(report));
     let how = [
-        ("Subject", prose(report.subject)),
+        ("Subject", prose(report.subject.words())),
         ("Declared in", code(&report.path)),
-        ("Engine", prose(report.engine)),
+        ("Engine", prose(report.engine.word())),
         ("Method", prose(&report.method)),
     ];
     let how = how.map(|(name, value)| format!("- {name}: {value}\n"));
     let _ = writeln!(out, "{}", how.concat());
     failures(out, report);
-    if let Some(NextStep { advice, edits }) = &Omissions::of(report).next_step {
+    if let Some(NextStep { advice, edits }) = &report.next_step {
         let _ = writeln!(out, "**Next:** {}{}\n", prose(advice), if edits.is_empty() { '.' } else { ':' });
         for edit in edits {
             let _ = writeln!(out, "- {}\n", code(edit));

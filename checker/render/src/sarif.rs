@@ -63,7 +63,7 @@ fn check(report: &Report) -> Value {
     let gaps = gaps.filter(|entry| matches!(entry.finding, Finding::NotExamined { .. } | Finding::LeftOut { .. }));
     json!({
         "system": report.system,
-        "bound": report.bound,
+        "bound": report.bound.word(),
         "verdict": report.verdict,
         "scope": sizes(report),
         "gaps": gaps.collect::<Vec<_>>(),
@@ -167,7 +167,7 @@ fn result(report: &Report, rule: &RuleReport, index: usize) -> Option<Value> {
             "selvedgeRule/v2": format!("{}/{}/{} {}", report.system, report.bound, rule.kind.word(), rule.name),
         },
         "properties": {
-            "bound": report.bound,
+            "bound": report.bound.word(),
             "verdict": rule.verdict,
             "worldsExercised": rule.worlds_exercised,
         },
@@ -195,7 +195,7 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
         "message": { "text": text },
         "locations": [{ "physicalLocation": physical(report, &place) }],
         "partialFingerprints": { "selvedgeRule/v2": format!("{}/{}/exploration", report.system, report.bound) },
-        "properties": { "bound": report.bound, "verdict": Verdict::Incomplete },
+        "properties": { "bound": report.bound.word(), "verdict": Verdict::Incomplete },
     }))
 }
 

@@ -2,14 +2,12 @@
 
 mod decoding;
 pub(crate) mod derived;
-pub(crate) mod omissions;
 pub(crate) mod proof_file;
 pub(crate) mod refusal;
 mod statement;
 
 pub use decoding::{NotText, decode_text};
 pub use derived::{with_bound, with_rules, with_system, without_text};
-pub use omissions::{NextStep, Omissions};
 pub use proof_file::{lemma_parser, proof_path, proof_text, with_proof_bytes, with_proof_file, with_proof_text};
 pub use refusal::{DeclarationError, RefusedDeclaration, examine_text};
 
@@ -32,8 +30,6 @@ pub struct Declaration {
     pub text: Arc<str>,
     /// The line and column of each source position to which the system refers. A [`SpanId`] is an index of this list.
     positions: Arc<[(usize, usize)]>,
-    /// The parts that a check has left out. Empty unless this copy belongs to a report.
-    pub(crate) omissions: Omissions,
     /// The text of the proof file, which is empty if there is no such file; or the reason why it cannot be read.
     proof_text: Result<Arc<str>, String>,
 }
@@ -128,7 +124,6 @@ impl Declaration {
                 path: path.to_owned(),
                 text: text.into(),
                 positions: spans.positions().into(),
-                omissions: Omissions::default(),
                 proof_text: Ok("".into()),
             }),
             Err(invalid) => Err(RefusedDeclaration::of_analysis(path, text, &invalid, colour)),

@@ -3,15 +3,15 @@
 use super::glossary::{TERMS, define};
 use super::output::{self, Output};
 use super::target::Targets;
-use crate::check::CheckOptions;
-use crate::systems::NamedSystem;
 use selvedge_engine::__private::rules::{Builtin, TimerRule};
+use selvedge_engine::CheckPlan;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::CommandError;
-use selvedge_report::report::{Caption, Style, hazard_text};
+use selvedge_report::report::{Style, hazard_text};
 use selvedge_report::verdict::Exit;
 use selvedge_spec::Code;
 use selvedge_spec::spelling::nearest;
-use selvedge_systems::examples::{caption_of, hazards, main_bounds};
+use selvedge_systems::example::Example;
 use std::fmt::Write as _;
 
 /// The depth of the first search for a hazard. It finds most hazards, and a whole bound can take seconds.
@@ -48,7 +48,7 @@ pub(super) fn explain(name: &str, targets: Targets<'_>, output: &Output) -> Resu
     } else {
         let hazards = ExampleHazard::all(targets)?;
         let hazard = hazards.iter().find(|hazard| hazard.name == name).ok_or_else(|| unknown(name, &hazards))?;
-        hazard.page(output)?
+        hazard.page(targets, output)?
     };
 
     output::print(&text)?;
@@ -69,7 +69,7 @@ fn index(hazards: &[ExampleHazard]) -> String {
         let _ = writeln!(list, "{:<26} word of reports", names[0]);
     }
     for hazard in hazards {
-        let _ = writeln!(list, "{:<26} {} of {}", hazard.name, hazard.kind(), hazard.system.name);
+        let _ = writeln!(list, "{:<26} {} of {}", hazard.name, hazard.kind(), hazard.example.system.name);
     }
     list
 }
@@ -114,9 +114,7 @@ fn unknown(name: &str, hazards: &[ExampleHazard]) -> CommandError {
 /// document from which the system was declared, which has no path.
 struct ExampleHazard {
     name: String,
-    system: NamedSystem,
-    /// The title of the system, and the causes of all its hazards and defects.
-    caption: Caption,
+    example: &'static Example,
     /// A bound in which it occurs; `None` for a defect.
     bound: Option<&'static str>,
 }
@@ -124,17 +122,15 @@ struct ExampleHazard {
 impl ExampleHazard {
     fn all(targets: Targets<'_>) -> Result<Vec<Self>, CommandError> {
         let mut all = Vec::new();
-        // Only the example systems have main bounds.
-        for &system in targets.systems.iter().filter(|system| !main_bounds(system).is_empty()) {
-            let declaration = system.declaration(targets.colour)?;
-            let Some(caption) = caption_of(&declaration, None) else { continue };
-            for (name, bound) in hazards(&system, &declaration) {
-                all.push(Self { name, system, caption, bound: Some(bound) });
+        for example in targets.examples {
+            let declaration = example.system.declaration(targets.colour)?;
+            for (name, bound) in example.hazards(&declaration) {
+                all.push(Self { name, example, bound: Some(bound) });
             }
 
-            let defects = caption.causes.iter().filter(|cause| !cause.has_paths).flat_map(|cause| cause.names);
+            let defects = example.caption.causes.iter().filter(|cause| !cause.has_paths).flat_map(|cause| cause.names);
             for &name in defects {
-                all.push(Self { name: name.to_owned(), system, caption, bound: None });
+                all.push(Self { name: name.to_owned(), example, bound: None });
             }
         }
         Ok(all)
@@ -144,28 +140,28 @@ impl ExampleHazard {
         if self.bound.is_some() { "hazard" } else { "defect" }
     }
 
-    fn page(&self, output: &Output) -> Result<String, CommandError> {
-        let Self { name, caption, .. } = self;
+    fn page(&self, targets: Targets<'_>, output: &Output) -> Result<String, CommandError> {
+        let Self { name, example: Example { caption, .. }, .. } = self;
         let style = Style { colour: output.colour, width: output.width, verbose: true };
         let cause = caption.causes.iter().find(|cause| cause.names.contains(&name.as_str()));
 
         let mut parts = vec![format!("{name}, a {} of {}\n", self.kind(), caption.title)];
         if let Some(bound) = self.bound {
-            parts.push(self.shortest_path(bound, output, style)?);
+            parts.push(self.shortest_path(bound, targets, style)?);
         }
         parts.extend(cause.map(|cause| cause.text(name, style)));
         parts.push("docs/reference/hazards.md has its consequence and what can be done.\n".to_owned());
         Ok(parts.join("\n"))
     }
 
-    fn shortest_path(&self, bound: &str, output: &Output, style: Style) -> Result<String, CommandError> {
-        let Self { name, system, .. } = self;
-        let declaration = system.declaration(output.stderr_colour)?;
-        let mut options = CheckOptions { bound: Some(bound.to_owned()), ..CheckOptions::default() };
+    fn shortest_path(&self, bound: &str, targets: Targets<'_>, style: Style) -> Result<String, CommandError> {
+        let Self { name, example: Example { system, .. }, .. } = self;
+        let target = targets.find(system.name)?;
+        let mut options = Options { bound: Some(bound.to_owned()), ..Options::default() };
 
         for depth in [Some(SHORT_PATH), None] {
             options.limits.depth = depth;
-            let report = system.check(&declaration, &options)?;
+            let report = target.check(&options, CheckPlan::new())?;
             if let Some(hazard) = report.findings.iter().find(|hazard| hazard.name == *name) {
                 return Ok(hazard_text(&report, hazard, style));
             }

@@ -3,10 +3,11 @@
 use super::ExploreArgs;
 use super::output;
 use super::target::{CliTarget, Targets};
-use crate::check::CheckOptions;
 use crate::explorer::{Server, WebSession};
 use crate::sync::{mpsc, thread};
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::CheckPlan;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::CommandError;
 use selvedge_report::verdict::Exit;
 use std::sync::Arc;
@@ -31,7 +32,8 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
 
     // The check of a controller has steps that the explorer does not offer.
     if !target.is_loop() {
-        check_in_background(target, args.bound.clone(), Arc::clone(&session));
+        let bound = target.declaration.bound(args.bound.as_deref())?.1.name.text.clone();
+        check_in_background(target, bound, Arc::clone(&session));
     }
 
     output::print(&format!("{system} is at {} (Ctrl-C stops the explorer)\n", server.address()))?;
@@ -39,11 +41,11 @@ pub(super) fn explore(args: &ExploreArgs, targets: Targets<'_>) -> Result<Exit, 
 }
 
 /// Starts a check that hands its report to the session. Returns when it ends, but after [`PATIENCE`] at the latest.
-fn check_in_background(target: CliTarget, bound: Option<String>, session: Arc<WebSession>) {
-    let options = CheckOptions { bound, limits: LIMITS, threads: Some(1), ..Default::default() };
+fn check_in_background(target: CliTarget, bound: String, session: Arc<WebSession>) {
+    let options = Options { bound: Some(bound), limits: LIMITS, threads: Some(1), ..Default::default() };
     let (end, ended) = mpsc::channel::<()>();
     thread::spawn(move || {
-        if let Ok(report) = target.check(&options) {
+        if let Ok(report) = target.check(&options, CheckPlan::new()) {
             session.set_report(report);
         }
         drop(end);

@@ -19,6 +19,7 @@ mod migrate;
 mod mutant_progress;
 mod mutants;
 mod output;
+pub(crate) mod program;
 mod progress;
 mod replay;
 mod shell;
@@ -29,17 +30,14 @@ mod watch;
 mod watchdog;
 mod wrap;
 
-use crate::check::EngineChoice;
-use crate::controller::reconcile::Policy;
-use crate::systems::NamedSystem;
-use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand, ValueEnum};
 use output::Output;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::GeneratedSystem;
 use selvedge_engine::declaration::CommandError;
 use selvedge_render::Format;
-use selvedge_report::declaration::Lints;
 use selvedge_report::verdict::Exit;
 use std::ffi::OsString;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use target::Targets;
@@ -159,7 +157,7 @@ struct CheckArgs {
     /// Write the proofs as an SMT-LIB script that a solver can confirm; with `--bound`, implies `--unbounded`
     #[arg(long, value_name = "PATH")]
     certificate: Option<PathBuf>,
-    /// The search that explores the worlds [default: `exact`; without a target, `stateright` for `loom_agent`]
+    // The help of `--engine` and `--policy` depends on the examples, so `program::command` writes it.
     #[arg(long, value_enum)]
     engine: Option<EngineChoice>,
     #[command(flatten)]
@@ -181,9 +179,8 @@ struct CheckArgs {
     threads: Option<std::num::NonZero<usize>>,
     #[command(flatten)]
     progress: ProgressArgs,
-    /// The policy of the container agent; `published` if the target is `reconcile`, every policy without a target
-    #[arg(long, value_enum)]
-    policy: Option<Policy>,
+    #[arg(long, hide = true)]
+    policy: Option<String>,
     /// Switch off a method, to measure what it adds
     #[arg(long, hide = true, value_name = "NAME")]
     without_method: Vec<String>,
@@ -288,37 +285,10 @@ enum GraphFormat {
     Svg,
 }
 
-/// The definition of the command line, for programs that generate documentation from it.
+/// Runs the command line for these systems, each of which [`system!`](crate::system) has made.
 #[must_use]
-pub fn command() -> clap::Command {
-    Cli::command()
-}
-
-/// Runs the command line for these systems: [`SYSTEMS`](crate::systems::SYSTEMS), or those of a crate that checks its
-/// own.
-#[must_use]
-pub fn run(systems: &[NamedSystem], arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let arguments: Vec<OsString> = arguments.into_iter().collect();
-    let cli = match Cli::try_parse_from(&arguments) {
-        Ok(cli) => cli,
-        Err(error) if error.kind() == clap::error::ErrorKind::InvalidUtf8 => {
-            for argument in arguments.iter().skip(1).filter(|argument| argument.to_str().is_none()) {
-                output::complain(&format!("error: `{}` is not UTF-8: choose another name", argument.display()));
-            }
-            return Exit::Usage.into();
-        }
-        Err(error) => {
-            // Help and version are not errors; clap prints them to stdout.
-            let exit = if error.use_stderr() { Exit::Usage } else { Exit::Holds };
-            let _ = error.print();
-            return exit.into();
-        }
-    };
-    let output = Output::new(cli.color);
-    let targets = Targets { systems, colour: output.stderr_colour, lints: Lints::Refuse };
-
-    // A panic that arrives here is a bug of the checker: panics of the code under check are caught at the call.
-    catch_unwind(AssertUnwindSafe(|| dispatch(cli, targets, output))).unwrap_or(Exit::Internal).into()
+pub fn run(systems: &[GeneratedSystem], arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
+    program::run(systems, &[], arguments)
 }
 
 fn dispatch(cli: Cli, targets: Targets<'_>, output: Output) -> Exit {
@@ -357,8 +327,8 @@ fn execute(command: Command, targets: Targets<'_>, output: Output) -> Result<Exi
         Command::Mutants(args) => mutants::mutants(&args, targets),
         Command::Init(args) => init::init(&args),
         Command::Lsp => lsp::serve(),
-        Command::Completions(args) => shell::completions(&args),
-        Command::Man(args) => shell::man(&args),
+        Command::Completions(args) => shell::completions(&args, program::command(targets.examples)),
+        Command::Man(args) => shell::man(&args, program::command(targets.examples)),
         Command::Explain { words } => explain::explain(&words.join(" "), targets, &output),
     }
 }

@@ -4,10 +4,10 @@ use super::ReplayArgs;
 use super::destination::require_new_file;
 use super::output;
 use super::target::Targets;
-use crate::controller;
-use crate::replay::{SavedPath, promoted, render, replay as replay_path};
 use selvedge_engine::declaration::CommandError;
 use selvedge_report::verdict::Exit;
+use selvedge_systems::example::PolicyCheck;
+use selvedge_systems::replay::{SavedLoop, SavedPath, promoted, render, replay as replay_path};
 use std::path::Path;
 
 /// Replays a path; with `--promote`, also writes a test.
@@ -29,9 +29,9 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
 
     let replayed = match &saved.in_loop {
         None => replay_path(&target.declaration, &saved, |input| target.start_session(input)),
-        Some((policy, bound)) => {
+        Some(SavedLoop { policy, bound }) => {
             reject_options_for_loop(args)?;
-            controller::reconcile::replay(&target.declaration, *policy, bound, &saved)?
+            policy_named(policy, targets)?.replay(&target.declaration, bound, &saved)?
         }
     };
     output::print(&render(&target.declaration, &saved, &replayed))?;
@@ -55,6 +55,12 @@ pub(super) fn replay(args: &ReplayArgs, targets: Targets<'_>) -> Result<Exit, Co
         output::print(&format!("Wrote the test {}.\n", test_file.display()))?;
     }
     Ok(Exit::Holds)
+}
+
+/// The policy that a report names.
+fn policy_named(name: &str, targets: Targets<'_>) -> Result<&'static dyn PolicyCheck, CommandError> {
+    let found = targets.policies().find(|policy| [policy.name().in_json, policy.name().word].contains(&name));
+    found.ok_or_else(|| CommandError::usage(format!("no controller of this program has the policy `{name}`")))
 }
 
 /// Rejects options that do not apply to a path of a controller's loop.

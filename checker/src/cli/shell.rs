@@ -1,8 +1,8 @@
 //! `selvedge completions` and `selvedge man`.
 
 use super::destination::{UsedFiles, is_standard_stream};
-use super::{Cli, output};
-use clap::{Args, CommandFactory};
+use super::output;
+use clap::{Args, Command};
 use clap_complete::Shell;
 use clap_mangen::Man;
 use selvedge_engine::declaration::CommandError;
@@ -23,29 +23,29 @@ pub(super) struct ManArgs {
 }
 
 /// Prints a completion script.
-pub(super) fn completions(args: &CompletionsArgs) -> Result<Exit, CommandError> {
+pub(super) fn completions(args: &CompletionsArgs, mut program: Command) -> Result<Exit, CommandError> {
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut Cli::command(), "selvedge", &mut script);
+    clap_complete::generate(args.shell, &mut program, "selvedge", &mut script);
     output::print(&String::from_utf8_lossy(&script))?;
     Ok(Exit::Holds)
 }
 
 /// Prints the main manual page, or writes a page for every command.
-pub(super) fn man(args: &ManArgs) -> Result<Exit, CommandError> {
+pub(super) fn man(args: &ManArgs, program: Command) -> Result<Exit, CommandError> {
     match &args.output {
-        Some(directory) if !is_standard_stream(directory) => write_pages(directory)?,
-        _ => output::print(&rendered(&Man::new(Cli::command()))?)?,
+        Some(directory) if !is_standard_stream(directory) => write_pages(directory, program)?,
+        _ => output::print(&rendered(&Man::new(program))?)?,
     }
     Ok(Exit::Holds)
 }
 
-fn write_pages(directory: &Path) -> Result<(), CommandError> {
+fn write_pages(directory: &Path, program: Command) -> Result<(), CommandError> {
     std::fs::create_dir_all(directory).map_err(|error| {
         let help = "name a directory for the pages";
         CommandError::usage(format!("`--output` cannot create `{}`: {error}\n  help: {help}", directory.display()))
     })?;
 
-    let mut program = Cli::command().disable_help_subcommand(true);
+    let mut program = program.disable_help_subcommand(true);
     program.build();
     let mut used = UsedFiles::new(Vec::new());
     let mut pages = Vec::new();

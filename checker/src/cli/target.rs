@@ -1,24 +1,24 @@
 //! Targets of commands: compiled systems by name, and files.
 
 use super::output;
-use crate::check::{CheckOptions, EngineChoice, check_interpreted};
-use crate::systems::{NamedSystem, start_interpreted_session};
-use selvedge_engine::__private::interactive::{DynSession, SessionInput};
+use selvedge_engine::__private::interactive::{DynSession, SessionInput, start_interpreted_session};
 use selvedge_engine::__private::unbounded::with_derived_bound;
-use selvedge_engine::CheckPlan;
 use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::{CheckPlan, GeneratedSystem, Options};
 use selvedge_report::declaration::{Lints, RefusedDeclaration, proof_path};
 use selvedge_report::report::Report;
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::spelling::nearest;
-use selvedge_systems::examples::{is_default, main_bounds, main_engine};
+use selvedge_systems::example::{ControllerChecks, Example, PolicyCheck};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 /// Finds targets among the compiled systems and the files.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Targets<'s> {
-    pub(super) systems: &'s [NamedSystem],
+    pub(super) systems: &'s [GeneratedSystem],
+    /// The descriptions of those systems that are examples.
+    pub(super) examples: &'static [Example],
     /// True if diagnostics of declarations are coloured.
     pub(super) colour: bool,
     pub(super) lints: Lints,
@@ -27,7 +27,8 @@ pub(super) struct Targets<'s> {
 /// A declaration, with the code generated from it if that is compiled in.
 pub(super) struct CliTarget {
     pub(super) declaration: Declaration,
-    compiled: Option<NamedSystem>,
+    compiled: Option<GeneratedSystem>,
+    pub(super) example: Option<&'static Example>,
     /// The file that was named. It has the declaration, or includes it with `lifecycle!(file = "...")`.
     file: PathBuf,
 }
@@ -50,7 +51,7 @@ impl Targets<'_> {
         }
         if is_file(name) {
             let declaration = Declaration::examine(name, self.colour, self.lints)?;
-            return Ok(CliTarget { declaration, compiled: None, file: name.into() });
+            return Ok(CliTarget { declaration, compiled: None, example: None, file: name.into() });
         }
         Err(RefusedDeclaration::unreadable(name, self.unknown(name, self.near(name).map(|near| format!("`{near}`")))))
     }
@@ -75,8 +76,9 @@ impl Targets<'_> {
     }
 
     /// The systems for a command without a target: at least one.
-    fn defaults(&self) -> Result<Vec<&NamedSystem>, CommandError> {
-        let defaults: Vec<&NamedSystem> = self.systems.iter().filter(|system| is_default(system)).collect();
+    fn defaults(&self) -> Result<Vec<&GeneratedSystem>, CommandError> {
+        let is_default = |system: &&GeneratedSystem| self.example(system).is_none_or(Example::is_default);
+        let defaults: Vec<_> = self.systems.iter().filter(is_default).collect();
         if !defaults.is_empty() {
             return Ok(defaults);
         }
@@ -98,15 +100,25 @@ impl Targets<'_> {
 
     /// The declaration at this path, of a compiled system or in a file.
     pub(super) fn declared_at(&self, path: &str) -> Result<CliTarget, CommandError> {
-        match self.systems.iter().find(|system| system.is_declared_at(path)) {
+        let is_stored_path = |system| self.example(system).is_some_and(|example| example.stored_path == Some(path));
+        match self.systems.iter().find(|&system| system.path() == path || is_stored_path(system)) {
             Some(system) => self.target(system),
             None => self.find(path),
         }
     }
 
     /// The compiled system of this name.
-    pub(super) fn compiled(&self, name: &str) -> Option<&NamedSystem> {
+    pub(super) fn compiled(&self, name: &str) -> Option<&GeneratedSystem> {
         self.systems.iter().find(|system| system.name == name)
+    }
+
+    fn example(&self, system: &GeneratedSystem) -> Option<&'static Example> {
+        self.examples.iter().find(|example| example.system.name == system.name)
+    }
+
+    /// The policies of all controllers.
+    pub(super) fn policies(&self) -> impl Iterator<Item = &'static dyn PolicyCheck> {
+        self.examples.iter().flat_map(Example::policies).copied()
     }
 
     /// The error for a mistyped command. Without a command every argument is a target, so a mistyped command arrives as
@@ -116,15 +128,16 @@ impl Targets<'_> {
         if self.compiled(name).is_some() || is_file(name) || self.near(name).is_some() {
             return None;
         }
-        let program = super::command();
+        let program = super::program::command(self.examples);
         let near = nearest(name, program.get_subcommands().map(clap::Command::get_name))?;
         Some(self.unknown(name, Some(format!("the command `{near}`"))))
     }
 
-    fn target(&self, system: &NamedSystem) -> Result<CliTarget, CommandError> {
+    fn target(&self, system: &GeneratedSystem) -> Result<CliTarget, CommandError> {
         Ok(CliTarget {
             declaration: system.declaration(self.colour)?,
             compiled: Some(*system),
+            example: self.example(system),
             file: system.path().into(),
         })
     }
@@ -163,37 +176,29 @@ impl CliTarget {
         self.declaration = bounded;
     }
 
-    /// Checks the generated code, or the declaration alone if no code is compiled in.
-    pub(super) fn check(&self, options: &CheckOptions) -> Result<Report, CommandError> {
-        match &self.compiled {
-            Some(system) => system.check(&self.declaration, options),
-            None => check_interpreted(&self.declaration, options),
+    /// Checks the generated code, or the declaration alone if no code is compiled in. A loop has a check of its own,
+    /// which takes the place of the plan: that of its default policy.
+    pub(super) fn check(&self, options: &Options, plan: CheckPlan<'_>) -> Result<Report, CommandError> {
+        match (self.policies().first(), &self.compiled) {
+            (Some(policy), _) => policy.check(&self.declaration, options),
+            (None, Some(system)) => system.check(&self.declaration, options, plan),
+            (None, None) => plan.check_interpreted(&self.declaration, options),
         }
     }
 
-    /// Checks with the methods of a plan. The loop of a controller has only its own search.
-    pub(super) fn check_with(&self, options: &CheckOptions, plan: CheckPlan<'_>) -> Result<Report, CommandError> {
-        match &self.compiled {
-            Some(system) if system.is_loop => system.check(&self.declaration, options),
-            Some(system) => system.check_with(&self.declaration, &options.for_engine(), plan),
-            None => plan.check_interpreted(&self.declaration, &options.for_engine()),
-        }
+    /// The checks of the controller, if the target is a *loop*: a system that is checked together with the code that
+    /// reads its rows and sends its commands.
+    pub(super) fn controller(&self) -> Option<ControllerChecks> {
+        self.example?.controller
     }
 
-    /// The engine that checks the system if no target is named.
-    pub(super) fn main_engine(&self) -> EngineChoice {
-        self.compiled.as_ref().map(main_engine).unwrap_or_default()
-    }
-
-    /// Returns true if the target is a *loop*: a system that is checked together with its controller, which is code
-    /// that reads rows and sends commands.
     pub(super) fn is_loop(&self) -> bool {
-        self.compiled.is_some_and(|system| system.is_loop)
+        self.controller().is_some()
     }
 
-    /// The bounds in which an example is checked if no target is named; none for other systems.
-    pub(super) fn main_bounds(&self) -> &'static [&'static str] {
-        self.compiled.as_ref().map_or(&[], main_bounds)
+    /// The policies of a loop, the default first; none for other targets.
+    pub(super) fn policies(&self) -> &'static [&'static dyn PolicyCheck] {
+        self.example.map_or(&[], Example::policies)
     }
 
     /// The entity of this name, or the only one.
@@ -214,7 +219,7 @@ impl CliTarget {
 
     /// The API group of its custom resources, if the system is compiled in with one.
     pub(super) fn group(&self) -> Option<&'static str> {
-        self.compiled.and_then(|system| system.group)
+        self.example?.group
     }
 
     /// The path of the generated store, if one is compiled in.

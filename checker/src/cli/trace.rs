@@ -4,12 +4,12 @@ use super::destination::UsedFiles;
 use super::interruptible::{Interruptible, WholeLines};
 use super::output::{self, Output};
 use super::target::{CliTarget, Targets};
-use crate::controller::reconcile;
-use crate::logs::{self, TraceOptions};
 use clap::{Args, ValueEnum};
 use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::CommandError;
 use selvedge_report::verdict::Exit;
+use selvedge_systems::example::ControllerChecks;
+use selvedge_trace::logs::{self, TraceOptions};
 use selvedge_trace::{Follower, Mapping, Ties, TraceRequest, csv, html, trace_stream};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_default};
@@ -78,8 +78,8 @@ impl TraceFormat {
 pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
     let unreadable = |error| unreadable_log(args, &error);
-    if target.is_loop() {
-        return trace_controller(args);
+    if let Some(controller) = target.controller() {
+        return trace_controller(args, controller);
     }
 
     let declaration = target.declaration.service();
@@ -120,25 +120,21 @@ pub(super) fn trace(args: &TraceArgs, targets: Targets<'_>, output: &Output) -> 
     })
 }
 
-/// Checks the log of the container agent, the example of a controller (`is_loop`). It has rules and a report of its
-/// own.
-fn trace_controller(args: &TraceArgs) -> Result<Exit, CommandError> {
+/// Checks the log of a controller, which has rules and a report of its own.
+fn trace_controller(args: &TraceArgs, controller: ControllerChecks) -> Result<Exit, CommandError> {
     if args.follow || args.mapping != Mapping::default() || args.options() != TraceOptions::default() {
         return Err(CommandError::usage(
             "the trace of a controller takes no option but `--format`: leave the others out",
         ));
     }
-    let render = match (args.format, &args.report[..]) {
-        (TraceFormat::Text, []) => reconcile::AgentTrace::text,
-        (TraceFormat::Json, []) => reconcile::AgentTrace::json,
-        _ => return Err(CommandError::usage("the trace of a controller has only `--format text` and `--format json`")),
-    };
+    if !matches!(args.format, TraceFormat::Text | TraceFormat::Json) || !args.report.is_empty() {
+        return Err(CommandError::usage("the trace of a controller has only `--format text` and `--format json`"));
+    }
 
     let (log, watch) = open_watched(args).map_err(|error| unreadable_log(args, &error))?;
-    let traced = reconcile::trace(BufReader::new(WholeLines::new(log, &watch)), &[])?;
-    let traced = traced.interrupted(watch.is_interrupted());
-    output::print(&render(&traced, &args.log))?;
-    Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict().exit() })
+    let traced = (controller.trace)(&mut BufReader::new(WholeLines::new(log, &watch)), &args.log, &watch)?;
+    output::print(if args.format == TraceFormat::Json { &traced.json } else { &traced.text })?;
+    Ok(if watch.is_interrupted() { Exit::Interrupted } else { traced.verdict.exit() })
 }
 
 fn unreadable_log(args: &TraceArgs, error: &io::Error) -> CommandError {

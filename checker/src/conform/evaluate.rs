@@ -19,7 +19,7 @@ const SHOWN: usize = 200;
 
 /// The result of a conformance test.
 #[derive(Clone, Debug, Default)]
-pub struct Conformance {
+pub(crate) struct Conformance {
     /// The number of vectors.
     pub vectors: usize,
     /// The number of passed vectors.
@@ -36,7 +36,7 @@ pub struct Conformance {
 
 /// A failed vector.
 #[derive(Clone, Debug, Serialize)]
-pub struct Failure {
+pub(crate) struct Failure {
     /// The vector's number.
     pub vector: usize,
     /// Its cell.
@@ -49,7 +49,7 @@ pub struct Failure {
 
 /// The reason why a test ended early.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ended {
+pub(crate) enum Ended {
     /// The process ended, with its exit status and the end of its stderr.
     Dead(String),
     /// The implementation did not answer within this time.
@@ -61,7 +61,7 @@ pub enum Ended {
 impl Conformance {
     /// The verdict. Unsupported cells make it incomplete, not violated.
     #[must_use]
-    pub fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Verdict {
         if self.ended.is_some() || !self.failed.is_empty() {
             Verdict::Violated
         } else if self.passed == 0 {
@@ -78,7 +78,7 @@ impl Conformance {
 ///
 /// # Errors
 /// If the command cannot be started.
-pub fn conform(
+pub(crate) fn conform(
     system: &System,
     vectors: &Vectors,
     command: &[String],

@@ -14,6 +14,7 @@ mod render;
 mod single_row;
 mod vectors;
 
-pub use evaluate::{Conformance, Ended, Failure, conform};
-pub use render::{json, text};
-pub use vectors::{Missing, Vector, Vectors, lines, vectors};
+pub(crate) use evaluate::{Conformance, Ended, Failure, conform};
+pub(crate) use render::{json, text};
+pub(crate) use vectors::lines;
+pub use vectors::vectors;

@@ -12,7 +12,7 @@ const MAX_FAILURES: usize = 10;
 
 /// The result as text for people.
 #[must_use]
-pub fn text(found: &Conformance, system: &str) -> String {
+pub(crate) fn text(found: &Conformance, system: &str) -> String {
     let mut out = String::new();
     let sent = found.passed + found.failed.len() + found.unsupported.len();
     let verdict = match (&found.ended, found.failed.is_empty()) {
@@ -91,7 +91,7 @@ struct EndReport<'a> {
 
 /// The result as one JSON object.
 #[must_use]
-pub fn json(found: &Conformance, system: &str) -> String {
+pub(crate) fn json(found: &Conformance, system: &str) -> String {
     let ended = found.ended.as_ref().map(|ended| match ended {
         Ended::Dead(words) => EndReport { how: "dead", words: Some(words) },
         Ended::Hangs(_) => EndReport { how: "hangs", words: None },

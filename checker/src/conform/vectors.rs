@@ -126,7 +126,7 @@ fn cell(system: &System, command: CommandId, place: Option<StateId>, outcome: Ou
 
 /// All vectors as JSON lines.
 #[must_use]
-pub fn lines(system: &System, vectors: &Vectors) -> String {
+pub(crate) fn lines(system: &System, vectors: &Vectors) -> String {
     vectors.all.iter().map(|vector| format!("{}\n", vector.exported(system))).collect()
 }
 

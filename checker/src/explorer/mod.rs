@@ -17,5 +17,5 @@ mod server;
 mod session;
 mod violations;
 
-pub use server::Server;
-pub use session::WebSession;
+pub(crate) use server::Server;
+pub(crate) use session::WebSession;

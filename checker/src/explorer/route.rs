@@ -7,10 +7,10 @@ use super::position::PathPosition;
 use super::request::{PageRequest, Refusal, field};
 use super::response::Response;
 use super::session::WebSession;
-use crate::replay::saved_from;
 use selvedge_engine::__private::state_graph::Action;
 use selvedge_render::THEME;
 use selvedge_spec::ir::RuleKind;
+use selvedge_systems::replay::saved_from;
 
 /// Answers a request.
 pub(super) fn route(session: &WebSession, request: &PageRequest) -> Response {

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use tiny_http::Request;
 
 /// A listening server.
-pub struct Server {
+pub(crate) struct Server {
     http: tiny_http::Server,
     port: u16,
 }
@@ -24,7 +24,7 @@ impl Server {
     ///
     /// # Errors
     /// If the port is not available.
-    pub fn listen(port: u16) -> Result<Self, CommandError> {
+    pub(crate) fn listen(port: u16) -> Result<Self, CommandError> {
         Self::bind(port).map_err(|error| {
             let why = match error.kind() {
                 ErrorKind::AddrInUse => format!("port {port} is in use"),
@@ -44,7 +44,7 @@ impl Server {
 
     /// The address for a browser.
     #[must_use]
-    pub fn address(&self) -> String {
+    pub(crate) fn address(&self) -> String {
         format!("http://127.0.0.1:{}/", self.port)
     }
 
@@ -52,7 +52,7 @@ impl Server {
     ///
     /// # Errors
     /// If no further connection can be accepted.
-    pub fn run(&self, session: &Arc<WebSession>) -> Result<Infallible, CommandError> {
+    pub(crate) fn run(&self, session: &Arc<WebSession>) -> Result<Infallible, CommandError> {
         let port = self.port;
         loop {
             let request = self

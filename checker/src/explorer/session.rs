@@ -16,7 +16,7 @@ use std::sync::{Arc, OnceLock};
 const MAX_LISTED: u128 = 3_000;
 
 /// An interactive session with one declaration within one bound.
-pub struct WebSession {
+pub(crate) struct WebSession {
     pub(super) declaration: Declaration,
     pub(super) bound: String,
     pub(super) input: SessionInput,
@@ -33,7 +33,7 @@ impl WebSession {
     ///
     /// # Errors
     /// If the bound is unknown or has more commands than a page can list, or if the system cannot decode them.
-    pub fn new(
+    pub(crate) fn new(
         declaration: Declaration,
         bound: Option<&str>,
         start_session: impl FnOnce(&SessionInput) -> Result<Box<dyn DynSession>, String>,

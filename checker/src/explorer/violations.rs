@@ -8,7 +8,7 @@ use selvedge_report::verdict::Verdict;
 impl WebSession {
     /// Hands over the report of a check within the session's bound. The pages then name its violations. A
     /// second report is ignored.
-    pub fn set_report(&self, report: Report) {
+    pub(crate) fn set_report(&self, report: Report) {
         let _ = self.report.set(report);
     }
 

@@ -3,7 +3,7 @@
 mod imports;
 mod source;
 
-pub use source::Source;
+pub(crate) use source::Source;
 
 use selvedge_spec::spelling::nearest;
 use std::path::{Path, PathBuf};
@@ -202,7 +202,7 @@ const KEYWORDS: [&str; 51] = [
 ///
 /// # Errors
 /// If the directory's name cannot be the name of a crate, with a name that can.
-pub fn crate_name(directory: &Path) -> Result<String, String> {
+pub(crate) fn crate_name(directory: &Path) -> Result<String, String> {
     let name = directory.file_name().and_then(|name| name.to_str()).unwrap_or_default();
     let is_plain = name.starts_with(|first: char| first.is_ascii_lowercase())
         && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, '-' | '_'));

@@ -18,5 +18,4 @@ mod serve;
 mod server;
 mod text;
 
-pub use serve::serve;
 pub(crate) use serve::{SessionEnd, run};

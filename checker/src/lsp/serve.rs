@@ -1,19 +1,14 @@
 //! The course of a session with an editor: `initialize`, requests and notifications, `shutdown`, `exit`.
 
 use super::server::{LanguageServer, SendMessage, TransportError, capabilities};
-use lsp_server::{Connection, ErrorCode, Message, Request, Response};
+use lsp_server::{ErrorCode, Message, Request, Response};
 use serde_json::{Value, json};
 use std::io::{self, ErrorKind, Write};
 
-/// Runs the language server until the editor ends the session.
+/// Runs the language server over stdin and stdout, until the editor ends the session.
 ///
 /// # Errors
 /// If an answer cannot be written.
-pub fn serve(connection: &Connection) -> Result<(), TransportError> {
-    session(connection.receiver.iter().map(Ok), &|message| Ok(connection.sender.send(message)?)).map(|_| ())
-}
-
-/// Like [`serve`], over stdin and stdout.
 pub(crate) fn run() -> Result<SessionEnd, TransportError> {
     let messages = std::iter::from_fn(|| next_message().transpose());
     session(messages, &|message| Ok(message.write(&mut io::stdout())?))

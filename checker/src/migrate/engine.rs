@@ -13,10 +13,10 @@ use super::phases::Phases;
 use super::union::{CodeVersion, Union};
 use super::version_check::keep_resettable_within;
 use crate::diff::KnownPaths;
-use selvedge_engine::__private::check::check_interpreted;
 use selvedge_engine::__private::limits::{Limits, Stop};
 use selvedge_engine::__private::progress::Stage;
 use selvedge_engine::__private::unbounded::{ProofTask, Proofs, prove_with_invariants};
+use selvedge_engine::CheckPlan;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::{proof_text, with_proof_text, with_system};
@@ -158,7 +158,9 @@ impl<'a> MigrationEngine<'a> {
 
     /// Searches a system within its only bound.
     pub(super) fn check(&self, declaration: &Declaration, worlds: Option<usize>) -> Result<Report, String> {
-        let report = check_interpreted(declaration, &self.remaining_options(worlds)).map_err(|error| reason(&error))?;
+        let bound = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+        let options = Options { bound, ..self.remaining_options(worlds) };
+        let report = CheckPlan::new().check_interpreted(declaration, &options).map_err(|error| reason(&error))?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
         match report.rules.iter().find(|rule| rule.name == "one_outcome" && rule.path.is_some()) {
             Some(fault) => Err(format!("a command has no result: {}", counterexample::describe(self.union, fault))),

@@ -43,9 +43,10 @@ mod views;
 pub(crate) use own_rules::OwnRules;
 pub use render::{json, text};
 pub(crate) use render::{json_with, text_with};
-pub(crate) use run::run_unbounded;
-pub use run::{SurveyWatch, run, run_watched};
-pub use survey::{Case, MutantResult, Proof, Survey};
+pub use run::run;
+pub(crate) use run::{SurveyWatch, run_unbounded, run_watched};
+pub(crate) use survey::Proof;
+pub use survey::{Case, MutantResult, Survey};
 
 use fault::InterpreterFault;
 use selvedge_spec::ir::{Command, CommandId, Outcome, OutcomeId, System};
@@ -90,7 +91,7 @@ impl Mutant {
 }
 
 /// Every mutation operator with its description, in the order of the report.
-pub const OPERATORS: &[(&str, &str)] = &[
+pub(crate) const OPERATORS: &[(&str, &str)] = &[
     ("initial-changed", "a created row starts in another state"),
     ("move-retargeted", "a move ends in another state"),
     ("move-reversed", "a move goes from its end to its start"),

@@ -8,8 +8,9 @@ use super::runner::{MAX_STEPS, MutantRunner, holds};
 use super::subject::MutatedSystem;
 use super::threads::for_each_mutant;
 use super::{Case, Mutant, MutantResult, Survey, mutants_of};
-use crate::check::{CheckOptions, check_subject};
+use selvedge_engine::__private::check::check_subject;
 use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Exit;
@@ -18,7 +19,7 @@ use std::sync::Arc;
 
 /// The observer of a survey.
 #[derive(Clone, Copy)]
-pub struct SurveyWatch<'a> {
+pub(crate) struct SurveyWatch<'a> {
     /// Its interruption ends the survey early.
     pub watch: &'a Arc<Watch>,
     /// Receives the number of mutants that have been begun, and the number of all.
@@ -30,7 +31,7 @@ impl Mutant {
     ///
     /// # Errors
     /// If the bound is unknown or too large.
-    pub fn check(&self, declaration: &Declaration, options: &CheckOptions) -> Result<Report, CommandError> {
+    pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
         let within = SurveyBound::new(&declaration.system, declaration.bound(options.bound.as_deref())?.1.clone())?;
         check_subject(declaration, options, |_, _| Ok(MutatedSystem::new(&within, self)))
     }
@@ -53,7 +54,7 @@ pub fn run(
 ///
 /// # Errors
 /// As [`run`].
-pub fn run_watched(
+pub(crate) fn run_watched(
     declaration: &Declaration,
     bound: Option<&str>,
     without: &BTreeSet<String>,

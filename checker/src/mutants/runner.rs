@@ -15,10 +15,11 @@ use super::bounds::{Bounds, SurveyBound};
 use super::compare::{ComparisonResult, DifferingPlaces, compare};
 use super::subject::MutatedSystem;
 use super::{FaultKind, Mutant, MutantResult, Proof};
-use crate::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
 use crate::diff::{CommandLikeness, command_likenesses};
+use selvedge_engine::__private::check::{EngineChoice, check_subject};
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::progress::Watch;
+use selvedge_engine::CheckPlan;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::{Report, RuleReport};
@@ -37,22 +38,22 @@ pub(super) fn holds(
     watch: &Arc<Watch>,
 ) -> Result<bool, CommandError> {
     let declaration = within.declaration(declaration);
-    let mut options = CheckOptions { threads: Some(threads), ..check_options(within, watch) };
+    let mut options = Options { threads: Some(threads), ..check_options(within, watch) };
     // One violation is enough. But with time, `fail_fast` would repeat the search at several depths.
     options.limits.fail_fast = !declaration.system.uses_time();
-    let report = check_interpreted(&declaration, &options)?;
+    let report = CheckPlan::new().check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
 }
 
 /// The options for the exact search of a whole bound on one thread.
-fn check_options(within: &SurveyBound, watch: &Arc<Watch>) -> CheckOptions {
-    CheckOptions {
+fn check_options(within: &SurveyBound, watch: &Arc<Watch>) -> Options {
+    Options {
         bound: Some(within.name.clone()),
         engine: EngineChoice::Exact,
         limits: Limits::default(),
         threads: Some(1),
         watch: Arc::clone(watch),
-        ..CheckOptions::default()
+        ..Options::default()
     }
 }
 
@@ -107,7 +108,7 @@ impl MutantRunner<'_> {
 
         let within_each = bounds.for_mutant(mutant);
         for within in &within_each {
-            let options = CheckOptions { engine, ..check_options(within, self.watch) };
+            let options = Options { engine, ..check_options(within, self.watch) };
             if let Some(result) = self.killed_or_survived(&self.search(within, mutant, &options)?, &within.name) {
                 return Ok(result);
             }
@@ -116,7 +117,7 @@ impl MutantRunner<'_> {
     }
 
     /// Checks the rules of the declaration on a mutant.
-    fn search(&self, within: &SurveyBound, mutant: &Mutant, options: &CheckOptions) -> Result<Report, CommandError> {
+    fn search(&self, within: &SurveyBound, mutant: &Mutant, options: &Options) -> Result<Report, CommandError> {
         check_subject(&within.declaration(self.declaration), options, |_, _| Ok(MutatedSystem::new(within, mutant)))
     }
 
@@ -181,7 +182,7 @@ impl MutantRunner<'_> {
         let bound = within.name.clone();
         let whole_bound = check_options(within, self.watch);
         let limits = Limits { depth: Some(depth), ..Limits::default() };
-        let up_to_depth = CheckOptions { engine: EngineChoice::Walk, limits, ..whole_bound.clone() };
+        let up_to_depth = Options { engine: EngineChoice::Walk, limits, ..whole_bound.clone() };
 
         if let Some(killed) = self.killed_in_report(&self.search(within, mutant, &up_to_depth)?, &bound) {
             return Ok(killed);

@@ -10,6 +10,7 @@ use super::bounds::SurveyBound;
 use super::fault::{FaultMemory, FaultlessStep, InterpreterFault};
 use super::{FaultKind, Mutant};
 use selvedge_engine::__private::subject::{Fault, Observed, Opaque, Subject, ViewRows};
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, System};
@@ -268,7 +269,7 @@ impl Subject for MutatedSystem {
         Ok(Observed { rows: world.rows.clone(), views })
     }
 
-    fn describe(&self) -> &'static str {
-        "an interpreted mutant"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }

@@ -1,10 +1,11 @@
-//! The systems that are compiled into the command `selvedge`, their checks, and the replay of their paths.
+//! The examples that are compiled into the command `selvedge`, the checker of controllers, and the replay of paths.
 //!
-//! Use these modules through `selvedge-checker`. Only its paths are stable.
+//! It is a part of `selvedge-checker`, and its paths may change in any release.
 
+mod built_in;
 mod causes;
-pub mod check;
 pub mod controller;
-pub mod examples;
+pub mod example;
 pub mod replay;
-pub mod systems;
+
+pub use built_in::EXAMPLES;

@@ -1,8 +1,9 @@
 //! `selvedge export vectors` and `selvedge conform`, with an implementation in Python.
 
 use crate::commands::support::{Ran, TESTS, golden, run};
-use selvedge_checker::conform::vectors;
-use selvedge_checker::systems::SYSTEMS;
+use selvedge_checker::__private::conform::vectors;
+use selvedge_systems::EXAMPLES;
+use selvedge_systems::example::Example;
 use selvedge_tests::{OptionalProgram, need};
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -62,7 +63,7 @@ fn parsed(Ran { exit, out, err }: Ran) -> (i32, Json) {
 #[test]
 #[ignore = "slow: explores large systems"]
 fn every_cell_of_every_system_has_a_vector_or_is_reported() {
-    for system in SYSTEMS {
+    for Example { system, .. } in &EXAMPLES {
         let declared = system.declaration(false).expect("it is sound").system;
         let vectors = vectors(&declared);
         let found: BTreeSet<String> = vectors.all.iter().map(|vector| vector.cell(&declared)).collect();

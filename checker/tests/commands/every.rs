@@ -2,7 +2,8 @@
 
 use crate::commands::support::{Ran, SELVEDGE, Scratch, TESTS, golden, run, run_in, run_with, transcribed};
 use lsp_server::Message;
-use selvedge_checker::cli;
+use selvedge_checker::__private::cli;
+use selvedge_systems::EXAMPLES;
 use selvedge_tests::Running;
 use serde_json::{Value, json};
 use std::fs;
@@ -15,7 +16,7 @@ const KEPT: (usize, usize) = (60, 6);
 
 /// Every valid beginning of a command line: each command alone, and with each of its fixed first arguments.
 fn commands() -> Vec<String> {
-    let mut program = cli::command();
+    let mut program = cli::command(&EXAMPLES);
     program.build();
     program
         .get_subcommands()
@@ -65,7 +66,7 @@ fn every_command_has_a_transcript() {
 /// nearest command.
 #[test]
 fn a_mistyped_command_is_answered_with_the_nearest() {
-    for command in cli::command().get_subcommands() {
+    for command in cli::command(&EXAMPLES).get_subcommands() {
         let name = command.get_name();
         let mistyped = format!("{name}{}", &name[name.len() - 1..]);
         let Ran { exit, out, err } = run(&[&mistyped, "loom_agent"]);

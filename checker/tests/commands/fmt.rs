@@ -1,7 +1,8 @@
 //! `selvedge fmt`.
 
 use crate::commands::support::{Ran, Scratch, golden, run, run_in, run_with, transcribed};
-use selvedge_checker::systems::SYSTEMS;
+use selvedge_systems::EXAMPLES;
+use selvedge_systems::example::Example;
 
 const UGLY: &str = "context a{enum  A{B,C} // why\nrecord R{a:A}}\n";
 const SET: &str = "context a {\n    enum A { B, C } // why\n    record R { a: A }\n}\n";
@@ -60,7 +61,7 @@ fn unformattable_files_are_reported() {
 /// The example systems are formatted.
 #[test]
 fn the_systems_are_in_the_style() {
-    for system in SYSTEMS {
+    for Example { system, .. } in &EXAMPLES {
         let path = format!("../{}", system.path());
         let run = run_in(std::path::Path::new(env!("CARGO_MANIFEST_DIR")), &["fmt", "--check", &path]);
         assert_eq!((run.exit, run.out.as_str(), run.err.as_str()), (0, "", ""), "run `selvedge fmt {}`", system.path());

@@ -1,7 +1,7 @@
 //! `selvedge init`: the crate of each template compiles, passes its tests, checks and lints, and is formatted.
 
 use crate::commands::support::{ROOT, Ran, SELVEDGE, Scratch, run_in, selvedge, transcript_in};
-use selvedge_checker::init::TEMPLATES;
+use selvedge_checker::__private::init::TEMPLATES;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

@@ -4,10 +4,10 @@ use super::log_cases::assert_exit;
 use fastrand::Rng;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
+use selvedge_trace::logs::{TraceOptions, Traced, trace};
 use serde_json::{Value, json};
 use std::io::Write;
 

@@ -4,8 +4,8 @@ use super::log_cases::assert_exit;
 use super::support::{ROOT, TESTS, run_with};
 use crate::laws::follow_proposals;
 use fastrand::Rng;
-use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_engine::declaration::Declaration;
+use selvedge_trace::logs::{TraceOptions, trace};
 use std::fs::read_to_string;
 
 pub(crate) const ORDERS: &str = "context shop.orders {

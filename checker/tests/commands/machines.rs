@@ -1,6 +1,7 @@
 //! The short form and Rust types in the commands, and in checks of generated code.
 
 use super::support::{ROOT, Scratch, run_in};
+use crate::engine::support::check_generated_narrowly;
 use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
@@ -110,7 +111,8 @@ fn generated_machines_are_checked_in_lock_step() {
     let radio = selvedge_engine::system!("radio", radio::RadioStore, "../examples/machines/radio.life");
     let order = selvedge_engine::system!("order", order::OrderStore, "../examples/machines/order.life");
     for system in [radio, order] {
-        let report = system.check(&system.declaration(false).unwrap(), &Options::default()).unwrap();
+        let report =
+            check_generated_narrowly(&system, &system.declaration(false).unwrap(), &Options::default()).unwrap();
         assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules);
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::commands::support::{Ran, Scratch, run_in, selvedge};
 use clap::{Arg, ValueHint};
-use selvedge_checker::cli;
+use selvedge_checker::__private::cli;
+use selvedge_systems::EXAMPLES;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
 use std::os::unix::fs::symlink;
@@ -129,7 +130,7 @@ fn every_argument_that_takes_a_path_is_listed() {
         let is_named_so = ["PATH", "FILE", "DIR", "FOLDER"].iter().any(|word| value.contains(word));
         argument.get_value_hint() == ValueHint::AnyPath || (is_named_so && !argument.is_positional())
     };
-    let program = cli::command();
+    let program = cli::command(&EXAMPLES);
     let found: BTreeSet<String> = (program.get_subcommands().chain([&program]))
         .flat_map(|command| command.get_arguments().filter(takes_path).map(|argument| name_of(command, argument)))
         .collect();

@@ -1,10 +1,10 @@
 //! `selvedge trace` with declarations that read the clock.
 
 use selvedge::{Store, Timestamp, wire};
-use selvedge_checker::logs::{self, TraceOptions};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::systems::plans::{PlansStore, SOURCE};
+use selvedge_trace::logs::{self, TraceOptions};
 use serde_json::{Value, json};
 
 const HOLDS: &str = "context holds {

@@ -10,7 +10,7 @@ mod queries;
 mod random;
 mod time;
 
-use selvedge_checker::diff::{Compared, compare_with};
+use selvedge_checker::__private::diff::{Compared, compare_with};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::ir::System;

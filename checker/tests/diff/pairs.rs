@@ -1,7 +1,7 @@
 //! Pairs of declarations that differ in one thing, with the right answer for each.
 
 use super::{compare, parse};
-use selvedge_checker::diff::{Compared, compare_with, json, text};
+use selvedge_checker::__private::diff::{Compared, compare_with, json, text};
 use selvedge_engine::Options;
 use selvedge_report::verdict::Exit::{self, Holds, Inconclusive, Violated};
 use selvedge_tests::need;

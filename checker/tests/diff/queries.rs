@@ -39,7 +39,7 @@ fn a_change_of_what_a_request_means_is_reported() {
         ("actor till;", "actor till; supplied owner: String;", Exit::Violated, "now supplies `owner`"),
     ] {
         let compared = compare(&old, &parse(&SOURCE.replace(find, replace)).unwrap(), false, 2_000);
-        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        let text = selvedge_checker::__private::diff::text(&compared, "old", "new");
         if compared.exit() != exit || !text.contains(words) {
             wrong.push(format!("{replace}: {text}"));
         }
@@ -107,7 +107,7 @@ fn an_event_that_leaves_or_enters_the_responses_breaks_clients() {
         ("unordered", "", "is no longer unordered"),
     ] {
         let compared = compare(&with(old), &with(new), false, 2_000);
-        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        let text = selvedge_checker::__private::diff::text(&compared, "old", "new");
         assert!(compared.exit() == Exit::Violated && text.contains(words), "{text}");
     }
 }

@@ -3,7 +3,7 @@
 use super::brute_force::{Difference, difference, replay};
 use super::{compare, edits, parse};
 use fastrand::Rng;
-use selvedge_checker::diff::{Concern, text};
+use selvedge_checker::__private::diff::{Concern, text};
 use selvedge_report::verdict::Exit;
 use selvedge_spec::ir::System;
 use selvedge_tests::generator::{Drawn, Generator};

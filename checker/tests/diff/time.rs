@@ -25,7 +25,7 @@ fn a_changed_instant_is_shown_with_a_timed_path() {
         ("Renew.delay: 1min", "Renew.delay: 1s", Exit::Violated, "fewer or smaller bounds"),
     ] {
         let compared = compare(&old, &parse(&source.replace(find, replace)).unwrap(), false, 20_000);
-        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        let text = selvedge_checker::__private::diff::text(&compared, "old", "new");
         if compared.exit() != exit || !text.contains(words) {
             wrong.push(format!("{replace}: {text}"));
         }
@@ -78,7 +78,7 @@ fn whatever_lets_a_timer_act_unasked_or_later_is_breaking() {
         ("skew: 2s;", "skew: 2s; janitor.skew: 1s;", Exit::Violated, "the skew of `janitor`"),
     ] {
         let compared = compare(&old, &parse(&CARTS.replace(find, replace)).unwrap(), false, 20_000);
-        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        let text = selvedge_checker::__private::diff::text(&compared, "old", "new");
         if compared.exit() != exit || !text.contains(words) {
             wrong.push(format!("{replace}: {text}"));
         }
@@ -130,7 +130,7 @@ fn whatever_lets_a_message_act_unasked_or_later_is_breaking() {
         ("delay: 5min;", "delay: 5min; clerk.skew: 1s;", Exit::Violated, "the skew of `clerk`"),
     ] {
         let compared = compare(&old, &parse(&LOANS.replace(find, replace)).unwrap(), false, 20_000);
-        let text = selvedge_checker::diff::text(&compared, "old", "new");
+        let text = selvedge_checker::__private::diff::text(&compared, "old", "new");
         if compared.exit() != exit || !text.contains(words) {
             wrong.push(format!("{replace}: {text}"));
         }
@@ -150,7 +150,7 @@ fn the_order_of_two_commands_from_one_event_counts_if_one_can_see_the_other() {
             .map(|next| parse(&LOANS.replace(next, &format!("{command} {next}"))).unwrap());
         for (old, new) in [(&first, &last), (&last, &first)] {
             let compared = compare(old, new, false, 20_000);
-            assert_eq!(compared.exit(), exit, "{}", selvedge_checker::diff::text(&compared, "old", "new"));
+            assert_eq!(compared.exit(), exit, "{}", selvedge_checker::__private::diff::text(&compared, "old", "new"));
         }
     }
 }

@@ -4,11 +4,13 @@ use super::several::two_phase::TwoPhaseStore;
 use super::support::{changed, declared, ended, interpreted, rule, subject, within};
 use crate::random::found;
 use crate::time::paths::replay_all;
-use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_checker::mutants::mutants_of;
+use selvedge_checker::__private::mutants::mutants_of;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::subject::{Fault, Generated, Interpreted, Observed, Subject};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_render::Format;
+use selvedge_report::report::SubjectKind;
 use selvedge_report::report::{Report, Style};
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::wire::Reply;
@@ -18,8 +20,8 @@ use std::sync::Arc;
 
 const SEATS: &str = include_str!("seats.life");
 
-fn reduced(bound: &str) -> CheckOptions {
-    CheckOptions { symmetry: true, threads: Some(1), ..within(bound, EngineChoice::Exact) }
+fn reduced(bound: &str) -> Options {
+    Options { symmetry: true, threads: Some(1), ..within(bound, EngineChoice::Exact) }
 }
 
 /// Returns the seats with the bound `four` changed to these entries.
@@ -31,7 +33,7 @@ fn seats(entries: &str) -> Declaration {
 /// classes. A search without the reduction gave those of worlds.
 #[test]
 fn seats_have_their_known_classes_and_a_large_search_uses_them() {
-    let sizes = |options: &CheckOptions| {
+    let sizes = |options: &Options| {
         let report = interpreted(&declared(SEATS), options);
         assert_eq!(report.verdict, Verdict::Holds);
         (report.worlds, report.orbits)
@@ -39,8 +41,8 @@ fn seats_have_their_known_classes_and_a_large_search_uses_them() {
     assert_eq!(sizes(&reduced("four")), (37_729, Some(164)));
     assert_eq!(sizes(&within("four", EngineChoice::Exact)), (37_729, None));
     assert_eq!(sizes(&within("six", EngineChoice::Exact)), (63_189_055, Some(990)));
-    let without = CheckOptions { no_symmetry: true, ..within("four", EngineChoice::Exact) };
-    let [one, two, full] = [reduced("four"), CheckOptions { threads: Some(2), ..reduced("four") }, without]
+    let without = Options { no_symmetry: true, ..within("four", EngineChoice::Exact) };
+    let [one, two, full] = [reduced("four"), Options { threads: Some(2), ..reduced("four") }, without]
         .map(|options| interpreted(&seats("Seat: 3; Booking: 6;"), &options));
     assert!(full.worlds > 100_000 && full.orbits.is_none());
     assert_eq!((found(&one), &one.method), (found(&full), &two.method));
@@ -129,8 +131,8 @@ impl<S: Subject> Subject for LosesOneChange<S> {
         self.code.observe(world)
     }
 
-    fn describe(&self) -> &'static str {
-        "code with a fault"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }
 
@@ -211,7 +213,7 @@ fn the_reduction_hides_no_mutant() {
         let mutants = mutants_of(&declaration.system);
         assert!(mutants.len() > 50);
         for mutant in mutants {
-            let [few, all] = [reduced(bound), CheckOptions { symmetry: false, ..reduced(bound) }].map(|options| {
+            let [few, all] = [reduced(bound), Options { symmetry: false, ..reduced(bound) }].map(|options| {
                 found(&mutant.check(&declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message)))
             });
             assert_eq!(few, all, "{}", mutant.id);

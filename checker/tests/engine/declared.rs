@@ -1,7 +1,7 @@
 //! Declared rules of each kind, violated and satisfied; and coverage that a bound cannot reach.
 
 use super::support::{DOOR, ENGINES, assert_violated, changed, declared, door_with, ended, interpreted, rule, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::rules::Builtin;
 use selvedge_report::verdict::Verdict;
 

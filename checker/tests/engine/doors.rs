@@ -1,6 +1,7 @@
 //! A system under check with one seeded fault: doors that otherwise behave like the interpreter.
 
 use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject, ViewRows};
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, ErrorId, EventId, OutcomeId, Payload, StateId, System};
@@ -242,7 +243,7 @@ impl Subject for Planted {
         Ok(Observed { rows: world.rows.clone(), views: world.views.clone() })
     }
 
-    fn describe(&self) -> &'static str {
-        "the interpreter with a fault"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }

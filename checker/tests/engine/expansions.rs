@@ -2,7 +2,7 @@
 
 use super::support::{ENGINES, assert_violated, declared, ended, generated, within};
 use selvedge::Store;
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_report::verdict::Verdict;
 
 /// Defines a declaration as generated code and as text.

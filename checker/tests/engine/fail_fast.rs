@@ -2,8 +2,9 @@
 
 use super::cli::run;
 use super::support::{ENGINES, assert_violated, declared, ended, interpreted, within};
-use selvedge_checker::check::{CheckOptions, EngineChoice};
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::Scratch;
@@ -32,7 +33,7 @@ const GUARDS: [&str; 3] = ["", "&& count(c in Counter) < 3", "&& now > now - 1s"
 
 fn checked(text: &str, engine: EngineChoice) -> Report {
     let limits = Limits { fail_fast: true, ..Limits::default() };
-    interpreted(&declared(text), &CheckOptions { limits, ..within("two", engine) })
+    interpreted(&declared(text), &Options { limits, ..within("two", engine) })
 }
 
 #[test]
@@ -59,7 +60,7 @@ fn only_a_violation_within_the_bound_stops_a_search() {
     for guard in GUARDS {
         let text = counters(guard, "never r within other: some c in Counter: c.n == 1;");
         let (stopping, complete) =
-            (checked(&text, EngineChoice::Exact), interpreted(&declared(&text), &CheckOptions::default()));
+            (checked(&text, EngineChoice::Exact), interpreted(&declared(&text), &Options::default()));
         assert_eq!((stopping.verdict, stopping.worlds, &stopping.incomplete), (Verdict::Holds, complete.worlds, &None));
     }
 }

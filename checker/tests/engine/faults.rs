@@ -1,7 +1,7 @@
 //! Checks the generated code of `LoomAgent` against changed declarations: the check detects each difference.
 
 use super::support::{ENGINES, LOOM_AGENT, assert_violated, changed, generated, loom_agent, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;

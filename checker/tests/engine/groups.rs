@@ -1,9 +1,9 @@
 //! Groups of entities that nothing relates are searched separately, with the results of one search.
 
 use super::support::{declared, interpreted, rule};
-use selvedge_checker::check::CheckOptions;
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 
@@ -31,7 +31,7 @@ fn reports(group: &str, top: u32, more: &str) -> [Report; 2] {
         "context meters {{ const TOP = {top}; newtype Level(Int in 0..=TOP); {groups} {more}
          bound all {{ at: {{none}}; Raise1.messages: 1; Raise2.messages: 1; Raise3.messages: 1; }} }}"
     ));
-    let options = |worlds| CheckOptions { limits: Limits { worlds, ..Limits::default() }, ..CheckOptions::default() };
+    let options = |worlds| Options { limits: Limits { worlds, ..Limits::default() }, ..Options::default() };
     [None, Some(usize::MAX / 2)].map(|worlds| interpreted(&declaration, &options(worlds)))
 }
 

@@ -2,7 +2,8 @@
 //! verdict and its number of worlds.
 
 use super::support::{DOOR, ENGINES, changed, declared, interpreted, rule, within};
-use selvedge_checker::check::{CheckOptions, EngineChoice};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 
@@ -118,7 +119,7 @@ fn events_may_only_notify() {
 fn a_rule_within_another_bound_costs_nothing() {
     let [slow, fast] = [text!("within_elsewhere_slow"), text!("within_elsewhere_fast")].map(|text| {
         let report =
-            interpreted(&declared(text), &CheckOptions { no_symmetry: true, ..within("large", EngineChoice::Exact) });
+            interpreted(&declared(text), &Options { no_symmetry: true, ..within("large", EngineChoice::Exact) });
         (report.worlds, report.steps, report.method)
     });
     assert_eq!(slow, fast);
@@ -129,7 +130,7 @@ fn a_rule_within_another_bound_costs_nothing() {
 /// The managers are interchangeable although one command creates them all.
 #[test]
 fn related_rows_are_reduced_by_symmetry() {
-    let options = CheckOptions { symmetry: true, ..within("model", EngineChoice::Exact) };
+    let options = Options { symmetry: true, ..within("model", EngineChoice::Exact) };
     let report = interpreted(&declared(text!("twophase_six_any_order")), &options);
     assert_eq!(report.worlds, 50_880);
     assert_eq!(report.orbits, Some(560), "{}", report.method);

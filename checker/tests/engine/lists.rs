@@ -1,15 +1,16 @@
 //! Declarations with lists, sets and several events: their generated code, their events and their logs.
 
 use crate::commands::support::run;
+use crate::engine::support::check_narrowly;
 use selvedge::{Store, wire};
-use selvedge_checker::check::{CheckOptions, check_interpreted};
-use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_engine::__private::check as engine;
 use selvedge_engine::__private::subject::Generated;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::wire::decode_reply;
 use selvedge_tests::Scratch;
+use selvedge_trace::logs::{TraceOptions, trace};
 use serde_json::json;
 
 const PRINTER: &str = include_str!("../../../examples/lifecycles/printer.life");
@@ -50,7 +51,7 @@ fn the_events_of_each_row_must_rebuild_it() {
             "`Edited` only notifies in `Submit.submitted`",
         ),
     ] {
-        let report = check_interpreted(&declared(&text), &CheckOptions::default()).expect("a bound");
+        let report = check_narrowly(&declared(&text), &Options::default()).expect("a bound");
         let rule = report.rules.iter().find(|rule| rule.name == "events_rebuild_rows").expect("it applies");
         assert!(rule.verdict == Verdict::Violated && rule.detail.contains(words), "{rule:?}");
     }

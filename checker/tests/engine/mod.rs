@@ -24,7 +24,7 @@ mod several;
 mod short_bounds;
 mod stale_values;
 mod stores;
-mod support;
+pub(crate) mod support;
 mod symmetry;
 mod systems;
 mod two_phase;

@@ -1,7 +1,8 @@
 //! The faster searches keep the rows that the pages of a view read from other entities.
 
 use super::support::{changed, declared, generated, interpreted, rule, within};
-use selvedge_checker::check::{CheckOptions, EngineChoice};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 
 mod shelves {
@@ -13,7 +14,7 @@ const SHELVES: &str = include_str!("shelves.life");
 #[test]
 fn a_filter_on_other_rows_is_compared_with_and_without_symmetry() {
     for symmetry in [false, true] {
-        let options = CheckOptions { symmetry, ..within("small", EngineChoice::Exact) };
+        let options = Options { symmetry, ..within("small", EngineChoice::Exact) };
         for (limit, verdict) in [("> 2", Verdict::Holds), ("> 3", Verdict::Violated)] {
             let report = generated::<shelves::ShelvesStore>(&declared(&changed(SHELVES, "> 2", limit)), &options);
             assert_eq!(rule(&report, "read_your_writes").verdict, verdict, "{limit}: {}", report.method);

@@ -2,7 +2,7 @@
 
 use super::doors::{Planted, Taken};
 use super::support::{DOOR, ENGINES, assert_violated, declared, subject, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::rules::Builtin;
 use selvedge_engine::__private::subject::Fault;
 use selvedge_engine::declaration::Declaration;

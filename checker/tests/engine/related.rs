@@ -2,8 +2,9 @@
 
 use super::support::{ENGINES, declared, interpreted, rule, within};
 use crate::commands::support::run;
-use selvedge_checker::check::{CheckOptions, EngineChoice};
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::Scratch;
 
@@ -26,8 +27,7 @@ fn queue(tickets: usize, marks: usize, rules: &str) -> String {
 #[test]
 fn a_bound_too_large_for_memory_is_incomplete_and_names_its_factors() {
     let limits = Limits { bytes: Some(2 << 20), ..Limits::default() };
-    let report =
-        interpreted(&declared(&queue(30, 3, "")), &CheckOptions { limits, ..within("all", EngineChoice::Exact) });
+    let report = interpreted(&declared(&queue(30, 3, "")), &Options { limits, ..within("all", EngineChoice::Exact) });
     assert_eq!(report.verdict, Verdict::Incomplete);
     let reason = report.incomplete.expect("it has a reason");
     assert!(

@@ -2,7 +2,7 @@
 
 use super::support::{ENGINES, assert_violated, changed, declared, declared_rust, generated, rule, within};
 use selvedge::Store;
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 

@@ -1,8 +1,8 @@
 //! Bounds that derive their values, leave out commands, and share their coverage.
 
 use super::support::{changed, declared, ended, interpreted};
-use selvedge_checker::check::CheckOptions;
 use selvedge_engine::declaration::Declaration;
+use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::{Drawn, Generator};
@@ -37,7 +37,7 @@ const LOANS: &str = r#"context library.loans {
 }"#;
 
 fn check(text: &str) -> Report {
-    interpreted(&declared(text), &CheckOptions::default())
+    interpreted(&declared(text), &Options::default())
 }
 
 #[test]
@@ -103,11 +103,12 @@ fn bounds_pass_together_only_if_they_reach_everything_without_a_violation() {
 fn a_later_bound_does_not_hide_a_violation() {
     let text = changed(LOANS, "Loan[f.id] in Lost", "Loan[f.id] in Lost && Loan[f.id].days < 45");
     let text = changed(&text, "always only_lost", "bound short { days: {30, 31}; } always only_lost");
-    let report = check(&text);
-    assert_eq!((report.verdict, report.bound.as_str()), (Verdict::Violated, "careless"));
+    let mut without_solver = Options::default();
+    without_solver.unbounded.solver = Some("./no-solver".into());
+    let report = CheckPlan::new().check_interpreted(&declared(&text), &without_solver).expect("it can be checked");
+    assert_eq!((report.verdict, report.bound.word()), (Verdict::Violated, "careless"));
 
-    let chosen =
-        interpreted(&declared(&text), &CheckOptions { bound: Some("honest".to_owned()), ..CheckOptions::default() });
+    let chosen = interpreted(&declared(&text), &Options { bound: Some("honest".to_owned()), ..Options::default() });
     assert_eq!(chosen.verdict, Verdict::Vacuous);
     assert!(chosen.method.ends_with("a rule is violated in it"), "{}", chosen.method);
 }

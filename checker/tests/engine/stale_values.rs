@@ -2,9 +2,10 @@
 //! path.
 
 use super::support::{assert_violated, declared, subject, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
 use selvedge_report::report::Report;
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Value, World};
 use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
@@ -73,8 +74,8 @@ impl Subject for Bent {
         self.inner.observe(world)
     }
 
-    fn describe(&self) -> &'static str {
-        "the interpreter, bent"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }
 

@@ -4,8 +4,8 @@ use super::support::{ENGINES, LOOM_AGENT, assert_violated, generated, loom_agent
 use selvedge::__private::Doc;
 use selvedge::Store;
 use selvedge::wire::{self, Decode, WireError};
-use selvedge_checker::check::EngineChoice;
-use selvedge_checker::systems::NamedSystem;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::GeneratedSystem;
 use selvedge_model::loom_agent::{Command, LoomAgents, SOURCE};
 use selvedge_report::verdict::Verdict;
 use serde::ser::Error as _;
@@ -181,7 +181,7 @@ fn the_store_without_a_defect_holds() {
 
 /// Checks a store as the tests of a user's crate do.
 fn assert_holds<S: Store + 'static>(bound: &str) {
-    NamedSystem::of::<S>("loom_agent", "loom_agent.rs", SOURCE, "LoomAgents").assert_holds(bound);
+    GeneratedSystem::new::<S>("loom_agent", "loom_agent.rs", SOURCE, "LoomAgents").assert_holds(bound);
 }
 
 #[test]

@@ -1,14 +1,16 @@
 //! Helpers: declarations, checks of them, and access to reports.
 
 use selvedge::Store;
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted, check_subject};
+use selvedge_engine::__private::check::{EngineChoice, check_subject, without_derived_bounds};
 use selvedge_engine::__private::subject::{Generated, Subject};
-use selvedge_engine::declaration::Declaration;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::{CheckPlan, GeneratedSystem, Options};
 use selvedge_model::loom_agent;
 use selvedge_report::report::{Report, RuleReport};
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::Input;
 use selvedge_spec::ir::{CommandId, System};
+use selvedge_systems::EXAMPLES;
 use std::sync::Arc;
 
 pub(crate) const ENGINES: [EngineChoice; 3] = [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright];
@@ -65,19 +67,19 @@ pub(crate) fn loom_agent(text: &str) -> Declaration {
 pub(crate) const LOOM_AGENT: &str = loom_agent::SOURCE;
 
 /// Options for a check within this bound, with this engine and without limits.
-pub(crate) fn within(bound: &str, engine: EngineChoice) -> CheckOptions {
-    CheckOptions { bound: Some(bound.to_owned()), engine, ..CheckOptions::default() }
+pub(crate) fn within(bound: &str, engine: EngineChoice) -> Options {
+    Options { bound: Some(bound.to_owned()), engine, ..Options::default() }
 }
 
 /// Checks the interpreter within the first bound.
 #[track_caller]
-pub(crate) fn interpreted(declaration: &Declaration, options: &CheckOptions) -> Report {
-    check_interpreted(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
+pub(crate) fn interpreted(declaration: &Declaration, options: &Options) -> Report {
+    check_narrowly(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 /// Checks a generated store against a declaration.
 #[track_caller]
-pub(crate) fn generated<S: Store + 'static>(declaration: &Declaration, options: &CheckOptions) -> Report {
+pub(crate) fn generated<S: Store + 'static>(declaration: &Declaration, options: &Options) -> Report {
     subject(declaration, options, |system, commands| Generated::<S>::new(Arc::clone(system), commands))
 }
 
@@ -85,7 +87,7 @@ pub(crate) fn generated<S: Store + 'static>(declaration: &Declaration, options: 
 #[track_caller]
 pub(crate) fn subject<S: Subject>(
     declaration: &Declaration,
-    options: &CheckOptions,
+    options: &Options,
     make: impl FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<S, String>,
 ) -> Report {
     check_subject(declaration, options, make).unwrap_or_else(|refused| panic!("{}", refused.message))
@@ -112,4 +114,30 @@ pub(crate) fn assert_violated(report: &Report, name: &str, steps: usize, what: &
     let rule = rule(report, name);
     let path = rule.path.as_ref().map(Vec::len);
     assert_eq!(path, Some(steps), "{what}: steps to `{name}`: {}\n{:#?}", rule.detail, rule.path);
+}
+
+/// The options with the first declared bound, unless they name one.
+fn in_one_bound(declaration: &Declaration, options: &Options) -> Options {
+    let first = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+    Options { bound: options.bound.clone().or(first), ..options.clone() }
+}
+
+/// Checks the interpreter within one bound, by default the first. If the options ask for no bound or none is declared,
+/// it tries the proofs and the runs instead, without the derived bounds that could hide their faults.
+pub(crate) fn check_narrowly(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+    without_derived_bounds(CheckPlan::new()).check_interpreted(declaration, &in_one_bound(declaration, options))
+}
+
+/// Like [`check_narrowly`], for generated code.
+pub(crate) fn check_generated_narrowly(
+    system: &GeneratedSystem,
+    declaration: &Declaration,
+    options: &Options,
+) -> Result<Report, CommandError> {
+    system.check(declaration, &in_one_bound(declaration, options), without_derived_bounds(CheckPlan::new()))
+}
+
+/// The example system of this name.
+pub(crate) fn example(name: &str) -> &'static GeneratedSystem {
+    EXAMPLES.iter().map(|example| &example.system).find(|system| system.name == name).expect("it is an example")
 }

@@ -3,7 +3,8 @@
 use super::support::{
     DOOR, LOOM_AGENT, changed, declared, door_with, interpreted, loom_agent, rule as rule_of, within,
 };
-use selvedge_checker::check::{CheckOptions, EngineChoice};
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
@@ -25,8 +26,8 @@ fn comparable(report: &Report) -> String {
 }
 
 fn both(declaration: &Declaration, bound: &str) -> [Report; 2] {
-    let full = CheckOptions { no_symmetry: true, ..within(bound, EngineChoice::Exact) };
-    [interpreted(declaration, &CheckOptions { symmetry: true, ..full.clone() }), interpreted(declaration, &full)]
+    let full = Options { no_symmetry: true, ..within(bound, EngineChoice::Exact) };
+    [interpreted(declaration, &Options { symmetry: true, ..full.clone() }), interpreted(declaration, &full)]
 }
 
 /// The number of multisets with one world for each identity.
@@ -73,7 +74,7 @@ fn more_than_a_million_million_worlds_are_checked() {
     assert_eq!(report.orbits.map(u128::from), Some(orbits(9, 13)));
     assert_eq!(rule_of(&report, "all_bricked").path.as_ref().map(Vec::len), Some(13 * 2));
     // Without symmetry reduction they do not fit into memory, so the check is incomplete.
-    let full = interpreted(&declared(&text), &CheckOptions { no_symmetry: true, ..options });
+    let full = interpreted(&declared(&text), &Options { no_symmetry: true, ..options });
     assert_eq!((full.verdict, full.orbits), (Verdict::Incomplete, None));
 }
 

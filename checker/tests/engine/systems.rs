@@ -1,7 +1,7 @@
 //! Known results: the exact sizes of `LoomAgent`, and a shortest path to each of its hazards.
 
 use super::support::{ENGINES, LOOM_AGENT, declared, ended, generated, interpreted, loom_agent, rule, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_model::loom_agent::LoomAgents;
 use selvedge_report::report::{Change, Late, Report, Share, StepReport};
 use selvedge_report::verdict::Verdict;
@@ -23,7 +23,7 @@ const T: Size = Size { bound: "t", commands: 30, worlds: 2_209, steps: 66_270, d
 fn assert_size(report: &Report, size: &Size) {
     assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules);
     assert_eq!(report.incomplete, None);
-    assert_eq!(report.bound, size.bound);
+    assert_eq!(report.bound.word(), size.bound);
     let found = (report.commands, report.worlds, report.steps, report.depth);
     assert_eq!(found, (size.commands, size.worlds, size.steps, size.depth), "bound {}", size.bound);
     assert_eq!(size.steps, size.commands as u128 * size.worlds as u128, "every command in every world");

@@ -1,7 +1,7 @@
 //! Two-phase commit: guards that read other rows. The sizes are known from the classic model.
 
 use super::support::{ENGINES, assert_violated, changed, declared, ended, interpreted, within};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_report::verdict::Verdict;
 
 const TWO_PHASE: &str = include_str!("two_phase.life");

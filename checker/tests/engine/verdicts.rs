@@ -1,8 +1,10 @@
 //! Situations in which "holds" would be wrong, for every engine.
 
 use super::support::{DOOR, ENGINES, assert_violated, changed, declared, door_with, ended, interpreted, rule, within};
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::{Exit, Verdict};
@@ -28,8 +30,8 @@ const NEVER_EXERCISED: &[&str] = &[
 ];
 
 /// Options with these limits. A violation may exist beyond them.
-fn limited(engine: EngineChoice, limits: Limits) -> CheckOptions {
-    CheckOptions { limits, ..within("two", engine) }
+fn limited(engine: EngineChoice, limits: Limits) -> Options {
+    Options { limits, ..within("two", engine) }
 }
 
 fn reports(door: &Declaration) -> impl Iterator<Item = Report> {
@@ -142,8 +144,8 @@ fn an_unknown_bound_is_refused() {
     text.replace_range(bounds, "");
     let text = text.replace(" within two, one", "");
     for (text, bound) in [(text.as_str(), Some("two")), (DOOR, Some("three")), (DOOR, Some(""))] {
-        let options = CheckOptions { bound: bound.map(str::to_owned), ..CheckOptions::default() };
-        let refused = check_interpreted(&declared(text), &options).expect_err("nothing to check");
+        let options = Options { bound: bound.map(str::to_owned), ..Options::default() };
+        let refused = check_narrowly(&declared(text), &options).expect_err("nothing to check");
         assert_eq!(refused.exit, Exit::Usage, "{}", refused.message);
     }
 }
@@ -232,7 +234,7 @@ fn conclusions_that_are_false_are_found() {
     ];
     for (tamper, steps) in tampers {
         for report in reports(&tampered("", tamper)) {
-            assert_violated(&report, "facts_hold", steps, report.engine);
+            assert_violated(&report, "facts_hold", steps, report.engine.word());
         }
     }
 }

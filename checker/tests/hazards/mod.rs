@@ -1,8 +1,8 @@
 //! The hazards of the example systems: the main job, `explain` and the manual agree, and the proposed changes work.
 
 use crate::engine::cli::{WHOLE_CHECK, assert_refused, run};
+use crate::engine::support::example;
 use crate::unbounded::support::{checked, rule, shown};
-use selvedge_checker::systems::NamedSystem;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::RuleReport;
@@ -87,7 +87,7 @@ fn explain_prints_the_shortest_path() {
 
 /// Applies the lines of a change to the declaration of an example system.
 fn changed(system: &str, edits: &str) -> Declaration {
-    let declaration = NamedSystem::named(system).expect("an example").declaration(false).expect("it is sound");
+    let declaration = example(system).declaration(false).expect("it is sound");
     let mut text = String::new();
     for line in declaration.text.lines().filter(|line| !line.is_empty()) {
         let words = line.split_whitespace().collect::<Vec<_>>().join(" ");

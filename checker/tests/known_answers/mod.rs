@@ -5,7 +5,9 @@
 
 mod paths;
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
@@ -57,8 +59,8 @@ fn check(file: &str, engine: EngineChoice) -> Report {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/known_answers").join(file);
     let declaration = Declaration::read(&path.display().to_string(), false);
     let declaration = declaration.unwrap_or_else(|refused| panic!("{}", refused.message));
-    let options = CheckOptions { engine, ..CheckOptions::default() };
-    check_interpreted(&declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
+    let options = Options { engine, ..Options::default() };
+    check_narrowly(&declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 #[track_caller]

@@ -2,7 +2,7 @@
 //! compiled, so that its rows are loaded as a service loads stored ones.
 
 use super::ENGINES;
-use selvedge_checker::replay::{SavedPath, promoted, replay};
+use crate::engine::support::check_generated_narrowly;
 use selvedge_engine::__private::interactive::SessionInput;
 use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::declaration::Declaration;
@@ -12,6 +12,7 @@ use selvedge_render::json;
 use selvedge_report::report::{Report, RuleReport};
 use selvedge_spec::interpret::{commands, first_worlds};
 use selvedge_spec::{parse_search_condition, source};
+use selvedge_systems::replay::{SavedPath, promoted, replay};
 
 const TEXT: &str = include_str!("lamps.life");
 
@@ -40,7 +41,8 @@ fn path(report: &Report, name: &str) -> (Vec<i64>, usize) {
 fn every_engine_reports_the_world_in_which_a_path_starts() {
     for engine in ENGINES {
         let options = Options { engine, ..Options::default() };
-        let report = LAMPS.check(&declaration(), &options).unwrap_or_else(|refused| panic!("{}", refused.message));
+        let report = check_generated_narrowly(&LAMPS, &declaration(), &options)
+            .unwrap_or_else(|refused| panic!("{}", refused.message));
         // A lamp without oil stays dark, one with oil is dark or lit.
         assert_eq!(report.worlds, 3 * 3, "{engine:?}");
         assert_eq!(path(&report, "both"), (vec![1, 1], 2), "{engine:?}");
@@ -55,7 +57,8 @@ fn every_engine_reports_the_world_in_which_a_path_starts() {
 #[test]
 fn a_saved_path_starts_in_the_same_world() {
     let declaration = declaration();
-    let report = LAMPS.check(&declaration, &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
+    let report = check_generated_narrowly(&LAMPS, &declaration, &Options::default())
+        .unwrap_or_else(|refused| panic!("{}", refused.message));
     let text = json(report.verdict, std::slice::from_ref(&report));
     for name in ["both", "no_oil", "shines"] {
         let saved = SavedPath::read(text.as_bytes(), Some(name)).expect("it has a path");

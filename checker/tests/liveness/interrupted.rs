@@ -1,10 +1,12 @@
 //! A check that is interrupted at any moment reports only proved results about liveness rules.
 
 use super::support::{ENGINES, declared, tickets, within};
-use selvedge_checker::check::{CheckOptions, check_subject};
+use selvedge_engine::__private::check::check_subject;
 use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
+use selvedge_report::report::SubjectKind;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
@@ -40,8 +42,8 @@ impl Subject for Pressed {
         self.inner.observe(world)
     }
 
-    fn describe(&self) -> &'static str {
-        "the interpreter, interrupted"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }
 
@@ -51,7 +53,7 @@ impl Subject for Pressed {
 fn never_violated(declaration: &Declaration, bound: &str) {
     for engine in ENGINES {
         for left in 1.. {
-            let options = CheckOptions { watch: Arc::default(), ..within(bound, engine) };
+            let options = Options { watch: Arc::default(), ..within(bound, engine) };
             let report = check_subject(declaration, &options, |system, commands| {
                 let inner = Interpreted::new(Arc::clone(system), commands.into());
                 Ok(Pressed { inner, watch: Arc::clone(&options.watch), left: AtomicU64::new(left) })

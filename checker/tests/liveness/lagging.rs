@@ -4,7 +4,7 @@
 use super::support::{ENGINES, within};
 use selvedge::Store;
 use selvedge::wire::WireError;
-use selvedge_checker::check::{EngineChoice, check_subject};
+use selvedge_engine::__private::check::{EngineChoice, check_subject};
 use selvedge_engine::__private::subject::Generated;
 use selvedge_engine::declaration::Declaration;
 use selvedge_engine::model::StoreModel;

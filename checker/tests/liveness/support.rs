@@ -1,6 +1,8 @@
 //! Helpers: the tickets, checks of them, and the expected results of rules.
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::{Report, RuleReport};
 use selvedge_report::verdict::Verdict;
@@ -23,13 +25,13 @@ pub(crate) fn declared(text: &str) -> Declaration {
 }
 
 /// Options for a check within this bound, with this engine and without limits.
-pub(crate) fn within(bound: &str, engine: EngineChoice) -> CheckOptions {
-    CheckOptions { bound: Some(bound.to_owned()), engine, ..CheckOptions::default() }
+pub(crate) fn within(bound: &str, engine: EngineChoice) -> Options {
+    Options { bound: Some(bound.to_owned()), engine, ..Options::default() }
 }
 
 #[track_caller]
-pub(crate) fn checked(declaration: &Declaration, options: &CheckOptions) -> Report {
-    check_interpreted(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
+pub(crate) fn checked(declaration: &Declaration, options: &Options) -> Report {
+    check_narrowly(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 /// Returns the rule with this name.

@@ -2,7 +2,8 @@
 //! and options.
 
 use crate::manual::page;
-use selvedge_checker::cli;
+use selvedge_checker::__private::cli;
+use selvedge_systems::EXAMPLES;
 use std::process::Command;
 use std::sync::LazyLock;
 
@@ -60,7 +61,7 @@ fn one(words: &[&str]) -> Result<(), String> {
 
 fn selvedge(words: &[&str]) -> Result<(), String> {
     let words = words.iter().map(|word| word.trim_matches(['\'', '"']));
-    cli::command().try_get_matches_from(words).map(drop).or_else(|error| match error.kind() {
+    cli::command(&EXAMPLES).try_get_matches_from(words).map(drop).or_else(|error| match error.kind() {
         clap::error::ErrorKind::DisplayHelp | clap::error::ErrorKind::DisplayVersion => Ok(()),
         _ => Err(error.to_string()),
     })

@@ -3,8 +3,9 @@
 use crate::commands::support::SELVEDGE;
 use crate::manual::page::{Page, root};
 use clap::{Arg, Command};
-use selvedge_checker::cli;
+use selvedge_checker::__private::cli;
 use selvedge_engine::__private::rules::Builtin;
+use selvedge_systems::EXAMPLES;
 use std::fmt::Write as _;
 
 /// The marks around the generated part.
@@ -67,7 +68,7 @@ fn every_page_begins_with_an_example() {
 }
 
 fn reference() -> String {
-    let mut program = cli::command();
+    let mut program = cli::command(&EXAMPLES);
     program.build();
     let mut text = String::new();
     for command in program.get_subcommands().filter(|command| command.get_name() != "help") {

@@ -1,7 +1,7 @@
 //! One migration for each way in which a rule can break, each with a safe neighbour.
 
 use super::{judge, options, printed};
-use selvedge_checker::migrate::MigrateOptions;
+use selvedge_checker::__private::migrate::MigrateOptions;
 use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 use std::time::Duration;
@@ -381,7 +381,8 @@ fn a_reference_to_another_entity_is_not_the_same_column() {
     let new = next(METERS, &[("ref Site", "ref Meter")]);
     let words = "`Meter.site` was stored as `ref Site` and is read as `ref Meter`";
     expect(METERS, &new, &without_solver(&["offline"]), Exit::Inconclusive, &[words]);
-    let compared = selvedge_checker::diff::compare(&super::declare(METERS).system, &super::declare(&new).system);
+    let compared =
+        selvedge_checker::__private::diff::compare(&super::declare(METERS).system, &super::declare(&new).system);
     assert_eq!(compared.exit(), Exit::Inconclusive);
 }
 

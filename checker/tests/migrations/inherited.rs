@@ -2,7 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::{declare, expect_of, judge, options, printed, versions};
-use selvedge_checker::migrate::MigrateOptions;
+use selvedge_checker::__private::migrate::MigrateOptions;
 use selvedge_engine::CheckPlan;
 use selvedge_report::checklist::Finding;
 use selvedge_report::verdict::Exit;

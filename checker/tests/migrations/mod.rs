@@ -12,7 +12,7 @@ mod runs;
 mod time;
 mod unproved;
 
-use selvedge_checker::migrate::{JudgedMigration, MigrateOptions, judge_migration};
+use selvedge_checker::__private::migrate::{JudgedMigration, MigrateOptions, judge_migration};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Exit;

@@ -3,7 +3,7 @@
 use super::runs::with_short_runs;
 use super::{judge, options, printed, versions};
 use crate::unbounded::support::pairs;
-use selvedge_checker::migrate::MigrateOptions;
+use selvedge_checker::__private::migrate::MigrateOptions;
 use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 

@@ -3,7 +3,7 @@
 use super::brute_force::{Migration, TRIGGERS};
 use super::{judge, options, printed};
 use fastrand::Rng;
-use selvedge_checker::migrate::MigrateOptions;
+use selvedge_checker::__private::migrate::MigrateOptions;
 use selvedge_report::checklist::Finding;
 use selvedge_spec::ir::RuleBody;
 use selvedge_sql_schema::{MigrationRequest, plan_migration};

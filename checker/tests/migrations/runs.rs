@@ -2,7 +2,7 @@
 
 use super::cases::{expect, next, without_solver};
 use super::options;
-use selvedge_checker::migrate::MigrateOptions;
+use selvedge_checker::__private::migrate::MigrateOptions;
 use selvedge_report::verdict::Exit;
 use selvedge_tests::need;
 

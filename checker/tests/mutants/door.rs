@@ -1,7 +1,7 @@
 //! The mutants of a door, whose declaration has a view with a filter, and the effect of disabled rules.
 
 use crate::mutants::{assert_killed, survey, those};
-use selvedge_checker::mutants::{MutantResult, json, run, text};
+use selvedge_checker::__private::mutants::{MutantResult, json, run, text};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Exit;
 use std::collections::BTreeSet;

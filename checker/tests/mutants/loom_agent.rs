@@ -1,15 +1,15 @@
 //! The mutants of `LoomAgent`: their number, the rules that kill them, and why the survivors are equivalent.
 
+use crate::engine::support::example;
 use crate::mutants::{assert_killed, case, survey, those};
-use selvedge_checker::mutants::{MutantResult, Survey, mutants_of};
-use selvedge_checker::systems::NamedSystem;
+use selvedge_checker::__private::mutants::{MutantResult, Survey, mutants_of};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Exit;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 fn declaration() -> Declaration {
-    NamedSystem::named("loom_agent").expect("LoomAgent is compiled in").declaration(false).expect("it is sound")
+    example("loom_agent").declaration(false).expect("it is sound")
 }
 
 /// The survey takes long, so the tests share one.

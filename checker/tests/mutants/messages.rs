@@ -1,6 +1,6 @@
 //! Mutants of a service with messages and a system around it.
 
-use selvedge_checker::mutants::{MutantResult, Survey, run, text};
+use selvedge_checker::__private::mutants::{MutantResult, Survey, run, text};
 use selvedge_engine::declaration::Declaration;
 use std::collections::BTreeSet;
 

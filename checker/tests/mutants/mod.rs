@@ -7,7 +7,7 @@ mod loom_agent;
 mod messages;
 mod rows;
 
-use selvedge_checker::mutants::{Case, MutantResult, Survey, run};
+use selvedge_checker::__private::mutants::{Case, MutantResult, Survey, run};
 use selvedge_engine::declaration::Declaration;
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The mutants of systems with related rows.
 
 use crate::mutants::{assert_killed, survey, those};
-use selvedge_checker::mutants::{MutantResult, Survey, mutants_of};
+use selvedge_checker::__private::mutants::{MutantResult, Survey, mutants_of};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Exit;
 use std::collections::BTreeMap;

@@ -77,6 +77,6 @@ fn a_design_that_fills_any_room_passes_only_with_a_proof() {
     assert!(proved.verdict == Verdict::Holds && is_proved(&proved, "lags"), "{}", shown(&proved));
 
     let false_later = checked(&declared(&edited(text, "<= Meter[g.id].level", "<= 3")), &options);
-    assert_eq!((false_later.verdict, false_later.bound.as_str()), (Verdict::Incomplete, "one"));
+    assert_eq!((false_later.verdict, false_later.bound.word()), (Verdict::Incomplete, "one"));
     assert!(shown(&false_later).contains("a path that breaks `lags`"), "{}", shown(&false_later));
 }

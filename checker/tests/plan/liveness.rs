@@ -3,7 +3,6 @@
 use super::{assert_holds_only_within_bound, assert_rule, planned, with_items, without_solver};
 use crate::unbounded::support::{rule, shown};
 use selvedge_engine::Options;
-use selvedge_report::declaration::Omissions;
 use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
 use selvedge_tests::need;
 
@@ -67,7 +66,8 @@ fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
                 eventually ends: self in Lapsed; }}"
         );
         let report = planned(&text, &without_solver());
-        assert!(report.verdict != Holds && Omissions::of(&report).derived_bounds.is_empty(), "{}", shown(&report));
+        let has_held = report.rules.iter().any(|rule| rule.held_in_derived_bound.is_some());
+        assert!(report.verdict != Holds && !has_held, "{}", shown(&report));
     }
 }
 

@@ -18,7 +18,6 @@ pub(crate) mod within;
 
 use crate::unbounded::support::{declared, rule, shown, with_rules};
 use selvedge_engine::{CheckPlan, Options};
-use selvedge_report::declaration::Omissions;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 
@@ -76,7 +75,8 @@ pub(crate) fn assert_holds_only_within_bound(text: &str, name: &str) -> String {
     let (text, bound) = if let Some(bound) = report.declaration.system.bounds.first() {
         (text.to_owned(), bound.name.as_str())
     } else {
-        let entries = Omissions::of(&report).derived_bounds.get(name);
+        let entries =
+            report.rules.iter().find(|rule| rule.name == name).and_then(|rule| rule.held_in_derived_bound.as_ref());
         let entries = entries.unwrap_or_else(|| panic!("there is no derived bound: {}", shown(&report)));
         (with_rules(text, &[format!("bound small {{ {entries} }}")]), "small")
     };

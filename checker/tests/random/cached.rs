@@ -1,9 +1,10 @@
 //! The cache of the search for related rows hides no seeded fault that the search without a cache finds.
 
 use super::{MAX_WORLDS, checked, count, parsed, untimed};
-use selvedge_checker::check::{CheckOptions, EngineChoice};
-use selvedge_checker::mutants::{Mutant, mutants_of};
+use selvedge_checker::__private::mutants::{Mutant, mutants_of};
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::generator::Construct;
@@ -11,7 +12,7 @@ use selvedge_tests::generator::Construct;
 /// Returns true if a check finds that a mutant differs from its declaration.
 fn is_found(declaration: &Declaration, mutant: &Mutant, engine: EngineChoice) -> bool {
     let limits = Limits { worlds: Some(MAX_WORLDS), ..Limits::default() };
-    let options = CheckOptions { engine, limits, threads: Some(1), ..CheckOptions::default() };
+    let options = Options { engine, limits, threads: Some(1), ..Options::default() };
     let report = mutant.check(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message));
     let is_declared = |name: &str| declaration.system.rules.iter().any(|rule| rule.name.text == name);
     let mut violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);

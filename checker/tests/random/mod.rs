@@ -14,9 +14,11 @@ mod queried;
 mod records;
 mod typed;
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
@@ -58,8 +60,8 @@ pub(crate) fn found(report: &Report) -> Vec<String> {
 
 fn checked(declaration: &Declaration, engine: EngineChoice, threads: usize) -> Report {
     let limits = Limits { worlds: Some(MAX_WORLDS), ..Limits::default() };
-    let options = CheckOptions { engine, limits, threads: Some(threads), ..CheckOptions::default() };
-    check_interpreted(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
+    let options = Options { engine, limits, threads: Some(threads), ..Options::default() };
+    check_narrowly(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 /// Checks declarations with every engine, until this number of them was small enough.

@@ -1,7 +1,7 @@
 //! Records as keys: they are compared, referred to, taken apart and put together.
 
 use super::{checked, count, found, parsed, untimed};
-use selvedge_checker::check::EngineChoice;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::ir::System;
 use selvedge_spec::print::Printer;

@@ -1,7 +1,8 @@
 //! The JSON object and its published schema.
 
+use crate::engine::support::check_narrowly;
 use crate::reports::{examples, schema};
-use selvedge_checker::check::{CheckOptions, check_interpreted};
+use selvedge_engine::Options;
 use selvedge_render::json;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
@@ -28,10 +29,10 @@ fn every_report_satisfies_the_schema() {
 
 #[test]
 fn a_report_without_a_bound_satisfies_the_schema() {
-    let mut options = CheckOptions::default();
+    let mut options = Options::default();
     options.unbounded.enabled = true;
     options.unbounded.solver = Some("./no-solver".into());
-    let report = to_json(check_interpreted(&examples::loom_agent().declaration, &options).expect("it can be checked"));
+    let report = to_json(check_narrowly(&examples::loom_agent().declaration, &options).expect("it can be checked"));
     assert_eq!(report.pointer("/systems/0/rules/0/scope/extent"), Some(&object!("unbounded")));
     assert_eq!(schema::faults(&published(), &report), Vec::<String>::new());
 }

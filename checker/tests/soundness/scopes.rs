@@ -81,8 +81,8 @@ fn the_summary_counts_safety_rules_that_name_bounds() {
         "never r within two: count(x in E) > 2;",
     ] {
         let report = report(&format!("make()\nbound one {{ E: 1; }}\nbound two {{ E: 2; }}\n{rule}"), &unbounded());
-        let numbers: Vec<usize> = report.bound_says.split(' ').filter_map(|word| word.parse().ok()).collect();
-        assert!(matches!(numbers[..], [0, 1, proved, all] if proved == all), "{}", report.bound_says);
+        let numbers: Vec<usize> = report.bound.introduction().split(' ').filter_map(|word| word.parse().ok()).collect();
+        assert!(matches!(numbers[..], [0, 1, proved, all] if proved == all), "{}", report.bound.introduction());
     }
 }
 

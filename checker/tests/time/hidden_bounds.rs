@@ -3,11 +3,11 @@
 use super::paths::replay_all;
 use super::{edited, parsed, report};
 use crate::unbounded::support::{checked, is_proved, rule, shown, unbounded};
-use selvedge_checker::replay::{SavedPath, replay};
-use selvedge_checker::systems::start_interpreted_session;
+use selvedge_engine::__private::interactive::start_interpreted_session;
 use selvedge_render::json;
 use selvedge_report::report::instant_text;
 use selvedge_report::verdict::Verdict::{Holds, Incomplete, Violated};
+use selvedge_systems::replay::{SavedPath, replay};
 use selvedge_tests::need;
 
 /// A permit is granted without a review if `EARLY` holds.

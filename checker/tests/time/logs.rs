@@ -1,11 +1,11 @@
 //! Logs of declarations with time: guards and rules that search rows by the clock, overdue timers, overdue messages.
 
-use selvedge_checker::logs::{self, TraceOptions};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::interpret::wire;
 use selvedge_spec::ir::Type;
+use selvedge_trace::logs::{self, TraceOptions};
 use serde_json::json;
 
 /// The first instant of each log, in seconds since 1970.

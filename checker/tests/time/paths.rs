@@ -3,15 +3,15 @@
 use super::designs::FAULTS;
 use super::{edited, example, parsed, report};
 use crate::unbounded::support::{checked, shown};
-use selvedge_checker::replay::{SavedPath, replay};
-use selvedge_checker::systems::start_interpreted_session;
 use selvedge_engine::__private::interactive::SessionInput;
+use selvedge_engine::__private::interactive::start_interpreted_session;
 use selvedge_engine::__private::state_graph::{Action, Delivery};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_render::{github, html, json, junit, markdown, sarif};
 use selvedge_report::report::Report;
 use selvedge_spec::interpret;
+use selvedge_systems::replay::{SavedPath, replay};
 use std::sync::Arc;
 
 /// Saves a report, replays each of its paths, and returns their number.

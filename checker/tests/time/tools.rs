@@ -1,7 +1,7 @@
 //! Time in documents, diagrams and mutants.
 
 use super::parsed;
-use selvedge_checker::mutants::{MutantResult, run};
+use selvedge_checker::__private::mutants::{MutantResult, run};
 use selvedge_report::verdict::Exit;
 use selvedge_spec::docgen::{AnyState, Diagram, markdown};
 use selvedge_spec::ir::EntityId;
@@ -39,7 +39,7 @@ fn zones_kill_a_mutant_that_is_off_by_a_millisecond_and_call_none_equivalent() {
         run(&parsed(OFFERS), None, &without, 1).unwrap_or_else(|refused| panic!("{}", refused.message))
     };
     let all = survey(&[]);
-    let text = selvedge_checker::mutants::text(&all, true);
+    let text = selvedge_checker::__private::mutants::text(&all, true);
     for part in ["Make.made/ends=90001ms", "Make.made/ends=89999ms", "Close.not_due/<:<="] {
         let is_killed =
             all.cases.iter().any(|it| it.id.ends_with(part) && matches!(it.fate, MutantResult::Killed { .. }));

@@ -1,7 +1,7 @@
 //! Declarations with tenants, time and messages, checked without a bound.
 
 use crate::unbounded::support::{checked, declared, is_proved, rule, shown, unbounded, with_rules};
-use selvedge_checker::mutants::{self, Case, MutantResult};
+use selvedge_checker::__private::mutants::{self, Case, MutantResult};
 use selvedge_engine::__private::check::without_methods;
 use selvedge_engine::{CheckPlan, Options};
 use selvedge_render::Format;

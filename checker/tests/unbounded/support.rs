@@ -1,6 +1,6 @@
 //! Helpers: short declarations, checks of them, and Z3.
 
-use selvedge_engine::__private::check::check_interpreted;
+use crate::engine::support::check_narrowly;
 use selvedge_engine::__private::unbounded::UnboundedOptions;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
@@ -78,7 +78,7 @@ impl Drop for ShownOnPanic<'_> {
 #[track_caller]
 pub(crate) fn checked(declaration: &Declaration, options: &Options) -> Report {
     let _shown = ShownOnPanic(&declaration.text);
-    check_interpreted(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
+    check_narrowly(declaration, options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 pub(crate) fn shown(report: &Report) -> String {

@@ -1,20 +1,17 @@
 //! The example systems without a bound.
 
+use crate::engine::support::check_generated_narrowly;
+use crate::engine::support::example;
 use crate::unbounded::support::{
     STOCK, certificate, checked, confirm, declared, expanded, is_proved, rule, shown, unbounded,
 };
-use selvedge_checker::systems::NamedSystem;
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
-use selvedge_engine::{GeneratedSystem, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
-
-fn example(name: &str) -> &'static GeneratedSystem {
-    NamedSystem::named(name).expect("an example")
-}
 
 fn without_solver() -> Options {
     let mut options = unbounded();
@@ -27,7 +24,7 @@ fn generated(name: &str, from: &str, to: &str, options: &Options) -> Report {
     let system = example(name);
     assert!(system.text.contains(from), "{from}");
     let declaration = Declaration::parse("example.rs", &system.text.replace(from, to), false).expect("it is valid");
-    system.check(&declaration, options).expect("it can be checked")
+    check_generated_narrowly(system, &declaration, options).expect("it can be checked")
 }
 
 fn order() -> Report {

@@ -1,9 +1,11 @@
 //! Faulty subjects: they panic, answer differently when a step is repeated, or compare different worlds as equal.
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_subject};
+use selvedge_engine::__private::check::{EngineChoice, check_subject};
 use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject};
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
+use selvedge_report::report::SubjectKind;
 use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::World;
 use selvedge_spec::interpret::wire::Reply;
@@ -86,15 +88,15 @@ impl Subject for Liar {
         }
     }
 
-    fn describe(&self) -> &'static str {
-        "a liar"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::MutantInBound
     }
 }
 
 fn report(lie: Lie, rules: &str, engine: EngineChoice) -> Result<Report, Exit> {
     let text = TICKETS.replace("// Rules come here.", rules);
     let declaration = Declaration::parse("test.life", &text, false).expect("the declaration is sound");
-    let options = CheckOptions { bound: Some("one".to_owned()), engine, ..CheckOptions::default() };
+    let options = Options { bound: Some("one".to_owned()), engine, ..Options::default() };
     let made = check_subject(&declaration, &options, |system, commands| {
         let inner = Interpreted::new(Arc::clone(system), commands.into());
         Ok(Liar { inner, lie, asked: AtomicUsize::new(0) })
@@ -151,7 +153,7 @@ fn the_truth_holds() {
     let text = TICKETS.replace("// Rules come here.", RULES);
     let declaration = Declaration::parse("test.life", &text, false).expect("the declaration is sound");
     for engine in ENGINES {
-        let options = CheckOptions { bound: Some("one".to_owned()), engine, ..CheckOptions::default() };
+        let options = Options { bound: Some("one".to_owned()), engine, ..Options::default() };
         let made = check_subject(&declaration, &options, |system, commands| {
             Ok(Interpreted::new(Arc::clone(system), commands.into()))
         });

@@ -1,7 +1,9 @@
 //! A table of checks: declaration, engine, limit and expected verdict.
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::{Exit, Verdict};
@@ -150,8 +152,8 @@ impl Of {
         };
         let declaration = Declaration::parse("test.life", &self.text(), false).map_err(|refused| refused.exit)?;
         let bound = Some("two".to_owned());
-        let options = CheckOptions { bound, engine, limits, threads: Some(threads), ..CheckOptions::default() };
-        check_interpreted(&declaration, &options).map_err(|refused| refused.exit)
+        let options = Options { bound, engine, limits, threads: Some(threads), ..Options::default() };
+        check_narrowly(&declaration, &options).map_err(|refused| refused.exit)
     }
 }
 

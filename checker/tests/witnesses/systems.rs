@@ -1,9 +1,11 @@
 //! The example systems: every bound that can be exported, in three checkers.
 
 use super::tools::{Found, Witnesses, checked, index};
-use selvedge_checker::systems::{NamedSystem, SYSTEMS};
+use crate::engine::support::example;
+use selvedge_engine::GeneratedSystem;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::export;
+use selvedge_systems::EXAMPLES;
 
 /// The bounds of each system that the other checkers explore. The rest is too large for a test.
 const WITNESSED: &[(&str, &[&str])] =
@@ -18,7 +20,7 @@ pub(crate) struct Line {
     pub(crate) rumur: Found,
 }
 
-pub(crate) fn declaration(system: &NamedSystem) -> Declaration {
+pub(crate) fn declaration(system: &GeneratedSystem) -> Declaration {
     system.declaration(false).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
@@ -26,7 +28,7 @@ pub(crate) fn declaration(system: &NamedSystem) -> Declaration {
 pub(crate) fn lines(witnesses: &Witnesses) -> Vec<Line> {
     let mut lines = Vec::new();
     for (name, bounds) in WITNESSED {
-        let declaration = declaration(NamedSystem::named(name).expect("it is compiled in"));
+        let declaration = declaration(example(name));
         for bound in *bounds {
             let report = checked(&declaration, bound);
             let ours = Found { worlds: report.worlds, steps: report.steps, broken: None };
@@ -43,15 +45,15 @@ pub(crate) fn lines(witnesses: &Witnesses) -> Vec<Line> {
 #[test]
 fn every_system_has_witnesses() {
     let witnessed: Vec<&str> = WITNESSED.iter().map(|(name, _)| *name).collect();
-    let declared = SYSTEMS.iter().filter(|system| !system.is_loop);
-    let compiled: Vec<&str> = declared.map(|system| system.name).collect();
+    let declared = EXAMPLES.iter().filter(|example| example.controller.is_none());
+    let compiled: Vec<&str> = declared.map(|example| example.system.name).collect();
     assert_eq!(witnessed, compiled);
 }
 
 /// A construct that cannot be exported is rejected with its name and a remedy.
 #[test]
 fn unsupported_constructs_are_rejected() {
-    let declaration = declaration(&SYSTEMS[0]);
+    let declaration = declaration(example("loom_agent"));
     for export in [export::promela, export::murphi] {
         let refused = export(&declaration.system, index(&declaration, "late"), true).expect_err("commands under way");
         let words =

@@ -2,7 +2,9 @@
 
 use super::small::declared;
 use super::tools::Witnesses;
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_spec::WithoutClocks;
@@ -15,10 +17,9 @@ fn checked_without_clocks(declaration: &Declaration, bound: &str, most_worlds: u
     let mut untimed = declaration.clone();
     untimed.system = Arc::new(WithoutClocks::new(&declaration.system).ok()?.system);
 
-    let mut options =
-        CheckOptions { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..CheckOptions::default() };
+    let mut options = Options { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..Options::default() };
     options.limits.worlds = Some(most_worlds);
-    Some(check_interpreted(&untimed, &options).unwrap_or_else(|refused| panic!("{}", refused.message)))
+    Some(check_narrowly(&untimed, &options).unwrap_or_else(|refused| panic!("{}", refused.message)))
 }
 
 fn assert_agreement(witnesses: &Witnesses, declaration: &Declaration, bound: &str, report: &Report) {

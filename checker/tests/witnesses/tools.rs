@@ -1,6 +1,8 @@
 //! Runs SPIN and rumur: compiles the exported system, executes it, and parses the result.
 
-use selvedge_checker::check::{CheckOptions, EngineChoice, check_interpreted};
+use crate::engine::support::check_narrowly;
+use selvedge_engine::__private::check::EngineChoice;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::Report;
 use selvedge_spec::export;
@@ -76,9 +78,8 @@ impl Witnesses {
 
 /// Checks a bounded system with Selvedge's interpreter.
 pub(crate) fn checked(declaration: &Declaration, bound: &str) -> Report {
-    let options =
-        CheckOptions { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..CheckOptions::default() };
-    check_interpreted(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
+    let options = Options { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..Options::default() };
+    check_narrowly(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
 /// The index of a bound in its declaration.

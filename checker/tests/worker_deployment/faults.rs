@@ -1,7 +1,8 @@
 //! Faults seeded into the declaration, each with the rule that detects it and the length of the path.
 
-use selvedge_checker::check::{CheckOptions, check_interpreted};
+use crate::engine::support::check_narrowly;
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_model::worker_deployment::SOURCE;
 use selvedge_report::report::{Report, RuleReport};
@@ -294,7 +295,7 @@ fn interpreted(text: &str, depth: u32) -> Report {
     let declaration = Declaration::parse("faulty.rs", text, false);
     let declaration = declaration.unwrap_or_else(|refused| panic!("{}", refused.message));
     let limits = Limits { depth: Some(depth), ..Limits::default() };
-    let report = check_interpreted(&declaration, &CheckOptions { limits, ..CheckOptions::default() });
+    let report = check_narrowly(&declaration, &Options { limits, ..Options::default() });
     report.unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 
@@ -324,9 +325,9 @@ fn a_fault_that_needs_a_split_is_found_in_a_creation_and_in_an_update() {
     );
     let declaration = Declaration::parse("faulty.rs", &text, false).expect("it is sound");
     let limits = Limits { depth: Some(15), ..Limits::default() };
-    let options = CheckOptions { bound: Some("canary".to_owned()), limits, ..CheckOptions::default() };
+    let options = Options { bound: Some("canary".to_owned()), limits, ..Options::default() };
 
-    let report = check_interpreted(&declaration, &options).expect("the bound exists");
+    let report = check_narrowly(&declaration, &options).expect("the bound exists");
     for name in ["ready_when_activated", "ready_when_switched"] {
         assert!(report.rules.iter().any(|rule| rule.name == name && rule.verdict == Verdict::Violated), "{name}");
     }

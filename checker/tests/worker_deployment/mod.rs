@@ -2,17 +2,17 @@
 
 mod faults;
 
-use selvedge_checker::check::CheckOptions;
-use selvedge_checker::systems::NamedSystem;
+use crate::engine::support::example;
+use selvedge_engine::{CheckPlan, Options};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 
 /// The report on the generated code.
 fn report(bound: &str) -> Report {
-    let system = NamedSystem::named("worker_deployment").expect("it is compiled in");
+    let system = example("worker_deployment");
     let declaration = system.declaration(false).expect("it is sound");
     system
-        .check(&declaration, &CheckOptions { bound: Some(bound.to_owned()), ..CheckOptions::default() })
+        .check(&declaration, &Options { bound: Some(bound.to_owned()), ..Options::default() }, CheckPlan::new())
         .unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 

@@ -1,4 +1,4 @@
-//! The work of `selvedge trace`. Use it as `selvedge_checker::logs`: only that path is stable.
+//! The work of `selvedge trace`. It is a part of `selvedge-checker`, and its paths may change in any release.
 //!
 //! | stage | job |
 //! |---|---|

@@ -51,7 +51,7 @@ mod verdicts;
 pub(crate) use goals::PathGoal;
 pub(crate) use hang::{Hang, HangEnd};
 pub use kept_notes::proof_file_problems;
-pub(crate) use order::{PlanKind, ProofMethod};
+pub(crate) use order::ProofMethod;
 pub(crate) use proof_file::ProofFile;
 pub use proof_file::with_kept_paths_only;
 pub(crate) use purpose::Purpose;
@@ -70,13 +70,11 @@ use crate::rules::{Kind, RuleId, Ruling, rules_of};
 use crate::simulation::Run;
 use goals::EarlierBounds;
 use kept::KeptProofs;
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CommandId, EntityId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-
-/// The name that the report of a check without a bound has in place of that of a bound.
-const NO_BOUND: &str = "none";
 
 /// The reason why no search decides a rule of a declaration with time or messages.
 const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";
@@ -88,7 +86,7 @@ pub(crate) const ANY_LENGTH: &str = "no search is complete, because lists, sets 
 pub(crate) struct Evidence<'a> {
     pub(crate) setting: &'a Setting<'a>,
     /// The description of the system under check.
-    subject: &'static str,
+    subject: SubjectKind,
 
     /// The result of the declared bounds, if they were searched before.
     earlier_bounds: EarlierBounds,
@@ -152,7 +150,7 @@ impl<'a> Evidence<'a> {
         };
         Self {
             setting,
-            subject: "nothing",
+            subject: SubjectKind::Nothing,
             earlier_bounds: EarlierBounds::NotSearched,
             is_coverage_selected: true,
             sought: Vec::new(),

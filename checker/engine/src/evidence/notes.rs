@@ -1,6 +1,6 @@
 //! The remarks on a whole check.
 
-use super::{Evidence, RuleEvidence};
+use super::Evidence;
 use crate::rules::{RuleId, rules_of};
 use crate::support::numbers::grouped;
 use selvedge_spec::ir::EntityId;
@@ -56,12 +56,6 @@ impl Evidence<'_> {
             let known = &mut self.rules[rule.0].overlong_run;
             *known = Some(known.map_or(length, |known| known.min(length)));
         }
-    }
-
-    /// Names the rules whose evidence passes a test.
-    pub(super) fn rules_with(&self, is_listed: fn(&RuleEvidence) -> bool) -> Vec<String> {
-        let rules = rules_of(self.setting.declared_system).into_iter().zip(&self.rules);
-        rules.filter(|(_, evidence)| is_listed(evidence)).map(|(rule, _)| rule.name).collect()
     }
 
     /// Words the greatest numbers of rows that the proofs assume, so that sums over them are exact; `None` if there is

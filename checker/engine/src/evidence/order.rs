@@ -7,20 +7,11 @@
 //! alone is too weak an assumption for that, an *inference* seeks further invariants. The worlds that runs have reached
 //! refute wrong guesses cheaply.
 
-/// The part of the plan that a caller has asked for.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum PlanKind {
-    /// All methods. One may put off its long work, in the hope that a later one makes it needless.
-    Whole,
-    /// Either the search of one bound or the proofs, as with `--bound`.
-    Restricted,
-}
-
 /// A source of evidence that needs no declared bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProofMethod {
     /// Searches that visit one world for each order of the stored values. They prove a rule if it has a *cutoff*, a
-    /// number of rows that is enough for any number. The whole plan puts off a search that is unlikely to finish.
+    /// number of rows that is enough for any number. The plan may put off a search that is unlikely to finish.
     Cutoffs,
     /// The searches that were put off.
     LongCutoffs,
@@ -89,20 +80,15 @@ impl ProofMethod {
         Self::LivenessInBounds,
     ];
 
-    /// Lists the methods of a plan in their order. `needs_one_row` is true if each command and each rule concerns one
+    /// Lists the methods in their order. `needs_one_row` is true if each command and each rule concerns one
     /// row, and all rows begin alike.
-    pub(crate) fn in_order(plan: PlanKind, needs_one_row: bool) -> impl Iterator<Item = Self> {
+    pub(crate) fn in_order(needs_one_row: bool) -> [Self; Self::ALL.len()] {
         // With one row, the swarm leaves few false rules open, and there are few guesses. So these two swap places.
-        let reordered = Self::ALL.map(|method| match method {
+        Self::ALL.map(|method| match method {
             Self::PathsForRules if needs_one_row => Self::WideInference,
             Self::WideInference if needs_one_row => Self::PathsForRules,
             other => other,
-        });
-        reordered.into_iter().filter(move |method| plan == PlanKind::Whole || !method.needs_whole_plan())
-    }
-
-    fn needs_whole_plan(self) -> bool {
-        matches!(self, Self::LongCutoffs | Self::SmallBounds | Self::OneRow)
+        })
     }
 
     /// Returns the name that the progress shows.

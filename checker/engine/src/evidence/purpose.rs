@@ -7,6 +7,7 @@ use super::{Evidence, Setting, TIME_OR_MESSAGES};
 use crate::declaration::CommandError;
 use crate::report::Report;
 use crate::rules::{Builtin, Kind, RuleId, rules_of};
+use selvedge_report::report::SubjectKind;
 
 /// The built-in rules about coverage.
 const COVERAGE: [Builtin; 4] =
@@ -66,7 +67,7 @@ impl<'a> Evidence<'a> {
                 }
             }
             Purpose::Violation { selected, sought } => {
-                evidence.subject = "the mutant";
+                evidence.subject = SubjectKind::MutantInRuns;
                 evidence.forgo_searches();
                 evidence.select(selected);
                 evidence.sought = evidence.safety_rules(sought);
@@ -102,7 +103,7 @@ impl<'a> Evidence<'a> {
     /// reasons why searches cannot prove some rules.
     fn examine_subject(&mut self) -> Result<(), CommandError> {
         let subject = (self.setting.make)(&self.setting.declaration.system, &[]).map_err(CommandError::usage)?;
-        self.subject = subject.describe();
+        self.subject = subject.kind();
 
         if !self.searches_arrangements {
             // No search runs: the declaration has time, messages or `reads`, or the caller has forgone the searches.

@@ -8,13 +8,13 @@
 //! 3. `with_first_rows` restricts a proof that depends on the first rows of the bound.
 
 use super::summary::summary_of_liveness;
-use super::{DerivedResult, Evidence, NO_BOUND, RuleEvidence};
+use super::{DerivedResult, Evidence, RuleEvidence};
 use crate::entity_reads::fixed_entity;
 use crate::report::{CheckRun, Extent, FoundHazard, Report, RuleReport, VerdictScope, judged};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, rules_of};
 use crate::support::numbers::plural;
 use crate::verdict::Verdict;
-use selvedge_report::declaration::Omissions;
+use selvedge_report::report::{Gap, ReportBound};
 use selvedge_spec::ir::{Bound, Name, RuleBody};
 
 const METHOD: &str = "explored one world for each arrangement (order type) of the values; this assumes that the code, \
@@ -37,7 +37,7 @@ impl Evidence<'_> {
 
         for (index, info) in rules_of(self.setting.declared_system).iter().enumerate() {
             let id = RuleId(index);
-            let Some((rule, scope)) = self.final_result(id, info, &provisional) else {
+            let Some((mut rule, scope)) = self.final_result(id, info, &provisional) else {
                 report.not_applicable.push(info.name.clone());
                 continue;
             };
@@ -45,23 +45,18 @@ impl Evidence<'_> {
                 report.findings.push(FoundHazard::of(&rule));
             }
             if let Some(DerivedResult::Holds(entries)) = &self.rules[index].in_derived_bound {
-                Omissions::of_mut(&mut report).derived_bounds.insert(rule.name.clone(), entries.clone());
+                rule.held_in_derived_bound = Some(entries.clone());
             }
+            rule.gaps = gaps_in(&self.rules[index]);
             unbounded.scopes.push((rule.name.clone(), scope));
             report.rules.push(rule);
         }
 
-        let omissions = Omissions::of_mut(&mut report);
-        omissions.with_overlong_runs = self.rules_with(|rule| rule.overlong_run.is_some());
-        omissions.with_too_few_values = self.rules_with(|rule| rule.lacks_examples);
-        omissions.with_mixed_tenants = self.rules_with(|rule| rule.fails_with_mixed_tenants);
-        omissions.missing_solver.clone_from(&self.missing_solver);
-
+        report.missing_solver.clone_from(&self.missing_solver);
         unbounded.notes.extend(self.notes_on_proofs());
         report.unbounded = Some(unbounded);
         report.incomplete = self.limit_reached(&report);
-        report.bound_says = self.summary(&report);
-        report.bound_says += &summary_of_liveness(&report);
+        report.bound = ReportBound::Unbounded { summary: self.summary(&report) + &summary_of_liveness(&report) };
         report.seconds = self.setting.started.elapsed().as_secs_f64();
         judged(report)
     }
@@ -143,7 +138,7 @@ impl Evidence<'_> {
         Report {
             // This is the form of the declaration that a check within a bound has too: messages are rows in it.
             declaration: self.setting.with_message_rows.clone(),
-            bound: NO_BOUND.to_owned(),
+            bound: ReportBound::Unbounded { summary: String::new() },
             method: method.to_owned(),
             factors: Vec::new(),
             commands: 0,
@@ -174,4 +169,18 @@ impl Evidence<'_> {
         }
         scope
     }
+}
+
+fn gaps_in(evidence: &RuleEvidence) -> Vec<Gap> {
+    let mut gaps = Vec::new();
+    if evidence.overlong_run.is_some() {
+        gaps.push(Gap::OverlongRun);
+    }
+    if evidence.lacks_examples {
+        gaps.push(Gap::TooFewValues);
+    }
+    if evidence.fails_with_mixed_tenants {
+        gaps.push(Gap::MixedTenants);
+    }
+    gaps
 }

@@ -4,7 +4,7 @@
 //! skips `paid`, and its runs aim only at `Pay.late`. A skipped rule keeps the result that the bounds have given it.
 
 use super::goals::EarlierBounds;
-use super::{Evidence, NO_BOUND, is_about_coverage};
+use super::{Evidence, is_about_coverage};
 use crate::report::{Extent, Report, RuleReport, has_final_violation, lacks_example};
 use crate::rules::{Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
@@ -54,7 +54,7 @@ fn is_proved_for_all_bounds(known: &Report, info: &RuleInfo) -> bool {
 ///
 /// Such a check begins with the first rows of the first bound, so its proofs say nothing about the other bounds.
 fn is_from_single_check(known: &Report) -> bool {
-    known.bound == NO_BOUND
+    known.has_no_bound()
 }
 
 /// Returns true if the bounds have missed a path that a rule needs: one to its premise, to the outcomes, moves or states

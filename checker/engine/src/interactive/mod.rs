@@ -11,6 +11,7 @@ mod search;
 mod time;
 
 pub use crate::search::related_rows::SearchResult;
+use crate::subject::Interpreted;
 use rule_status::RuleScope;
 pub use rule_status::RuleStatus;
 
@@ -40,6 +41,13 @@ pub struct SessionInput {
     pub first: Arc<[World]>,
     /// The index of the bound whose `delay` and `skew` limit the steps. With `None`, nothing limits them.
     pub bound: Option<usize>,
+}
+
+/// Starts a session with the declaration alone.
+#[must_use]
+pub fn start_interpreted_session(input: &SessionInput) -> Box<dyn DynSession> {
+    let subject = Interpreted::new(Arc::clone(&input.system), Arc::clone(&input.commands));
+    Box::new(Session::new(input, subject))
 }
 
 /// A world as a session shows it.
@@ -316,7 +324,7 @@ impl DynSession for Session {
     }
 
     fn describe(&self) -> &'static str {
-        self.task.subject.describe()
+        self.task.subject.kind().words()
     }
 }
 

@@ -75,7 +75,7 @@ impl PlanRun<'_> {
         let chosen = self.reports.chosen.as_ref()?;
         let leaves_bound = !answer.source.is_main() && answer.is_counterexample() && chosen.incomplete.is_none();
         if leaves_bound && bounds_named_by(&self.declaration.system, &answer.result.name).is_empty() {
-            Some(&chosen.bound)
+            Some(chosen.bound.word())
         } else {
             None
         }

@@ -73,11 +73,11 @@ impl PlanRun<'_> {
             selected: &|name| plan.selects(name),
             supplements: if task.is_supplement { report_so_far.as_ref() } else { None },
             // `Cutoffs` are the exhaustive searches of a few rows. Without them, random runs take their place.
-            omits_searches: plan.omits(ProofMethod::Cutoffs),
+            omits_searches: plan.filter.omits(ProofMethod::Cutoffs),
         };
 
         with_evidence(self.declaration, &options, self.make, purpose, |evidence| {
-            let mut methods = Methods::new(evidence, self.plan_kind());
+            let mut methods = Methods::new(evidence, plan.filter.allows_postponing());
             self.apply_in_order(&mut methods, task.start, index);
 
             self.reports.set_attempt(index, ProofAttempt { start: task.start, report: evidence.report() });
@@ -91,8 +91,8 @@ impl PlanRun<'_> {
     fn apply_in_order(&mut self, methods: &mut Methods<'_, '_>, start: Start, index: usize) {
         let needs_one_row = methods.evidence.setting.needs_one_row();
         let mut has_earlier_method = false;
-        for method in ProofMethod::in_order(self.plan_kind(), needs_one_row) {
-            if self.plan.omits(method) || !methods.needs(method) {
+        for method in ProofMethod::in_order(needs_one_row) {
+            if self.plan.filter.omits(method) || !methods.needs(method) {
                 continue;
             }
 

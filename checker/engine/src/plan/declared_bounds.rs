@@ -46,7 +46,7 @@ impl PlanRun<'_> {
         let system = &self.declaration.system;
         for (index, bound) in system.bounds.iter().enumerate() {
             let name = bound.name.as_str();
-            let is_chosen = self.reports.chosen.as_ref().is_some_and(|chosen| chosen.bound == name);
+            let is_chosen = self.reports.chosen.as_ref().is_some_and(|chosen| chosen.bound.is(name));
             if is_chosen || self.reports.has_reached_end_of(name) || !self.is_worth(index, effort) {
                 continue;
             }

@@ -11,7 +11,7 @@
 
 use super::ProofMethod;
 use crate::cutoff::{Cutoffs, SearchRecords};
-use crate::evidence::{Evidence, PlanKind};
+use crate::evidence::Evidence;
 #[cfg(feature = "solver")]
 use crate::induction::{Prover, ProverState, SolverTask};
 use crate::progress::Stage;
@@ -21,7 +21,8 @@ use crate::runs::{RandomRuns, RunCorpus, SwarmEffort};
 /// The evidence of one check, and the state of each method. Only the plan knows them all.
 pub(super) struct Methods<'e, 'a> {
     pub(super) evidence: &'e mut Evidence<'a>,
-    plan: PlanKind,
+    /// True if a method may put off its long work.
+    may_postpone: bool,
     /// True if the derived bound with one row has been searched to its end.
     pub(super) is_one_row_visited: bool,
     /// The number of cells that runs had reached when `decide_liveness` last ended; `None` before that.
@@ -34,10 +35,10 @@ pub(super) struct Methods<'e, 'a> {
 }
 
 impl<'e, 'a> Methods<'e, 'a> {
-    pub(super) fn new(evidence: &'e mut Evidence<'a>, plan: PlanKind) -> Self {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>, may_postpone: bool) -> Self {
         Self {
             evidence,
-            plan,
+            may_postpone,
             is_one_row_visited: false,
             cells_at_last_hang_search: None,
             corpus: RunCorpus::default(),
@@ -138,7 +139,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     }
 
     fn search_arrangements(&mut self) {
-        let may_be_postponed = self.plan == PlanKind::Whole;
+        let may_be_postponed = self.may_postpone;
         self.cutoffs().search_arrangements(may_be_postponed);
 
         // No search of arrangements decides a rule that depends on a list or a set, so random runs test those.
@@ -150,7 +151,7 @@ impl<'e, 'a> Methods<'e, 'a> {
     #[cfg(feature = "solver")]
     fn use_solver(&mut self, method: ProofMethod) {
         // With a time limit, the induction is not put off: the runs before it could use up all the time.
-        let may_be_postponed = self.plan == PlanKind::Whole && self.evidence.setting.options.limits.time.is_none();
+        let may_be_postponed = self.may_postpone && self.evidence.setting.options.limits.time.is_none();
         let task = match method {
             ProofMethod::Induction => SolverTask::Induction { may_be_postponed },
             ProofMethod::FailingSteps => SolverTask::FailingSteps,

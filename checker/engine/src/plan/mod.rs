@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `methods` | says when each method without a bound is needed, and holds their state |
+//! | `filter` | says which of them a check leaves out |
 //! | `mode`, `run` | choose the steps of a check, and run them in order |
 //! | `declared_bounds`, `attempt` | the steps: search the declared bounds, and apply the methods without a bound |
 //! | `budget` | the share of work of each search that the user has not chosen |
@@ -21,6 +22,7 @@ mod claims;
 mod coverage;
 mod declared_bounds;
 mod derived;
+mod filter;
 mod liveness;
 mod methods;
 mod mixed_tenants;
@@ -40,6 +42,7 @@ use crate::evidence::{MakeSubject, ProofMethod, interpreter};
 use crate::options::Options;
 use crate::report::{Report, open_rules};
 use crate::rules::rules_of;
+use filter::MethodFilter;
 use selvedge_spec::spelling::nearest;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -67,14 +70,9 @@ use std::fmt;
 pub struct CheckPlan<'a> {
     rules: &'a [String],
     observer: Option<&'a dyn Fn(&PlanProgress<'_>)>,
-    /// True if the check either searches one bound or tries the proofs, but not both, even without `Options::bound`.
-    is_restricted: bool,
-    /// True if a check within one bound also tries the quick proofs, without demanding them.
-    tries_proofs: bool,
     /// Gets the new text of the proof file.
     keeper: Option<&'a dyn Fn(&str)>,
-    /// The methods that `without_methods` has switched off, by the ends of their names.
-    omitted_methods: &'a [String],
+    filter: MethodFilter<'a>,
 }
 
 /// The state of a check before one of its methods.
@@ -102,11 +100,6 @@ impl<'a> CheckPlan<'a> {
         Self::default()
     }
 
-    /// The plan of the functions that take only [`Options`].
-    pub(crate) fn restricted() -> Self {
-        Self { is_restricted: true, ..Self::default() }
-    }
-
     /// Decides only the rules of these names, unless there are none. The others can still serve a proof as lemmas.
     #[must_use]
     pub fn only_rules(self, rules: &'a [String]) -> Self {
@@ -126,7 +119,7 @@ impl<'a> CheckPlan<'a> {
     }
 
     /// Checks the declaration by interpretation alone. For generated code, see
-    /// [`GeneratedSystem::check_with`](crate::GeneratedSystem::check_with).
+    /// [`GeneratedSystem::check`](crate::GeneratedSystem::check).
     ///
     /// # Errors
     /// If a rule is unknown, the bound is unknown or too large, or this build lacks the engine.
@@ -161,11 +154,6 @@ impl<'a> CheckPlan<'a> {
         Ok(())
     }
 
-    fn omits(self, method: ProofMethod) -> bool {
-        let is_quick_proof = matches!(method, ProofMethod::Cutoffs | ProofMethod::Induction | ProofMethod::Progress);
-        (self.tries_proofs && !is_quick_proof) || self.omitted_methods.iter().any(|name| method.name().ends_with(name))
-    }
-
     fn selects(self, rule: &str) -> bool {
         self.rules.is_empty() || self.rules.iter().any(|name| name == rule)
     }
@@ -187,13 +175,19 @@ pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<C
         let known = Vec::from_iter(known).join("`, `");
         return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));
     }
-    Ok(CheckPlan { omitted_methods: names, ..plan })
+    Ok(CheckPlan { filter: MethodFilter { omitted_names: names, ..plan.filter }, ..plan })
 }
 
 /// Lets a check within one bound also try to prove its rules, with the lemmas that it is given. A missing proof does not fail it.
 #[must_use]
 pub fn trying_proofs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
-    CheckPlan { tries_proofs: true, ..plan }
+    CheckPlan { filter: MethodFilter { tries_quick_proofs: true, ..plan.filter }, ..plan }
+}
+
+/// Switches off the searches of small derived bounds, so that a test sees what the proofs and the runs decide alone.
+#[must_use]
+pub fn without_derived_bounds(plan: CheckPlan<'_>) -> CheckPlan<'_> {
+    CheckPlan { filter: MethodFilter { omits_derived_bounds: true, ..plan.filter }, ..plan }
 }
 
 /// Makes sure that each name is that of a declared or a built-in rule.

@@ -3,7 +3,6 @@
 //! An *attempt* is one pass of all methods that need no declared bound: proofs, random runs, and searches of bounds
 //! that the checker derives itself.
 
-use super::CheckPlan;
 use crate::options::Options;
 use selvedge_spec::ir::System;
 
@@ -21,10 +20,10 @@ pub(super) enum Mode {
 }
 
 impl Mode {
-    pub(super) fn of(plan: CheckPlan<'_>, system: &System, options: &Options) -> Self {
+    pub(super) fn of(system: &System, options: &Options) -> Self {
         if options.unbounded.enabled || system.bounds.is_empty() {
             Self::ProofsFirst
-        } else if plan.is_restricted || options.bound.is_some() {
+        } else if options.bound.is_some() {
             Self::OneBound
         } else {
             Self::BoundsFirst

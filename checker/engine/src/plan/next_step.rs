@@ -1,14 +1,15 @@
 //! The advice at the end of an incomplete or vacuous report. Each function below handles one cause, and returns `None`
 //! if that does not apply. The first advice wins.
 //!
-//! A *rank* is the ranking function that proves a liveness rule. `Omissions` is the part of a report that says what the
-//! check could not do. A *derived* bound is one that the check has made up, and that a user can declare.
+//! A *rank* is the ranking function that proves a liveness rule. A *derived* bound is one that the check has made up,
+//! and that a user can declare.
 
 use super::declared_bounds::command_with_full_inbox;
 use super::liveness::KEPT_GROWING;
 use super::mixed_tenants::edits_against_mixed_tenants;
 use super::mode::Mode;
 use super::run::PlanRun;
+use super::sources::MethodReports;
 use super::within_edits::unproved_rules;
 use crate::limits::{Limits, Stop};
 use crate::options::Options;
@@ -16,7 +17,8 @@ use crate::report::{Extent, Report, RuleReport, open_rules, written_part};
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{Builtin, Kind, RuleInfo, TimerRule};
 use crate::verdict::Verdict;
-use selvedge_report::declaration::{NextStep, Omissions, proof_path};
+use selvedge_report::declaration::proof_path;
+use selvedge_report::report::{Gap, NextStep};
 use selvedge_spec::ir::Rule;
 
 /// The unit of `--memory`, in bytes.
@@ -33,10 +35,10 @@ impl PlanRun<'_> {
         // No `within` is proposed while a method that could refute the rule is missing, or has a run against it.
         let first = raise_limit(report, self.options)
             .or_else(|| raise_capacity(report))
-            .or_else(|| shorten_path(report))
-            .or_else(|| add_example(report))
+            .or_else(|| shorten_path(report, &self.reports))
+            .or_else(|| add_example(report, &self.reports))
             .or_else(|| install_solver(report, &unproved))
-            .or_else(|| refuse_mixed_tenants(report));
+            .or_else(|| refuse_mixed_tenants(report, &self.reports));
         let otherwise = || {
             prove_by_lemma(report, &unproved)
                 .map(|lemma| or_check_what_holds(report, lemma))
@@ -46,7 +48,7 @@ impl PlanRun<'_> {
         };
 
         let step = first.map(NextStep::new).or_else(|| self.claim_what_was_shown(report, &unproved));
-        Omissions::of_mut(report).next_step = Some(step.unwrap_or_else(|| NextStep::new(otherwise())));
+        report.next_step = Some(step.unwrap_or_else(|| NextStep::new(otherwise())));
     }
 
     /// Advises on rules without a proof, if all of them have held within bounds.
@@ -114,7 +116,7 @@ fn raise_capacity(report: &Report) -> Option<String> {
     }
 
     let system = &report.declaration.system;
-    let bound = system.bounds.iter().find(|bound| bound.name.text == report.bound)?;
+    let bound = system.bounds.iter().find(|bound| report.bound.is(bound.name.as_str()))?;
     let command = command_with_full_inbox(report)?;
     let capacity = bound.messages.get(command.0)?;
     let entry = format!("{}.messages: {};", system.command(command).name, 2 * capacity);
@@ -122,7 +124,7 @@ fn raise_capacity(report: &Report) -> Option<String> {
 }
 
 fn install_solver(report: &Report, unproved: &[RuleInfo]) -> Option<String> {
-    Omissions::of(report).missing_solver.as_ref()?;
+    report.missing_solver.as_ref()?;
     unproved.iter().find(|rule| is_for_induction(rule) || may_have_rank(report, rule))?;
 
     let step = if cfg!(feature = "solver") {
@@ -144,24 +146,28 @@ fn may_have_rank(report: &Report, rule: &RuleInfo) -> bool {
     index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
 }
 
-/// Advises on a rule whose path is known but too long. No solver and no lemma can help there.
-fn shorten_path(report: &Report) -> Option<String> {
+/// Names a rule that is open in the report, and for which an attempt has this gap.
+fn open_rule_with<'m>(gap: Gap, report: &Report, methods: &'m MethodReports) -> Option<&'m str> {
     let open = open_rules(report);
-    let rule = Omissions::of(report).with_overlong_runs.iter().find(|rule| open.contains(&rule.as_str()))?;
+    let hindered = methods.attempted_rules().filter(|rule| rule.gaps.contains(&gap));
+    hindered.map(|rule| rule.name.as_str()).find(|name| open.contains(name))
+}
+
+/// Advises on a rule whose path is known but too long. No solver and no lemma can help there.
+fn shorten_path(report: &Report, methods: &MethodReports) -> Option<String> {
+    let rule = open_rule_with(Gap::OverlongRun, report, methods)?;
     Some(format!("check once with smaller limits in the guards, to see the run that decides `{rule}`"))
 }
 
 /// Advises on a rule whose search has had too few values of a Rust type. Another one may refute the rule.
-fn add_example(report: &Report) -> Option<String> {
-    let open = open_rules(report);
-    let rule = Omissions::of(report).with_too_few_values.iter().find(|rule| open.contains(&rule.as_str()))?;
+fn add_example(report: &Report, methods: &MethodReports) -> Option<String> {
+    let rule = open_rule_with(Gap::TooFewValues, report, methods)?;
     Some(format!("add another example after `like` to each Rust type that `{rule}` depends on"))
 }
 
 /// Advises on a rule that a command with several tenants may break. No lemma can help there, and no run sends one.
-fn refuse_mixed_tenants(report: &Report) -> Option<String> {
-    let open = open_rules(report);
-    Omissions::of(report).with_mixed_tenants.iter().find(|rule| open.contains(&rule.as_str()))?;
+fn refuse_mixed_tenants(report: &Report, methods: &MethodReports) -> Option<String> {
+    open_rule_with(Gap::MixedTenants, report, methods)?;
     edits_against_mixed_tenants(report.declaration.system.as_declared())
 }
 

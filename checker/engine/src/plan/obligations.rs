@@ -151,9 +151,9 @@ fn result_in<'r>(report: &'r Report, rule: &str, source: Source) -> Option<Metho
     if let (Source::DeclaredBounds, Verdict::Incomplete, Some(reason)) = (source, result.verdict, &report.incomplete)
         && result.detail.is_empty()
     {
-        result.to_mut().detail = unfinished(&report.bound, reason);
+        result.to_mut().detail = unfinished(report.bound.word(), reason);
     }
-    let scope = report.scope(rule).cloned().unwrap_or_else(|| VerdictScope::within(&report.bound));
+    let scope = report.scope(rule).cloned().unwrap_or_else(|| VerdictScope::within(report.bound.word()));
     Some(MethodResult { result, scope, source })
 }
 

@@ -12,7 +12,7 @@ use super::sources::MethodReports;
 use super::{CheckPlan, PlanProgress};
 use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, PlanKind, ProofFile};
+use crate::evidence::{MakeSubject, ProofFile};
 use crate::limits::Stop;
 use crate::options::Options;
 use crate::report::{Report, has_final_violation};
@@ -39,15 +39,18 @@ pub(super) struct PlanRun<'a> {
 /// Applies the methods of a plan, and returns the report. If the plan has a `keeper` and no rule is violated, that
 /// function gets the new text of the proof file.
 pub(super) fn check(
-    plan: CheckPlan<'_>,
+    mut plan: CheckPlan<'_>,
     declaration: &Declaration,
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
     let mut bounds: Vec<usize> = (0..declaration.system.bounds.len()).collect();
-    if !bounds.is_empty() && (plan.is_restricted || options.bound.is_some()) {
+    if !bounds.is_empty() && options.bound.is_some() {
         bounds = vec![declaration.bound(options.bound.as_deref())?.0];
     }
+
+    let mode = Mode::of(&declaration.system, options);
+    plan.filter.omits_derived_bounds |= mode == Mode::OneBound;
 
     let mut run = PlanRun {
         plan,
@@ -55,7 +58,7 @@ pub(super) fn check(
         options,
         make,
         started: Instant::now(),
-        mode: Mode::of(plan, &declaration.system, options),
+        mode,
         bounds,
         reports: MethodReports::default(),
         proof_entries: Vec::new(),
@@ -95,7 +98,7 @@ impl PlanRun<'_> {
                 self.search_chosen_bound()?;
                 self.search_other_bounds(Effort::Long)?;
                 // A proof can stand in for a search that had too few slots for its messages.
-                if self.reports.overflowing_command.is_some() || self.plan.tries_proofs {
+                if self.reports.overflowing_command.is_some() || self.plan.filter.tries_quick_proofs {
                     self.attempt_beyond_each_bound()?;
                 }
                 Ok(())
@@ -106,10 +109,6 @@ impl PlanRun<'_> {
     fn finish_other_bounds(&mut self) -> Result<(), CommandError> {
         self.search_other_bounds(Effort::Long)?;
         self.search_other_bounds(Effort::Unlimited)
-    }
-
-    pub(super) fn plan_kind(&self) -> PlanKind {
-        if self.plan.is_restricted || self.mode == Mode::OneBound { PlanKind::Restricted } else { PlanKind::Whole }
     }
 
     /// Returns the new text of the proof file.

@@ -10,6 +10,7 @@
 use crate::report::{Report, RuleReport};
 use crate::rules::{Kind, RuleInfo, TimerRule};
 use crate::verdict::Verdict;
+use selvedge_report::report::ReportBound;
 
 /// The worlds in which the runs of a bound begin, as the index of the first bound that has these worlds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,6 +65,11 @@ impl MethodReports {
         self.attempts.iter().map(|attempt| &attempt.report)
     }
 
+    /// Lists the results of all attempts for all rules.
+    pub(super) fn attempted_rules(&self) -> impl Iterator<Item = &RuleReport> {
+        self.attempt_reports().flat_map(|attempt| &attempt.rules)
+    }
+
     /// Stores the search of a further bound, unless an earlier search of it has got further.
     pub(super) fn set_other(&mut self, bound: &str, report: Result<Report, String>) {
         // A complete search beats an incomplete one, and otherwise the search with more worlds wins.
@@ -77,7 +83,7 @@ impl MethodReports {
 
     /// Returns true if a search of a further bound was complete.
     pub(super) fn has_reached_end_of(&self, bound: &str) -> bool {
-        self.other_reports().any(|other| other.bound == bound && other.incomplete.is_none())
+        self.other_reports().any(|other| other.bound.is(bound) && other.incomplete.is_none())
     }
 
     pub(super) fn other_reports(&self) -> impl Iterator<Item = &Report> {
@@ -91,7 +97,7 @@ impl MethodReports {
 
     /// Returns the search of a declared bound, or the reason why there is none.
     pub(super) fn of_bound(&self, bound: &str) -> Result<&Report, &str> {
-        if let Some(chosen) = self.chosen.as_ref().filter(|chosen| chosen.bound == bound) {
+        if let Some(chosen) = self.chosen.as_ref().filter(|chosen| chosen.bound.is(bound)) {
             return Ok(chosen);
         }
         let other = self.others.iter().find(|other| other.name == bound).ok_or("the check ended before its search")?;
@@ -107,10 +113,12 @@ impl MethodReports {
             return None;
         }
 
-        proof.bound_says += &format!(
-            " The bound `{}` has no room for all messages to `{command}`, so the check went on without a bound.",
-            chosen.bound
-        );
+        if let ReportBound::Unbounded { summary } = &mut proof.bound {
+            *summary += &format!(
+                " The bound `{}` has no room for all messages to `{command}`, so the check went on without a bound.",
+                chosen.bound
+            );
+        }
         Some(proof)
     }
 

@@ -22,7 +22,6 @@ use crate::memory::peak_bytes;
 use crate::report::{Extent, Report, RuleReport, VerdictScope, judged, lacks_example};
 use crate::rules::{RuleInfo, rules_of};
 use crate::verdict::Verdict;
-use selvedge_report::declaration::Omissions;
 
 impl PlanRun<'_> {
     /// Reports on the evidence so far; `None` before the first method has ended.
@@ -51,7 +50,7 @@ impl PlanRun<'_> {
     pub(super) fn findings(&self) -> Option<Report> {
         let mut report = self.main_report()?;
         let is_on_attempt = Source::of_main(&report) == Source::MainAttempt;
-        if self.mode != Mode::OneBound || self.plan.tries_proofs || is_on_attempt {
+        if self.mode != Mode::OneBound || self.plan.filter.tries_quick_proofs || is_on_attempt {
             report = self.with_answers(report);
         } else {
             self.name_violations_beyond_bound(&mut report);
@@ -75,21 +74,9 @@ impl PlanRun<'_> {
             Mode::ProofsFirst => self.reports.attempts.first()?.report.clone(),
         };
         report.declaration = self.declaration.clone();
-        *Omissions::of_mut(&mut report) = self.omissions();
+        report.looks_beyond_bound = self.mode != Mode::OneBound;
+        report.missing_solver = self.reports.attempt_reports().find_map(|attempt| attempt.missing_solver.clone());
         Some(report)
-    }
-
-    /// Collects the work that the methods have left undone.
-    fn omissions(&self) -> Omissions {
-        let mut all = Omissions { looks_beyond_bound: self.mode != Mode::OneBound, ..Omissions::default() };
-        for own in self.reports.attempt_reports().map(Omissions::of) {
-            all.derived_bounds.extend(own.derived_bounds.clone());
-            all.with_overlong_runs.extend(own.with_overlong_runs.clone());
-            all.with_too_few_values.extend(own.with_too_few_values.clone());
-            all.with_mixed_tenants.extend(own.with_mixed_tenants.clone());
-            all.missing_solver = all.missing_solver.or_else(|| own.missing_solver.clone());
-        }
-        all
     }
 
     /// Makes each rule incomplete whose verdict is about all worlds, and rests on neither a proof nor a path.
@@ -109,7 +96,7 @@ impl PlanRun<'_> {
                 ProofStatus::Failed(attempt) => obstacle_in(attempt, &rule),
                 ProofStatus::NotTried => String::new(),
             };
-            let scope = report.scope(&rule.name).cloned().unwrap_or_else(|| VerdictScope::within(&report.bound));
+            let scope = report.scope(&rule.name).cloned().unwrap_or_else(|| VerdictScope::within(report.bound.word()));
             let extent = if scope.bound.is_some() { Extent::Bound } else { Extent::Tried };
             let result = result.cloned().unwrap_or_else(|| RuleReport::incomplete(rule));
             let detail = if fails_without_path { result.detail.clone() } else { String::new() };
@@ -145,7 +132,7 @@ impl PlanRun<'_> {
             report.findings.retain(|hazard| hazard.name != info.name);
             report.not_applicable.retain(|name| *name != info.name);
             report.not_applicable.push(info.name.clone());
-            Omissions::of_mut(report).unselected_rules.push(info.name);
+            report.unselected_rules.push(info.name);
         }
     }
 
@@ -156,7 +143,7 @@ impl PlanRun<'_> {
     /// mode an attempt is made only after an incomplete search.
     fn name_violations_beyond_bound(&self, report: &mut Report) {
         let Some(reason) = &mut report.incomplete else { return };
-        for rule in self.reports.attempt_reports().flat_map(|attempt| &attempt.rules).filter(|rule| is_refuted(rule)) {
+        for rule in self.reports.attempted_rules().filter(|rule| is_refuted(rule)) {
             *reason += &format!("; `--unbounded` shows a path that breaks `{}`", rule.name);
         }
     }

@@ -8,7 +8,6 @@ use crate::derived_bounds::bound_text;
 use crate::report::Report;
 use crate::rules::{Builtin, RuleInfo, rules_of};
 use crate::verdict::Verdict;
-use selvedge_report::declaration::Omissions;
 use selvedge_spec::ir::{SpanId, System};
 
 /// The lines that an author has to write.
@@ -50,7 +49,9 @@ impl PlanRun<'_> {
         for rule in rules {
             let mut bounds = self.declared_bounds_of(rule);
             if bounds.is_empty() {
-                bounds.push(edits.add_bound(system, Omissions::of(report).derived_bounds.get(&rule.name)?));
+                let results = self.reports.attempted_rules().filter(|result| result.name == rule.name);
+                let entries = results.filter_map(|result| result.held_in_derived_bound.as_ref()).last()?;
+                bounds.push(edits.add_bound(system, entries));
             }
 
             for (at, words) in written_claims(system, rule)? {
@@ -71,7 +72,7 @@ impl PlanRun<'_> {
         // `rows_come_back` is vacuous in a bound that lacks the way back, and would be violated if it named that bound.
         let counts_if_vacuous = rule.name != Builtin::RowsComeBack.name();
         let is_enough = |it: &&Report| has(it, Verdict::Holds) || (counts_if_vacuous && has(it, Verdict::Vacuous));
-        self.reports.bound_reports().filter(is_enough).map(|report| report.bound.clone()).collect()
+        self.reports.bound_reports().filter(is_enough).map(|report| report.bound.to_string()).collect()
     }
 }
 

@@ -12,6 +12,8 @@ use crate::report::verdicts::{SearchedRule, zones_of};
 use crate::report::{CellReport, FoundHazard, PermanentRows, Report, coverage_within, judged};
 use crate::rules::{Kind, RuleId, rules_of};
 use crate::verdict::Verdict;
+use selvedge_report::report::SubjectKind;
+use selvedge_report::report::{ReportBound, ReportEngine};
 use selvedge_spec::interpret::{self, Input};
 use selvedge_spec::ir::{Bound, CommandId, System};
 use selvedge_spec::sort::inserted;
@@ -24,7 +26,7 @@ pub(crate) struct CheckRun<'a> {
     pub(crate) bound: &'a Bound,
     pub(crate) commands: &'a [(CommandId, Input)],
     pub(crate) engine: EngineChoice,
-    pub(crate) subject: &'static str,
+    pub(crate) subject: SubjectKind,
     /// True if symmetry reduction was asked for.
     pub(crate) symmetry: bool,
     pub(crate) took: Duration,
@@ -70,10 +72,8 @@ impl CheckRun<'_> {
             declaration: self.declaration.clone(),
             system: system.name.text.clone(),
             path: self.declaration.path.clone(),
-            bound: self.bound.name.text.clone(),
-            bound_says: self.bound.docs.clone(),
-            policy: None,
-            engine: self.engine.word(),
+            bound: ReportBound::of(self.bound),
+            engine: ReportEngine::Chosen(self.engine),
             subject: self.subject,
             // `judged` replaces this verdict.
             verdict: Verdict::Incomplete,
@@ -95,6 +95,10 @@ impl CheckRun<'_> {
             findings,
             seconds: self.took.as_secs_f64(),
             peak_bytes: peak_bytes(),
+            looks_beyond_bound: false,
+            unselected_rules: Vec::new(),
+            missing_solver: None,
+            next_step: None,
             unbounded: None,
         };
         judged(report)

@@ -76,6 +76,8 @@ impl SearchedRule<'_> {
             path: steps.map(|steps| describe_path(self.run.declaration, self.run.commands, steps)),
             start: steps.map_or_else(Vec::new, |steps| self.first_rows(steps)),
             loop_from: cycle_start,
+            gaps: Vec::new(),
+            held_in_derived_bound: None,
         })
     }
 

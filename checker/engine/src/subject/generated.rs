@@ -9,6 +9,7 @@ use crate::subject::{Fault, Observed, SharedRows, Subject, ViewRows};
 use crate::support::fast_map::Map;
 use crate::support::sync::RwLock;
 use selvedge::{Store, Timestamp, wire};
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire as reference;
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
@@ -226,8 +227,8 @@ impl<S: Store + 'static> Subject for Generated<S> {
         Ok(if has_changed { Some(after) } else { None })
     }
 
-    fn describe(&self) -> &'static str {
-        "the generated code, the interpreter in lock-step"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::Generated
     }
 }
 

@@ -2,6 +2,7 @@
 //! file.
 
 use crate::subject::{Fault, Observed, Subject};
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{CLOCK_START, CommandId, System};
@@ -69,7 +70,7 @@ impl Subject for Interpreted {
         Ok(Observed { rows: world.clone(), views })
     }
 
-    fn describe(&self) -> &'static str {
-        "the interpreter alone: no generated code was checked"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::Interpreter
     }
 }

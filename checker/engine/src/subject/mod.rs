@@ -17,6 +17,7 @@ pub(crate) use opaque::OpaqueWorld;
 pub(crate) use settled::eventual_views;
 pub(crate) use surrounded::Surrounded;
 
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::{EntityId, System};
@@ -133,6 +134,6 @@ pub trait Subject: Send + Sync + 'static {
         Ok(None)
     }
 
-    /// Returns the name of the system under check for the report.
-    fn describe(&self) -> &'static str;
+    /// Says what the system under check is, for the report.
+    fn kind(&self) -> SubjectKind;
 }

@@ -2,6 +2,7 @@
 
 use crate::subject::{Fault, Observed, SharedRows, Subject};
 use crate::support::fast_map::hash;
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, World};
 use selvedge_spec::ir::{Bound, System};
@@ -35,7 +36,7 @@ trait ErasedSubject: Send + Sync {
     fn interprets(&self, system: &System) -> bool;
     fn lags(&self) -> bool;
     fn project(&self, world: &OpaqueWorld, view: usize) -> Result<Option<OpaqueWorld>, Fault>;
-    fn describe(&self) -> &'static str;
+    fn kind(&self) -> SubjectKind;
 }
 
 /// The object-safe form of `Eq + Hash`.
@@ -145,16 +146,16 @@ impl Opaque {
         self.subject.project(world, view)
     }
 
-    /// Calls [`Subject::describe`].
+    /// Calls [`Subject::kind`].
     #[must_use]
-    pub fn describe(&self) -> &'static str {
-        self.subject.describe()
+    pub fn kind(&self) -> SubjectKind {
+        self.subject.kind()
     }
 }
 
 impl Debug for Opaque {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.describe())
+        f.write_str(self.kind().words())
     }
 }
 
@@ -237,8 +238,8 @@ impl<S: Subject> ErasedSubject for S {
         Ok(Subject::project(self, world.downcast(), view)?.map(OpaqueWorld::new))
     }
 
-    fn describe(&self) -> &'static str {
-        Subject::describe(self)
+    fn kind(&self) -> SubjectKind {
+        Subject::kind(self)
     }
 }
 

@@ -6,6 +6,7 @@
 
 use crate::subject::{Fault, Generated, Interpreted, Observed, Subject};
 use selvedge::Store;
+use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World, declared_input};
 use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
@@ -96,7 +97,7 @@ impl<S: Store + 'static> Subject for Surrounded<S> {
         Ok(Observed { rows: world.clone(), views: self.generated.observe_at(&self.load_store(world)?, now)?.views })
     }
 
-    fn describe(&self) -> &'static str {
-        "the generated code, the interpreter in lock-step and for everything outside the service"
+    fn kind(&self) -> SubjectKind {
+        SubjectKind::Surrounded
     }
 }

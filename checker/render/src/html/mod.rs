@@ -94,7 +94,7 @@ struct Section {
 
 /// The verdict and the rules that do not hold, then everything else in collapsed sections.
 fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
-    let policy = report.policy.map_or_else(String::new, |policy| format!(", policy {policy}"));
+    let policy = report.subject.policy().map_or_else(String::new, |policy| format!(", policy {}", policy.word));
     let title = text(&format!("{}, {}{policy}", report.system, report.bound_text(str::to_owned)));
     let _ = writeln!(out, "<section class=\"system\" id=\"{id}\">\n<h2>{title}</h2>");
     summary::banner(out, report);
@@ -136,7 +136,7 @@ fn sections(id: &str, report: &Report) -> [Section; 8] {
         section("hazards", "Hazards", format!("{} permitted", report.findings.len()), cases::hazards(report)),
         section("rules", "Rules", format!("{holding} of {} hold", report.claims().count()), rules::table(report)),
         section("coverage", "Coverage", reached, coverage::heat_maps(report)),
-        section("sizes", "Method and bound", report.subject.to_owned(), summary::method(report)),
+        section("sizes", "Method and bound", report.subject.to_string(), summary::method(report)),
         section("decisions", "Decision tables", plural(system.commands.len(), "command"), decisions::tables(report)),
         section("illegal", "Illegal pairs", String::new(), illegal::matrices(report)),
         section("facts", "Facts in each state", String::new(), decisions::facts(report)),

@@ -19,7 +19,7 @@ pub(super) fn overview(out: &mut String, reports: &[Report]) {
         table.row(
             &name,
             [
-                plain(code(&report.bound)),
+                plain(code(report.bound.word())),
                 plain(verdict(report.verdict)),
                 number(report.qualified(grouped(report.worlds))),
                 number(report.qualified(grouped(report.steps))),
@@ -40,8 +40,8 @@ pub(super) fn banner(out: &mut String, report: &Report) {
         report.gaps_text(),
         prose(&sentence(report))
     );
-    if !report.bound_says.is_empty() {
-        let _ = writeln!(out, "<p class=\"lead\">{}</p>", prose(&report.bound_says));
+    if !report.bound.introduction().is_empty() {
+        let _ = writeln!(out, "<p class=\"lead\">{}</p>", prose(report.bound.introduction()));
     }
 }
 
@@ -100,9 +100,9 @@ pub(super) fn figures(report: &Report) -> String {
 pub(super) fn method(report: &Report) -> String {
     let mut out = String::from("<dl class=\"how\">");
     let how = [
-        ("Subject", text(report.subject)),
+        ("Subject", text(report.subject.words())),
         ("Declared in", code(&report.path)),
-        ("Engine", text(report.engine)),
+        ("Engine", text(report.engine.word())),
         ("Method", prose(&report.method_with_assumptions())),
     ];
     for (name, value) in how {
@@ -116,7 +116,9 @@ pub(super) fn method(report: &Report) -> String {
 /// The number of values of each command's inputs, whose products are the commands to execute in every world.
 fn factors(report: &Report) -> String {
     let system = report.declaration.system.as_declared();
-    let Some(bound) = system.bounds.iter().find(|bound| bound.name.text == report.bound) else { return String::new() };
+    let Some(bound) = system.bounds.iter().find(|bound| report.bound.is(bound.name.as_str())) else {
+        return String::new();
+    };
     let caption = "Commands within the bound, by the number of values of each input";
     let mut table = HtmlTable::new("stacked", caption, ["Command", "Values of each input", "Commands"]);
     for factors in interpret::factors(system, bound) {

@@ -1,6 +1,5 @@
 //! Declarations that the checker derives from that of the user.
 
-use super::omissions::Omissions;
 use super::statement::token_length;
 use super::{Declaration, Lints};
 use selvedge_spec::ir::{Bound, Rule, System};
@@ -14,7 +13,6 @@ pub fn without_text(system: System) -> Declaration {
         path: String::new(),
         text: "".into(),
         positions: [].into(),
-        omissions: Omissions::default(),
         proof_text: Ok("".into()),
     }
 }

@@ -4,6 +4,7 @@
 //! names no gap that the exit code ignores, apart from what the user has left out.
 
 use crate::checklist::{Checklist, Finding};
+use crate::report::ReportEngine;
 use crate::report::left_out::LeftOutClaim;
 use crate::report::phrases::reason;
 use crate::report::{Report, RuleReport, VerdictScope};
@@ -13,9 +14,6 @@ use crate::verdict::Verdict;
 /// The subject of the entry which claims that the search was complete.
 const EXPLORATION: &str = "the exploration";
 
-/// The engine that checks a controller in its loop. It has rules of its own.
-const LOOP: &str = "loop";
-
 impl Report {
     /// Lists what the check had to establish: the exploration, every rule, and what `#[allow]` exempts.
     ///
@@ -24,7 +22,7 @@ impl Report {
     pub fn checklist(&self) -> Checklist {
         let system = &self.declaration.system;
         let mut list = Checklist::default();
-        let names: Vec<String> = if self.engine == LOOP {
+        let names: Vec<String> = if self.engine == ReportEngine::Loop {
             self.rules.iter().map(|rule| &rule.name).chain(&self.not_applicable).cloned().collect()
         } else {
             rules_of(system).into_iter().map(|rule| rule.name).collect()
@@ -53,7 +51,7 @@ impl Report {
 
     /// Returns true if `--rule` has left out the rule with this name.
     pub(super) fn is_unselected(&self, rule: &str) -> bool {
-        self.declaration.omissions.unselected_rules.iter().any(|name| name == rule)
+        self.unselected_rules.iter().any(|name| name == rule)
     }
 
     /// Returns why the check is incomplete, and the names of the rules that it leaves open; `None` if nothing is open.

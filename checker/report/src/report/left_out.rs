@@ -20,7 +20,7 @@ impl Report {
             claims.push(LeftOutClaim { subject, cause: "it would break a rule".to_owned() });
         }
         // Beyond the bound, the proofs and the other bounds have these commands.
-        let is_limited = !self.declaration.omissions.looks_beyond_bound;
+        let is_limited = !self.looks_beyond_bound;
         for command in if is_limited { self.left_out_commands() } else { Vec::new() } {
             let cause = format!("`without` in the bound {}", self.bound);
             claims.push(LeftOutClaim { subject: format!("the command {command}"), cause });

@@ -1,5 +1,6 @@
 //! The report of a check, and its text.
 
+mod advice;
 mod assumptions;
 mod bound_values;
 mod cells;
@@ -12,18 +13,19 @@ pub mod flow;
 pub mod grounds;
 mod left_out;
 mod messages;
-mod omissions;
 mod other_bounds;
 mod path;
 mod permanent_rows;
 pub mod phrases;
 mod repeats;
 mod scope;
+mod setting;
 pub mod source_line;
 mod text;
 mod time;
 pub mod wrapping;
 
+pub use advice::{Gap, NextStep};
 pub use cells::{CellReport, CellStatus};
 pub use checklist::{finding_of, has_final_violation, judged, lacks_example, open_rules};
 pub use coverage::{coverage, coverage_within};
@@ -38,6 +40,7 @@ pub use permanent_rows::PermanentRows;
 pub use phrases::code_spans;
 pub use repeats::{PathPart, abridged, folded};
 pub use scope::{Extent, INVARIANTS, UnboundedReport, VerdictScope};
+pub use setting::{PolicyName, ReportBound, ReportEngine, SubjectKind};
 pub use text::claims::written_part;
 pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
 pub use text::{Blame, Caption, Cause, Style, captioned_overview, hazard_text, overview, text, violation_text};
@@ -59,16 +62,14 @@ pub struct Report {
     pub system: String,
     /// The path of the declaring file.
     pub path: String,
-    /// The bound's name; `none` in a check without a bound.
-    pub bound: String,
-    /// The bound's documentation; in a check without a bound, a summary of the proofs.
-    pub bound_says: String,
-    /// The policy of the controller, if the system was checked in a loop with one.
-    pub policy: Option<&'static str>,
+    /// The bound to which the sizes and the coverage belong.
+    pub bound: ReportBound,
+    /// False if the user has limited the check to that bound.
+    pub looks_beyond_bound: bool,
     /// The engine that explored.
-    pub engine: &'static str,
-    /// The subject of the check, such as "the generated code".
-    pub subject: &'static str,
+    pub engine: ReportEngine,
+    /// The subject of the check, such as the generated code.
+    pub subject: SubjectKind,
     /// The verdict on the whole check: that of its [checklist](Report::checklist).
     pub verdict: Verdict,
     /// The reason why the exploration is not complete, if it is not.
@@ -96,6 +97,8 @@ pub struct Report {
     pub rules: Vec<RuleReport>,
     /// Rules about which nothing is claimed: the bound has no instance of them, or they name other bounds.
     pub not_applicable: Vec<String>,
+    /// Those of them that `--rule` has left out.
+    pub unselected_rules: Vec<String>,
     /// The hazards that the declaration permits.
     pub findings: Vec<FoundHazard>,
     /// The duration in seconds.
@@ -105,6 +108,10 @@ pub struct Report {
     /// The scopes of the verdicts, if the check went beyond one bound. If it had none, `worlds` may count
     /// *arrangements*: classes of worlds whose values are in the same order.
     pub unbounded: Option<UnboundedReport>,
+    /// The note that there is no solver, if a method has asked for it.
+    pub missing_solver: Option<String>,
+    /// The thing to do after an incomplete or vacuous check.
+    pub next_step: Option<NextStep>,
 }
 
 /// The declared items that were reached, and those that were not.
@@ -168,6 +175,10 @@ pub struct RuleReport {
     /// The number of steps before the cycle, if the path is an infinite run. The steps after them repeat forever; if
     /// there are none, the run stutters in the last world.
     pub loop_from: Option<usize>,
+    /// What has hindered the methods without a bound, if this is their result.
+    pub gaps: Vec<Gap>,
+    /// The entries of a derived bound in which the rule has held, if these methods have found no proof.
+    pub held_in_derived_bound: Option<String>,
 }
 
 impl RuleReport {
@@ -184,6 +195,8 @@ impl RuleReport {
             path: None,
             start: Vec::new(),
             loop_from: None,
+            gaps: Vec::new(),
+            held_in_derived_bound: None,
         }
     }
 }
@@ -235,10 +248,12 @@ impl Report {
             path: Some(Vec::new()),
             start: Vec::new(),
             loop_from: None,
+            gaps: Vec::new(),
+            held_in_derived_bound: None,
         };
         let reason = "the system cannot decode the commands of the bound".to_owned();
         let report = Self::unexamined(declaration, Some(bound), engine, reason);
-        judged(Self { subject: "the generated code", rules: vec![rule], ..report })
+        judged(Self { subject: SubjectKind::Undecodable, rules: vec![rule], ..report })
     }
 
     /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
@@ -250,11 +265,9 @@ impl Report {
             declaration: declaration.clone(),
             system: declaration.system.name.text.clone(),
             path: declaration.path.clone(),
-            bound: bound.map_or("none", |bound| bound.name.as_str()).to_owned(),
-            bound_says: bound.map_or_else(String::new, |bound| bound.docs.clone()),
-            policy: None,
-            engine: engine.word(),
-            subject: "nothing",
+            bound: bound.map_or(ReportBound::Unbounded { summary: String::new() }, ReportBound::of),
+            engine: ReportEngine::Chosen(engine),
+            subject: SubjectKind::Nothing,
             verdict: Verdict::Incomplete,
             incomplete: Some(reason),
             method: "none".to_owned(),
@@ -271,6 +284,10 @@ impl Report {
             findings: Vec::new(),
             seconds: 0.0,
             peak_bytes: 0,
+            looks_beyond_bound: false,
+            unselected_rules: Vec::new(),
+            missing_solver: None,
+            next_step: None,
             unbounded: bound.is_none().then(UnboundedReport::default),
         };
         judged(report)

@@ -16,7 +16,7 @@ use selvedge_spec::ir::{Bound, CommandId, Expr};
 impl Report {
     /// Returns the bound of the check, if the declaration has it.
     pub(super) fn declared_bound(&self) -> Option<&Bound> {
-        self.declaration.system.bounds.iter().find(|bound| bound.name.text == self.bound)
+        self.declaration.system.bounds.iter().find(|bound| self.bound.is(bound.name.as_str()))
     }
 
     /// Lists the commands after `without`.
@@ -30,7 +30,7 @@ impl Report {
     /// Returns the condition after `until`.
     pub(super) fn end_of_runs(&self) -> Option<&Expr> {
         let system = self.declaration.system.as_declared();
-        system.end_of_runs(system.bounds.iter().position(|bound| bound.name.text == self.bound)?)
+        system.end_of_runs(system.bounds.iter().position(|bound| self.bound.is(bound.name.as_str()))?)
     }
 
     fn leaves_out_steps(&self) -> bool {

@@ -1,6 +1,7 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::numbers::plural;
+use crate::report::ReportBound;
 use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
@@ -144,7 +145,7 @@ impl Report {
 
     /// `bound small` or `unbounded`. `style` formats the bound's name.
     pub fn bound_text(&self, style: fn(&str) -> String) -> String {
-        if self.has_no_bound() { "unbounded".to_owned() } else { format!("bound {}", style(&self.bound)) }
+        if self.has_no_bound() { "unbounded".to_owned() } else { format!("bound {}", style(self.bound.word())) }
     }
 
     /// The violated rules, then the vacuous ones, the declared ones first. Each needs an explanation of its own.
@@ -185,9 +186,8 @@ pub fn complete(report: &Report) -> String {
 /// `227 worlds · 5,675 steps · depth 5 · complete within the bound`
 #[must_use]
 pub fn sizes(report: &Report) -> String {
-    if report.has_no_bound() {
-        // Without a bound, `bound_says` is a summary of the proofs.
-        let proved = report.bound_says.trim_end_matches('.');
+    if let ReportBound::Unbounded { summary } = &report.bound {
+        let proved = summary.trim_end_matches('.');
         let limit = if report.incomplete.is_some() { format!(" · {}", complete(report)) } else { String::new() };
         return format!("{}{limit} · {proved}", report.worlds_text());
     }

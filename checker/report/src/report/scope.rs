@@ -3,7 +3,7 @@
 //! In `holds for every value and any number of rows [1]`, the words after the verdict are its *extent*. The footnote
 //! `[1]` has its *ground*: the method that gave the verdict, or the reason why none went further.
 
-use crate::report::{Report, RuleReport};
+use crate::report::{Report, ReportBound, RuleReport};
 use crate::verdict::Verdict;
 use serde::Serialize;
 
@@ -87,8 +87,7 @@ impl Report {
     /// Returns true if the sizes and the coverage are not those of a bound.
     #[must_use]
     pub fn has_no_bound(&self) -> bool {
-        // A declared bound can be called `none` too, but its report counts the commands in `factors`.
-        self.unbounded.is_some() && self.bound == "none" && self.factors.is_empty()
+        matches!(self.bound, ReportBound::Unbounded { .. })
     }
 
     /// Lists the remarks on the whole check.
@@ -96,14 +95,14 @@ impl Report {
     pub fn notes(&self) -> Vec<String> {
         let mut notes = self.unbounded.as_ref().map(|unbounded| unbounded.notes.clone()).unwrap_or_default();
         if self.missing_solver().is_none() {
-            notes.retain(|note| Some(note) != self.declaration.omissions.missing_solver.as_ref());
+            notes.retain(|note| Some(note) != self.missing_solver.as_ref());
         }
         notes
     }
 
     /// Returns the note that there is no solver, unless the check has passed without one.
     pub(super) fn missing_solver(&self) -> Option<&String> {
-        if self.verdict == Verdict::Holds { None } else { self.declaration.omissions.missing_solver.as_ref() }
+        if self.verdict == Verdict::Holds { None } else { self.missing_solver.as_ref() }
     }
 
     /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in

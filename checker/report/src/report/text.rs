@@ -1,7 +1,6 @@
 //! The report as text for people. The answer comes first: the verdict, and the rules that do not hold.
 //!
-//! `report.declaration.omissions` has facts about the check for which `Report` has no field, such as a missing solver
-//! or the advice on what to try next. `report.findings` are the hazards that were found.
+//! `report.findings` are the hazards that were found.
 //!
 //! `report.unbounded` is present if the check went beyond one bound, even if it searched one too. `has_no_bound` says
 //! more: the sizes and the coverage are not those of any bound.
@@ -19,12 +18,11 @@ mod wording;
 pub use brief::{Caption, captioned_overview};
 pub use causes::{Blame, Cause};
 
-use crate::declaration::omissions::NextStep;
 use crate::numbers::{grouped, plural};
 use crate::report::grounds::NumberedGrounds;
 use crate::report::phrases::complete as completeness_text;
 use crate::report::scope::INVARIANTS;
-use crate::report::{FoundHazard, Report, RuleReport, Share};
+use crate::report::{FoundHazard, NextStep, Report, RuleReport, Share};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
 use layout::{Ink, NO_BREAK, ink, unbroken_code};
@@ -131,7 +129,7 @@ impl Page {
     }
 
     fn next_step(&mut self, report: &Report) {
-        let Some(NextStep { advice, edits }) = &report.declaration.omissions.next_step else { return };
+        let Some(NextStep { advice, edits }) = &report.next_step else { return };
         let end = if edits.is_empty() { '.' } else { ':' };
         self.line(2, &format!("{} {}{end}", self.inked(Ink::Strong, "Next:"), unbroken_code(advice)));
         // A break could fall into a string, and the pasted bound would then be another.
@@ -148,10 +146,11 @@ impl Page {
 
     fn head(&mut self, report: &Report) {
         self.headline(report);
-        // Without a bound, `bound_says` summarises the proofs, and names what they assume from the declared bounds.
+        // Without a bound, the introduction summarises the proofs, and names what they assume from the declared bounds.
         let assumes_from_bounds = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
-        if !report.bound_says.is_empty() && (self.style.verbose || assumes_from_bounds) {
-            let says = self.inked(Ink::Faint, &report.bound_says.replace('\n', " "));
+        let introduction = report.bound.introduction();
+        if !introduction.is_empty() && (self.style.verbose || assumes_from_bounds) {
+            let says = self.inked(Ink::Faint, &introduction.replace('\n', " "));
             self.line(2, &says);
         }
 

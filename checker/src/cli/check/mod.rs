@@ -16,12 +16,12 @@ use super::progress::ProgressReporter;
 use super::signals::CaughtSignals;
 use super::target::{CliTarget, Targets};
 use super::watchdog::guarded;
-use crate::check::EngineChoice;
 use crate::sync::Mutex;
 use files::claim_files;
 use overrun::publish_and_exit;
 use planning::{PlannedCheck, check_options, checks_of, is_main_job, uses_default_targets};
 use publish::{ReportDestination, publish_errors};
+use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::__private::check::{PlanProgress, require_rules, trying_proofs, without_methods};
 use selvedge_engine::__private::limits::Stop;
 use selvedge_engine::__private::unbounded::proof_file_problems;
@@ -53,12 +53,12 @@ pub(super) fn check(args: &CheckArgs, known: Targets<'_>, output: &Output) -> Re
     if options.unbounded.enabled && uses_default_targets(args) {
         targets.retain(|target| !target.is_loop());
     }
-    validate(args, &targets)?;
+    validate(args, known, &targets)?;
 
     let checks: Vec<_> = targets.iter().flat_map(|target| checks_of(args, target, &options)).collect();
-    // An overview describes each built-in example in a sentence, if all of them are checked in their usual bounds.
-    let has_captions = is_main_job(args) && targets.iter().all(|target| !target.main_bounds().is_empty());
-    let destination = ReportDestination { args, files: &files, output, has_captions, watch: &options.watch };
+    // An overview describes each example in a sentence, if all of them are checked in their usual bounds.
+    let captioned = if is_main_job(args) { &checks[..] } else { &[] };
+    let destination = ReportDestination { args, files: &files, output, captioned, watch: &options.watch };
 
     let mut reports = Vec::new();
     let mut proof_files = Vec::new();
@@ -96,9 +96,13 @@ fn all_valid(found: Vec<Result<CliTarget, RefusedDeclaration>>) -> Result<Vec<Cl
 }
 
 /// Warns or fails if the arguments or the proof files do not suit the targets, before any check has taken time.
-fn validate(args: &CheckArgs, targets: &[CliTarget]) -> Result<(), CommandError> {
+fn validate(args: &CheckArgs, known: Targets<'_>, targets: &[CliTarget]) -> Result<(), CommandError> {
     if args.policy.is_some() && !targets.iter().any(CliTarget::is_loop) {
-        output::complain("warning: `--policy` has no effect, because only the target `reconcile` has policies");
+        let reason = match known.examples.iter().find(|example| example.controller.is_some()) {
+            Some(example) => format!("only the target `{}` has policies", example.system.name),
+            None => "no target has policies".to_owned(),
+        };
+        output::complain(&format!("warning: `--policy` has no effect, because {reason}"));
     }
     for target in targets {
         if target.is_loop() && !args.rule.is_empty() {
@@ -124,7 +128,7 @@ struct FinishedCheck {
 /// methods that have ended.
 fn run_check(
     args: &CheckArgs,
-    PlannedCheck { target, options, tries_proofs }: &PlannedCheck<'_>,
+    PlannedCheck { target, policy, options, tries_proofs }: &PlannedCheck<'_>,
     output: &Output,
     give_up: impl FnOnce(Stop, Option<Report>) + Send,
 ) -> Result<FinishedCheck, CommandError> {
@@ -143,9 +147,13 @@ fn run_check(
 
     let check = || {
         let plan = without_methods(CheckPlan::new(), &args.without_method)?;
+        if let Some(policy) = policy {
+            return policy.check(&target.declaration, options);
+        }
+
         let plan = plan.only_rules(&args.rule).observed_by(&observer);
         let plan = if args.keep_proofs { plan.keeping_proofs(&keep_proofs) } else { plan };
-        target.check_with(options, if *tries_proofs { trying_proofs(plan) } else { plan })
+        target.check(options, if *tries_proofs { trying_proofs(plan) } else { plan })
     };
     let report = guarded(options.limits, &options.watch, check, |stop| give_up(stop, so_far.take()))?;
     Ok(FinishedCheck { report, proofs: proofs.take() })

@@ -2,10 +2,10 @@
 
 use super::planning::PlannedCheck;
 use super::publish::ReportDestination;
-use crate::check::CheckOptions;
 use crate::cli::output;
 use crate::cli::target::CliTarget;
 use selvedge_engine::__private::limits::Stop;
+use selvedge_engine::Options;
 use selvedge_report::report::Report;
 
 /// Ends the process, because the first of the unfinished checks does not stop. It and all later ones are reported as
@@ -31,7 +31,7 @@ pub(super) fn publish_and_exit(
 }
 
 /// The report on a check that did not end by itself after a limit, or that was to come after such a one.
-fn given_up(target: &CliTarget, options: &CheckOptions, stop: Stop) -> Report {
+fn given_up(target: &CliTarget, options: &Options, stop: Stop) -> Report {
     let declaration = &target.declaration;
     let bound = if options.unbounded.enabled { None } else { declaration.bound(options.bound.as_deref()).ok() };
     let reason = format!(

@@ -1,6 +1,6 @@
 //! Sends the results of `selvedge check` to stdout, to files, and to the summary of a job of GitHub Actions.
 
-use super::planning::uses_default_targets;
+use super::planning::{PlannedCheck, uses_default_targets};
 use crate::cli::CheckArgs;
 use crate::cli::destination::UsedFiles;
 use crate::cli::output::{self, Output};
@@ -11,7 +11,6 @@ use selvedge_report::declaration::RefusedDeclaration;
 use selvedge_report::report::{Report, Style, captioned_overview};
 use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::storage::whole_table_notes;
-use selvedge_systems::examples::caption;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -24,8 +23,8 @@ pub(super) struct ReportDestination<'a> {
     pub(super) args: &'a CheckArgs,
     pub(super) files: &'a [(Format, PathBuf)],
     pub(super) output: &'a Output,
-    /// True if an overview gives each example a title, and a sentence on what holds.
-    pub(super) has_captions: bool,
+    /// The checks to which an overview gives a title and a sentence on what holds, if they are about an example.
+    pub(super) captioned: &'a [PlannedCheck<'a>],
     pub(super) watch: &'a Watch,
 }
 
@@ -39,7 +38,7 @@ impl ReportDestination<'_> {
         let is_text = args.format == Format::Text;
         let is_overview = is_text && uses_default_targets(args) && reports.len() > 1 && !args.verbose;
         let text = if is_overview {
-            let caption_of = |report: &Report| if self.has_captions { caption(report) } else { None };
+            let caption_of = |report: &Report| self.captioned.iter().find(|check| check.matches(report))?.caption();
             captioned_overview(verdict, reports, style, &caption_of)
         } else {
             args.format.render(verdict, reports, style)

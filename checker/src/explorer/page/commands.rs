@@ -255,15 +255,16 @@ impl OfferLists<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::{NamedSystem, start_interpreted_session};
+    use selvedge_engine::__private::interactive::start_interpreted_session;
+    use selvedge_engine::declaration::Declaration;
     use selvedge_tests::schedules::on_all;
 
     /// A command that is only issued has no outcome yet; one that was executed and got none failed.
     #[test]
     fn a_command_without_an_answer_is_not_in_flight() {
         on_all(|| {
-            let agent =
-                NamedSystem::named("loom_agent").unwrap().declaration(false).unwrap_or_else(|_| panic!("sound"));
+            let agent = Declaration::parse("loom_agent.rs", selvedge_model::loom_agent::SOURCE, false)
+                .unwrap_or_else(|_| panic!("sound"));
             let session = WebSession::new(agent, Some("late"), |input| Ok(start_interpreted_session(input)));
             let session = session.unwrap_or_else(|refused| panic!("{}", refused.message));
             let mut position = session.position(Vec::new()).unwrap_or_else(|_| panic!("the first world is there"));

@@ -174,12 +174,13 @@ fn titled(session: &WebSession, title: &str, from: &[Action], sought: &str, body
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::{NamedSystem, start_interpreted_session};
+    use selvedge_engine::__private::interactive::start_interpreted_session;
+    use selvedge_engine::declaration::Declaration;
 
     #[test]
     fn a_search_that_stopped_or_could_not_read_is_no_proof() {
-        let declaration =
-            NamedSystem::named("loom_agent").unwrap().declaration(false).unwrap_or_else(|_| panic!("sound"));
+        let declaration = Declaration::parse("loom_agent.rs", selvedge_model::loom_agent::SOURCE, false)
+            .unwrap_or_else(|_| panic!("sound"));
         let session = WebSession::new(declaration, None, |input| Ok(start_interpreted_session(input)));
         let session = session.unwrap_or_else(|refused| panic!("{}", refused.message));
         let page = |it: &SearchResult| {

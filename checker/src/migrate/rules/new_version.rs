@@ -14,7 +14,7 @@ use crate::migrate::version_check::VersionCheck;
 use selvedge_engine::__private::limits::Stop;
 use selvedge_engine::__private::rules::{Kind, TimerRule, rules_of};
 use selvedge_engine::__private::unbounded::is_about_coverage;
-use selvedge_report::declaration::{NextStep, Omissions};
+use selvedge_report::report::NextStep;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 
@@ -133,7 +133,7 @@ fn needs_check(claim: &RuleClaim<'_>, engine: &MigrationEngine<'_>) -> bool {
 
 /// The advice at the end of a report, with a line for each edit.
 fn advice_in(report: &Report) -> Option<String> {
-    let NextStep { advice, edits } = Omissions::of(report).next_step.as_ref()?;
+    let NextStep { advice, edits } = report.next_step.as_ref()?;
     let colon = if edits.is_empty() { "" } else { ":" };
     let lines: String = edits.iter().flat_map(|edit| edit.lines()).map(|line| format!("\n  {line}")).collect();
     Some(format!("the check of the new version says: {advice}{colon}{lines}"))

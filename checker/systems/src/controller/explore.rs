@@ -17,9 +17,9 @@ use super::rules::{Moment, Rule, rules};
 use super::schedule::ScheduleResults;
 use super::world::{ABSENT, Codes, CommandNumber, IdleState, LoopStep, MAX_ROWS, World};
 use super::{Controller, Loop};
-use crate::check::CheckOptions;
 use selvedge_engine::__private::limits::Stop;
 use selvedge_engine::__private::support::fast_map::Map;
+use selvedge_engine::Options;
 use selvedge_spec::ir::System;
 use std::sync::Arc;
 use std::time::Instant;
@@ -123,7 +123,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
     ///
     /// # Errors
     /// If the generated code, or the loop, does not fit the declaration.
-    pub(super) fn explore(&mut self, options: &CheckOptions) -> Result<(), String> {
+    pub(super) fn explore(&mut self, options: &Options) -> Result<(), String> {
         let started = Instant::now();
         for initial in self.first()? {
             self.enter(initial, None);
@@ -155,7 +155,7 @@ impl<'a, C: Controller> Explorer<'a, C> {
     }
 
     /// Returns the limit that forbids expanding a world at this depth, if there is one.
-    fn reached_limit(&self, options: &CheckOptions, started: Instant, depth: u32) -> Option<Stop> {
+    fn reached_limit(&self, options: &Options, started: Instant, depth: u32) -> Option<Stop> {
         let limits = options.limits;
         if options.watch.is_interrupted() {
             Some(Stop::Interrupted)

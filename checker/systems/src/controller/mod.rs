@@ -12,7 +12,7 @@
 //! then skips the rest of its step and continues with the next one.
 //!
 //! ```
-//! use selvedge_systems::check::CheckOptions;
+//! use selvedge_engine::Options;
 //! use selvedge_systems::controller::{Bound, Controller, Decision, Loop, Permits, Step};
 //! use selvedge_engine::declaration::Declaration;
 //! use selvedge_report::verdict::Verdict;
@@ -65,7 +65,7 @@
 //!     claims: Vec::new(),
 //!     bound: Bound { name: "one", says: "One container.", faults: None, stale: false },
 //! };
-//! let report = kept.check(&declaration, &CheckOptions::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
+//! let report = kept.check(&declaration, &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
 //! let verdict = |name| report.rules.iter().find(|rule| rule.name == name).map(|rule| rule.verdict);
 //! assert_eq!(verdict("eventually_stable"), Some(Verdict::Holds));
 //! // This controller does not count restarts, so it restarts a crashing container forever.

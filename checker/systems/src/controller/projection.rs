@@ -7,8 +7,8 @@
 use super::explore::Explorer;
 use super::world::{ABSENT, MAX_ROWS, World};
 use super::{Controller, Loop};
-use crate::check::CheckOptions;
 use selvedge::Store;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_spec::interpret::wire;
 use std::collections::BTreeSet;
@@ -27,7 +27,7 @@ impl<C: Controller> Loop<C> {
         remembered: impl Fn(&C::Memory) -> String,
     ) -> Result<BTreeSet<String>, String> {
         let mut explorer = Explorer::new(self, &declaration.system)?;
-        explorer.explore(&CheckOptions::default())?;
+        explorer.explore(&Options::default())?;
         let of_world = |entry: &super::explore::Entry| explorer.project(&entry.world, rows, &remembered);
         explorer.entries.iter().map(of_world).collect()
     }

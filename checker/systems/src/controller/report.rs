@@ -10,11 +10,13 @@
 use super::explore::Explorer;
 use super::rules::{Common, RuleDefinition};
 use super::{Controller, Loop};
-use crate::check::CheckOptions;
 use selvedge_engine::__private::memory::peak_bytes;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_report::report::{CellReport, FoundHazard, Report, RuleReport, coverage};
+use selvedge_report::report::{
+    CellReport, FoundHazard, Report, ReportBound, ReportEngine, RuleReport, SubjectKind, coverage,
+};
 use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::ir::Effect;
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,7 +28,7 @@ impl<C: Controller> Loop<C> {
     ///
     /// # Errors
     /// If the loop does not fit the declaration: a command is undeclared or belongs to another actor.
-    pub fn check(&self, declaration: &Declaration, options: &CheckOptions) -> Result<Report, CommandError> {
+    pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
         let started = Instant::now();
         let report = || {
             let mut explorer = Explorer::new(self, &declaration.system)?;
@@ -75,14 +77,19 @@ impl<C: Controller> Explorer<'_, C> {
             declaration: declaration.clone(),
             system: format!("{}, {} in its loop", system.name, self.config.agent),
             path: declaration.path.clone(),
-            bound: self.config.bound.name.to_owned(),
-            bound_says: self.config.bound.says.to_owned(),
-            policy: None,
-            engine: "loop",
-            subject: "the controller itself; its commands run on the generated code and the interpreter in lock-step",
+            bound: ReportBound::Named {
+                name: self.config.bound.name.to_owned(),
+                docs: self.config.bound.says.to_owned(),
+            },
+            engine: ReportEngine::Loop,
+            subject: SubjectKind::Controller(None),
             verdict: worst.max(unfinished),
             incomplete: self.stop.map(|stop| stop.reason().to_owned()),
             method,
+            looks_beyond_bound: false,
+            unselected_rules: Vec::new(),
+            missing_solver: None,
+            next_step: None,
             unbounded: None,
             orbits: None,
             factors: self.factors(),
@@ -147,6 +154,8 @@ impl<C: Controller> Explorer<'_, C> {
             path,
             start: Vec::new(),
             loop_from: None,
+            gaps: Vec::new(),
+            held_in_derived_bound: None,
         })
     }
 

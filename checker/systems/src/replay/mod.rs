@@ -16,7 +16,7 @@ mod saved;
 
 pub use promote::promoted;
 pub use render::render;
-pub use saved::{SavedPath, SavedStep, saved, saved_from};
+pub use saved::{SavedLoop, SavedPath, SavedStep, saved, saved_from};
 
 pub(crate) use comparison::departure;
 

@@ -1,7 +1,5 @@
 //! Reads saved paths: files that the explorer writes, and reports in JSON.
 
-use crate::controller::reconcile::Policy;
-use clap::ValueEnum;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::{FirstRowReport, Late, StepReport};
 use selvedge_spec::ir::CLOCK_START;
@@ -27,8 +25,17 @@ pub struct SavedPath {
     pub steps: Vec<SavedStep>,
     /// The number of steps before the cycle, if the path is an infinite run.
     pub loop_from: Option<usize>,
-    /// The policy and the bound, if the path belongs to a controller's loop.
-    pub in_loop: Option<(Policy, String)>,
+    /// The loop, if the path is that of a controller.
+    pub in_loop: Option<SavedLoop>,
+}
+
+/// The loop of a controller to which a path belongs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedLoop {
+    /// The name of the policy in the file.
+    pub policy: String,
+    /// The name of the bound.
+    pub bound: String,
 }
 
 /// A step from a file.
@@ -199,11 +206,6 @@ impl SavedPath {
     }
 }
 
-/// The policy with this name in a report, where `published` is called `seed`.
-fn stored_policy(name: &str) -> Option<Policy> {
-    if name == "seed" { Some(Policy::Published) } else { Policy::from_str(name, false).ok() }
-}
-
 /// A path, with the name of the rule to which it leads.
 struct NamedPath {
     rule: String,
@@ -222,8 +224,7 @@ impl RulePaths {
     fn collect(systems: Vec<SystemEntry>) -> Self {
         let mut paths = Self::default();
         for system in systems {
-            let policy = system.policy.as_deref().and_then(stored_policy);
-            let in_loop = policy.map(|policy| (policy, system.bound));
+            let in_loop = system.policy.map(|policy| SavedLoop { policy, bound: system.bound });
             for RulePath { name, path, start, loop_from } in system.rules.into_iter().chain(system.findings) {
                 let Some(steps) = path else {
                     paths.pathless_rules.push(name);

@@ -1,9 +1,9 @@
 //! Known sizes of the agent's loop, the shortest path to each defect, and the number of rounds until convergence.
 
 use super::{checked, declaration, rule};
+use selvedge_engine::Options;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
-use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
 #[track_caller]
@@ -72,8 +72,7 @@ fn one_round_fewer_is_too_few() {
     let mut it = reconcile_loop(Planner::of(Policy::Steady.model()), Policy::Steady, "small");
     assert_eq!(it.rounds, 5);
     it.rounds -= 1;
-    let report =
-        it.check(&declaration(), &CheckOptions::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
+    let report = it.check(&declaration(), &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
     let broken = rule(&report, "within_rounds");
     assert_eq!(broken.verdict, Verdict::Violated);
     let looks = broken.path.iter().flatten().filter(|step| step.command == "Look()").count();

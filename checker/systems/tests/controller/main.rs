@@ -7,10 +7,10 @@ mod planted;
 mod refused;
 mod together;
 
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_model::container::SOURCE;
 use selvedge_report::report::{Report, RuleReport};
-use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
 fn declaration() -> Declaration {
@@ -20,7 +20,7 @@ fn declaration() -> Declaration {
 /// Checks an agent with this planner against the rules of this policy.
 #[track_caller]
 fn checked(planner: Planner, policy: Policy, bound: &str) -> Report {
-    let report = reconcile_loop(planner, policy, bound).check(&declaration(), &CheckOptions::default());
+    let report = reconcile_loop(planner, policy, bound).check(&declaration(), &Options::default());
     report.unwrap_or_else(|refused| panic!("{}", refused.message))
 }
 

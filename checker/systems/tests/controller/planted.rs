@@ -1,9 +1,9 @@
 //! Faults seeded into the agent's plans. Each has a rule that detects it.
 
 use super::{checked, declaration, rule};
+use selvedge_engine::Options;
 use selvedge_reconcile::{Action, Container, ContainerState, DesiredState, Memory, Plan, Step};
 use selvedge_report::verdict::Verdict;
-use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Planner, Policy, reconcile_loop};
 
 /// Seeds a fault into a correct plan.
@@ -146,8 +146,7 @@ fn accumulated_containers_are_detected() {
     };
     let mut it = reconcile_loop(Planner { policy, plan: Box::new(plan) }, Policy::Steady, "small");
     it.controller.ids = &[("w", &["a", "b", "c"])];
-    let report =
-        it.check(&declaration(), &CheckOptions::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
+    let report = it.check(&declaration(), &Options::default()).unwrap_or_else(|refused| panic!("{}", refused.message));
     assert_eq!(rule(&report, "stacks_the_old").verdict, Verdict::Violated);
 }
 

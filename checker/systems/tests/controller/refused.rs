@@ -2,9 +2,9 @@
 
 use super::declaration;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_model::container::{Command, ContainerId, SOURCE, StopContainer};
-use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_loop};
 use selvedge_systems::controller::{Claim, Loop, Moment};
 
@@ -36,7 +36,7 @@ fn an_unfit_loop_is_refused() {
     for (spoil, words) in UNFIT {
         let mut it = reconcile_loop(Planner::of(Policy::Published.model()), Policy::Published, "full");
         spoil(&mut it);
-        let refused = it.check(&declaration(), &CheckOptions::default()).expect_err(words);
+        let refused = it.check(&declaration(), &Options::default()).expect_err(words);
         assert!(refused.message.contains(words), "{words:?} is not in {}", refused.message);
     }
 }
@@ -48,6 +48,6 @@ fn a_declaration_whose_commands_read_other_rows_is_refused() {
     let related = Declaration::parse("container.rs", &text, false).unwrap_or_else(|error| panic!("{}", error.message));
 
     let it = reconcile_loop(Planner::of(Policy::Published.model()), Policy::Published, "full");
-    let refused = it.check(&related, &CheckOptions::default()).expect_err("a row alone would be counted as one");
+    let refused = it.check(&related, &Options::default()).expect_err("a row alone would be counted as one");
     assert!(refused.message.contains("`StopContainer` reads or changes a row"), "{}", refused.message);
 }

@@ -3,9 +3,9 @@
 
 use super::{declaration, rule};
 use selvedge_engine::__private::limits::Limits;
+use selvedge_engine::Options;
 use selvedge_reconcile::{Action, Container, DesiredState, Memory, Plan};
 use selvedge_report::verdict::Verdict;
-use selvedge_systems::check::CheckOptions;
 use selvedge_systems::controller::Loop;
 use selvedge_systems::controller::reconcile::{Agent, Planner, Policy, reconcile_alone, reconcile_loop};
 use std::collections::BTreeSet;
@@ -71,8 +71,7 @@ const FAULTS: [(&str, Spoil); 4] = [
 
 #[test]
 fn a_plan_that_depends_on_another_workload_is_found() {
-    let options =
-        CheckOptions { limits: Limits { worlds: Some(4_000), ..Limits::default() }, ..CheckOptions::default() };
+    let options = Options { limits: Limits { worlds: Some(4_000), ..Limits::default() }, ..Options::default() };
     for (what, spoil) in FAULTS {
         let policy = Policy::Steady;
         let plan = move |desired: &DesiredState, actual: &[Container], memory: &Memory| {

@@ -2,13 +2,13 @@
 
 use super::line::{Line, Record};
 use super::run::{breaks, execute};
-use selvedge_checker::logs::TraceOptions;
 use selvedge_engine::__private::rules::facts::contradiction;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value, World};
 use selvedge_spec::ir::{
     CommandId, EntityId, Expr, Field, Limit, Outcome, Rule, RuleBody, RuleKind, System, Type, TypeKind,
 };
+use selvedge_trace::logs::TraceOptions;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -1,10 +1,10 @@
 //! The lines of a log, the ways in which it is kept, and faults in it.
 
 use fastrand::Rng;
-use selvedge_checker::logs::TraceOptions;
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{Input, Row, Value};
 use selvedge_spec::ir::{CommandId, Effect, EntityId, OutcomeId, StateId, System, Type};
+use selvedge_trace::logs::TraceOptions;
 use serde_json::json;
 use std::collections::BTreeMap;
 

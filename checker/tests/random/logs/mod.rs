@@ -14,12 +14,12 @@ use brute_force::{BruteForce, is_about_one_row};
 use fastrand::Rng;
 use line::{Kept, Line, plant_fault};
 use run::Run;
-use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::checklist::Finding;
 use selvedge_spec::ir::{CommandId, Rule, RuleBody, System};
 use selvedge_tests::generator::{Construct, Drawn, Generator};
 use selvedge_tests::scaled;
+use selvedge_trace::logs::{TraceOptions, Traced, trace};
 use std::collections::BTreeMap;
 
 /// The number of runs of each declaration.

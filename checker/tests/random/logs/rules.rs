@@ -5,12 +5,12 @@ use super::line::{Kept, Line, plant_fault};
 use super::run::Run;
 use super::{traced, wanted};
 use fastrand::Rng;
-use selvedge_checker::logs::{TraceOptions, Traced, trace};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::checklist::Finding;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::{EventId, Rule, System};
 use selvedge_tests::generator::{Construct, Generator};
+use selvedge_trace::logs::{TraceOptions, Traced, trace};
 use std::collections::BTreeMap;
 
 /// A declaration with a rule for each form of index, and for each way in which one index reads another.

@@ -3,10 +3,10 @@
 use super::brute_force::is_about_one_row;
 use super::line::{Kept, Line, Record};
 use fastrand::Rng;
-use selvedge_checker::logs::TraceOptions;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Scope, StepResult, Value, World, apply, due_at, step_at};
 use selvedge_spec::ir::{CommandId, EntityId, EventId, Rule, RuleBody, RuleKind, System};
+use selvedge_trace::logs::TraceOptions;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The commands that run in one transaction: that of a client, or all that come from one message.

@@ -3,13 +3,13 @@
 use super::line::{Kept, plant_fault};
 use super::run::Run;
 use fastrand::Rng;
-use selvedge_checker::logs::TraceOptions;
 use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::ir::System;
 use selvedge_tests::generator::Generator;
 use selvedge_tests::{first_seed, scaled};
+use selvedge_trace::logs::TraceOptions;
 use selvedge_trace::{Mapping, Ties, TraceRequest, trace_stream};
 use serde_json::{Value, json};
 use std::io::Cursor;

@@ -2,12 +2,12 @@
 
 use crate::commands::{listed, reserve};
 use crate::support::{STOCK, declare, fails, outbox, schema, sql};
-use selvedge_checker::logs::{TraceOptions, trace};
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Error};
 use selvedge_sql_schema::Dialect;
 use selvedge_sql_testing::stock::{List, Outcome, Release, Restock};
 use selvedge_sql_testing::{Server, kills, load, throughput};
+use selvedge_trace::logs::{TraceOptions, trace};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteSynchronous};
 use sqlx::{PgPool, Pool, SqlitePool};
 use tokio::task::JoinSet;

@@ -1,7 +1,7 @@
 //! The first step of a migration tests what the verdict assumes of the stored data, and changes nothing if that is false.
 
 use crate::support::{declare, dialect, fails, holds, on_both, schema, sql};
-use selvedge_checker::migrate::{MigrateOptions, judge_migration};
+use selvedge_checker::__private::migrate::{MigrateOptions, judge_migration};
 use selvedge_engine::__private::unbounded::all_invariants;
 use selvedge_engine::Options;
 use selvedge_report::verdict::Exit;

@@ -2,7 +2,9 @@
 
 use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
-use selvedge_engine::declaration::Declaration;
+use selvedge_engine::__private::check::without_derived_bounds;
+use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_engine::{CheckPlan, Options, Report};
 use selvedge_sql::{Backend, Database, Error, Message};
 use selvedge_sql_schema::Dialect;
 use sqlx::sqlite::SqlitePoolOptions;
@@ -13,6 +15,12 @@ pub(crate) const STOCK: &str = include_str!("../../src/stock.life");
 pub(crate) fn declare(text: &str) -> Declaration {
     let path = if text.contains("lifecycle!") { "test.rs" } else { "test.life" };
     Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message))
+}
+
+/// Checks the interpreter within the first bound, or by proofs and runs if the options ask for no bound.
+pub(crate) fn check_narrowly(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+    let bound = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+    without_derived_bounds(CheckPlan::new()).check_interpreted(declaration, &Options { bound, ..options.clone() })
 }
 
 pub(crate) fn schema(text: &str, dialect: Dialect) -> String {

@@ -1,9 +1,9 @@
 //! Tickets whose keys are records of a tenant and a name. A booking reads and locks only the rows of its show.
 
+use crate::support::check_narrowly;
 use crate::support::{declare, on_both, open, sql};
 use selvedge::storage::{Isolation, Persistent};
 use selvedge::wire;
-use selvedge_engine::__private::check::check_interpreted;
 use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Database};
@@ -80,6 +80,6 @@ async fn a_booking_reads_and_locks_no_row_of_another_tenant_or_show() {
 #[test]
 fn the_rules_hold_and_no_command_locks_a_table() {
     assert!(TicketsStore::LAYOUT.commands.iter().all(|command| command.isolation < Isolation::Tables));
-    let report = check_interpreted(&declare(TEXT), &Options::default()).unwrap();
+    let report = check_narrowly(&declare(TEXT), &Options::default()).unwrap();
     assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules.iter().find(|rule| rule.verdict != Verdict::Holds));
 }

@@ -12,7 +12,7 @@
 //! | `Wide` | also all other guesses of a check, such as those about several rows |
 
 use super::{Inference, ProofTask};
-use crate::evidence::{PlanKind, ProofMethod};
+use crate::evidence::ProofMethod;
 use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::explanations::FailingNumbers;
@@ -38,7 +38,7 @@ impl<'a> Prover<'_, 'a> {
         let may_guess = matches!(task.inference, Inference::Plain | Inference::Wide);
         if may_guess && state.failures.iter().filter_map(|it| it.claim.rule()).any(is_goal) {
             // The methods come in the same order as in a check.
-            for method in ProofMethod::in_order(PlanKind::Restricted, self.setting.needs_one_row()) {
+            for method in ProofMethod::in_order(self.setting.needs_one_row()) {
                 if task.inference == Inference::Wide {
                     self.apply_for_wide_inference(method, state, is_goal)?;
                 } else {

@@ -76,7 +76,7 @@ fn is_same_system(report: &Report, next: &Report, title_of: impl Fn(&Report) -> 
 
 /// Returns true if a report is shortened to a few lines.
 fn is_brief(report: &Report) -> bool {
-    report.verdict == Verdict::Holds && !report.declaration.omissions.looks_beyond_bound
+    report.verdict == Verdict::Holds && !report.looks_beyond_bound
 }
 
 /// Returns true if two reports are about the same check in two bounds.
@@ -84,7 +84,7 @@ fn differ_only_in_bound(report: &Report, next: &Report) -> bool {
     Arc::ptr_eq(&report.declaration.system, &next.declaration.system)
         && (&report.system, &report.engine, &report.subject) == (&next.system, &next.engine, &next.subject)
         && report.assumptions() == next.assumptions()
-        && report.bound != next.bound
+        && report.bound.word() != next.bound.word()
 }
 
 impl Page {
@@ -147,7 +147,7 @@ impl Page {
             self.line(2, &format!("proved for every value and any number of rows: {}", text(&proved)));
         }
         if !bounded.is_empty() {
-            let lacks_solver = report.declaration.omissions.missing_solver.is_some();
+            let lacks_solver = report.missing_solver.is_some();
             let cause = if lacks_solver { ", for lack of Z3 (`apt install z3`)" } else { "" };
             self.line(2, &format!("only within these bounds{cause}: {}", text(&bounded)));
         }
@@ -157,8 +157,7 @@ impl Page {
     fn sentence_and_totals(&mut self, reports: &[Report], sentence: &str, rule_count: usize) {
         let Report { engine, subject, .. } = &reports[0];
         let worlds = plural(reports.iter().map(|report| report.worlds).sum::<usize>(), "world");
-        // Only the first clause, such as "the generated code".
-        let subject = subject.split([',', ';']).next().unwrap_or_default();
+        let subject = subject.short_words();
         self.line(2, sentence);
         self.line(2, &format!("{} · {worlds} · engine {engine}, on {subject}", plural(rule_count, "rule")));
     }
@@ -196,7 +195,7 @@ impl Page {
     fn head_of_bounds(&mut self, reports: &[Report]) {
         let together = joint_checklist(reports);
         let name = self.inked(Ink::Strong, &reports[0].system);
-        let bounds: Vec<&str> = reports.iter().map(|report| report.bound.as_str()).collect();
+        let bounds: Vec<&str> = reports.iter().map(|report| report.bound.word()).collect();
         let verdict = self.inked(Ink::Good, together.verdict().word());
         let gaps = together.gaps().unwrap_or_else(|| "none left out".to_owned());
         self.line(0, &format!("{name}, bounds {}: {verdict} ({gaps})", bounds.join(", ")));

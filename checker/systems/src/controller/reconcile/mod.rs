@@ -16,25 +16,32 @@ mod trace;
 
 pub use agent::{Agent, Ids, Planner};
 pub use bounds::{BOUNDS, reconcile_alone, reconcile_loop};
-pub use trace::{AgentTrace, trace};
 
 use super::{Loop, Permits};
-use crate::check::CheckOptions;
+use crate::example::{ControllerChecks, PolicyCheck};
 use crate::replay::{Replayed, SavedPath};
-use clap::ValueEnum;
 use selvedge_engine::__private::rules::Kind;
+use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_reconcile as reconcile;
-use selvedge_report::report::Report;
+use selvedge_report::report::{PolicyName, Report, SubjectKind};
 use selvedge_spec::spelling::nearest;
 
+/// The name of the loop on the command line.
+pub(crate) const NAME: &str = "reconcile";
+
+pub(crate) const CHECKS: ControllerChecks = ControllerChecks {
+    name: "the container agent",
+    policies: &[&Policy::Published, &Policy::Steady],
+    trace: trace::trace,
+};
+
 /// The rules by which the agent decides.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Policy {
-    /// As first published; reports its known defects as hazards
-    #[default]
+    /// As first published, with its known defects.
     Published,
-    /// Keeps workloads available; proves that it has none of those defects
+    /// Keeps workloads available.
     Steady,
 }
 
@@ -78,35 +85,52 @@ impl Policy {
     }
 }
 
-/// Checks the agent under a policy.
-///
-/// # Errors
-/// If the bound is unknown.
-pub fn check(declaration: &Declaration, policy: Policy, options: &CheckOptions) -> Result<Report, CommandError> {
-    let bound = options.bound.as_deref().unwrap_or(BOUNDS[0]);
-    let report = agent_loop(policy, bound)?.check(declaration, options)?;
-    Ok(Report { system: format!("reconcile, policy {}", policy.word()), policy: Some(policy.word()), ..report })
-}
+impl PolicyCheck for Policy {
+    fn name(&self) -> PolicyName {
+        let word = self.word();
+        match self {
+            // Stored reports have this name.
+            Self::Published => PolicyName { word, in_json: "seed" },
+            Self::Steady => PolicyName { word, in_json: word },
+        }
+    }
 
-/// Replays a path of the agent's loop.
-///
-/// # Errors
-/// If the bound is unknown.
-pub fn replay(
-    declaration: &Declaration,
-    policy: Policy,
-    bound: &str,
-    saved: &SavedPath,
-) -> Result<Replayed, CommandError> {
-    Ok(agent_loop(policy, bound)?.replay(declaration, saved))
-}
+    fn help(&self) -> &'static str {
+        match self {
+            Self::Published => "As first published; reports its known defects as hazards",
+            Self::Steady => "Keeps workloads available; proves that it has none of those defects",
+        }
+    }
 
-/// Names the hazards of the default policy within a bound.
-pub(crate) fn hazards_in(bound: &str) -> Vec<String> {
-    let policy = Policy::default();
-    let agent = reconcile_loop(Planner::of(policy.model()), policy, bound);
-    let rules = super::rules::rules(&agent.permits, &agent.claims, agent.rounds);
-    rules.into_iter().filter(|rule| rule.kind == Kind::Hazard).map(|rule| rule.name.into()).collect()
+    fn holds(&self) -> &'static str {
+        match self {
+            Self::Published => {
+                "Once faults stop, our agent converges, also after an interruption, unless a container is paused."
+            }
+            Self::Steady => "Our own policy converges likewise. Its updates take at most one replica down at a time.",
+        }
+    }
+
+    fn hazards_in(&self, bound: &str) -> Vec<String> {
+        let agent = reconcile_loop(Planner::of(self.model()), *self, bound);
+        let rules = super::rules::rules(&agent.permits, &agent.claims, agent.rounds);
+        rules.into_iter().filter(|rule| rule.kind == Kind::Hazard).map(|rule| rule.name.into()).collect()
+    }
+
+    fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
+        if options.unbounded.enabled {
+            return Err(CommandError::usage(format!("the loop of `{NAME}` needs a bound: omit `--unbounded`")));
+        }
+
+        let bound = options.bound.as_deref().unwrap_or(BOUNDS[0]);
+        let report = agent_loop(*self, bound)?.check(declaration, options)?;
+        let system = format!("{NAME}, policy {}", self.word());
+        Ok(Report { system, subject: SubjectKind::Controller(Some(self.name())), ..report })
+    }
+
+    fn replay(&self, declaration: &Declaration, bound: &str, saved: &SavedPath) -> Result<Replayed, CommandError> {
+        Ok(agent_loop(*self, bound)?.replay(declaration, saved))
+    }
 }
 
 fn agent_loop(policy: Policy, bound: &str) -> Result<Loop<Agent>, CommandError> {
@@ -116,5 +140,5 @@ fn agent_loop(policy: Policy, bound: &str) -> Result<Loop<Agent>, CommandError> 
     let near = nearest(bound, BOUNDS.iter().copied());
     let near = near.map_or(String::new(), |near| format!(", did you mean `{near}`?"));
     let known = BOUNDS.join(", ");
-    Err(CommandError::usage(format!("the loop of `reconcile` has no bound `{bound}`{near} (there are: {known})")))
+    Err(CommandError::usage(format!("the loop of `{NAME}` has no bound `{bound}`{near} (there are: {known})")))
 }

@@ -1,7 +1,8 @@
 //! Checks logs of `selvedge-reconcile --trace` against the rules for the agent's plans.
 
+use crate::example::TracedLog;
+use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::declaration::CommandError;
-use selvedge_reconcile::DesiredState;
 use selvedge_reconcile::trace::{Judged, judge};
 use selvedge_report::verdict::Verdict;
 use serde_json::json;
@@ -9,40 +10,23 @@ use std::fmt::Write;
 use std::io::BufRead;
 
 /// The result of checking a log.
-#[derive(Clone, Debug)]
-pub struct AgentTrace {
+struct AgentTrace {
     judged: Judged,
     /// True if a signal came before the end of the log.
     is_interrupted: bool,
 }
 
-/// Checks the log of an agent of any release. Logs of release 0068c49 do not contain the desired states; `desired`
-/// supplies them.
-///
-/// # Errors
-/// If a line does not belong to such a log.
-pub fn trace(mut log: impl BufRead, desired: &[DesiredState]) -> Result<AgentTrace, CommandError> {
-    trace_any(&mut log, desired)
-}
-
-/// Not generic, so that it is compiled in this crate, which is optimised.
-fn trace_any(log: &mut dyn BufRead, desired: &[DesiredState]) -> Result<AgentTrace, CommandError> {
-    let judged = judge(log, desired).map_err(|error| CommandError::usage(error.to_string()))?;
-    Ok(AgentTrace { judged, is_interrupted: false })
+/// Checks the log of an agent. `name` is the name of the log.
+pub(super) fn trace(log: &mut dyn BufRead, name: &str, watch: &Watch) -> Result<TracedLog, CommandError> {
+    let judged = judge(log, &[]).map_err(|error| CommandError::usage(error.to_string()))?;
+    let traced = AgentTrace { judged, is_interrupted: watch.is_interrupted() };
+    Ok(TracedLog { verdict: traced.verdict(), text: traced.text(name), json: traced.json(name) })
 }
 
 impl AgentTrace {
-    /// Records whether a signal came before the end of the log.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn interrupted(self, is_interrupted: bool) -> Self {
-        Self { is_interrupted, ..self }
-    }
-
     /// *Violated* if a rule is broken, *vacuous* if the log has no round, *incomplete* if the desired state of some
     /// round is unknown or the reading was interrupted.
-    #[must_use]
-    pub fn verdict(&self) -> Verdict {
+    fn verdict(&self) -> Verdict {
         match &self.judged {
             judged if !judged.broken.is_empty() => Verdict::Violated,
             _ if self.is_interrupted => Verdict::Incomplete,
@@ -53,8 +37,7 @@ impl AgentTrace {
     }
 
     /// The result as text. `log` is the name of the log.
-    #[must_use]
-    pub fn text(&self, log: &str) -> String {
+    fn text(&self, log: &str) -> String {
         let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
         let mut text = format!(
             "{log}: {}\n  agents started: {agents}, rounds: {rounds}, calls: {calls}, of which failed: {failed}\n",
@@ -76,8 +59,7 @@ impl AgentTrace {
     }
 
     /// The result as JSON. `log` is the name of the log.
-    #[must_use]
-    pub fn json(&self, log: &str) -> String {
+    fn json(&self, log: &str) -> String {
         let Judged { agents, rounds, calls, failed, undecided, broken, .. } = &self.judged;
         let broken: Vec<_> = broken
             .iter()

@@ -3,12 +3,12 @@
 use super::rules::is_broken_by;
 use super::run::Run;
 use super::{Counts, holds};
-use selvedge_checker::logs::{self, TraceOptions, Traced};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret;
 use selvedge_spec::interpret::wire::{Reply, decode_reply, encode_reply};
 use selvedge_spec::ir::{EntityId, EventId, OutcomeId, Rule, RuleBody, System};
+use selvedge_trace::logs::{self, TraceOptions, Traced};
 use serde_json::Value;
 use std::collections::BTreeSet;
 

@@ -6,11 +6,11 @@
 use super::Counts;
 use super::store::Interpreted;
 use crate::premises::options;
+use crate::support::check_narrowly;
 use crate::support::{declare, dialect, in_memory, sql};
 use fastrand::Rng;
 use selvedge::{Json, Store, Timestamp};
-use selvedge_checker::migrate::{JudgedMigration, judge_migration};
-use selvedge_engine::__private::check::check_interpreted;
+use selvedge_checker::__private::migrate::{JudgedMigration, judge_migration};
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
@@ -109,7 +109,7 @@ impl Release {
 
         let limits = Limits { worlds: Some(300), ..Limits::default() };
         let endless = declared(&super::without_end(&drawn));
-        let report = check_interpreted(&endless, &Options { limits, threads: Some(1), ..Options::default() });
+        let report = check_narrowly(&endless, &Options { limits, threads: Some(1), ..Options::default() });
         let rules = report.unwrap().rules;
         let named = |verdict| rules.iter().filter(move |it| it.verdict == verdict).map(|it| it.name.clone());
 

@@ -27,11 +27,11 @@ mod steps;
 mod store;
 mod totals;
 
+use crate::support::check_narrowly;
 use crate::support::{declare, in_memory, sql};
 use driver::Driver;
 use fastrand::Rng;
 use run::Run;
-use selvedge_engine::__private::check::check_interpreted;
 use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
@@ -221,7 +221,7 @@ fn judge(run: &Run, report: &Report, counts: &mut Counts) -> Result<(), String> 
 fn check(declaration: &Declaration) -> Report {
     let worlds = if declaration.system.uses_time() { 250 } else { 2_000 };
     let limits = Limits { worlds: Some(worlds), ..Limits::default() };
-    let report = check_interpreted(declaration, &Options { limits, threads: Some(1), ..Options::default() });
+    let report = check_narrowly(declaration, &Options { limits, threads: Some(1), ..Options::default() });
     report.unwrap_or_else(|error| panic!("{}\n{}", error.message, declaration.text))
 }
 

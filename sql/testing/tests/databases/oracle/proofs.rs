@@ -3,9 +3,9 @@
 use super::driver::Driver;
 use super::store::Interpreted;
 use super::{ACTIONS, Counts, Disagreement, RUNS, check, draw_start, generators, rules, verdict};
+use crate::support::check_narrowly;
 use crate::support::{declare, in_memory};
 use fastrand::Rng;
-use selvedge_engine::__private::check::check_interpreted;
 use selvedge_engine::Options;
 use selvedge_report::report::Extent;
 use selvedge_report::verdict::Verdict;
@@ -46,7 +46,7 @@ fn prove(drawn: &Drawn) -> (Drawn, Vec<Rule>) {
     let mut options = Options { threads: Some(1), ..Options::default() };
     options.unbounded.enabled = true;
     options.limits.worlds = Some(100);
-    let report = check_interpreted(&declare(&drawn.text), &options).unwrap_or_else(|no| panic!("{}", no.message));
+    let report = check_narrowly(&declare(&drawn.text), &options).unwrap_or_else(|no| panic!("{}", no.message));
 
     let invariants = &report.unbounded.as_ref().unwrap().invariants;
     let extended = drawn.edited(|outline| outline.rules.extend_from_slice(invariants));

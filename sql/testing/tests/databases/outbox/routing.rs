@@ -1,9 +1,9 @@
 //! Messages reach the commands that come from their events, as the checker assumes.
 
 use super::{Answer, Receiver, answer, assert_nothing_is_left, number};
+use crate::support::check_narrowly;
 use crate::support::{declare, fails, on_both, open, schema, sql};
 use relay::{Count, Event, Link, Pass, RelayStore};
-use selvedge_engine::__private::check::check_interpreted;
 use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::{Backend, Database, Message, Outbox, OutboxRound};
@@ -230,7 +230,7 @@ fn the_checker_orders_the_event_of_an_also_under_the_row_of_that_also() {
                 always in_order: all n in Note: n.first == 1;
             }}"
             );
-            let report = check_interpreted(&declare(&text), &Options::default()).unwrap();
+            let report = check_narrowly(&declare(&text), &Options::default()).unwrap();
             assert_eq!(report.rules.iter().find(|rule| rule.name == "in_order").unwrap().verdict, verdict, "{text}");
         }
     }
@@ -238,7 +238,7 @@ fn the_checker_orders_the_event_of_an_also_under_the_row_of_that_also() {
 
 #[test]
 fn the_orders_hold_and_their_schema_has_nothing_of_the_provider() {
-    let report = check_interpreted(&declare(charges::SOURCE), &Options::default()).unwrap();
+    let report = check_narrowly(&declare(charges::SOURCE), &Options::default()).unwrap();
     assert_eq!(report.verdict, Verdict::Holds, "{:?}", report.rules.iter().find(|rule| rule.verdict != Verdict::Holds));
     for dialect in [Dialect::Postgres, Dialect::Sqlite] {
         let schema = schema(charges::SOURCE, dialect).to_lowercase();
