@@ -5,7 +5,7 @@
 
 use crate::limits::Stop;
 use crate::liveness;
-use crate::rules::{Builtin, RuleId, Ruling};
+use crate::rules::{Builtin, RuleId, RuleResult};
 use crate::state_graph::{Cell, StateGraph, Witness};
 use crate::task::Task;
 use selvedge_spec::ir::{EntityId, MoveId, StateId};
@@ -29,7 +29,7 @@ pub(crate) struct Explored {
     /// Everything that violates the rule `events_rebuild_rows`, in words.
     pub event_faults: BTreeSet<String>,
     /// The result for each rule, by [`RuleId`].
-    pub rulings: Vec<Ruling>,
+    pub rule_results: Vec<RuleResult>,
     /// The reason why the search is incomplete, if it is.
     pub stop: Option<Stop>,
     /// The method of the search.
@@ -45,7 +45,7 @@ pub(crate) struct Explored {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Method {
     /// Built each world and executed each command in it. Assumes nothing.
-    OneByOne,
+    WorldByWorld,
     /// Explored each row alone and enumerated the product of these state spaces, whose sizes are given. Assumes that
     /// rows are independent.
     Exhaustion(Vec<usize>),
@@ -136,28 +136,28 @@ impl Explored {
         method: Method,
     ) -> Result<Self, String> {
         let mut liveness_result = liveness::check(task, &[graph])?;
-        let mut ruling = |rule| {
+        let mut rule_result = |rule| {
             if rule == Builtin::RowsComeBack.into() {
                 return liveness::check_resettable(task, graph);
             }
-            if let Some(ruling) = liveness_result.rulings.remove(&rule) {
-                return ruling;
+            if let Some(rule_result) = liveness_result.rule_results.remove(&rule) {
+                return rule_result;
             }
 
             let record = graph.record(rule);
             let path = |witness: Option<Witness>| witness.map(|witness| graph.path_steps(witness));
-            // `meaningless` is a place at which the rule cannot be evaluated. A report prefers the path to it.
-            let shown = record.meaningless.or(record.decided);
-            Ruling {
+            // `unevaluable` is a place at which the rule cannot be evaluated. A report prefers the path to it.
+            let shown = record.unevaluable.or(record.decided);
+            RuleResult {
                 exercised: record.exercised,
                 first: shown.and_then(|witness| graph.rows(graph.first_of(witness.world))),
                 decided: path(record.decided),
-                meaningless: path(record.meaningless),
+                unevaluable: path(record.unevaluable),
                 detail: record.detail.clone(),
                 again: None,
             }
         };
-        let rulings = (0..graph.rules()).map(RuleId).map(&mut ruling).collect();
+        let rule_results = (0..graph.rules()).map(RuleId).map(&mut rule_result).collect();
 
         Ok(Self {
             worlds: graph.worlds() as u64,
@@ -167,7 +167,7 @@ impl Explored {
             moves: graph.moves.clone(),
             states: graph.states.clone(),
             event_faults: graph.event_faults.clone(),
-            rulings,
+            rule_results,
             stop: stop.or(liveness_result.stop),
             method,
             contents: if matches!(stop, Some(Stop::Memory | Stop::Time)) { graph.contents() } else { Vec::new() },

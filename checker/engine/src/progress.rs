@@ -27,7 +27,7 @@ pub enum Stage {
     /// Explores the state space of each row alone.
     Identities,
     /// Checks that rows are independent: repeats each row's steps while another row exists.
-    Beside,
+    Independence,
     /// Enumerates the product of the rows' state spaces.
     Combinations,
     /// Enumerates one representative of each symmetry class of that product.
@@ -44,7 +44,7 @@ pub enum Stage {
 const STAGES: [Stage; 8] = [
     Stage::Worlds,
     Stage::Identities,
-    Stage::Beside,
+    Stage::Independence,
     Stage::Combinations,
     Stage::Orbits,
     Stage::Levels,

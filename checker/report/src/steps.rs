@@ -78,7 +78,7 @@ pub struct PathStep {
     /// The rows before the step.
     pub before: Arc<World>,
     /// The step.
-    pub act: Action,
+    pub action: Action,
     /// The rows after the step; `None` if the path ends with the step itself as the witness.
     pub after: Option<Arc<World>>,
 }

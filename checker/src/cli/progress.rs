@@ -195,7 +195,7 @@ fn describe(progress: Progress, took: Duration, bytes: u64) -> String {
     let stage = match progress.stage {
         Stage::Worlds => "world by world",
         Stage::Identities => "each identity",
-        Stage::Beside => "each identity with another",
+        Stage::Independence => "each identity with another",
         Stage::Combinations => "combinations",
         Stage::Orbits => "combinations up to names",
         Stage::Levels => "level by level",

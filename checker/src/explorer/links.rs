@@ -32,7 +32,7 @@ impl WebSession {
     }
 
     fn path_name(&self, path: &[Action]) -> String {
-        let steps: Vec<String> = path.iter().map(|act| step_name(*act)).collect();
+        let steps: Vec<String> = path.iter().map(|action| step_name(*action)).collect();
         format!("{}/{}", self.fingerprint, steps.join("."))
     }
 
@@ -62,19 +62,19 @@ impl WebSession {
     /// Parses the step at this index of a path, and checks that the bound has its command or first world.
     fn parse_step(&self, index: usize, step: &str) -> Result<Action, LinkError> {
         let invalid = |why: String| Err(LinkError::NoPath(format!("Its step {} is {why}.", index + 1)));
-        let Some(act) = step_named(step) else {
+        let Some(action) = step_named(step) else {
             return invalid(format!("`{step}`, which is not the number of a command"));
         };
 
-        let (what, count) = match act.way {
+        let (what, count) = match action.way {
             Delivery::Start => ("first world", self.input.first.len()),
             _ => ("command", self.input.commands.len()),
         };
-        if act.command as usize >= count {
+        if action.command as usize >= count {
             let last = count.saturating_sub(1);
-            return invalid(format!("{what} {}, and this bound has {count} {what}s, from 0 to {last}", act.command));
+            return invalid(format!("{what} {}, and this bound has {count} {what}s, from 0 to {last}", action.command));
         }
-        Ok(act)
+        Ok(action)
     }
 }
 
@@ -100,15 +100,15 @@ pub(super) fn fingerprint(declaration: &Declaration, bound: &str) -> String {
 /// | `7k-3` | executes it with a clock that is 3 ms behind |
 /// | `7s` | starts in first world 7 |
 /// | `0w60000` | waits a minute |
-fn step_name(act: Action) -> String {
-    match act.way {
-        Delivery::AtOnce => act.command.to_string(),
-        Delivery::Issued => format!("{}i", act.command),
-        Delivery::Projected => format!("{}p", act.command),
-        Delivery::Start => format!("{}s", act.command),
+fn step_name(action: Action) -> String {
+    match action.way {
+        Delivery::AtOnce => action.command.to_string(),
+        Delivery::Issued => format!("{}i", action.command),
+        Delivery::Projected => format!("{}p", action.command),
+        Delivery::Start => format!("{}s", action.command),
         Delivery::Wait(time) => format!("0w{time}"),
-        Delivery::Skewed(ahead) => format!("{}k{ahead}", act.command),
-        Delivery::Late(position) => format!("{}l{position}", act.command),
+        Delivery::Skewed(ahead) => format!("{}k{ahead}", action.command),
+        Delivery::Late(position) => format!("{}l{position}", action.command),
     }
 }
 
@@ -124,8 +124,8 @@ fn step_named(name: &str) -> Option<Action> {
         Some(("k", ahead)) => Delivery::Skewed(ahead.parse().ok()?),
         Some(_) => return None,
     };
-    let act = Action { command: number.parse().ok()?, way };
+    let action = Action { command: number.parse().ok()?, way };
 
     // This refuses other spellings of a step, such as `+7`, `07` and `7w5`.
-    if step_name(act) == name { Some(act) } else { None }
+    if step_name(action) == name { Some(action) } else { None }
 }

@@ -47,7 +47,7 @@ impl PathPosition {
     /// If a bound has several first worlds, a path begins with a step that chooses one. The file has the chosen rows
     /// instead of that step.
     pub(super) fn start_and_steps(&self, system: &System) -> (Vec<FirstRowReport>, &[StepReport]) {
-        let begins_with_choice = self.path.first().is_some_and(|act| act.way == Delivery::Start);
+        let begins_with_choice = self.path.first().is_some_and(|action| action.way == Delivery::Start);
         let (first_rows, steps) = if begins_with_choice {
             (self.previews[0].rows_after(), self.steps.get(1..).unwrap_or_default())
         } else {
@@ -78,7 +78,7 @@ impl WebSession {
         for preview in &previews {
             let Some(rows) = before else { break };
             steps.extend(self.describe_step(rows, preview, now));
-            now = preview.act.time_after(now);
+            now = preview.action.time_after(now);
             before = preview.rows_after();
         }
 
@@ -97,7 +97,8 @@ impl WebSession {
     }
 
     fn describe_step(&self, before: &Arc<World>, preview: &StepPreview, now: i64) -> Option<StepReport> {
-        let path_step = PathStep { before: Arc::clone(before), act: preview.act, after: preview.rows_after().cloned() };
+        let path_step =
+            PathStep { before: Arc::clone(before), action: preview.action, after: preview.rows_after().cloned() };
         describe_path_from(&self.declaration, &self.input.commands, &[path_step], now).pop()
     }
 }

@@ -48,9 +48,9 @@ impl WebSession {
         match step.skew_ms {
             // The sender's clock is off. The offers have only some such skews, so one supplies just the command.
             Some(ahead) => {
-                same_command.next().map(|offer| Action { way: Delivery::Skewed(ahead), ..offer.preview.act })
+                same_command.next().map(|offer| Action { way: Delivery::Skewed(ahead), ..offer.preview.action })
             }
-            None => same_command.find(|offer| offer.report.outcome == step.outcome).map(|offer| offer.preview.act),
+            None => same_command.find(|offer| offer.report.outcome == step.outcome).map(|offer| offer.preview.action),
         }
     }
 }

@@ -90,7 +90,7 @@ fn a_session_begins_with_the_choice_of_a_first_world() {
     let session = LAMPS.start_session(&input).expect("a session");
     let start = |command| Action { command, way: Delivery::Start };
     let push = |command| Action { command, way: Delivery::AtOnce };
-    let offered: Vec<Action> = session.offered(&[]).iter().map(|preview| preview.act).collect();
+    let offered: Vec<Action> = session.offered(&[]).iter().map(|preview| preview.action).collect();
     assert_eq!(offered, [0, 1, 2, 3].map(start));
     assert_eq!(session.offered(&[start(3)]).len(), 2, "each lamp can be pushed");
     let (_, steps) = session.along(&[start(3), push(0), push(1)]);

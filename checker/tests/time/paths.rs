@@ -54,7 +54,7 @@ fn a_session_waits_until_something_changes_and_no_longer_than_assumed() {
         SessionInput { system: Arc::clone(&system), commands, late: [0].into(), first: [].into(), bound: Some(0) };
     let session = start_interpreted_session(&input);
     let [validate, lapse] = [0, 1].map(|command| Action { command, way: Delivery::AtOnce });
-    let waits = session.offered(&[validate]).into_iter().map(|it| it.act).filter(|it| it.way != Delivery::AtOnce);
+    let waits = session.offered(&[validate]).into_iter().map(|it| it.action).filter(|it| it.way != Delivery::AtOnce);
     assert_eq!(waits.collect::<Vec<_>>(), [1_000, 14 * DAY, 14 * DAY + 3_600_000].map(Action::wait));
     assert_eq!(session.along(&[validate, Action::wait(15 * DAY)]).1.len(), 1);
     let tokens = selvedge_spec::source::tokens(&example("grace")).expect("tokens");

@@ -76,7 +76,7 @@ impl<'s> ArrangementSearch<'s, '_> {
     fn exercises_new_rule(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
         rules.iter().any(|rule| {
             let is_exercised = graph.record(rule.in_search).exercised > 0;
-            let was_exercised = self.evidence.found.rulings[rule.in_check.0].exercised > 0;
+            let was_exercised = self.evidence.found.rule_results[rule.in_check.0].exercised > 0;
             is_exercised && !was_exercised
         })
     }
@@ -90,10 +90,10 @@ impl<'s> ArrangementSearch<'s, '_> {
         rule: PlannedRule,
     ) -> Result<(), SearchBreak> {
         let record = graph.record(rule.in_search);
-        self.evidence.found.rulings[rule.in_check.0].exercised += record.exercised.min(1);
+        self.evidence.found.rule_results[rule.in_check.0].exercised += record.exercised.min(1);
 
         // A world or a step in which the rule cannot be evaluated counts as a violation, and goes first.
-        let Some(witness) = record.meaningless.or(record.decided) else { return Ok(()) };
+        let Some(witness) = record.unevaluable.or(record.decided) else { return Ok(()) };
         let depth = self.reached[index].depth as usize;
         // The graph starts at the arrangement, so the path to the witness is empty or has a single step.
         let (decider, length) = match graph.path(witness).pop() {

@@ -321,8 +321,8 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             if let Some(basis) = basis
                 && basis.is_addressed_by(self.system.command(*id), input)
             {
-                let flights = vec![basis.in_flight(command)];
-                let waiting = SystemState { store: before.store.clone(), flights, clock: None };
+                let in_flight = vec![basis.in_flight(command)];
+                let waiting = SystemState { store: before.store.clone(), in_flight, clock: None };
                 let deliver_only_flight = Action::send(command, Delivery::Late(0));
                 if lockstep.step_from(START, &waiting, deliver_only_flight).is_none() {
                     results.push(StepResult::Failed);

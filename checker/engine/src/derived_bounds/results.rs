@@ -40,7 +40,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
             evidence.rules[id.0].path_origin = Some(FOUND_IN_BOUND);
         } else if rule.verdict == Verdict::Holds && evidence.rules[id.0].is_inductive {
             // Induction has proved the rule, which is vacuous unless its premise occurs. One such world is enough.
-            evidence.found.rulings[id.0].exercised += rule.worlds_exercised.min(1);
+            evidence.found.rule_results[id.0].exercised += rule.worlds_exercised.min(1);
         }
     }
 }
@@ -71,7 +71,7 @@ pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, r
             // The proof replaces the obstacles that earlier methods have met.
             evidence.rules[id.0] = RuleEvidence { grounds, is_exhausted: true, ..RuleEvidence::default() };
             // The verdict was `Holds` and not `Vacuous`, so the premise occurs.
-            evidence.found.rulings[id.0].exercised += 1;
+            evidence.found.rule_results[id.0].exercised += 1;
         } else {
             evidence.rules[id.0].in_derived_bound = derived.entries_to_declare(report).map(DerivedResult::Holds);
         }

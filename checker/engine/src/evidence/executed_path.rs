@@ -94,10 +94,10 @@ impl ExecutedPath {
         settled.values().any(|world| world.value_of(system, &premise) == Some(true))
     }
 
-    /// Returns true if a rule has a witness that counts. A rule that cannot be evaluated (`meaningless`) has one too.
+    /// Returns true if a rule has a witness that counts. A rule that cannot be evaluated (`unevaluable`) has one too.
     pub(super) fn decides(&self, system: &System, rule: RuleId) -> bool {
         let record = self.graph.record(rule);
-        let mut witnesses = record.decided.into_iter().chain(record.meaningless);
+        let mut witnesses = record.decided.into_iter().chain(record.unevaluable);
         witnesses.any(|witness| self.length_to(system, rule, witness).is_some())
     }
 
@@ -106,7 +106,7 @@ impl ExecutedPath {
         let length = self.length_to(system, rule, witness)?;
         // A step that changes no row can still send or accept a message.
         let has_messages = system.commands.iter().any(|command| command.from.is_some());
-        let is_deciding_step = |index: usize| witness.act.is_some() && index + 1 == length;
+        let is_deciding_step = |index: usize| witness.action.is_some() && index + 1 == length;
         let is_idle = |index: usize| self.worlds.get(index + 1) == Some(&self.worlds[index]);
 
         let indices = (0..length).filter(|index| has_messages || is_deciding_step(*index) || !is_idle(*index));
@@ -114,7 +114,7 @@ impl ExecutedPath {
             let before = self.graph.rows(self.worlds[index])?;
             // A path whose witness is a step ends with that step, and has no world after it.
             let after = if is_deciding_step(index) { None } else { self.graph.rows(self.worlds[index + 1]) };
-            Some(PathStep { before, act: self.path.actions[index], after })
+            Some(PathStep { before, action: self.path.actions[index], after })
         });
         Some(steps.collect())
     }
@@ -122,15 +122,15 @@ impl ExecutedPath {
     /// Returns all steps; `None` if one has failed.
     pub(super) fn all_steps(&self) -> Option<Vec<PathStep>> {
         let rows = |index: usize| self.graph.rows(*self.worlds.get(index)?);
-        let step = |(index, act): (usize, &Action)| {
-            Some(PathStep { before: rows(index)?, act: *act, after: Some(rows(index + 1)?) })
+        let step = |(index, action): (usize, &Action)| {
+            Some(PathStep { before: rows(index)?, action: *action, after: Some(rows(index + 1)?) })
         };
         self.path.actions.iter().enumerate().map(step).collect()
     }
 
     /// Returns the number of actions after which a witness shows; `None` if it never does.
     fn length_to(&self, system: &System, rule: RuleId, witness: Witness) -> Option<usize> {
-        match witness.act {
+        match witness.action {
             Some(action) => self.length_to_step(witness.world, action),
             None => self.length_to_world(system, rule, witness.world),
         }

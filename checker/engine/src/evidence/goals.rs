@@ -205,7 +205,7 @@ impl<'a> Evidence<'a> {
 
     /// Returns true if induction has proved a rule, but no path has reached its premise, so that it may be vacuous.
     fn is_proved_without_premise(&self, rule: RuleId) -> bool {
-        self.rules[rule.0].is_inductive && self.found.rulings[rule.0].exercised == 0
+        self.rules[rule.0].is_inductive && self.found.rule_results[rule.0].exercised == 0
     }
 
     pub(crate) fn is_reached(&self, step: (CommandId, OutcomeId)) -> bool {
@@ -218,7 +218,8 @@ impl<'a> Evidence<'a> {
         let id = RuleId::declared(index);
         // A proof counts only once a path has reached the premise.
         let evidence = &self.rules[id.0];
-        let is_proved = (evidence.rank.is_some() || evidence.is_exhausted) && self.found.rulings[id.0].exercised > 0;
+        let is_proved =
+            (evidence.rank.is_some() || evidence.is_exhausted) && self.found.rule_results[id.0].exercised > 0;
         rule.kind == RuleKind::Eventually && rule.within.is_empty() && self.accepts_path(id) && !is_proved
     }
 

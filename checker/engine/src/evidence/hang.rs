@@ -2,7 +2,7 @@
 
 use super::Evidence;
 use crate::rules::row_liveness::RowLiveness;
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::simulation::Run;
 use crate::support::numbers::plural;
 use selvedge_spec::ir::{FieldId, StateId};
@@ -43,7 +43,7 @@ impl<'a> Evidence<'a> {
     pub(super) fn keep_runs_to_premises(&mut self, run: &Run) {
         for rule in self.liveness_without_premise() {
             if let Some(beginning) = self.setting.up_to(run, &[rule.premise_of_some_row()]) {
-                self.found.rulings[RuleId::declared(rule.index).0].exercised += 1;
+                self.found.rule_results[RuleId::declared(rule.index).0].exercised += 1;
                 self.runs_to_premises.insert(rule.index, beginning);
             }
         }
@@ -61,15 +61,15 @@ impl<'a> Evidence<'a> {
         let Some(rule) = self.setting.row_liveness(id) else { return };
 
         let start_of_exact_cycle = if matches!(hang.end, HangEnd::Cycle) { Some(hang.stem) } else { None };
-        let ruling = Ruling {
+        let rule_result = RuleResult {
             exercised: 1,
             decided: Some(steps),
             first: executed.graph.rows(0),
             again: start_of_exact_cycle,
-            meaningless: None,
+            unevaluable: None,
             detail: describe(rule, hang),
         };
-        self.set_ruling(id, ruling, &executed.path.commands);
+        self.set_result(id, rule_result, &executed.path.commands);
         self.rules[id.0].path_origin = Some(FOUND_BY_SEARCH);
     }
 }

@@ -5,7 +5,7 @@
 
 use super::Evidence;
 use crate::limits::Limits;
-use crate::rules::{Builtin, Ruling};
+use crate::rules::{Builtin, RuleResult};
 use crate::state_graph::SystemState;
 use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
@@ -63,8 +63,8 @@ impl Evidence<'_> {
     /// `wire_as_declared`, with an empty path.
     fn system_under_check(&mut self, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
         (self.setting.make)(&self.setting.declaration.system, commands).inspect_err(|fault| {
-            self.found.rulings[Builtin::WireAsDeclared.index()] =
-                Ruling { exercised: 1, decided: Some(Vec::new()), detail: fault.clone(), ..Ruling::default() };
+            self.found.rule_results[Builtin::WireAsDeclared.index()] =
+                RuleResult { exercised: 1, decided: Some(Vec::new()), detail: fault.clone(), ..RuleResult::default() };
         })
     }
 }

@@ -66,7 +66,7 @@ use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::options::Options;
 use crate::report::UnboundedReport;
-use crate::rules::{Kind, RuleId, Ruling, rules_of};
+use crate::rules::{Kind, RuleId, RuleResult, rules_of};
 use crate::simulation::Run;
 use goals::EarlierBounds;
 use kept::KeptProofs;
@@ -210,9 +210,9 @@ fn nothing_explored(rules: usize) -> Explored {
         moves: BTreeSet::new(),
         states: BTreeSet::new(),
         event_faults: BTreeSet::new(),
-        rulings: vec![Ruling::default(); rules],
+        rule_results: vec![RuleResult::default(); rules],
         stop: None,
-        method: Method::OneByOne,
+        method: Method::WorldByWorld,
         contents: Vec::new(),
         symmetry_obstacles: Vec::new(),
     }

@@ -1,15 +1,15 @@
 //! Records what an executed path shows: the rule that it decides, its coverage, and some of its worlds.
 //!
-//! The [`Ruling`] of a rule can hold two paths, and each of them *decides* the rule:
+//! The [`RuleResult`] of a rule can hold two paths, and each of them *decides* the rule:
 //!
 //! - `decided` is a counterexample, or the example that a `reach` asks for.
-//! - `meaningless` leads to a world or a step in which the rule cannot be evaluated, as when a sum overflows. The rule
+//! - `unevaluable` leads to a world or a step in which the rule cannot be evaluated, as when a sum overflows. The rule
 //!   then counts as violated whatever else was found, so the report shows this path in preference to the other.
 
 use super::Evidence;
 use super::executed_path::{ExecutedPath, SettledWorld};
 use crate::report::RuleReport;
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::state_graph::{Action, ActionExt, CommandIndex};
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CLOCK_END, CommandId};
@@ -24,40 +24,40 @@ impl Evidence<'_> {
         let witnesses = executed.graph.record(rule);
         let steps_to = |witness| executed.steps_to(self.setting.declared_system, rule, witness);
         let path_to_decision = witnesses.decided.and_then(steps_to);
-        let path_to_error = witnesses.meaningless.and_then(steps_to);
+        let path_to_error = witnesses.unevaluable.and_then(steps_to);
         if path_to_decision.is_none() && path_to_error.is_none() {
             return false;
         }
 
         let first_world = executed.graph.rows(0);
-        let ruling = Ruling {
+        let rule_result = RuleResult {
             // A rule that a path decides counts as exercised.
-            exercised: self.found.rulings[rule.0].exercised.max(1),
+            exercised: self.found.rule_results[rule.0].exercised.max(1),
             decided: path_to_decision,
-            meaningless: path_to_error,
+            unevaluable: path_to_error,
             first: first_world,
             // The path is finite, so it has no step at which a cycle starts.
             again: None,
             detail: witnesses.detail.clone(),
         };
-        self.set_ruling(rule, ruling, &executed.path.commands);
+        self.set_result(rule, rule_result, &executed.path.commands);
         true
     }
 
-    /// Stores a ruling whose steps refer to `commands` by index.
+    /// Stores a result whose steps refer to `commands` by index.
     ///
-    /// All stored rulings share the list `self.commands`, so the steps are renumbered. If that list has 10 commands,
-    /// the command 0 of the ruling becomes 10.
-    pub(super) fn set_ruling(&mut self, rule: RuleId, mut ruling: Ruling, commands: &[(CommandId, Input)]) {
+    /// All stored results share the list `self.commands`, so the steps are renumbered. If that list has 10 commands,
+    /// the command 0 of the result becomes 10.
+    pub(super) fn set_result(&mut self, rule: RuleId, mut rule_result: RuleResult, commands: &[(CommandId, Input)]) {
         let offset = self.commands.len();
         self.commands.extend_from_slice(commands);
 
-        for step in ruling.decided.iter_mut().chain(&mut ruling.meaningless).flatten() {
-            let command = CommandIndex::new(offset + step.act.command_index().get());
+        for step in rule_result.decided.iter_mut().chain(&mut rule_result.unevaluable).flatten() {
+            let command = CommandIndex::new(offset + step.action.command_index().get());
             // `way` is the kind of the step, so a wait stays a wait. Its index is shifted too, but means nothing.
-            step.act = Action::send(command, step.act.way);
+            step.action = Action::send(command, step.action.way);
         }
-        self.found.rulings[rule.0] = ruling;
+        self.found.rule_results[rule.0] = rule_result;
     }
 
     pub(crate) fn has_path(&self, rule: RuleId) -> bool {
@@ -75,7 +75,7 @@ impl Evidence<'_> {
             return Some(path.len());
         }
 
-        self.found.rulings[rule.0].path().map(<[_]>::len)
+        self.found.rule_results[rule.0].path().map(<[_]>::len)
     }
 
     /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.
@@ -98,7 +98,8 @@ impl Evidence<'_> {
         self.found.states.extend(&graph.states);
         self.found.event_faults.extend(graph.event_faults.iter().cloned());
         for rule in self.rules_of_runs() {
-            self.found.rulings[rule.0].exercised += u64::from(executed.exercises(self.setting.declared_system, rule));
+            self.found.rule_results[rule.0].exercised +=
+                u64::from(executed.exercises(self.setting.declared_system, rule));
         }
         self.keep_worlds(executed);
     }

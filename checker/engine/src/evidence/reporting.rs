@@ -90,9 +90,9 @@ impl Evidence<'_> {
         }
 
         // A built-in rule that nothing has exercised is listed as not applicable. These two apply whatever was reached.
-        self.found.rulings[Builtin::RowsComeBack.index()].exercised = system.is_resettable_without_bound().into();
+        self.found.rule_results[Builtin::RowsComeBack.index()].exercised = system.is_resettable_without_bound().into();
         if let Some(index) = self.timer_rule() {
-            let exercised = &mut self.found.rulings[RuleId::declared(index).0].exercised;
+            let exercised = &mut self.found.rule_results[RuleId::declared(index).0].exercised;
             *exercised = (*exercised).max(1);
         }
 

@@ -56,22 +56,22 @@ pub struct StateView {
     /// Its rows, or the reason why they cannot be read.
     pub rows: Result<Arc<World>, String>,
     /// The commands in flight.
-    pub flights: Vec<InFlightCommand>,
+    pub in_flight: Vec<InFlightCommand>,
     /// The true time, in milliseconds since 1970.
     pub now: i64,
     /// The status of each rule in this world, in the order of [`rules_of`](crate::rules::rules_of).
-    pub lights: Vec<RuleStatus>,
+    pub statuses: Vec<RuleStatus>,
 }
 
 /// The result of a step, which a session computes without committing to it.
 #[derive(Clone, Debug)]
 pub struct StepPreview {
     /// The step.
-    pub act: Action,
+    pub action: Action,
     /// The reply, unless the command is only issued, and the world after the step; or the reason why there is none.
     pub answered: Result<(Option<Reply>, StateView), String>,
     /// The status of each rule on this step, in the order of [`rules_of`](crate::rules::rules_of).
-    pub lights: Vec<RuleStatus>,
+    pub statuses: Vec<RuleStatus>,
 }
 
 impl StepPreview {
@@ -197,7 +197,7 @@ impl Session {
         if !self.must_choose_first_world(0) {
             return view;
         }
-        StateView { lights: self.unevaluated_statuses(RuleScope::World), ..view }
+        StateView { statuses: self.unevaluated_statuses(RuleScope::World), ..view }
     }
 
     /// The status of each rule where nothing is evaluated: [`RuleStatus::NotExercised`] for the rules of this scope,
@@ -213,14 +213,14 @@ impl Session {
     }
 
     /// Executes the step that chooses a first world. No rule applies to that step.
-    fn choose_first_world(&self, act: Action) -> ExecutedStep {
-        let lights = self.unevaluated_statuses(RuleScope::Step);
-        let first = self.task.first_states().nth(act.command as usize);
+    fn choose_first_world(&self, action: Action) -> ExecutedStep {
+        let statuses = self.unevaluated_statuses(RuleScope::Step);
+        let first = self.task.first_states().nth(action.command as usize);
         let answered = match &first {
             Some(world) => Ok((None, self.view_state(world))),
             None => Err("there is no such first world".to_owned()),
         };
-        ExecutedStep { after: first, preview: StepPreview { act, answered, lights } }
+        ExecutedStep { after: first, preview: StepPreview { action, answered, statuses } }
     }
 
     fn view_state(&self, world: &SystemState) -> StateView {
@@ -228,27 +228,27 @@ impl Session {
         lockstep.start_at(world);
         let rows = self.task.subject.observe_at(&world.store, world.now());
         let rows = rows.map(|observed| Arc::new(observed.rows)).map_err(fault_text);
-        let lights = self.statuses_from(&lockstep, RuleScope::World);
-        StateView { rows, flights: world.flights.clone(), now: world.now(), lights }
+        let statuses = self.statuses_from(&lockstep, RuleScope::World);
+        StateView { rows, in_flight: world.in_flight.clone(), now: world.now(), statuses }
     }
 
-    fn execute(&self, world: &SystemState, act: Action) -> ExecutedStep {
-        if act.way == Delivery::Start {
-            return self.choose_first_world(act);
+    fn execute(&self, world: &SystemState, action: Action) -> ExecutedStep {
+        if action.way == Delivery::Start {
+            return self.choose_first_world(action);
         }
 
         let lockstep = Lockstep::new(&self.task);
         lockstep.start_at(world);
-        let after = lockstep.step(world, act);
-        let lights = self.statuses_from(&lockstep, RuleScope::Step);
+        let after = lockstep.step(world, action);
+        let statuses = self.statuses_from(&lockstep, RuleScope::Step);
 
         // `Lockstep` does not return the reply, so the subject executes the command once more.
-        let reply = match act.way {
+        let reply = match action.way {
             Delivery::Issued | Delivery::Projected | Delivery::Start | Delivery::Wait(_) => Ok(None),
             Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_) => self
                 .task
                 .subject
-                .step_at(&world.store, act.command as usize, act.reading(world.now()))
+                .step_at(&world.store, action.command as usize, action.reading(world.now()))
                 .map(|(_, reply)| Some(reply))
                 .map_err(fault_text),
         };
@@ -258,7 +258,7 @@ impl Session {
             (Ok(_), None) => Err("the rows before the step cannot be read".to_owned()),
             (Err(fault), _) => Err(fault),
         };
-        ExecutedStep { after, preview: StepPreview { act, answered, lights } }
+        ExecutedStep { after, preview: StepPreview { action, answered, statuses } }
     }
 
     /// The steps that are possible in the world after `steps_taken` steps, except the *timed* ones: waits, and commands
@@ -274,14 +274,14 @@ impl Session {
     fn follow(&self, path: &[Action]) -> FollowedPath {
         let mut world = self.initial();
         let mut previews = Vec::new();
-        for (steps_taken, act) in path.iter().enumerate() {
-            let is_possible =
-                self.possible_steps(&world, steps_taken).contains(act) || self.is_timed_step(&world, steps_taken, *act);
+        for (steps_taken, action) in path.iter().enumerate() {
+            let is_possible = self.possible_steps(&world, steps_taken).contains(action)
+                || self.is_timed_step(&world, steps_taken, *action);
             if !is_possible {
                 return FollowedPath { end: None, previews };
             }
 
-            let ExecutedStep { after, preview } = self.execute(&world, *act);
+            let ExecutedStep { after, preview } = self.execute(&world, *action);
             previews.push(preview);
             let Some(after) = after else { return FollowedPath { end: None, previews } };
             world = after;
@@ -298,14 +298,14 @@ impl DynSession for Session {
     fn offered(&self, path: &[Action]) -> Vec<StepPreview> {
         let Some(world) = self.follow(path).end else { return Vec::new() };
         let steps = self.possible_steps(&world, path.len()).into_iter().chain(self.timed_steps(&world, path.len()));
-        steps.map(|act| self.execute(&world, act).preview).collect()
+        steps.map(|action| self.execute(&world, action).preview).collect()
     }
 
     fn landing(&self, path: &[Action], command: u32) -> Option<Action> {
         let world = self.follow(path).end?;
         self.possible_steps(&world, path.len())
             .into_iter()
-            .find(|act| act.command == command && matches!(act.way, Delivery::Late(_)))
+            .find(|action| action.command == command && matches!(action.way, Delivery::Late(_)))
     }
 
     fn nearest(&self, condition: &Expr) -> SearchResult {

@@ -64,14 +64,14 @@ pub(super) fn rule_statuses(system: &System, graph: &StateGraph, scope: RuleScop
     rules.iter().enumerate().map(|(index, rule)| rule_status(system, graph, scope, index, rule.kind)).collect()
 }
 
-/// The status of one rule. Its record has at most two witnesses: `meaningless`, where the rule cannot be evaluated, and
+/// The status of one rule. Its record has at most two witnesses: `unevaluable`, where the rule cannot be evaluated, and
 /// `decided`, which is an example for a `reach` or a `hazard` (`is_search`) and a violation for any other rule.
 fn rule_status(system: &System, graph: &StateGraph, scope: RuleScope, index: usize, kind: Kind) -> RuleStatus {
     let record = graph.record(index);
     // The graph of a step also has the worlds before and after it, whose findings do not belong to the step.
-    let is_here = |witness: &Witness| witness.act.is_some() == (scope == RuleScope::Step);
+    let is_here = |witness: &Witness| witness.action.is_some() == (scope == RuleScope::Step);
     let decided = record.decided.as_ref().is_some_and(is_here);
-    if record.meaningless.as_ref().is_some_and(is_here) {
+    if record.unevaluable.as_ref().is_some_and(is_here) {
         RuleStatus::Broken(record.detail.clone())
     } else if decided && kind.is_search() {
         RuleStatus::Reached

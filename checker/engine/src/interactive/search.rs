@@ -102,9 +102,9 @@ impl ReachableWorlds {
             if !lockstep.may_expand(&world) {
                 continue;
             }
-            for act in lockstep.actions(&world, commands) {
-                if let Some(landed) = lockstep.step_from(number, &world, act).filter(|landed| landed.is_new) {
-                    parents.push(Some((number, act)));
+            for action in lockstep.actions(&world, commands) {
+                if let Some(landed) = lockstep.step_from(number, &world, action).filter(|landed| landed.is_new) {
+                    parents.push(Some((number, action)));
                     queue.push_back((landed.number, landed.world));
                 }
             }
@@ -119,7 +119,7 @@ impl ReachableWorlds {
 
     pub(super) fn nearest(&self, system: &System, condition: &Expr) -> SearchResult {
         let mut found =
-            SearchResult { path: None, looked_at: 0, is_complete: self.is_complete, meaningless: None, unread: 0 };
+            SearchResult { path: None, looked_at: 0, is_complete: self.is_complete, unevaluable: None, unread: 0 };
         for (number, world) in self.worlds.iter().enumerate() {
             found.looked_at += 1;
             let Some(rows) = &world.rows else {
@@ -133,7 +133,7 @@ impl ReachableWorlds {
                 }
                 Ok(false) => {}
                 Err(error) => {
-                    let (count, _) = found.meaningless.get_or_insert_with(|| (0, error.to_string()));
+                    let (count, _) = found.unevaluable.get_or_insert_with(|| (0, error.to_string()));
                     *count += 1;
                 }
             }
@@ -143,16 +143,16 @@ impl ReachableWorlds {
 
     pub(super) fn nearest_example(&self, rule: usize) -> SearchResult {
         let witness = self.witnesses[rule];
-        let path = witness.map(|witness| self.path(witness.world as usize).into_iter().chain(witness.act).collect());
+        let path = witness.map(|witness| self.path(witness.world as usize).into_iter().chain(witness.action).collect());
         let looked_at = witness.map_or(self.worlds.len(), |witness| witness.world as usize + 1);
-        SearchResult { path, looked_at, is_complete: self.is_complete, meaningless: None, unread: 0 }
+        SearchResult { path, looked_at, is_complete: self.is_complete, unevaluable: None, unread: 0 }
     }
 
     fn path(&self, world: usize) -> Vec<Action> {
         let mut path = Vec::new();
         let mut world = world;
-        while let Some((parent, act)) = self.worlds[world].parent {
-            path.push(act);
+        while let Some((parent, action)) = self.worlds[world].parent {
+            path.push(action);
             world = parent as usize;
         }
         if self.has_choice {

@@ -6,7 +6,7 @@
 
 use super::search::MAX_SLOW_WORLDS;
 use super::{SearchResult, Session};
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState, world_id};
 use crate::step::Lockstep;
 use crate::support::Instant;
@@ -25,11 +25,11 @@ const SHORT_WAIT: i64 = 1_000;
 
 impl Session {
     /// Returns true if a step is a wait or has a skew, and the bound allows it in this world.
-    pub(super) fn is_timed_step(&self, world: &SystemState, steps_taken: usize, act: Action) -> bool {
-        matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_))
+    pub(super) fn is_timed_step(&self, world: &SystemState, steps_taken: usize, action: Action) -> bool {
+        matches!(action.way, Delivery::Wait(_) | Delivery::Skewed(_))
             && !self.must_choose_first_world(steps_taken)
             && self.task.system.uses_time()
-            && Lockstep::new(&self.task).assumptions_allow(world, act)
+            && Lockstep::new(&self.task).assumptions_allow(world, action)
     }
 
     /// Lists the timed steps to offer in a world: waits, and then each command with its greatest skews. There are none
@@ -50,7 +50,7 @@ impl Session {
         }
 
         // This drops the waits beyond the deadline, and the skews of 0.
-        steps.retain(|act| lockstep.assumptions_allow(world, *act));
+        steps.retain(|action| lockstep.assumptions_allow(world, *action));
         steps
     }
 
@@ -68,18 +68,18 @@ impl Session {
     /// as incomplete.
     pub(super) fn nearest_in_time(&self, body: RuleBody) -> SearchResult {
         let Ok(explored) = zones::explore(&self.task_to_reach(body), Shortcuts::None) else {
-            return SearchResult { path: None, looked_at: 0, is_complete: false, meaningless: None, unread: 0 };
+            return SearchResult { path: None, looked_at: 0, is_complete: false, unevaluable: None, unread: 0 };
         };
 
         let only_rule = RuleId::declared(0);
-        let ruling = &explored.rulings[only_rule.0];
-        // `meaningless` counts the worlds in which the condition has no value. A ruling keeps only one of them.
-        let meaningless = if ruling.meaningless.is_some() { Some((1, ruling.detail.clone())) } else { None };
+        let rule_result = &explored.rule_results[only_rule.0];
+        // `unevaluable` counts the worlds in which the condition has no value. A result keeps only one of them.
+        let unevaluable = if rule_result.unevaluable.is_some() { Some((1, rule_result.detail.clone())) } else { None };
         SearchResult {
-            path: self.path_to_example(ruling),
+            path: self.path_to_example(rule_result),
             looked_at: usize::try_from(explored.worlds).unwrap_or(usize::MAX),
             is_complete: explored.stop.is_none(),
-            meaningless,
+            unevaluable,
             // The worlds whose rows cannot be read are not counted here.
             unread: 0,
         }
@@ -107,18 +107,18 @@ impl Session {
         }
     }
 
-    /// Converts the example of a ruling to a path of the session, which may have to choose its first world.
-    fn path_to_example(&self, ruling: &Ruling) -> Option<Vec<Action>> {
-        let steps = ruling.decided.as_ref()?;
+    /// Converts the example of a result to a path of the session, which may have to choose its first world.
+    fn path_to_example(&self, rule_result: &RuleResult) -> Option<Vec<Action>> {
+        let steps = rule_result.decided.as_ref()?;
 
         let mut path = Vec::new();
         if self.must_choose_first_world(0)
-            && let Some(rows) = &ruling.first
+            && let Some(rows) = &rule_result.first
             && let Some(index) = self.first_world_with(rows)
         {
             path.push(Action::start_in(world_id(index)));
         }
-        path.extend(steps.iter().map(|step| step.act));
+        path.extend(steps.iter().map(|step| step.action));
         Some(path)
     }
 

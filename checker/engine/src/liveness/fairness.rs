@@ -127,7 +127,7 @@ impl<'a> FairnessConstraints<'a> {
     pub(super) fn executed_by(&self, step: GraphStep) -> impl Iterator<Item = usize> {
         // Only a step that changes a row has an answer. Any other step, like one without a row, executes no constraint.
         let execution =
-            step.edge.answer.and_then(|answer| Some((answer, self.addressed_rows[step.edge.act.command as usize]?)));
+            step.edge.answer.and_then(|answer| Some((answer, self.addressed_rows[step.edge.action.command as usize]?)));
 
         execution.into_iter().flat_map(move |((command, outcome), addressed_row)| {
             let covering = self.assumptions.iter().enumerate().filter(move |(_, fair)| covers(fair, command, outcome));

@@ -33,7 +33,7 @@ pub(crate) use world_graph::WorldGraph;
 
 use crate::limits::Stop;
 use crate::progress::Stage;
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::task::Task;
 use budget::SearchBudget;
 use fairness::{FairnessConstraints, number_addressed_rows};
@@ -44,7 +44,7 @@ use std::collections::BTreeMap;
 /// The results of all liveness rules.
 #[derive(Default)]
 pub(crate) struct LivenessResult {
-    pub(crate) rulings: BTreeMap<RuleId, Ruling>,
+    pub(crate) rule_results: BTreeMap<RuleId, RuleResult>,
     /// The reason why some rules have no result, if any lacks one.
     pub(crate) stop: Option<Stop>,
 }
@@ -71,20 +71,20 @@ pub(crate) fn check(task: &Task, parts: &[&dyn WorldGraph]) -> Result<LivenessRe
         task.watch.begin(Stage::Runs, None);
         let constraints = FairnessConstraints::new(&body.fair, &addressed_rows).across_transactions(&task.system);
         let check = RuleCheck { system: &task.system, rule: body, constraints, budget: &budget, parts };
-        let ruling = if parts.len() > 1 && is_about_single_rows(body) {
+        let rule_result = if parts.len() > 1 && is_about_single_rows(body) {
             check.check_parts().map(Some)
         } else {
             check.check_product_if_it_fits(task.limits.max_bytes() / BYTES_PER_WORLD)
         };
 
-        // A search that the budget ended has seen only a part of the graph, so neither its ruling nor its error counts.
+        // A search that the budget ended has seen only a part of the graph, so neither its result nor its error counts.
         if let Some(stop) = budget.stop() {
             result.stop = Some(stop);
             break;
         }
-        match ruling? {
-            Some(ruling) => {
-                result.rulings.insert(RuleId::declared(index), ruling);
+        match rule_result? {
+            Some(rule_result) => {
+                result.rule_results.insert(RuleId::declared(index), rule_result);
             }
             None => result.stop = Some(Stop::Memory),
         }

@@ -64,7 +64,7 @@ impl PartPath {
         for &PartStep { part, edge } in &self.steps {
             let before = merged_rows(system, parts, &worlds);
             worlds[part] = edge.to;
-            steps.push(PathStep { before, act: edge.act, after: Some(merged_rows(system, parts, &worlds)) });
+            steps.push(PathStep { before, action: edge.action, after: Some(merged_rows(system, parts, &worlds)) });
         }
         steps
     }

@@ -5,17 +5,17 @@
 //! final and no command leaves it, the path to the nearest world with a stuck job violates the rule.
 
 use crate::liveness::world_graph::{WorldGraph, edges};
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use crate::state_graph::WorldId;
 use crate::task::Task;
 use selvedge_spec::ir::{Entity, EntityId, StateId, initial_names};
 use std::sync::Arc;
 
 /// Checks the rule on each row of the graph.
-pub(crate) fn check_resettable(task: &Task, graph: &dyn WorldGraph) -> Ruling {
+pub(crate) fn check_resettable(task: &Task, graph: &dyn WorldGraph) -> RuleResult {
     let system = &task.system;
     if !system.entities.iter().any(|entity| entity.is_resettable_within(task.bound)) {
-        return Ruling::default();
+        return RuleResult::default();
     }
 
     let predecessors = Predecessors::new(graph);
@@ -41,14 +41,14 @@ pub(crate) fn check_resettable(task: &Task, graph: &dyn WorldGraph) -> Ruling {
     }
 
     let exercised = is_exercised.iter().filter(|is_exercised| **is_exercised).count() as u64;
-    let Some((world, detail)) = nearest else { return Ruling { exercised, ..Ruling::default() } };
+    let Some((world, detail)) = nearest else { return RuleResult { exercised, ..RuleResult::default() } };
 
     let path = graph.path_to(world);
     let first = match path.first() {
         Some(step) => Some(Arc::clone(&step.before)),
         None => graph.rows(world),
     };
-    Ruling { exercised, first, decided: Some(path), detail, ..Ruling::default() }
+    RuleResult { exercised, first, decided: Some(path), detail, ..RuleResult::default() }
 }
 
 /// The reversed edges of a graph, as compressed sparse rows.

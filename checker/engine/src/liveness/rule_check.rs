@@ -13,7 +13,7 @@ use crate::liveness::obligations::{Obligations, RuleError};
 use crate::liveness::part_paths::{PartLasso, PartPath};
 use crate::liveness::stems::path_to;
 use crate::liveness::world_graph::WorldGraph;
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use selvedge_spec::ir::{RunBody, System};
 
 /// The check of one rule.
@@ -74,7 +74,7 @@ impl RuleCheck<'_> {
     }
 
     /// Checks the rule on the product of all parts; `None` if that has more than `max_worlds`.
-    pub(super) fn check_product_if_it_fits(&self, max_worlds: u64) -> Result<Option<Ruling>, String> {
+    pub(super) fn check_product_if_it_fits(&self, max_worlds: u64) -> Result<Option<RuleResult>, String> {
         let graph = ProductGraph::new(self.parts, self.budget);
         let Some(graph) = graph.filter(|graph| graph.size() as u64 <= max_worlds) else { return Ok(None) };
 
@@ -84,11 +84,11 @@ impl RuleCheck<'_> {
             path: PartPath::in_product(&graph, &path_to(&graph, world)),
             message,
         });
-        Ok(Some(self.ruling(exercised, lasso, error)))
+        Ok(Some(self.rule_result(exercised, lasso, error)))
     }
 
     /// Checks the rule on each part by itself.
-    pub(super) fn check_parts(&self) -> Result<Ruling, String> {
+    pub(super) fn check_parts(&self) -> Result<RuleResult, String> {
         // A world of the product has no obligation if no part has one, so the counts of such worlds multiply.
         let mut worlds = 1u64;
         let mut not_exercised = 1u64;
@@ -111,7 +111,7 @@ impl RuleCheck<'_> {
         }
 
         let lasso = if lassos.is_empty() { None } else { self.combine(&lassos)? };
-        Ok(self.ruling(worlds.saturating_sub(not_exercised), lasso, nearest_error))
+        Ok(self.rule_result(worlds.saturating_sub(not_exercised), lasso, nearest_error))
     }
 
     fn graph_of_part(&self, part: usize) -> Result<ProductGraph<'_>, String> {
@@ -144,21 +144,21 @@ impl RuleCheck<'_> {
     }
 
     /// Reports the findings. The lasso becomes the path `decided`, whose cycle starts at the step `again`. The path to
-    /// the error becomes `meaningless`. A ruling has only one `first` world, for which the latter path has priority.
-    fn ruling(&self, exercised: u64, lasso: Option<PartLasso>, error: Option<PathToError>) -> Ruling {
-        let mut ruling = Ruling { exercised, ..Ruling::default() };
+    /// the error becomes `unevaluable`. A result has only one `first` world, for which the latter path has priority.
+    fn rule_result(&self, exercised: u64, lasso: Option<PartLasso>, error: Option<PathToError>) -> RuleResult {
+        let mut rule_result = RuleResult { exercised, ..RuleResult::default() };
         if let Some(lasso) = lasso {
-            ruling.again = Some(lasso.stem_length());
+            rule_result.again = Some(lasso.stem_length());
             let run = lasso.into_path();
-            ruling.first = Some(run.first_rows(self.system, self.parts));
-            ruling.decided = Some(run.with_rows(self.system, self.parts));
+            rule_result.first = Some(run.first_rows(self.system, self.parts));
+            rule_result.decided = Some(run.with_rows(self.system, self.parts));
         }
         if let Some(PathToError { path, message }) = error {
-            ruling.first = Some(path.first_rows(self.system, self.parts));
-            ruling.meaningless = Some(path.with_rows(self.system, self.parts));
-            ruling.detail = format!("the rule cannot be evaluated here: {message}");
+            rule_result.first = Some(path.first_rows(self.system, self.parts));
+            rule_result.unevaluable = Some(path.with_rows(self.system, self.parts));
+            rule_result.detail = format!("the rule cannot be evaluated here: {message}");
         }
-        ruling
+        rule_result
     }
 }
 

@@ -75,7 +75,7 @@ impl WorldGraph for StateGraph {
     }
 
     fn path_to(&self, id: WorldId) -> Vec<PathStep> {
-        self.path_steps(Witness { world: id, act: None })
+        self.path_steps(Witness { world: id, action: None })
     }
 
     fn keys(&self, entity: EntityId) -> BTreeSet<Value> {

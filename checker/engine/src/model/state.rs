@@ -32,8 +32,8 @@ impl<S> Debug for ModelState<S> {
         let JudgedWorld { world, violations } = &self.judged;
         let mut state = f.debug_struct("ModelState");
         state.field("store", &world.store);
-        if !world.flights.is_empty() {
-            state.field("in_flight", &world.flights);
+        if !world.in_flight.is_empty() {
+            state.field("in_flight", &world.in_flight);
         }
         if !violations.is_empty() {
             state.field("violations", violations);

@@ -133,8 +133,8 @@ impl ModelSteps {
     fn take_violations(&self, lockstep: &Lockstep) -> BTreeMap<String, String> {
         let mut violations = BTreeMap::new();
         for (index, record) in lockstep.take_records().into_iter().enumerate() {
-            // A safety rule is violated where it is `decided`, and where it cannot be evaluated (`meaningless`).
-            if record.decided.or(record.meaningless).is_some() && self.decides(RuleId(index)) {
+            // A safety rule is violated where it is `decided`, and where it cannot be evaluated (`unevaluable`).
+            if record.decided.or(record.unevaluable).is_some() && self.decides(RuleId(index)) {
                 violations.insert(self.rule_names[index].clone(), record.detail);
             }
         }

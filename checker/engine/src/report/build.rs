@@ -113,7 +113,8 @@ impl CheckRun<'_> {
 
         // Merged messages can be both the reason of a rule and a part of `overflow`. They are named once.
         let is_in_overflow = |reason: &str| overflow.as_ref().is_some_and(|text| text.contains(reason));
-        let inexact = (0..explored.rulings.len()).filter_map(|index| inexact_reason(self, explored, RuleId(index)));
+        let inexact =
+            (0..explored.rule_results.len()).filter_map(|index| inexact_reason(self, explored, RuleId(index)));
         let inexact: BTreeSet<_> = inserted(inexact.filter(|reason| !is_in_overflow(reason)));
 
         let reasons: Vec<String> = stopped.into_iter().chain(overflow).chain(inexact).collect();

@@ -10,7 +10,7 @@ pub(super) fn method_text(method: &Method) -> String {
     let product = |sizes: &[usize]| sizes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" × ");
 
     match method {
-        Method::OneByOne => "executed every command in every world".to_owned(),
+        Method::WorldByWorld => "executed every command in every world".to_owned(),
         Method::Zones(zones) => zones_text(zones),
         Method::Joined(executed) => format!(
             "visited the worlds one by one, and reused the results of {executed} executed steps; this assumes that a command \
@@ -109,7 +109,7 @@ impl SymmetryUse {
         let reason = match method {
             Method::Zones(zones) if zones.has_symmetry => return Self::InZones,
             Method::Zones(_) => "zones use it only for related rows, in the engine `exact`",
-            Method::OneByOne => "this system is searched as by the engine `walk`",
+            Method::WorldByWorld => "this system is searched as by the engine `walk`",
             _ => "a rule or the bound distinguishes the identities, or a limit is set",
         };
         Self::NoEffect(reason.to_owned())

@@ -1,4 +1,4 @@
-//! Turns the result of a search for one rule, its [`Ruling`], into a verdict.
+//! Turns the result of a search for one rule, its [`RuleResult`], into a verdict.
 //!
 //! A real path decides a rule even after a partial search. The absence of a path counts only after a complete one.
 
@@ -6,7 +6,7 @@ use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
 use crate::report::messages::{blocked_messages, inexact_reason};
 use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, describe_path};
-use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, Ruling, TimerRule};
+use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, RuleResult, TimerRule};
 use crate::state_graph::PathStep;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
@@ -49,7 +49,7 @@ impl SearchedRule<'_> {
         let answer = self.answer();
         let worlds_exercised = match answer {
             SearchAnswer::FullCoverage | SearchAnswer::MissingCoverage(_) => self.explored.worlds,
-            _ => self.ruling().exercised,
+            _ => self.rule_result().exercised,
         };
         if !self.applies(worlds_exercised) {
             return None;
@@ -82,8 +82,8 @@ impl SearchedRule<'_> {
     }
 
     fn answer(&self) -> SearchAnswer<'_> {
-        let has_path = self.ruling().decided.is_some();
-        let has_path_to_error = self.ruling().meaningless.is_some();
+        let has_path = self.rule_result().decided.is_some();
+        let has_path_to_error = self.rule_result().unevaluable.is_some();
         if let Some(missing) = self.missing_coverage() {
             if missing.is_empty() { SearchAnswer::FullCoverage } else { SearchAnswer::MissingCoverage(missing) }
         } else if has_path_to_error {
@@ -167,7 +167,7 @@ impl SearchedRule<'_> {
             NoCounterexample => {
                 // The rule that stands for an `impossible` outcome holds even if its command never answers.
                 let needs_exercise = !is_builtin && !self.declared_in(self.system()).is_some_and(Rule::forbids_outcome);
-                if needs_exercise && self.ruling().exercised == 0 { Verdict::Vacuous } else { Verdict::Holds }
+                if needs_exercise && self.rule_result().exercised == 0 { Verdict::Vacuous } else { Verdict::Holds }
             }
         }
     }
@@ -203,38 +203,38 @@ impl SearchedRule<'_> {
     /// The explanation from the search. If that gave none, it names the messages that are blocked at the end of the
     /// path. For `events_rebuild_rows` it names all faults, so that one check suffices to mend them.
     fn explanation(&self) -> String {
-        let ruling = self.ruling();
-        if ruling.decided.is_some() && self.id == Builtin::EventsRebuildRows.into() {
+        let rule_result = self.rule_result();
+        if rule_result.decided.is_some() && self.id == Builtin::EventsRebuildRows.into() {
             let faults = self.explored.event_faults.iter().map(String::as_str);
-            let other_faults: Vec<&str> = faults.filter(|fault| *fault != ruling.detail).collect();
+            let other_faults: Vec<&str> = faults.filter(|fault| *fault != rule_result.detail).collect();
             if !other_faults.is_empty() {
-                return format!("{}; also: {}", ruling.detail, other_faults.join("; "));
+                return format!("{}; also: {}", rule_result.detail, other_faults.join("; "));
             }
         }
-        if !ruling.detail.is_empty() {
-            return ruling.detail.clone();
+        if !rule_result.detail.is_empty() {
+            return rule_result.detail.clone();
         }
 
-        let path = ruling.decided.as_deref().unwrap_or_default();
+        let path = rule_result.decided.as_deref().unwrap_or_default();
         blocked_messages(self.system(), self.run.commands, path)
     }
 
     /// The path that supports a verdict. One to where the rule cannot be evaluated goes first.
     fn shown_path(&self, verdict: Verdict) -> ShownPath<'_> {
-        let ruling = self.ruling();
+        let rule_result = self.rule_result();
         let has_example = self.seeks_example() && verdict == Verdict::Holds;
         if verdict != Verdict::Violated && !has_example {
             ShownPath { steps: None, cycle_start: None }
-        } else if let Some(steps) = &ruling.meaningless {
+        } else if let Some(steps) = &rule_result.unevaluable {
             ShownPath { steps: Some(steps), cycle_start: None }
         } else {
-            ShownPath { steps: ruling.decided.as_deref(), cycle_start: ruling.again }
+            ShownPath { steps: rule_result.decided.as_deref(), cycle_start: rule_result.again }
         }
     }
 
     /// The rows of the world in which a path starts.
     fn first_rows(&self, path: &[PathStep]) -> Vec<FirstRowReport> {
-        let first = path.first().map(|step| &step.before).or(self.ruling().first.as_ref());
+        let first = path.first().map(|step| &step.before).or(self.rule_result().first.as_ref());
         first.map_or_else(Vec::new, |world| FirstRowReport::all(self.system(), world))
     }
 
@@ -247,8 +247,8 @@ impl SearchedRule<'_> {
         }
     }
 
-    fn ruling(&self) -> &Ruling {
-        &self.explored.rulings[self.id.0]
+    fn rule_result(&self) -> &RuleResult {
+        &self.explored.rule_results[self.id.0]
     }
 
     fn system(&self) -> &System {

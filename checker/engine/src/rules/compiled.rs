@@ -83,7 +83,7 @@ impl CompiledRules {
     pub(crate) fn violations(&self, graph: &StateGraph) -> impl Iterator<Item = (RuleId, Witness)> {
         (0..self.count).map(RuleId).filter_map(|rule| {
             let record = graph.record(rule);
-            let evaluation_error = record.meaningless;
+            let evaluation_error = record.unevaluable;
             let witness = evaluation_error.or(record.decided)?;
             if self.is_violation(rule, evaluation_error.is_some()) { Some((rule, witness)) } else { None }
         })

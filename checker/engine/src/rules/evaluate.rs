@@ -21,9 +21,9 @@ use selvedge_spec::ir::{CommandId, Freshness, RuleBody, RuleKind, Sides, StepBod
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Evaluation {
     /// The condition cannot be evaluated, for this reason. The rule then counts as violated.
-    Meaningless(String),
+    Unevaluable(String),
     /// The condition was evaluated.
-    Sound {
+    Evaluated {
         /// True if the premise holds, so that the rule was exercised.
         exercised: bool,
         /// True if the result decides the rule: an invariant is violated, or a sought example is found.
@@ -39,10 +39,10 @@ pub(crate) fn evaluate(
 ) -> Evaluation {
     let holds = match body {
         Ok(holds) => holds,
-        Err(error) => return Evaluation::Meaningless(error.to_string()),
+        Err(error) => return Evaluation::Unevaluable(error.to_string()),
     };
     let is_search = matches!(kind, RuleKind::Reach | RuleKind::Hazard);
-    Evaluation::Sound {
+    Evaluation::Evaluated {
         exercised: if is_search { holds } else { premise().unwrap_or(false) },
         decides: if kind == RuleKind::Always { !holds } else { holds },
     }
@@ -70,7 +70,7 @@ impl Evaluator<'_> {
 
     /// Evaluates a new world: the types and facts of its rows, its views, and the declared rules over worlds.
     pub(crate) fn world(&mut self, id: WorldId, rows: World, views: &[Option<ViewRows>]) {
-        let witness = Witness { world: id, act: None };
+        let witness = Witness { world: id, action: None };
         let system = self.system;
         for (entity, row) in rows.all_rows() {
             self.graph.states.insert((entity.0, row.state));
@@ -117,10 +117,10 @@ impl Evaluator<'_> {
     ) {
         let rule = RuleId::declared(index);
         match evaluate(self.system.rules[index].kind, body, premise) {
-            Evaluation::Meaningless(error) => {
+            Evaluation::Unevaluable(error) => {
                 self.graph.fail(rule, witness, || format!("the rule cannot be evaluated here: {error}"));
             }
-            Evaluation::Sound { exercised, decides } => {
+            Evaluation::Evaluated { exercised, decides } => {
                 if exercised {
                     self.graph.exercise(rule, witness.world);
                 }
@@ -142,7 +142,7 @@ impl Evaluator<'_> {
         store: &OpaqueWorld,
         in_flight: Option<&InFlightCommand>,
     ) {
-        let Some(action) = witness.act else { return };
+        let Some(action) = witness.action else { return };
         let system = self.system;
         let commands = self.commands;
         let (command, input) = &commands[action.command as usize];

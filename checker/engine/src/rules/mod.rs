@@ -7,12 +7,12 @@ mod observed_step;
 mod premise;
 mod rebuild;
 pub(crate) mod row_liveness;
-mod ruling;
+mod rule_result;
 mod step_rules;
 pub(crate) mod time_assumptions;
 
 pub(crate) use evaluate::{Evaluation, evaluate};
 pub use premise::premise;
-pub(crate) use ruling::Ruling;
+pub(crate) use rule_result::RuleResult;
 pub use selvedge_report::rules::{Builtin, Kind, RuleInfo, TimerRule, rules_of};
 pub(crate) use selvedge_report::rules::{RuleId, RuleRef};

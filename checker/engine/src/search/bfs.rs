@@ -62,6 +62,6 @@ impl BreadthFirst {
         let commands: Vec<usize> = (0..task.commands.len()).collect();
         Self::from(&lockstep, task.first_states(), &commands);
         let (graph, stop) = lockstep.finish();
-        Explored::from_graph(task, &graph, stop, Method::OneByOne)
+        Explored::from_graph(task, &graph, stop, Method::WorldByWorld)
     }
 }

@@ -68,9 +68,11 @@ impl<E: Engine> InGroups<E> {
         let subject = task.subject.with_only(&group.commands);
         let mut explored = self.0.explore(&Task { commands, subject, ..task.clone() })?;
 
-        let paths =
-            explored.rulings.iter_mut().flat_map(|ruling| ruling.decided.iter_mut().chain(&mut ruling.meaningless));
-        for action in paths.flatten().map(|step| &mut step.act) {
+        let paths = explored
+            .rule_results
+            .iter_mut()
+            .flat_map(|rule_result| rule_result.decided.iter_mut().chain(&mut rule_result.unevaluable));
+        for action in paths.flatten().map(|step| &mut step.action) {
             match action.way {
                 Delivery::AtOnce | Delivery::Issued | Delivery::Late(_) | Delivery::Skewed(_) => {
                     let in_task = CommandIndex::new(group.commands[action.command_index().get()]);

@@ -4,7 +4,7 @@ use crate::declaration::Declaration;
 use crate::explored::{Explored, Method};
 use crate::limits::{Limits, Stop};
 use crate::progress::Watch;
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use crate::search::{BreadthFirst, Engine, Exact};
 use crate::subject::{Generated, Interpreted, Opaque, Subject};
 use crate::support::Instant;
@@ -124,10 +124,13 @@ fn assert_interruption_is_reported(schedules: usize, search: impl RunSearch) {
         count_interrupted.fetch_add(1, Ordering::Relaxed);
         assert_eq!(found.stop, Some(Stop::Interrupted));
         assert!(found.worlds <= expected.worlds && found.steps <= expected.steps && found.depth <= expected.depth);
-        for (ruling, expected) in found.rulings.iter().zip(&expected.rulings) {
-            let length = |ruling: &Ruling| ruling.decided.as_ref().map(Vec::len);
-            let is_confirmed = length(expected).is_some() && length(expected) <= length(ruling);
-            assert!(ruling.decided.is_none() || is_confirmed, "{ruling:?}, and the complete search {expected:?}");
+        for (rule_result, expected) in found.rule_results.iter().zip(&expected.rule_results) {
+            let length = |rule_result: &RuleResult| rule_result.decided.as_ref().map(Vec::len);
+            let is_confirmed = length(expected).is_some() && length(expected) <= length(rule_result);
+            assert!(
+                rule_result.decided.is_none() || is_confirmed,
+                "{rule_result:?}, and the complete search {expected:?}"
+            );
         }
     });
 
@@ -208,7 +211,8 @@ fn related_rows_without_edges() {
         let found = seats.interpreted(threads, watch);
         if threads == 1 {
             let walked = BreadthFirst.explore(&seats.interpreted_task(1, watch)).expect("no contradiction");
-            let [walked, own] = [&walked, &found].map(|it| format!("{} {} {:#?}", it.worlds, it.steps, it.rulings));
+            let [walked, own] =
+                [&walked, &found].map(|it| format!("{} {} {:#?}", it.worlds, it.steps, it.rule_results));
             assert_eq!(walked, own);
         }
         assert!(matches!(found.method, Method::Joined(_)));

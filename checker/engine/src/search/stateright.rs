@@ -68,6 +68,6 @@ impl Stateright {
             let message = "two worlds share a fingerprint";
             return Err(format!("stateright counts {theirs} worlds and there are {ours}: {message}"));
         }
-        Explored::from_graph(task, &graph, stop, Method::OneByOne)
+        Explored::from_graph(task, &graph, stop, Method::WorldByWorld)
     }
 }

@@ -37,7 +37,7 @@ pub struct Witness {
     /// The world, or the world before the step.
     pub world: WorldId,
     /// The step, if a step decides the rule.
-    pub act: Option<Action>,
+    pub action: Option<Action>,
 }
 
 /// The findings about one rule.
@@ -50,7 +50,7 @@ pub struct RuleRecord {
     pub decided: Option<Witness>,
     /// The first witness at which the rule could not be evaluated. The rule then counts as violated, whatever `decided`
     /// says.
-    pub meaningless: Option<Witness>,
+    pub unevaluable: Option<Witness>,
     /// A description of the finding.
     pub detail: String,
 }
@@ -61,7 +61,7 @@ pub struct Edge {
     /// The world after the step.
     pub to: WorldId,
     /// The step.
-    pub act: Action,
+    pub action: Action,
     /// The outcome that answered, if the step changed a row.
     pub answer: Option<(CommandId, OutcomeId)>,
 }
@@ -155,7 +155,7 @@ impl StateGraph {
     /// Does the same as [`StateGraph::add_edge`], but only steps whose action satisfies `is_alike` are equivalent.
     pub(crate) fn add_distinct_edge(&mut self, from: WorldId, edge: Edge, is_alike: impl Fn(Action) -> bool) {
         let edges = &mut self.entries[from as usize].edges;
-        if !edges.iter().any(|other| (other.to, other.answer) == (edge.to, edge.answer) && is_alike(other.act)) {
+        if !edges.iter().any(|other| (other.to, other.answer) == (edge.to, edge.answer) && is_alike(other.action)) {
             edges.push(edge);
         }
     }
@@ -239,7 +239,7 @@ impl StateGraph {
     /// Records a witness that decides a rule, unless an earlier one did.
     pub fn decide(&mut self, rule: impl Into<RuleId>, witness: Witness, detail: impl FnOnce() -> String) {
         let record = &mut self.records[rule.into().0];
-        if record.decided.is_none() && record.meaningless.is_none() {
+        if record.decided.is_none() && record.unevaluable.is_none() {
             record.decided = Some(witness);
             record.detail = detail();
         }
@@ -250,8 +250,8 @@ impl StateGraph {
         let rule = rule.into();
         self.exercise(rule, witness.world);
         let record = &mut self.records[rule.0];
-        if record.meaningless.is_none() {
-            record.meaningless = Some(witness);
+        if record.unevaluable.is_none() {
+            record.unevaluable = Some(witness);
             record.detail = detail();
         }
     }

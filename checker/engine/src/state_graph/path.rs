@@ -6,7 +6,8 @@ impl StateGraph {
     /// Returns the steps of a shortest path from a first world to a witness, each with the world before it.
     #[must_use]
     pub fn path(&self, witness: Witness) -> Vec<(WorldId, Action)> {
-        let mut path: Vec<(WorldId, Action)> = witness.act.map(|action| (witness.world, action)).into_iter().collect();
+        let mut path: Vec<(WorldId, Action)> =
+            witness.action.map(|action| (witness.world, action)).into_iter().collect();
         let mut world = witness.world;
         while let Some((parent, action)) = self.entries[world as usize].parent {
             path.push((parent, action));
@@ -23,10 +24,10 @@ impl StateGraph {
         let steps = path.iter().enumerate().map_while(|(index, (world, action))| {
             let after = match path.get(index + 1) {
                 Some((next, _)) => self.rows(*next),
-                None if witness.act.is_none() => self.rows(witness.world),
+                None if witness.action.is_none() => self.rows(witness.world),
                 None => None,
             };
-            Some(PathStep { before: self.rows(*world)?, act: *action, after })
+            Some(PathStep { before: self.rows(*world)?, action: *action, after })
         });
         steps.collect()
     }

@@ -16,7 +16,7 @@ pub struct SystemState {
     /// The store of the system under check.
     pub store: OpaqueWorld,
     /// The commands in flight, sorted, so that worlds which differ only in the order of issue are equal.
-    pub flights: Vec<InFlightCommand>,
+    pub in_flight: Vec<InFlightCommand>,
     /// The clock; `None` as long as it is at [`CLOCK_START`], where it always is in a system without time.
     pub clock: Option<Arc<Clock>>,
 }
@@ -56,7 +56,7 @@ impl SystemState {
     /// Creates a world with no command in flight.
     #[must_use]
     pub fn idle(store: OpaqueWorld) -> Self {
-        Self { store, flights: Vec::new(), clock: None }
+        Self { store, in_flight: Vec::new(), clock: None }
     }
 
     /// Creates such a world at the start of a system's clock.

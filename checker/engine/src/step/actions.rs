@@ -27,7 +27,7 @@ impl Lockstep {
         // If the rows cannot be read, neither `reads` nor `until` removes a step.
         let observed = if needs_rows { self.subject.observe_at(&world.store, world.now()).ok() } else { None };
         let rows = observed.as_ref().map(|observed| &observed.rows);
-        let mut actions = self.command_actions(rows, &world.flights, commands);
+        let mut actions = self.command_actions(rows, &world.in_flight, commands);
 
         if rows.is_some_and(|rows| self.has_run_ended(rows)) {
             actions.retain(|action| self.rules.goes_on(self.commands[action.command as usize].0));
@@ -49,7 +49,7 @@ impl Lockstep {
     pub(crate) fn command_actions(
         &self,
         rows: Option<&World>,
-        flights: &[InFlightCommand],
+        in_flight: &[InFlightCommand],
         commands: &[usize],
     ) -> Vec<Action> {
         let at_once = commands.iter().filter(|command| self.can_be_sent(**command, rows));
@@ -60,12 +60,12 @@ impl Lockstep {
             return actions;
         }
 
-        let issued = commands.iter().filter(|command| self.can_be_issued(**command, rows, flights));
+        let issued = commands.iter().filter(|command| self.can_be_issued(**command, rows, in_flight));
         actions.extend(issued.map(|command| Action::send(CommandIndex::new(*command), Delivery::Issued)));
 
-        for (index, in_flight) in flights.iter().enumerate() {
-            if commands.binary_search(&(in_flight.command as usize)).is_ok() {
-                actions.push(Action::send(in_flight.command_index(), Delivery::Late(index)));
+        for (index, waiting) in in_flight.iter().enumerate() {
+            if commands.binary_search(&(waiting.command as usize)).is_ok() {
+                actions.push(Action::send(waiting.command_index(), Delivery::Late(index)));
             }
         }
         actions
@@ -79,9 +79,10 @@ impl Lockstep {
     }
 
     /// Returns true if the command with this index can join those in flight. The delivery of a message never does.
-    fn can_be_issued(&self, index: usize, rows: Option<&World>, flights: &[InFlightCommand]) -> bool {
+    fn can_be_issued(&self, index: usize, rows: Option<&World>, in_flight: &[InFlightCommand]) -> bool {
         let (entity, key) = self.addressed_row(index);
-        let to_same_row = flights.iter().filter(|flight| self.addressed_row(flight.command as usize) == (entity, key));
+        let to_same_row =
+            in_flight.iter().filter(|flight| self.addressed_row(flight.command as usize) == (entity, key));
         let is_delivery = self.system.command(self.commands[index].0).inbox.is_some();
         !is_delivery && self.can_be_sent(index, rows) && to_same_row.count() < self.max_in_flight[entity.0]
     }

@@ -35,11 +35,11 @@ impl Lockstep {
             let basis = key.and_then(|key| rows.row(entity, key)).map(|row| Arc::new(row.clone()));
 
             let mut after = world.clone();
-            after.flights.push(InFlightCommand::new(action.command_index(), basis));
-            after.flights.sort();
+            after.in_flight.push(InFlightCommand::new(action.command_index(), basis));
+            after.in_flight.sort();
             let successor = self.reach(graph, from, action, Arc::new(after));
             if self.rules.needs_edges {
-                graph.add_edge(from, Edge { to: successor.number, act: action, answer: None });
+                graph.add_edge(from, Edge { to: successor.number, action, answer: None });
             }
             Some(successor)
         })
@@ -56,7 +56,7 @@ impl Lockstep {
         action: Action,
         reply: &Reply,
     ) -> InFlightAfter {
-        let mut in_flight = world.flights.clone();
+        let mut in_flight = world.in_flight.clone();
         let executed = match action.way {
             Delivery::Late(index) => Some(in_flight.remove(index)),
             Delivery::AtOnce
@@ -114,13 +114,13 @@ impl Lockstep {
         self.with_progress(|progress| {
             let graph = &mut progress.graph;
             graph.steps += 1;
-            let witness = Witness { world: from, act: Some(action) };
+            let witness = Witness { world: from, action: Some(action) };
             let store = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
 
             let successor = self.reach(graph, from, action, Arc::new(SystemState { store, ..world.clone() }));
             let to = successor.number;
             if self.rules.needs_edges && to != from {
-                graph.add_edge(from, Edge { to, act: action, answer: None });
+                graph.add_edge(from, Edge { to, action, answer: None });
             }
             if graph.rows(from) != graph.rows(to) {
                 graph.decide(Builtin::EventualViewsConverge, witness, || {

@@ -136,7 +136,7 @@ impl Lockstep {
     /// Evaluates the built-in rule that a timer's step ends or postpones its `due`.
     pub(super) fn check_timer(&self, graph: &mut StateGraph, witness: Witness, reply: &Reply, to: WorldId) {
         let command = self.system.command(reply.command);
-        let Some(action) = witness.act else { return };
+        let Some(action) = witness.action else { return };
         let timer_has_fired = command.due.is_some() && command.fires(reply.outcome);
         if !timer_has_fired {
             return;

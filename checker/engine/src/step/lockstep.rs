@@ -162,13 +162,13 @@ impl Lockstep {
         self.with_progress(|progress| {
             let graph = &mut progress.graph;
             graph.steps += 1;
-            let witness = Witness { world: from, act: Some(action) };
+            let witness = Witness { world: from, action: Some(action) };
             let (store, reply) = result.map_err(|fault| record_fault(graph, witness, fault)).ok()?;
 
             let rows = graph.rows(from);
             let InFlightAfter { waiting, executed } = self.in_flight_after(rows.as_deref(), world, action, &reply);
             let clock = self.clock_after(world, rows.as_deref(), action, &store, &reply);
-            let after = Arc::new(SystemState { store, flights: waiting, clock });
+            let after = Arc::new(SystemState { store, in_flight: waiting, clock });
 
             // Most commands change nothing, and comparing two worlds is cheaper than hashing one.
             let mut successor = if *after == *world {
@@ -209,7 +209,7 @@ impl Lockstep {
         let answer = if graph.rows(from) == graph.rows(to) { None } else { successor.answer };
         // Fairness applies to each row, so steps that address different rows are different edges.
         let is_same_edge = |known: Action| answer.is_none() || self.address_same_row(known, action);
-        graph.add_distinct_edge(from, Edge { to, act: action, answer }, is_same_edge);
+        graph.add_distinct_edge(from, Edge { to, action, answer }, is_same_edge);
     }
 
     /// Records that an interruption left some steps from this world unexecuted.
@@ -235,7 +235,7 @@ impl Lockstep {
         graph.exercise(Builtin::WireAsDeclared, id);
         match observed {
             Ok((rows, views)) => self.evaluator(graph, now).world(id, rows, &views),
-            Err(fault) => record_fault(graph, Witness { world: id, act: None }, fault),
+            Err(fault) => record_fault(graph, Witness { world: id, action: None }, fault),
         }
         id
     }

@@ -190,7 +190,7 @@ fn truth_value(
 ) -> Result<Option<bool>, &'static str> {
     match symbolic.holds(condition, at) {
         Ok(holds) => Ok(Some(holds)),
-        Err(NoValue::Meaningless) => Ok(None),
+        Err(NoValue::Unevaluable) => Ok(None),
         Err(NoValue::Undecidable(reason)) => Err(reason),
     }
 }

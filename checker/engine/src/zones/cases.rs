@@ -34,7 +34,7 @@ const MAX_TERMS: usize = 6;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum NoValue {
     /// The interpreter gives it none either.
-    Meaningless,
+    Unevaluable,
     /// Zones cannot express it, for this reason.
     Undecidable(&'static str),
 }
@@ -42,7 +42,7 @@ pub(super) enum NoValue {
 impl NoValue {
     pub(super) fn reason(&self) -> &'static str {
         match self {
-            Self::Meaningless => "it reads a value that is absent",
+            Self::Unevaluable => "it reads a value that is absent",
             Self::Undecidable(reason) => reason,
         }
     }
@@ -50,7 +50,7 @@ impl NoValue {
 
 impl From<EvalError> for NoValue {
     fn from(_: EvalError) -> Self {
-        Self::Meaningless
+        Self::Unevaluable
     }
 }
 

@@ -21,7 +21,7 @@ use super::run_graph::{GraphPrecision, RunGraph};
 use super::{ZoneCheck, refinement_budget};
 use crate::limits::Stop;
 use crate::liveness::{LassoWorlds, RunFindings, RunSearchError, find_runs};
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::search::Observation;
 use crate::state_graph::WorldId;
 use selvedge_spec::ir::RunBody;
@@ -183,9 +183,10 @@ impl ZoneCheck<'_> {
         let Some(run) = real_run(model, route) else {
             return Err((Observation::Fails(rule), route.doubt(model.input, "a world in which it has no value")));
         };
-        let meaningless = Some(run.path(run.length()));
+        let unevaluable = Some(run.path(run.length()));
         let detail = format!("the rule cannot be evaluated here: {error}");
-        self.confirmed.offer(rule, Ruling { meaningless, first: run.first_rows(), detail, ..Ruling::default() });
+        self.confirmed
+            .offer(rule, RuleResult { unevaluable, first: run.first_rows(), detail, ..RuleResult::default() });
         self.confirmed.observations.insert(Observation::Fails(rule));
         Ok(())
     }
@@ -205,8 +206,8 @@ impl ZoneCheck<'_> {
         // A run can be called fair only if it is known which commands are enabled on its cycle.
         let knows_enabled = graph.nodes_among(cycle).all(|node| graph.knows_enabled(model, body, node));
         let fairness = CycleFairness::of(body);
-        let ruling = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, fairness) } else { None };
-        let Some(ruling) = ruling else {
+        let rule_result = if knows_enabled { endless_run(model, &stem_route, &cycle_legs, fairness) } else { None };
+        let Some(rule_result) = rule_result else {
             let whole = Route { first: stem_route.first, legs: [stem_route.legs, cycle_legs].concat() };
             let cause = if graph.nodes_among(cycle).any(|node| graph.nodes[node].waits_beyond_clock()) {
                 "it waits for a deadline after the year 4000, which does not pass"
@@ -217,7 +218,7 @@ impl ZoneCheck<'_> {
             return Err((Observation::Decides(rule), reason));
         };
 
-        self.confirmed.offer(rule, ruling);
+        self.confirmed.offer(rule, rule_result);
         self.confirmed.observations.extend([Observation::Decides(rule), Observation::Exercises(rule)]);
         Ok(())
     }

@@ -188,10 +188,10 @@ impl<'a> TimedModel<'a> {
             }
         }
 
-        let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.flights, input.commands);
+        let actions = self.lockstep.command_actions(Some(&shape.rows), &shape.in_flight, input.commands);
         for action in actions.into_iter().filter(|action| is_sent(action.command as usize)) {
             let is_large = self.branch_count() >= self.options.uncached_branches;
-            if is_large && action.way == Delivery::AtOnce && shape.flights.is_empty() {
+            if is_large && action.way == Delivery::AtOnce && shape.in_flight.is_empty() {
                 self.add_cached_branches(branches, id, action);
             } else {
                 branches.extend(self.step_branches(id, action));

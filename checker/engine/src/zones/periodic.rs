@@ -15,7 +15,7 @@ use super::model::TimedModel;
 use super::real_run::RealRun;
 use super::route::{Leg, Route};
 use super::schedule::ScheduledSteps;
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use crate::state_graph::{Delivery, PathStep};
 use rounds::{ROUNDS, ScheduledLasso, lasso_legs};
 use selvedge_spec::ir::RunBody;
@@ -47,18 +47,19 @@ impl CycleFairness {
     }
 }
 
-/// Returns the ruling of a real run that takes a stem and then a cycle forever.
+/// Returns the result of a real run that takes a stem and then a cycle forever.
 pub(super) fn endless_run(
     model: &TimedModel<'_>,
     stem: &Route,
     cycle: &[Leg],
     fairness: CycleFairness,
-) -> Option<Ruling> {
+) -> Option<RuleResult> {
     let mut stem = stem.clone();
     for _ in 0..=MAX_SETTLING_ROUNDS {
         let attempts = Route { first: stem.first, legs: [&stem.legs, cycle].concat() }.attempts();
-        if let Some(ruling) = (0..attempts).find_map(|attempt| settled_run(model, &stem, cycle, fairness, attempt)) {
-            return Some(ruling);
+        if let Some(rule_result) = (0..attempts).find_map(|attempt| settled_run(model, &stem, cycle, fairness, attempt))
+        {
+            return Some(rule_result);
         }
         // The run may not have settled yet, so one more round counts as a part of the stem.
         stem.legs.extend_from_slice(cycle);
@@ -73,7 +74,7 @@ fn settled_run(
     cycle: &[Leg],
     fairness: CycleFairness,
     attempt: u64,
-) -> Option<Ruling> {
+) -> Option<RuleResult> {
     let lasso = ScheduledLasso::new(model, stem, cycle, attempt)?;
     let (repetition, point) = choose_point(model, &lasso, fairness)?;
 
@@ -94,7 +95,7 @@ fn settled_run(
     // A cycle in which only time passes is shown as a run that stops changing.
     let has_steps = cycle.iter().any(|leg| matches!(leg, Leg::Take(_)));
     let shown_end = if has_steps { first_round_end } else { stem_end };
-    Some(ruling_of(&run, stem_end, shown_end, repetition))
+    Some(result_of(&run, stem_end, shown_end, repetition))
 }
 
 /// Chooses a *point*, an instant for the end of each pause, from which the run can go on.
@@ -119,18 +120,18 @@ fn choose_point(
     Some((Repetition::Calendar, lasso.lasting_point(model)?))
 }
 
-/// Returns the ruling that shows the steps of a run up to `end`, and repeats those from `cycle_start` on.
-fn ruling_of(run: &RealRun, cycle_start: usize, end: usize, repetition: Repetition) -> Ruling {
+/// Returns the result that shows the steps of a run up to `end`, and repeats those from `cycle_start` on.
+fn result_of(run: &RealRun, cycle_start: usize, end: usize, repetition: Repetition) -> RuleResult {
     let detail = match repetition {
         Repetition::Periodic => "",
         Repetition::Calendar => "the pauses vary from round to round; the run was followed to the year 4000",
     };
-    Ruling {
+    RuleResult {
         decided: Some(run.path(end)),
         again: Some(cycle_start),
         first: run.first_rows(),
         detail: detail.to_owned(),
-        ..Ruling::default()
+        ..RuleResult::default()
     }
 }
 
@@ -145,7 +146,7 @@ fn has_planned_outcomes<'b>(run: &RealRun, branches: impl Iterator<Item = &'b Br
 /// change. That happens where it stores the instant that was stored before.
 fn has_idle_change<'b>(path: &[PathStep], branches: impl Iterator<Item = &'b Branch>, start: usize) -> bool {
     // The path has a step for each branch, and in between the waits, which have none.
-    let commands = path.iter().enumerate().filter(|(_, step)| !matches!(step.act.way, Delivery::Wait(_)));
+    let commands = path.iter().enumerate().filter(|(_, step)| !matches!(step.action.way, Delivery::Wait(_)));
     commands.zip(branches).any(|((index, step), branch)| {
         index >= start && branch.changes_row() && step.after.as_ref() == Some(&step.before)
     })

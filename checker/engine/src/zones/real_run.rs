@@ -142,7 +142,7 @@ impl RealRun {
     pub(super) fn path(&self, length: usize) -> Vec<PathStep> {
         let steps = self.steps.iter().enumerate().take(length).map_while(|(index, step)| {
             let before = self.graph.rows(self.world_after(index))?;
-            Some(PathStep { before, act: step.action, after: self.graph.rows(step.after) })
+            Some(PathStep { before, action: step.action, after: self.graph.rows(step.after) })
         });
         steps.collect()
     }

@@ -11,7 +11,7 @@ use super::input::ModelInput;
 use super::model::TimedModel;
 use super::real_run::{RealRun, ReplayGoal};
 use super::route::{MAX_ATTEMPTS, Route};
-use crate::rules::{RuleId, RuleRef, Ruling, TimerRule};
+use crate::rules::{RuleId, RuleRef, RuleResult, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::{Delivery, PathStep, Witness};
 use std::collections::BTreeSet;
@@ -19,20 +19,24 @@ use std::ops::Range;
 
 /// Returns the length by which paths are compared: the number of steps in which no time passes.
 pub(super) fn command_count(path: &[PathStep]) -> usize {
-    path.iter().filter(|step| !matches!(step.act.way, Delivery::Wait(_))).count()
+    path.iter().filter(|step| !matches!(step.action.way, Delivery::Wait(_))).count()
 }
 
 /// Everything that real runs have shown.
 pub(super) struct Confirmed {
     pub(super) observations: BTreeSet<Observation>,
     /// The shortest paths, by [`RuleId`].
-    pub(super) rulings: Vec<Ruling>,
+    pub(super) rule_results: Vec<RuleResult>,
     pub(super) event_faults: BTreeSet<String>,
 }
 
 impl Confirmed {
     pub(super) fn new(rules: usize) -> Self {
-        Self { observations: BTreeSet::new(), rulings: vec![Ruling::default(); rules], event_faults: BTreeSet::new() }
+        Self {
+            observations: BTreeSet::new(),
+            rule_results: vec![RuleResult::default(); rules],
+            event_faults: BTreeSet::new(),
+        }
     }
 
     /// Executes a route with one schedule after another, until a run shows an observation. Returns true if one does.
@@ -66,19 +70,19 @@ impl Confirmed {
                 shown.insert(Observation::Decides(rule));
             }
             // The rule could not be evaluated.
-            if record.meaningless.is_some() {
+            if record.unevaluable.is_some() {
                 shown.insert(Observation::Fails(rule));
             }
 
             let path = |witness: Witness| graph.path_steps(witness);
-            let ruling = Ruling {
+            let rule_result = RuleResult {
                 decided: record.decided.map(path),
-                meaningless: record.meaningless.map(path),
+                unevaluable: record.unevaluable.map(path),
                 first: run.first_rows(),
                 detail: record.detail.clone(),
-                ..Ruling::default()
+                ..RuleResult::default()
             };
-            self.offer(rule, ruling);
+            self.offer(rule, rule_result);
         }
 
         // In a standstill, the steps `start..end` lead back to the same world and instant, and so can repeat forever.
@@ -88,7 +92,7 @@ impl Confirmed {
             let decided = Some(run.path(end));
             self.offer(
                 rule,
-                Ruling { decided, again: Some(start), first: run.first_rows(), detail, ..Ruling::default() },
+                RuleResult { decided, again: Some(start), first: run.first_rows(), detail, ..RuleResult::default() },
             );
             shown.insert(Observation::Decides(rule));
         }
@@ -98,15 +102,15 @@ impl Confirmed {
         shown
     }
 
-    /// Keeps a ruling if it is better than the known one.
-    pub(super) fn offer(&mut self, rule: RuleId, ruling: Ruling) {
-        if rank(&ruling) < rank(&self.rulings[rule.0]) {
-            self.rulings[rule.0] = ruling;
+    /// Keeps a result if it is better than the known one.
+    pub(super) fn offer(&mut self, rule: RuleId, rule_result: RuleResult) {
+        if rank(&rule_result) < rank(&self.rule_results[rule.0]) {
+            self.rule_results[rule.0] = rule_result;
         }
     }
 }
 
-/// The quality of a ruling, best first. Paths of one kind are ordered by their number of commands.
+/// The quality of a result, best first. Paths of one kind are ordered by their number of commands.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     FailedEvaluation { commands: usize },
@@ -114,8 +118,8 @@ enum Rank {
     NoPath,
 }
 
-fn rank(ruling: &Ruling) -> Rank {
-    match (&ruling.meaningless, &ruling.decided) {
+fn rank(rule_result: &RuleResult) -> Rank {
+    match (&rule_result.unevaluable, &rule_result.decided) {
         (Some(path), _) => Rank::FailedEvaluation { commands: command_count(path) },
         (None, Some(path)) => Rank::Decision { commands: command_count(path) },
         (None, None) => Rank::NoPath,

@@ -119,9 +119,9 @@ impl ZoneCheck<'_> {
 
     /// Forgets the endless run that violates a rule. Returns false if there is none.
     fn withdraw(&mut self, rule: RuleId) -> bool {
-        let ruling = &mut self.confirmed.rulings[rule.0];
-        ruling.again = None;
+        let rule_result = &mut self.confirmed.rule_results[rule.0];
+        rule_result.again = None;
         self.confirmed.observations.remove(&Observation::Decides(rule));
-        ruling.decided.take().is_some()
+        rule_result.decided.take().is_some()
     }
 }

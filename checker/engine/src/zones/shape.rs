@@ -40,13 +40,13 @@ pub(super) struct Shape {
     pub(super) slots: Vec<SlotId>,
     /// The commands in flight, sorted. Each has a `basis`, the row that its sender saw. Zones do not keep the instants
     /// of that row, so its placeholders [stand for no variable](Placeholder::forget_all).
-    pub(super) flights: Vec<InFlightCommand>,
+    pub(super) in_flight: Vec<InFlightCommand>,
 }
 
 impl Shape {
     /// Creates a shape without commands in flight.
     pub(super) fn new(rows: World, slots: Vec<SlotId>) -> Self {
-        Self { rows, slots, flights: Vec::new() }
+        Self { rows, slots, in_flight: Vec::new() }
     }
 
     /// Returns the number of variables of the shape's zones.

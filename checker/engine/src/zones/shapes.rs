@@ -23,7 +23,7 @@ pub(super) enum ShapePart {
     /// The slot [`TimeSlot::DueSince`] of this timer.
     DueSince(usize),
     /// The commands in flight, if there are any.
-    Flights(Vec<InFlightCommand>),
+    InFlight(Vec<InFlightCommand>),
 }
 
 /// A shape, with the sorted numbers of its parts.
@@ -76,8 +76,8 @@ impl Shapes {
                 parts.push(self.number_part(ShapePart::DueSince(timer)));
             }
         }
-        if !shape.flights.is_empty() {
-            parts.push(self.number_part(ShapePart::Flights(shape.flights.clone())));
+        if !shape.in_flight.is_empty() {
+            parts.push(self.number_part(ShapePart::InFlight(shape.in_flight.clone())));
         }
 
         parts.sort_unstable();
@@ -96,7 +96,7 @@ impl Shapes {
             match &self.parts[*part as usize] {
                 ShapePart::Row(entity, row) => shape.rows.put_shared(*entity, Arc::clone(row)),
                 ShapePart::DueSince(_) => {}
-                ShapePart::Flights(flights) => shape.flights.clone_from(flights),
+                ShapePart::InFlight(in_flight) => shape.in_flight.clone_from(in_flight),
             }
         }
 
@@ -120,7 +120,7 @@ impl Shapes {
         match &part {
             ShapePart::Row(_, row) => for_each_placeholder(row, |placeholder| slots.extend(placeholder.slot())),
             ShapePart::DueSince(timer) => slots.push(self.number_slot(TimeSlot::DueSince(*timer))),
-            ShapePart::Flights(_) => {}
+            ShapePart::InFlight(_) => {}
         }
 
         let id = PartId::try_from(self.parts.len()).expect("fewer than 2^32 parts");

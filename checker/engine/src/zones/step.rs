@@ -104,7 +104,7 @@ impl<'a> SymbolicStep<'a, '_> {
     fn run(mut self) -> BranchResult {
         match self.execute() {
             Ok(()) => {}
-            Err(NoValue::Meaningless) => {
+            Err(NoValue::Unevaluable) => {
                 // The interpreter fails too, so the command has no outcome here.
                 self.result.observations = vec![Observation::Decides(Builtin::OneOutcome.into())];
             }
@@ -169,7 +169,7 @@ impl<'a> SymbolicStep<'a, '_> {
     /// Returns the key of the row to which the command is sent.
     fn addressed_key(&self) -> Result<&'a Value, NoValue> {
         let (_, values) = &self.input.task.commands[self.command_index];
-        values.0[self.input.command(self.command_index).key_input].as_ref().ok_or(NoValue::Meaningless)
+        values.0[self.input.command(self.command_index).key_input].as_ref().ok_or(NoValue::Unevaluable)
     }
 
     /// Returns the surroundings of guards and assigned values, given the addressed row. Only they have a skewed clock.
@@ -189,6 +189,6 @@ impl<'a> SymbolicStep<'a, '_> {
                 return Ok(id);
             }
         }
-        Err(NoValue::Meaningless)
+        Err(NoValue::Unevaluable)
     }
 }

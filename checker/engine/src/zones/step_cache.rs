@@ -144,7 +144,7 @@ fn is_in_footprint(input: &ModelInput<'_>, index: usize, related: &BTreeSet<Enti
             }
             (timer.entity, timer.key)
         }
-        ShapePart::Flights(_) => return true,
+        ShapePart::InFlight(_) => return true,
     };
 
     let command = input.command(index);

@@ -18,7 +18,7 @@ use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::report::coverage;
 use crate::rules::compiled::CompiledRules;
-use crate::rules::{Kind, RuleId, RuleRef, Ruling, TimerRule};
+use crate::rules::{Kind, RuleId, RuleRef, RuleResult, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::Cell;
 use selvedge_spec::ir::{MoveId, Rule, StateId, System};
@@ -111,7 +111,7 @@ impl ZoneCheck<'_> {
             moves,
             states,
             event_faults: self.confirmed.event_faults,
-            rulings: self.confirmed.rulings,
+            rule_results: self.confirmed.rule_results,
             stop: self.stop,
             method: Method::Zones(Box::new(self.summary)),
             contents: self.contents,
@@ -147,8 +147,8 @@ impl ZoneCheck<'_> {
     /// Lets a real violation settle its rule, whatever doubts remain.
     fn close_violated_rules(&mut self) {
         let system = &self.task.system;
-        for (rule, ruling) in (0..).map(RuleId).zip(&self.confirmed.rulings) {
-            if is_violated(system, rule, ruling) {
+        for (rule, rule_result) in (0..).map(RuleId).zip(&self.confirmed.rule_results) {
+            if is_violated(system, rule, rule_result) {
                 self.summary.open.remove(&rule);
             }
         }
@@ -156,10 +156,10 @@ impl ZoneCheck<'_> {
 
     /// Sets, for each rule, the number of zones in which its premise held. With 0 the rule is reported as vacuous.
     fn count_exercising_zones(&mut self) {
-        for rule in (0..self.confirmed.rulings.len()).map(RuleId) {
+        for rule in (0..self.confirmed.rule_results.len()).map(RuleId) {
             // The count of a built-in rule includes executions, of which a zone can have several.
             let counted = self.exercised[rule.0].min(self.zones);
-            self.confirmed.rulings[rule.0].exercised = match self.exercise_of(rule) {
+            self.confirmed.rule_results[rule.0].exercised = match self.exercise_of(rule) {
                 Exercise::Certain => counted.max(1),
                 Exercise::Counted => counted,
                 Exercise::Unconfirmed => 0,
@@ -175,7 +175,8 @@ impl ZoneCheck<'_> {
             return Exercise::Unconfirmed;
         }
 
-        let has_finding = self.confirmed.rulings[rule.0].decided.is_some() || self.summary.open.contains_key(&rule);
+        let has_finding =
+            self.confirmed.rule_results[rule.0].decided.is_some() || self.summary.open.contains_key(&rule);
         if has_finding { Exercise::Certain } else { Exercise::Counted }
     }
 }
@@ -190,12 +191,12 @@ enum Exercise {
     Unconfirmed,
 }
 
-/// Returns true if the real runs in a ruling violate its rule.
-fn is_violated(system: &System, rule: RuleId, ruling: &Ruling) -> bool {
-    let cannot_be_evaluated = ruling.meaningless.is_some();
+/// Returns true if the real runs in a result violate its rule.
+fn is_violated(system: &System, rule: RuleId, rule_result: &RuleResult) -> bool {
+    let cannot_be_evaluated = rule_result.unevaluable.is_some();
     // The path in `decided` is a counterexample, unless the rule asks for an example, as `reach` does.
     let asks_for_example = written_rule(system, rule).is_some_and(|rule| Kind::from(rule.kind).is_search());
-    cannot_be_evaluated || (ruling.decided.is_some() && !asks_for_example)
+    cannot_be_evaluated || (rule_result.decided.is_some() && !asks_for_example)
 }
 
 /// Returns a rule of the declaration; `None` for the built-in rules and those about timers.

@@ -104,7 +104,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             | Expr::Arithmetic(..)
             | Expr::Convert(..)
             | Expr::Record(..)
-            | Expr::Time(_) => Err(NoValue::Meaningless),
+            | Expr::Time(_) => Err(NoValue::Unevaluable),
         }
     }
 
@@ -166,7 +166,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
     }
 
     fn present(&mut self, path: &Path, at: &Surroundings<'_>) -> Result<Value, NoValue> {
-        self.find(path, at)?.ok_or(NoValue::Meaningless)
+        self.find(path, at)?.ok_or(NoValue::Unevaluable)
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "`holds` matches all others in full")]
@@ -183,7 +183,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
             return Ok(self.value_of(placeholder));
         }
         let origin = if matches!(value, Value::Timestamp(_)) { CLOCK_START } else { 0 };
-        Ok(LinearSum::from(value.millis().ok_or(NoValue::Meaningless)?).shifted(-origin))
+        Ok(LinearSum::from(value.millis().ok_or(NoValue::Unevaluable)?).shifted(-origin))
     }
 
     /// Adds up the values at a path in the rows or elements that satisfy a condition. Without a path, it counts them.
@@ -209,7 +209,7 @@ impl<'a, 'c> Symbolic<'a, 'c> {
 
     /// Evaluates a condition on all elements of a list, on some element, or on the first.
     fn holds_for_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<bool, NoValue> {
-        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
+        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Unevaluable)?;
         let count = if elements.query == ListQuery::First { 1 } else { items.len() };
         let results = items.iter().take(count).map(|item| self.holds(&elements.condition, &at.with_element(item)));
         if elements.query == ListQuery::All { all_hold(results) } else { any_holds(results) }
@@ -217,14 +217,14 @@ impl<'a, 'c> Symbolic<'a, 'c> {
 
     /// Counts or adds up the elements of a list that satisfy a condition.
     fn sum_of_elements(&mut self, elements: &Elements, at: &Surroundings<'_>) -> Result<LinearSum, NoValue> {
-        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Meaningless)?;
+        let items = self.present(&elements.list, at)?.elements().ok_or(NoValue::Unevaluable)?;
         self.sum_over(items.iter().map(|item| at.with_element(item)), &elements.condition, elements.summand())
     }
 
     fn arithmetic(&mut self, operator: Arithmetic, left: LinearSum, right: LinearSum) -> Result<LinearSum, NoValue> {
         match (operator, left.as_constant(), right.as_constant()) {
             (_, Some(left), Some(right)) => {
-                operator.apply(left, right).map(LinearSum::from).ok_or(NoValue::Meaningless)
+                operator.apply(left, right).map(LinearSum::from).ok_or(NoValue::Unevaluable)
             }
             (Arithmetic::Add, ..) => Ok(left.plus(&right)),
             (Arithmetic::Sub, ..) => Ok(left.minus(&right)),

@@ -30,7 +30,7 @@ enum StepList {
 
 impl StepList {
     fn of(offer: &OfferedStep) -> Option<Self> {
-        match offer.preview.act.way {
+        match offer.preview.action.way {
             Delivery::Late(_) => Some(Self::InFlight),
             Delivery::AtOnce | Delivery::Skewed(_) => Some(Self::AtOnce),
             Delivery::Issued => Some(Self::Issued),
@@ -63,7 +63,7 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
 
     if position.offered.is_empty() {
         section.raw("<p class=\"faint\">No command can be executed here: go back.</p>");
-    } else if position.offered.iter().any(|offer| offer.preview.act.way == Delivery::Start) {
+    } else if position.offered.iter().any(|offer| offer.preview.action.way == Delivery::Start) {
         section.add(&offers.first_worlds());
     } else {
         section.add(&offers.waits()).add(&offers.commands());
@@ -85,7 +85,7 @@ impl OfferLists<'_> {
         let mut html = Html::default();
         html.raw("<p class=\"faint\">This bound has several first worlds. Choose one.</p><ul class=\"steps\">");
         for OfferedStep { report, preview } in &self.position.offered {
-            html.raw("<li><a class=\"step\" href=\"").text(&self.session.link(&[preview.act])).raw("\">");
+            html.raw("<li><a class=\"step\" href=\"").text(&self.session.link(&[preview.action])).raw("\">");
             html.text(&report.command).raw("</a><span class=\"change\">").text(&report.outcome).raw("</span></li>");
         }
         html.raw("</ul>");
@@ -137,7 +137,7 @@ impl OfferLists<'_> {
     fn groups(&self, list: StepList) -> Vec<OutcomeGroup<'_>> {
         let mut groups = BTreeMap::new();
         for offer in self.position.offered.iter().filter(|offer| StepList::of(offer) == Some(list)) {
-            let (command_id, _) = self.session.input.commands[offer.preview.act.command as usize];
+            let (command_id, _) = self.session.input.commands[offer.preview.action.command as usize];
             let command = self.session.system().command(command_id);
             let outcome_id = match &offer.preview.answered {
                 Ok((Some(reply), _)) => Some(reply.outcome),
@@ -205,7 +205,7 @@ impl OfferLists<'_> {
     fn summary(&self, group: &OutcomeGroup<'_>) -> Html {
         let mut html = Html::default();
         let Some(outcome) = group.outcome else {
-            if group.offers.iter().all(|offer| offer.preview.act.way == Delivery::Issued) {
+            if group.offers.iter().all(|offer| offer.preview.action.way == Delivery::Issued) {
                 html.raw("<span class=\"word\">in flight</span>");
             } else {
                 html.raw("<span class=\"word bad\">no answer</span>");
@@ -229,7 +229,7 @@ impl OfferLists<'_> {
     /// The link that takes a step, with the error of its clock.
     fn link(&self, offer: &OfferedStep) -> Html {
         let mut path = self.position.path.clone();
-        path.push(offer.preview.act);
+        path.push(offer.preview.action);
 
         let mut html = Html::default();
         html.raw("<a class=\"step\" href=\"").text(&self.session.link(&path)).raw("\">");
@@ -272,7 +272,7 @@ mod tests {
             let sound = page(&position);
             assert!(sound.contains(">in flight<") && !sound.contains(">no answer<"), "{sound}");
 
-            position.offered.retain(|offer| offer.preview.act.way == Delivery::AtOnce);
+            position.offered.retain(|offer| offer.preview.action.way == Delivery::AtOnce);
             position.offered[0].preview.answered = Err("it panicked".to_owned());
             let faulty = page(&position);
             assert!(faulty.contains(">no answer<") && !faulty.contains(">in flight<"), "{faulty}");

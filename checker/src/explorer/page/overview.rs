@@ -72,10 +72,10 @@ fn linked_drawings(session: &WebSession, position: &PathPosition, world: &World)
     let mut drawings: Vec<_> = entities.map(|id| EntityDrawing::without_links(declared, id, world)).collect();
 
     let now = position.here().map_or(system.clock_start, |here| here.now);
-    let at_once = position.offered.iter().filter(|offer| offer.preview.act.way == Delivery::AtOnce);
+    let at_once = position.offered.iter().filter(|offer| offer.preview.action.way == Delivery::AtOnce);
     for OfferedStep { report, preview } in at_once {
         // The interpreter executes the command again, to learn the move of every row that it changes.
-        let (command, input) = &session.input.commands[preview.act.command as usize];
+        let (command, input) = &session.input.commands[preview.action.command as usize];
         let Ok(step) = interpret::step_at(system, world, *command, input, now) else { continue };
 
         for row in row_transitions(system, system.command(*command), &step, world) {
@@ -83,7 +83,7 @@ fn linked_drawings(session: &WebSession, position: &PathPosition, world: &World)
             let Some(EntityDrawing { diagram, marks }) = drawings.get_mut(row.entity.0) else { continue };
             let Some(edge) = diagram.edges.iter().position(|edge| row.takes(diagram, edge)) else { continue };
 
-            let path = [&position.path[..], &[preview.act]].concat();
+            let path = [&position.path[..], &[preview.action]].concat();
             marks.links.entry(edge).or_insert_with(|| (session.link(&path), report.command.clone()));
         }
     }

@@ -65,7 +65,7 @@ pub(in super::super) fn found(
         }
     };
 
-    if let Some((count, why)) = &found.meaningless {
+    if let Some((count, why)) = &found.unevaluable {
         body.raw("<p class=\"warn\">In ").text(&plural(*count, "world"));
         body.raw(" it cannot be evaluated: ").text(why).raw(".</p>");
     }
@@ -187,12 +187,12 @@ mod tests {
             String::from_utf8(found(&session, &[], SearchTarget::Condition("true"), it).into_bytes()).unwrap()
         };
 
-        let complete = SearchResult { path: None, looked_at: 7, is_complete: true, meaningless: None, unread: 0 };
+        let complete = SearchResult { path: None, looked_at: 7, is_complete: true, unevaluable: None, unread: 0 };
         let proof = page(&complete);
         assert!(proof.contains("it holds in none of its 7 worlds.") && !proof.contains("class=\"warn\""), "{proof}");
 
-        let meaningless = Some((1, "a sum overflows".to_owned()));
-        let stopped = page(&SearchResult { is_complete: false, unread: 2, meaningless, ..complete });
+        let unevaluable = Some((1, "a sum overflows".to_owned()));
+        let stopped = page(&SearchResult { is_complete: false, unread: 2, unevaluable, ..complete });
         for words in [
             "Not found, but the search stopped after 7 worlds",
             "In 1 world it cannot be evaluated: a sum overflows.",

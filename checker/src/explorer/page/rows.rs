@@ -20,7 +20,7 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
             }
             Ok(rows) => {
                 section.add(&tables(session.system(), position.rows_before().map(|rows| &**rows), rows));
-                section.add(&in_flight(session, &view.flights));
+                section.add(&in_flight(session, &view.in_flight));
             }
         },
     }
@@ -29,9 +29,9 @@ pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
 }
 
 /// The commands in flight, each with the state of the row when it was issued.
-fn in_flight(session: &WebSession, flights: &[InFlightCommand]) -> Html {
+fn in_flight(session: &WebSession, commands: &[InFlightCommand]) -> Html {
     let mut html = Html::default();
-    for flight in flights {
+    for flight in commands {
         let (id, input) = &session.input.commands[flight.command as usize];
         let entity = session.system().entity(session.system().command(*id).entity);
         html.raw("<p><span class=\"chip\">In flight</span> <code>");

@@ -1,6 +1,6 @@
 //! The section with the status of each rule in this world and on the last step.
 //!
-//! A world and a step each have `lights`: one status for each rule. A rule about steps has the status `Elsewhere` in a
+//! A world and a step each have `statuses`: one status for each rule. A rule about steps has the status `Elsewhere` in a
 //! world, and a rule about worlds has it on a step.
 
 use super::super::html::Html;
@@ -99,11 +99,11 @@ fn statuses<'g>(session: &'g WebSession, position: &PathPosition) -> Vec<(&'g Ru
 /// The status of the rule with this index on the last step, or else in this world.
 fn local_status(position: &PathPosition, index: usize) -> Option<LocalStatus> {
     if let Some(step) = position.previews.last()
-        && step.lights[index] != RuleStatus::Elsewhere
+        && step.statuses[index] != RuleStatus::Elsewhere
     {
-        return Some(LocalStatus { status: step.lights[index].clone(), of_step: true });
+        return Some(LocalStatus { status: step.statuses[index].clone(), of_step: true });
     }
-    match &position.here().ok()?.lights[index] {
+    match &position.here().ok()?.statuses[index] {
         RuleStatus::Elsewhere => None,
         status => Some(LocalStatus { status: status.clone(), of_step: false }),
     }
@@ -169,11 +169,11 @@ fn count_statuses<'l>(statuses: impl Iterator<Item = &'l RuleStatus>) -> String 
 
 /// Names the rules that an offered step, or the world after it, violates or newly reaches.
 pub(super) fn verdicts(session: &WebSession, position: &PathPosition, step: &StepPreview) -> Html {
-    let before = position.here().map_or(&[][..], |view| &view.lights);
-    let after = step.after().map_or(&[][..], |view| &view.lights);
+    let before = position.here().map_or(&[][..], |view| &view.statuses);
+    let after = step.after().map_or(&[][..], |view| &view.statuses);
 
     let mut html = Html::default();
-    for (index, status) in step.lights.iter().enumerate().chain(after.iter().enumerate()) {
+    for (index, status) in step.statuses.iter().enumerate().chain(after.iter().enumerate()) {
         let rule = &session.rules[index];
         match status {
             RuleStatus::Broken(detail) => {

@@ -76,13 +76,14 @@ pub(super) fn state_change(from: &str, to: &str) -> String {
     }
 }
 
-/// Names the rules that a step, or the world after it, violates. The `lights` of each have the status of every rule, in
+/// Names the rules that a step, or the world after it, violates. Each has the status of every rule, in
 /// the order of `rules_of`.
 fn violated_rules(system: &System, preview: &StepPreview) -> Vec<String> {
     let rules = rules_of(system);
-    let after = preview.after().map(|view| &view.lights);
-    let lights = [Some(&preview.lights), after].into_iter().flatten().flat_map(|lights| rules.iter().zip(lights));
-    let broken = lights.filter_map(|(rule, status)| match status {
+    let after = preview.after().map(|view| &view.statuses);
+    let statuses =
+        [Some(&preview.statuses), after].into_iter().flatten().flat_map(|statuses| rules.iter().zip(statuses));
+    let broken = statuses.filter_map(|(rule, status)| match status {
         RuleStatus::Broken(detail) if detail.is_empty() => Some(rule.name.clone()),
         RuleStatus::Broken(detail) => Some(format!("{}: {detail}", rule.name)),
         _ => None,

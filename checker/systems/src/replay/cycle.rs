@@ -1,6 +1,6 @@
 //! Checks that the last steps of a saved infinite run still lead back to the world before them.
 //!
-//! A *preview* is the engine's result for one step. The `flights` of a world are the commands that are issued and not yet
+//! A *preview* is the engine's result for one step. The commands *in flight* are those that are issued and not yet
 //! executed.
 
 use super::SavedPath;
@@ -35,7 +35,7 @@ fn are_alike(system: &System, one: &StateView, other: &StateView) -> bool {
     } else {
         without_time(system, one) == without_time(system, other)
     };
-    have_same_rows && one.flights == other.flights
+    have_same_rows && one.in_flight == other.in_flight
 }
 
 /// The rows of a world without their instants and durations, which a cycle in time may move.

@@ -130,13 +130,14 @@ impl<'a> Follower<'a> {
     fn follow(&mut self, preview: &'a StepPreview, command: Option<&Request>, saved: &SavedStep) -> Result<(), String> {
         let number = self.steps.len() + 1;
         let rows = self.rows.ok_or_else(|| format!("the rows before step {number} cannot be read"))?;
-        let until = preview.act.time_after(self.now);
+        let until = preview.action.time_after(self.now);
 
         let reply = preview.answered.as_ref().ok().and_then(|(reply, _)| reply.as_ref());
         let step = PendingStep { rows, now: self.now, until, request: command, reply };
         self.pending.advance(&step).map_err(|refusal| format!("step {number} {refusal}"))?;
 
-        let path_step = PathStep { before: Arc::clone(rows), act: preview.act, after: preview.rows_after().cloned() };
+        let path_step =
+            PathStep { before: Arc::clone(rows), action: preview.action, after: preview.rows_after().cloned() };
         // A path of one step has one description.
         for current in describe_path_from(self.declaration, &self.input.commands, &[path_step], self.now) {
             self.steps.push(compare_step(&self.declaration.system, current, preview, saved));
@@ -163,7 +164,7 @@ fn session_input(system: &System, saved: &SavedPath, commands: &[SavedCommand]) 
 
 /// Returns true if the session has refused a wait or a skew, rather than stopped after a failed step.
 fn stopped_at_impossible_time(path: &[Action], executed: &[StepPreview]) -> bool {
-    path.get(executed.len()).is_some_and(|act| matches!(act.way, Delivery::Wait(_) | Delivery::Skewed(_)))
+    path.get(executed.len()).is_some_and(|action| matches!(action.way, Delivery::Wait(_) | Delivery::Skewed(_)))
         && executed.last().is_none_or(|last| last.answered.is_ok())
 }
 
@@ -216,13 +217,13 @@ fn actions(
         // An action names its command by the index in `input.commands`, which has every command of the path.
         let number = input.commands.iter().position(|other| other == command).unwrap_or_default();
         let command = u32::try_from(number).unwrap_or(u32::MAX);
-        let act = match step.late {
+        let action = match step.late {
             None => Some(Action { command, way: Delivery::with_skew(step.skew_ms.unwrap_or(0)) }),
             Some(Late::Issued) => Some(Action { command, way: Delivery::Issued }),
             Some(Late::Lands) => session.landing(&path, command),
         };
-        let Some(act) = act else { break };
-        path.push(act);
+        let Some(action) = action else { break };
+        path.push(action);
     }
     path
 }

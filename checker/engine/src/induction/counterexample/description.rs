@@ -126,8 +126,8 @@ impl Prover<'_, '_> {
         let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
         // An action names its command by an index into a list, which here has only this command.
         let commands = [(command, input)];
-        let act = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
-        let path_step = PathStep { before: Arc::new(world), act, after: None };
+        let action = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
+        let path_step = PathStep { before: Arc::new(world), action, after: None };
         let taken = &describe_path_from(self.setting.declaration, &commands, &[path_step], now)[0];
         format!(
             "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",

@@ -38,7 +38,7 @@ fn random_graph(random: &mut Random) -> StateGraph {
         // The third command changes no row, so fairness does not count it.
         let answer = (command < 2).then_some((CommandId(command as usize), OutcomeId(0)));
         if from != to {
-            states.add_edge(from, Edge { to, act: Action { command, way: Delivery::AtOnce }, answer });
+            states.add_edge(from, Edge { to, action: Action { command, way: Delivery::AtOnce }, answer });
         }
     }
     states
@@ -183,7 +183,7 @@ fn an_invalid_lasso_is_rejected() {
     }
     let edge = |to, command: u32| Edge {
         to,
-        act: Action { command, way: Delivery::AtOnce },
+        action: Action { command, way: Delivery::AtOnce },
         answer: Some((CommandId(command as usize), OutcomeId(0))),
     };
     states.add_edge(0, edge(1, 0));

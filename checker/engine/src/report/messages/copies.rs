@@ -11,22 +11,26 @@
 //! - A third message has arrived before, and the count has stayed at 2, so the inbox is *miscounted*. The delivery then
 //!   counts down to 1, although two messages are left.
 
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use crate::state_graph::{Delivery, PathStep};
 use selvedge_spec::interpret::{self, Input, World, has_uncounted_copies, is_repeat};
 use selvedge_spec::ir::{Command, CommandId, EntityId, Outcome, System};
 use std::collections::BTreeSet;
 
 /// Says why no real run need follow the path that decides a rule, if that path relies on uncounted copies.
-pub(super) fn uncounted_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
+pub(super) fn uncounted_reason(
+    system: &System,
+    commands: &[(CommandId, Input)],
+    rule_result: &RuleResult,
+) -> Option<String> {
     if system.commands.iter().all(|command| command.inbox.is_none()) {
         return None;
     }
-    let path = ruling.path()?;
+    let path = rule_result.path()?;
 
     // Each inbox is identified by the entity of its slots.
     let mut miscounted = BTreeSet::new();
-    let cycle_start = if ruling.meaningless.is_some() { None } else { ruling.again };
+    let cycle_start = if rule_result.unevaluable.is_some() { None } else { rule_result.again };
     for (step, now) in steps_with_times(system, path, cycle_start) {
         let Some(executed) = ExecutedCommand::of(system, commands, step, now) else { continue };
         if executed.relies_on_uncounted_copy(&miscounted) {
@@ -47,7 +51,7 @@ fn steps_with_times<'p>(system: &System, path: &'p [PathStep], cycle_start: Opti
     let mut steps = Vec::new();
     let mut now = system.clock_start;
     for step in path {
-        now = step.act.time_after(now);
+        now = step.action.time_after(now);
         steps.push((step, now));
     }
 
@@ -68,13 +72,13 @@ struct ExecutedCommand<'a> {
 impl<'a> ExecutedCommand<'a> {
     /// Interprets the command of a step; `None` if the step executes none, or the command has no answer.
     fn of(system: &'a System, commands: &'a [(CommandId, Input)], step: &'a PathStep, now: i64) -> Option<Self> {
-        if !matches!(step.act.way, Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_)) {
+        if !matches!(step.action.way, Delivery::AtOnce | Delivery::Late(_) | Delivery::Skewed(_)) {
             return None;
         }
 
-        let (id, input) = &commands[step.act.command as usize];
+        let (id, input) = &commands[step.action.command as usize];
         let command = system.command(*id);
-        let result = interpret::step_at(system, &step.before, *id, input, step.act.reading(now)).ok()?;
+        let result = interpret::step_at(system, &step.before, *id, input, step.action.reading(now)).ok()?;
         let outcome = command.outcome(result.outcome);
         Some(Self { command, input, before: &step.before, outcome, is_accepted: result.error.is_none() })
     }

@@ -54,9 +54,9 @@ fn merged_text(command: &Command) -> String {
 /// Says why the result for a rule does not count, if it relies on messages that the search has not followed exactly.
 pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> Option<String> {
     let system = &run.declaration.system;
-    let ruling = &explored.rulings[rule.0];
+    let rule_result = &explored.rule_results[rule.0];
 
-    let merged = match ruling.path() {
+    let merged = match rule_result.path() {
         // Merging adds runs, so a path that goes on after a merge may not be real.
         Some(path) => merged_on(system, path),
         // It can also hide a run that waits forever, so the absence of such a run proves nothing.
@@ -66,8 +66,8 @@ pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: Rule
 
     merged
         .map(merged_text)
-        .or_else(|| uncounted_reason(system, run.commands, ruling))
-        .or_else(|| undone_reason(system, run.commands, ruling))
+        .or_else(|| uncounted_reason(system, run.commands, rule_result))
+        .or_else(|| undone_reason(system, run.commands, rule_result))
 }
 
 /// Returns true for a liveness rule that the check has to decide.
@@ -75,7 +75,7 @@ fn is_about_endless_runs(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) 
     let system = &run.declaration.system;
     match rule.rule() {
         // `rows_come_back` claims that a row can always return to an initial state. It applies to some entities only.
-        RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && explored.rulings[rule.0].exercised > 0,
+        RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && explored.rule_results[rule.0].exercised > 0,
         RuleRef::Declared(index) => {
             // The rules for timers are numbered after the declared ones.
             let Some(declared) = system.rules.get(index) else { return false };
@@ -132,24 +132,24 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
 /// Forgets the paths on which a message was lost. No real run need follow them.
 pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Explored {
     let mut explored = explored.clone();
-    for ruling in &mut explored.rulings {
-        if ruling.meaningless.as_ref().is_some_and(|path| goes_on_after_loss(system, path, false)) {
-            ruling.meaningless = None;
-            ruling.detail.clear();
+    for rule_result in &mut explored.rule_results {
+        if rule_result.unevaluable.as_ref().is_some_and(|path| goes_on_after_loss(system, path, false)) {
+            rule_result.unevaluable = None;
+            rule_result.detail.clear();
         }
 
-        let is_endless = ruling.again.is_some();
-        if ruling.decided.as_ref().is_some_and(|path| goes_on_after_loss(system, path, is_endless)) {
-            ruling.decided = None;
-            if ruling.meaningless.is_none() {
-                ruling.detail.clear();
+        let is_endless = rule_result.again.is_some();
+        if rule_result.decided.as_ref().is_some_and(|path| goes_on_after_loss(system, path, is_endless)) {
+            rule_result.decided = None;
+            if rule_result.unevaluable.is_none() {
+                rule_result.detail.clear();
             }
         }
     }
 
     // A path for `rows_come_back` ends at a row that seems unable to return to an initial state. Its way back can need
     // a message that was lost after the end of the path, so that path never counts.
-    let come_back = &mut explored.rulings[Builtin::RowsComeBack.index()];
+    let come_back = &mut explored.rule_results[Builtin::RowsComeBack.index()];
     come_back.decided = None;
     come_back.detail.clear();
     explored
@@ -170,7 +170,7 @@ fn has_lost_message(system: &System, world: &World) -> bool {
 
 /// Returns the true time at the end of a path.
 fn time_after(system: &System, path: &[PathStep]) -> i64 {
-    path.iter().fold(system.clock_start, |now, step| step.act.time_after(now))
+    path.iter().fold(system.clock_start, |now, step| step.action.time_after(now))
 }
 
 fn listed<'s>(commands: impl Iterator<Item = &'s Command>) -> String {

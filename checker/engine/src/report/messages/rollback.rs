@@ -2,7 +2,7 @@
 
 use super::{listed, time_after};
 use crate::report::siblings;
-use crate::rules::Ruling;
+use crate::rules::RuleResult;
 use crate::state_graph::PathStep;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Command, CommandId, Inbox, System};
@@ -18,14 +18,18 @@ pub(super) fn rollback_text(system: &System, command: &Command) -> String {
     )
 }
 
-/// Says why the path of a ruling is no real run, if it ends within a transaction that is then rolled back.
+/// Says why the path of a result is no real run, if it ends within a transaction that is then rolled back.
 ///
 /// For example, `Reserve` and `Charge` both receive the event `Ordered`, so the outbox executes them in one transaction.
 /// A path breaks a rule right after `Reserve`. If `Charge` then rejects the message, nobody ever sees that world.
 ///
 /// Only a rollback that the interpreter reaches discounts a path. If it cannot continue the path, the result is `None`.
-pub(super) fn undone_reason(system: &System, commands: &[(CommandId, Input)], ruling: &Ruling) -> Option<String> {
-    let path = ruling.path()?;
+pub(super) fn undone_reason(
+    system: &System,
+    commands: &[(CommandId, Input)],
+    rule_result: &RuleResult,
+) -> Option<String> {
+    let path = rule_result.path()?;
     if !interpret::has_transactions(system) {
         return None;
     }
@@ -44,8 +48,8 @@ fn world_after_step(system: &System, commands: &[(CommandId, Input)], now: i64, 
 
     // If the step itself decides the rule, the path has no world after it. Repeat the step with the time that its clock
     // showed, which may be skewed.
-    let command = commands.get(step.act.command as usize)?;
-    world_after(system, step.act.reading(now), &step.before, command)
+    let command = commands.get(step.action.command as usize)?;
+    world_after(system, step.action.reading(now), &step.before, command)
 }
 
 /// Runs the open transaction of a world to its end, and returns the command that rolls it back, if one does.

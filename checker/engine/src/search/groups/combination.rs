@@ -2,7 +2,7 @@
 //!
 //! Say that nothing relates orders to support tickets, so each is a *group*. A *joint* search of both visits the
 //! nearest worlds, and stops at a limit. Then each group is searched alone, and the result of that search is a *part*.
-//! A *ruling* is what one search has found for one rule.
+//! A [`RuleResult`] is what one search has found for one rule.
 //!
 //! Each path of any of these searches is one of the system. So whatever one has found counts. But that something was
 //! not found counts only if the responsible part is complete: for a rule of a group that is its own part, and for
@@ -11,20 +11,20 @@
 //! | kind | fields | rule |
 //! |---|---|---|
 //! | found | `cells`, `moves`, `states`, `event_faults` | the union of all searches |
-//! | found | the paths of a ruling | the nearest of the joint search and the responsible parts |
+//! | found | the paths of a result | the nearest of the joint search and the responsible parts |
 //! | left open | `declined`, `open`, `open_coverage`, `stop` | open if a responsible part has left it open |
 //! | complete | `settled` | the rules of each group that its own part has left nothing open about |
 //! | counted | `worlds`, `steps`, `depth`, `exercised` | computed from the parts, by `Sizes` |
 //! | described | `method`, `contents`, `symmetry_obstacles` | they explain the search to the user |
 //!
-//! The open questions of the joint search are dropped, as the parts search its worlds again. `Explored`, `Ruling` and
+//! The open questions of the joint search are dropped, as the parts search its worlds again. `Explored`, `RuleResult` and
 //! `ZoneSummary` are built without `..`, so a new field does not compile until it has a rule here.
 
 use super::separation::Group;
 use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
 use crate::report::{Coverage, coverage, is_overflow};
-use crate::rules::{RuleId, RuleRef, Ruling};
+use crate::rules::{RuleId, RuleRef, RuleResult};
 use crate::task::Task;
 use selvedge_spec::ir::{RuleBody, System};
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,7 +38,7 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
         mut moves,
         mut states,
         mut event_faults,
-        mut rulings,
+        mut rule_results,
         mut contents,
         // These describe a search that was cut short on purpose.
         worlds: _,
@@ -53,8 +53,8 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
     let has_lost_message = states_of_parts.any(|(entity, state)| is_overflow(system, *entity, *state));
     let sizes = Sizes { parts, is_product: !system.uses_time() && !has_lost_message };
 
-    for (rule, ruling) in (0..).map(RuleId).zip(&mut rulings) {
-        *ruling = combined_ruling(system, groups, &sizes, rule, ruling);
+    for (rule, rule_result) in (0..).map(RuleId).zip(&mut rule_results) {
+        *rule_result = combined_result(system, groups, &sizes, rule, rule_result);
     }
     for part in parts {
         cells.extend(&part.cells);
@@ -82,7 +82,7 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
         moves,
         states,
         event_faults,
-        rulings,
+        rule_results,
         stop: combined_stop(parts, &zones),
         method: Method::Groups { searches, zones: Box::new(zones) },
         contents,
@@ -92,14 +92,21 @@ pub(super) fn combine(task: &Task, groups: &[Group], parts: &[Explored], joint: 
 }
 
 /// Returns the best path that any search has for a rule, and the number of worlds that exercise the rule.
-fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: RuleId, joint: &Ruling) -> Ruling {
+fn combined_result(
+    system: &System,
+    groups: &[Group],
+    sizes: &Sizes<'_>,
+    rule: RuleId,
+    joint: &RuleResult,
+) -> RuleResult {
     let parts = sizes.parts;
-    // For each part its ruling; `None` unless it is responsible.
-    let of_parts: Vec<Option<&Ruling>> = (0..parts.len())
-        .map(|index| if is_responsible(groups, index, rule) { Some(&parts[index].rulings[rule.0]) } else { None })
+    // For each part its result; `None` unless it is responsible.
+    let of_parts: Vec<Option<&RuleResult>> = (0..parts.len())
+        .map(|index| if is_responsible(groups, index, rule) { Some(&parts[index].rule_results[rule.0]) } else { None })
         .collect();
 
-    let mut exercised = sizes.with_any(of_parts.iter().map(|ruling| ruling.map_or(0, |ruling| ruling.exercised)));
+    let mut exercised =
+        sizes.with_any(of_parts.iter().map(|rule_result| rule_result.map_or(0, |rule_result| rule_result.exercised)));
     if sizes.is_product && starts_once(system, rule) {
         exercised = exercised.min(1);
     }
@@ -114,8 +121,8 @@ fn combined_ruling(system: &System, groups: &[Group], sizes: &Sizes<'_>, rule: R
 
     // The other fields describe the paths, so all come from one search.
     let nearest = of_parts.into_iter().flatten().chain([joint]).min_by_key(|found| distance(found));
-    let Ruling { decided, meaningless, first, again, detail, exercised: _ } = nearest.cloned().unwrap_or_default();
-    Ruling { exercised, decided, first, again, meaningless, detail }
+    let RuleResult { decided, unevaluable, first, again, detail, exercised: _ } = nearest.cloned().unwrap_or_default();
+    RuleResult { exercised, decided, first, again, unevaluable, detail }
 }
 
 /// Returns the reason why the combined result is incomplete: a limit that any part has met, or else `Undecided` if
@@ -179,10 +186,10 @@ fn starts_once(system: &System, rule: RuleId) -> bool {
     matches!(body, Some(RuleBody::Run(body)) if body.premise.is_none() && body.nested.is_empty())
 }
 
-/// Orders rulings by their path to a world or a step at which the rule cannot be evaluated (`meaningless`), because
+/// Orders results by their path to a world or a step at which the rule cannot be evaluated (`unevaluable`), because
 /// that violates any rule, and then by the path that decides the rule. A missing path counts as the longest.
-fn distance(ruling: &Ruling) -> [usize; 2] {
-    [&ruling.meaningless, &ruling.decided].map(|path| path.as_ref().map_or(usize::MAX, Vec::len))
+fn distance(rule_result: &RuleResult) -> [usize; 2] {
+    [&rule_result.unevaluable, &rule_result.decided].map(|path| path.as_ref().map_or(usize::MAX, Vec::len))
 }
 
 /// Computes the numbers of worlds and steps and the depth of the system from those of its groups.

@@ -35,7 +35,7 @@ pub(super) struct CrossRowRule<'a> {
     /// The nearest combination that decides the rule.
     decided: Mutex<Option<CombinationRank>>,
     /// The nearest combination in which the rule cannot be evaluated, and the reason.
-    meaningless: Mutex<Option<(CombinationRank, String)>>,
+    unevaluable: Mutex<Option<(CombinationRank, String)>>,
 }
 
 impl<'a> CrossRowRule<'a> {
@@ -51,7 +51,7 @@ impl<'a> CrossRowRule<'a> {
                 exercised: AtomicU64::new(0),
                 witness_depth: AtomicU32::new(NO_WITNESS),
                 decided: Mutex::new(None),
-                meaningless: Mutex::new(None),
+                unevaluable: Mutex::new(None),
             }),
             _ => None,
         });
@@ -68,12 +68,12 @@ impl<'a> CrossRowRule<'a> {
     }
 
     pub(super) fn nearest_error(&self) -> Option<(CombinationRank, String)> {
-        self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.unevaluable.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Returns true if some combination so far violates the rule.
     pub(super) fn is_violated(&self, rules: &CompiledRules) -> bool {
-        let is_error = self.meaningless.lock().unwrap_or_else(PoisonError::into_inner).is_some();
+        let is_error = self.unevaluable.lock().unwrap_or_else(PoisonError::into_inner).is_some();
         let has_finding = is_error || self.witness_depth.load(Ordering::Relaxed) != NO_WITNESS;
         has_finding && rules.is_violation(self.rule, is_error)
     }
@@ -83,13 +83,13 @@ impl<'a> CrossRowRule<'a> {
     pub(super) fn evaluate(&self, system: &System, rank: CombinationRank, count: u64, world: &World) {
         let scope = Scope::world(system, world);
         match evaluate(self.kind, scope.holds(self.body), || scope.holds(self.premise)) {
-            Evaluation::Meaningless(error) => {
-                let mut nearest = self.meaningless.lock().unwrap_or_else(PoisonError::into_inner);
+            Evaluation::Unevaluable(error) => {
+                let mut nearest = self.unevaluable.lock().unwrap_or_else(PoisonError::into_inner);
                 if nearest.as_ref().is_none_or(|(other, _)| rank < *other) {
                     *nearest = Some((rank, error));
                 }
             }
-            Evaluation::Sound { exercised, decides } => {
+            Evaluation::Evaluated { exercised, decides } => {
                 self.exercised.fetch_add(u64::from(exercised) * count, Ordering::Relaxed);
                 if decides && rank.depth <= self.witness_depth.load(Ordering::Relaxed) {
                     self.witness_depth.fetch_min(rank.depth, Ordering::Relaxed);
@@ -170,8 +170,8 @@ mod tests {
             });
             assert_eq!(*two.decided.lock().expect("no panic"), Some(CombinationRank { depth: 2, number: 5 }));
             assert_eq!(two.exercised.load(Ordering::Relaxed), 6);
-            let meaningless = wider.meaningless.lock().expect("no panic").clone();
-            assert_eq!(meaningless.map(|(rank, _)| rank), Some(CombinationRank { depth: 2, number: 5 }));
+            let unevaluable = wider.unevaluable.lock().expect("no panic").clone();
+            assert_eq!(unevaluable.map(|(rank, _)| rank), Some(CombinationRank { depth: 2, number: 5 }));
         });
     }
 }

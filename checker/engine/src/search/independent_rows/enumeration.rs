@@ -51,7 +51,7 @@ impl ProductSearch<'_> {
 
     fn enumerate_combinations(&self) -> Enumeration {
         // If a view may lag behind the rows, all rows were explored together, and the product has a single factor.
-        let method = if self.task.subject.lags() { Method::OneByOne } else { Method::Exhaustion(self.sizes()) };
+        let method = if self.task.subject.lags() { Method::WorldByWorld } else { Method::Exhaustion(self.sizes()) };
         let visit = |depth, number, local_worlds: &[u32]| {
             self.evaluate_rules(CombinationRank { depth, number }, 1, local_worlds);
         };

@@ -103,7 +103,7 @@ impl<'a> IsolationCheck<'a> {
     /// Collects the results. Returns `None` if a direct comparison is impossible: a world consists of more than its
     /// rows, or the code fails, which the search of the row has recorded.
     fn new(task: &'a Task, row: &'a RowStateSpace) -> Option<Self> {
-        let is_idle = |id: &WorldId| row.worlds[*id as usize].flights.is_empty();
+        let is_idle = |id: &WorldId| row.worlds[*id as usize].in_flight.is_empty();
         let idle: Vec<WorldId> = row.graph.ids().filter(is_idle).collect();
         let worlds = idle.iter().map(|id| ExpectedWorld::new(task, row, &idle, *id));
         Some(Self { task, commands: &row.commands, worlds: worlds.collect::<Option<_>>()? })
@@ -183,7 +183,7 @@ fn explore_with(
     other_row: &RowStateSpace,
     companion: WorldId,
 ) -> Result<RepeatedSearch, String> {
-    let prefix = other_row.graph.path_steps(Witness { world: companion, act: None });
+    let prefix = other_row.graph.path_steps(Witness { world: companion, action: None });
     let lockstep = Lockstep::new(task);
     let visited = BreadthFirst::from(&lockstep, [other_row.worlds[companion as usize].as_ref().clone()], &row.commands);
     let (graph, stop) = lockstep.finish();
@@ -205,7 +205,7 @@ fn is_violated(system: &System, graph: &StateGraph, rule: usize) -> bool {
         RuleRef::Builtin(_) => false,
         RuleRef::Declared(declared) => matches!(system.rules[declared].kind, RuleKind::Reach | RuleKind::Hazard),
     };
-    let has_failed_to_evaluate = record.meaningless.is_some();
+    let has_failed_to_evaluate = record.unevaluable.is_some();
     let has_counterexample = record.decided.is_some() && !seeks_example;
     has_failed_to_evaluate || has_counterexample
 }

@@ -76,7 +76,7 @@ impl Exact {
 fn shortest_violation(rules: &CompiledRules, rows: &[RowStateSpace]) -> Option<u32> {
     let stopped = rows.iter().filter(|row| row.stop == Some(Stop::Violation)).map(|row| &row.graph);
     let lengths = stopped.flat_map(|graph| {
-        rules.violations(graph).map(|(_, witness)| graph.depth_of(witness.world) + u32::from(witness.act.is_some()))
+        rules.violations(graph).map(|(_, witness)| graph.depth_of(witness.world) + u32::from(witness.action.is_some()))
     });
     lengths.min()
 }
@@ -110,8 +110,11 @@ impl ProductSearch<'_> {
             // The combinations that exercise a rule are counted as all minus the others. If both numbers saturate, that
             // gives 0, and the rule would look vacuous. The count in each row alone is a lower bound.
             for graph in graphs {
-                for (rule, alone) in liveness::check(self.task, &[graph])?.rulings {
-                    liveness.rulings.entry(rule).and_modify(|all| all.exercised = all.exercised.max(alone.exercised));
+                for (rule, alone) in liveness::check(self.task, &[graph])?.rule_results {
+                    liveness
+                        .rule_results
+                        .entry(rule)
+                        .and_modify(|all| all.exercised = all.exercised.max(alone.exercised));
                 }
             }
         }

@@ -5,13 +5,13 @@
 //! = 24 combinations do. The *sweep* enumerates the combinations, or only counts them if they are many and nothing
 //! needs each of them.
 //!
-//! A [`Ruling`] is the result for one rule. Its path `decided` leads to a world that decides the rule, and its path
-//! `meaningless` to one in which the rule cannot be evaluated.
+//! The path `decided` of a [`RuleResult`] leads to a world that decides the rule, and its path
+//! `unevaluable` to one in which the rule cannot be evaluated.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
-use crate::rules::{Builtin, RuleId, Ruling};
+use crate::rules::{Builtin, RuleId, RuleResult};
 use crate::search::independent_rows::ProductSearch;
 use crate::search::independent_rows::cross_row_rule::{CombinationRank, CrossRowRule};
 use crate::search::independent_rows::enumeration::sum;
@@ -68,7 +68,7 @@ impl ProductSearch<'_> {
             moves: self.union(|row| &row.graph.moves),
             states: self.union(|row| &row.graph.states),
             event_faults: self.union(|row| &row.graph.event_faults),
-            rulings: (0..rule_count).map(|rule| self.ruling(RuleId(rule), worlds, liveness)).collect(),
+            rule_results: (0..rule_count).map(|rule| self.rule_result(RuleId(rule), worlds, liveness)).collect(),
             stop,
             method,
             contents: self.rows.iter().filter_map(|row| Some((self.entity_of(row)?, row.len()))).collect(),
@@ -118,24 +118,24 @@ impl ProductSearch<'_> {
     /// resettable entities, and those that relate rows. Any other rule is decided within a single row, so it gets the
     /// shortest path that the search of some row has found. That includes the searches that were repeated while another
     /// row existed.
-    fn ruling(&self, rule: RuleId, worlds: u64, liveness: &LivenessResult) -> Ruling {
-        if let Some(ruling) = liveness.rulings.get(&rule) {
-            return ruling.clone();
+    fn rule_result(&self, rule: RuleId, worlds: u64, liveness: &LivenessResult) -> RuleResult {
+        if let Some(rule_result) = liveness.rule_results.get(&rule) {
+            return rule_result.clone();
         }
         if rule == Builtin::RowsComeBack.into() {
-            return self.resettable_ruling(worlds);
+            return self.resettable_result(worlds);
         }
         if let Some(cross_row) = self.cross_row_rules.iter().find(|cross_row| cross_row.rule == rule) {
-            return self.cross_row_ruling(cross_row);
+            return self.cross_row_result(cross_row);
         }
-        let mut ruling = Ruling { exercised: self.count_exercised(rule, worlds), ..Ruling::default() };
+        let mut rule_result = RuleResult { exercised: self.count_exercised(rule, worlds), ..RuleResult::default() };
         for row in self.rows {
-            keep_nearest(&mut ruling, &row.graph, rule, &[]);
+            keep_nearest(&mut rule_result, &row.graph, rule, &[]);
             for search in &row.repeated_searches {
-                keep_nearest(&mut ruling, &search.graph, rule, &search.prefix);
+                keep_nearest(&mut rule_result, &search.graph, rule, &search.prefix);
             }
         }
-        ruling
+        rule_result
     }
 
     /// Counts the combinations that exercise a rule: all except those in which no local world does.
@@ -161,27 +161,27 @@ impl ProductSearch<'_> {
     }
 
     /// Returns the result of the rule about resettable entities: the nearest violation of all rows.
-    fn resettable_ruling(&self, worlds: u64) -> Ruling {
-        let rulings = self.rows.iter().map(|row| liveness::check_resettable(self.task, &row.graph));
-        let rulings: Vec<Ruling> = rulings.collect();
-        let exercised = self.count_with_any(rulings.iter().map(|ruling| ruling.exercised), worlds);
-        let length = |ruling: &Ruling| ruling.decided.as_ref().map_or(usize::MAX, Vec::len);
-        let nearest = rulings.into_iter().min_by_key(length).unwrap_or_default();
-        Ruling { exercised, ..nearest }
+    fn resettable_result(&self, worlds: u64) -> RuleResult {
+        let rule_results = self.rows.iter().map(|row| liveness::check_resettable(self.task, &row.graph));
+        let rule_results: Vec<RuleResult> = rule_results.collect();
+        let exercised = self.count_with_any(rule_results.iter().map(|rule_result| rule_result.exercised), worlds);
+        let length = |rule_result: &RuleResult| rule_result.decided.as_ref().map_or(usize::MAX, Vec::len);
+        let nearest = rule_results.into_iter().min_by_key(length).unwrap_or_default();
+        RuleResult { exercised, ..nearest }
     }
 
-    fn cross_row_ruling(&self, rule: &CrossRowRule<'_>) -> Ruling {
+    fn cross_row_result(&self, rule: &CrossRowRule<'_>) -> RuleResult {
         let path = |rank: CombinationRank| self.path(&self.product.local_worlds(rank.number));
-        let mut ruling = Ruling {
+        let mut rule_result = RuleResult {
             exercised: rule.exercised_count(),
             decided: rule.nearest_decision().map(path),
-            ..Ruling::default()
+            ..RuleResult::default()
         };
         if let Some((rank, error)) = rule.nearest_error() {
-            ruling.meaningless = Some(path(rank));
-            ruling.detail = format!("the rule cannot be evaluated here: {error}");
+            rule_result.unevaluable = Some(path(rank));
+            rule_result.detail = format!("the rule cannot be evaluated here: {error}");
         }
-        ruling
+        rule_result
     }
 
     /// Returns a shortest path to a combination: the steps of one row after those of another.
@@ -189,7 +189,7 @@ impl ProductSearch<'_> {
         let mut others = World::empty(&self.task.system);
         let mut path = Vec::new();
         for (row, local_world) in self.rows.iter().zip(local_worlds) {
-            for step in row.graph.path_steps(Witness { world: *local_world, act: None }) {
+            for step in row.graph.path_steps(Witness { world: *local_world, action: None }) {
                 path.push(add_rows(&self.task.system, &others, &step));
             }
             if let Some(rows) = row.graph.rows(*local_world) {
@@ -203,31 +203,31 @@ impl ProductSearch<'_> {
 /// Adds rows that a step does not change to the worlds before and after it.
 fn add_rows(system: &System, others: &World, step: &PathStep) -> PathStep {
     let add = |world: &World| Arc::new(World::merge(system, [others, world]));
-    PathStep { before: add(&step.before), act: step.act, after: step.after.as_ref().map(|after| add(after)) }
+    PathStep { before: add(&step.before), action: step.action, after: step.after.as_ref().map(|after| add(after)) }
 }
 
-/// Replaces the findings of a ruling by those of a state graph where the graph's path is shorter. `prefix` leads to the
+/// Replaces the findings of a result by those of a state graph where the graph's path is shorter. `prefix` leads to the
 /// graph's initial world.
-fn keep_nearest(ruling: &mut Ruling, graph: &StateGraph, rule: RuleId, prefix: &[PathStep]) {
+fn keep_nearest(rule_result: &mut RuleResult, graph: &StateGraph, rule: RuleId, prefix: &[PathStep]) {
     let record = graph.record(rule);
     let path = |witness: Option<Witness>| witness.map(|witness| [prefix, &graph.path_steps(witness)].concat());
 
     let decided = path(record.decided);
-    let meaningless = path(record.meaningless);
-    let has_nearer_decision = is_shorter(decided.as_deref(), ruling.decided.as_deref());
-    let has_nearer_error = is_shorter(meaningless.as_deref(), ruling.meaningless.as_deref());
+    let unevaluable = path(record.unevaluable);
+    let has_nearer_decision = is_shorter(decided.as_deref(), rule_result.decided.as_deref());
+    let has_nearer_error = is_shorter(unevaluable.as_deref(), rule_result.unevaluable.as_deref());
     // The detail describes the failed evaluation if there is one, and otherwise the decision.
-    let has_error = ruling.meaningless.is_some() || meaningless.is_some();
+    let has_error = rule_result.unevaluable.is_some() || unevaluable.is_some();
     let replaces_detail = if has_error { has_nearer_error } else { has_nearer_decision };
 
     if has_nearer_decision {
-        ruling.decided = decided;
+        rule_result.decided = decided;
     }
     if has_nearer_error {
-        ruling.meaningless = meaningless;
+        rule_result.unevaluable = unevaluable;
     }
     if replaces_detail {
-        ruling.detail.clone_from(&record.detail);
+        rule_result.detail.clone_from(&record.detail);
     }
 }
 

@@ -113,7 +113,7 @@ pub(super) fn explore_rows(task: &Task) -> Result<Vec<RowStateSpace>, String> {
 /// Checks each row together with the next one, and the last with the first. Adds the repeated searches to the rows.
 fn check_isolation_of_all(task: &Task, spaces: &mut [RowStateSpace]) -> Result<(), String> {
     let indices: Vec<usize> = (0..spaces.len()).collect();
-    task.watch.begin(Stage::Beside, None);
+    task.watch.begin(Stage::Independence, None);
     let repeated = in_parallel(task.threads, &indices, |index| {
         check_isolation(task, &spaces[*index], &spaces[(index + 1) % spaces.len()])
     })?;

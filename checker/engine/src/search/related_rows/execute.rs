@@ -132,7 +132,7 @@ impl<'a> Executor<'a> {
 
     /// Packs a world of the system under check. Its store must have no other state than its rows.
     pub(super) fn pack(&mut self, rows: &World, world: &SystemState) -> Result<Packed, Unfit> {
-        let packed = self.identities.pack(self.task, rows, &world.flights)?;
+        let packed = self.identities.pack(self.task, rows, &world.in_flight)?;
         let follows_from_rows = self.task.subject.restore(rows).is_some_and(|restored| restored == world.store);
         if follows_from_rows { Ok(packed) } else { Err(Unfit::System) }
     }
@@ -161,12 +161,12 @@ impl<'a> Executor<'a> {
         let rule = RuleId::declared(index);
         let finding = |detail| RuleFinding { world: id, witness: WitnessAt::World, detail };
         let is_exercised = match evaluation {
-            Evaluation::Meaningless(error) => {
+            Evaluation::Unevaluable(error) => {
                 let detail = format!("the rule cannot be evaluated here: {error}");
                 self.record(FindingKey { rule, kind: FindingKind::Error }, finding(detail));
                 true
             }
-            Evaluation::Sound { exercised, decides } => {
+            Evaluation::Evaluated { exercised, decides } => {
                 if decides {
                     self.record(FindingKey { rule, kind: FindingKind::Decision }, finding(String::new()));
                 }
@@ -186,8 +186,11 @@ impl<'a> Executor<'a> {
 
     /// Executes a command in each way in which it can be delivered. Records its transitions, findings and coverage.
     pub(super) fn command(&mut self, command: usize, id: WorldId, world: &Unpacked) -> Result<CommandSummary, Unfit> {
-        let state =
-            SystemState { store: self.restore_cached(world)?, flights: self.identities.in_flight(world), clock: None };
+        let state = SystemState {
+            store: self.restore_cached(world)?,
+            in_flight: self.identities.in_flight(world),
+            clock: None,
+        };
         // An execution is a small graph of its own: this world, as `ORIGIN`, and those to which the command leads.
         let execution = Execution::run(&self.lockstep, state, command);
         let rows = execution.rows_in(ORIGIN)?;

@@ -39,7 +39,11 @@ impl RelatedRows<'_> {
     }
 
     pub(super) fn path_step(&self, from: WorldId, action: LocalAction, to: Option<WorldId>) -> PathStep {
-        PathStep { before: self.rows_of(from), act: self.action_in(from, action), after: to.map(|to| self.rows_of(to)) }
+        PathStep {
+            before: self.rows_of(from),
+            action: self.action_in(from, action),
+            after: to.map(|to| self.rows_of(to)),
+        }
     }
 
     /// Returns the steps from a world. There are none if it was not expanded, or if the search keeps no edges.
@@ -75,7 +79,7 @@ impl WorldGraph for RelatedRows<'_> {
     fn edge(&self, from: WorldId, index: usize) -> Option<Edge> {
         let PackedEdge { to, transition } = *self.edges_from(from).get(index)?;
         let transition = &self.executor().transitions[transition];
-        Some(Edge { to, act: self.action_in(from, transition.action), answer: transition.answer })
+        Some(Edge { to, action: self.action_in(from, transition.action), answer: transition.answer })
     }
 
     fn add_successors(&self, from: WorldId, successors: &mut Vec<WorldId>) {

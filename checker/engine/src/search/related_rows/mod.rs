@@ -99,15 +99,15 @@ use worlds::VisitedWorlds;
 enum WantedResult {
     /// The worlds, and paths to them. No liveness rule is checked, so the search keeps no edges.
     Worlds,
-    /// A ruling on each rule.
-    Rulings,
-    /// The rulings, and the [`Examples`].
+    /// A result on each rule.
+    RuleResults,
+    /// The results, and the [`Examples`].
     Examples,
 }
 
 /// Explores a system with related rows. Returns `None` if it does not fit this search.
 pub(super) fn explore(task: &Task) -> Option<Result<Explored, String>> {
-    let FinishedSearch { mut search, symmetry } = search_all(task, WantedResult::Rulings, SymmetryMode::Undecided)?;
+    let FinishedSearch { mut search, symmetry } = search_all(task, WantedResult::RuleResults, SymmetryMode::Undecided)?;
     Some(search.result(symmetry))
 }
 

@@ -28,7 +28,7 @@ pub struct SearchResult {
     /// True if the search covered the whole bound. A missing path then proves that no world satisfies the condition.
     pub is_complete: bool,
     /// The number of worlds in which the condition cannot be evaluated, and the first such error.
-    pub meaningless: Option<(usize, String)>,
+    pub unevaluable: Option<(usize, String)>,
     /// The number of worlds whose rows cannot be read.
     pub unread: usize,
 }
@@ -47,10 +47,10 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
     // The search has to know the keys of all rows in advance. If a step creates another, it starts again with that key.
     with_all_identities(task, |keys| {
         let mut search = RelatedRows::new(task, keys, WantedResult::Worlds)?;
-        let (finding, meaningless) = match goal {
+        let (finding, unevaluable) = match goal {
             Goal::World(condition) => {
                 let mut evaluator = CachedCondition::new(&search, condition);
-                (search.seek_world(&mut evaluator)?, evaluator.meaningless)
+                (search.seek_world(&mut evaluator)?, evaluator.unevaluable)
             }
             Goal::Rule(index) => (search.seek_finding(RuleId::declared(index))?, None),
         };
@@ -59,7 +59,7 @@ pub(crate) fn nearest(task: &Task, goal: Goal<'_>) -> Option<SearchResult> {
         let is_complete = search.expanded == search.worlds.len();
         let path = finding.map(|finding| search.actions_to(&finding)).transpose()?;
         // This search stores each world as rows that it has read, so none is unread.
-        Ok(SearchResult { path, looked_at, is_complete, meaningless, unread: 0 })
+        Ok(SearchResult { path, looked_at, is_complete, unevaluable, unread: 0 })
     })
 }
 
@@ -71,8 +71,8 @@ struct CachedCondition<'c> {
     diagram: DecisionDiagram,
     /// The value of the condition at each leaf.
     results: Vec<Result<bool, EvalError>>,
-    /// See [`SearchResult::meaningless`].
-    meaningless: Option<(usize, String)>,
+    /// See [`SearchResult::unevaluable`].
+    unevaluable: Option<(usize, String)>,
 }
 
 impl<'c> CachedCondition<'c> {
@@ -80,7 +80,7 @@ impl<'c> CachedCondition<'c> {
         let mut terms = Terms::new();
         let key = Grounder::new(&search.task.system, search.cache.identities(), &mut terms).conditions_key([condition]);
         let diagram = DecisionDiagram::new(&terms, key);
-        Self { condition, terms, diagram, results: Vec::new(), meaningless: None }
+        Self { condition, terms, diagram, results: Vec::new(), unevaluable: None }
     }
 
     /// Returns true if the condition holds in a world. Counts the world if the condition cannot be evaluated there.
@@ -93,7 +93,7 @@ impl<'c> CachedCondition<'c> {
         match &self.results[leaf] {
             Ok(holds) => *holds,
             Err(error) => {
-                let (count, _) = self.meaningless.get_or_insert_with(|| (0, error.to_string()));
+                let (count, _) = self.unevaluable.get_or_insert_with(|| (0, error.to_string()));
                 *count += 1;
                 false
             }
@@ -145,6 +145,6 @@ impl RelatedRows<'_> {
         };
         // If the bound has several first worlds, a path begins by choosing one.
         let choice = if self.task.first.len() > 1 { Some(Action::start_in(first_world)) } else { None };
-        Ok(choice.into_iter().chain(steps.iter().map(|step| step.act)).collect())
+        Ok(choice.into_iter().chain(steps.iter().map(|step| step.action)).collect())
     }
 }

@@ -1,13 +1,13 @@
 //! Makes the result of the search from the worlds that it has visited, and from what it has found about each rule.
 //!
 //! A rule has up to two *findings*, each the nearest world or step of its kind. One *decides* the rule: it violates an
-//! `always`, say, or is the example for a `reach`. At the other, the rule is *meaningless*: it cannot be evaluated.
-//! The rule's [`Ruling`] has the path to each, which is rebuilt from the parent of each world.
+//! `always`, say, or is the example for a `reach`. At the other, the rule is *unevaluable*: it cannot be evaluated.
+//! The rule's [`RuleResult`] has the path to each, which is rebuilt from the parent of each world.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;
 use crate::liveness::{self, LivenessResult};
-use crate::rules::{Builtin, RuleId, Ruling};
+use crate::rules::{Builtin, RuleId, RuleResult};
 use crate::search::related_rows::RelatedRows;
 use crate::search::related_rows::execute::LocalAction;
 use crate::search::related_rows::findings::{FindingKey, FindingKind, RuleFinding, StepPart, WitnessAt};
@@ -29,11 +29,11 @@ impl RelatedRows<'_> {
     /// Checks the liveness rules, and returns the result of the search.
     pub(super) fn result(&mut self, mut symmetry: SymmetryResult) -> Result<Explored, String> {
         let mut liveness = self.check_liveness()?;
-        let mut rulings = Vec::new();
+        let mut rule_results = Vec::new();
         for rule in (0..self.executor().rules.count).map(RuleId) {
-            rulings.push(match liveness.rulings.remove(&rule) {
-                Some(ruling) => ruling,
-                None => self.take_ruling(rule, &mut symmetry)?,
+            rule_results.push(match liveness.rule_results.remove(&rule) {
+                Some(rule_result) => rule_result,
+                None => self.take_result(rule, &mut symmetry)?,
             });
         }
 
@@ -50,7 +50,7 @@ impl RelatedRows<'_> {
             moves: coverage.moves,
             states: coverage.states,
             event_faults: coverage.event_faults,
-            rulings,
+            rule_results,
             stop: self.stop.or(liveness.stop),
             method,
             symmetry_obstacles,
@@ -67,8 +67,8 @@ impl RelatedRows<'_> {
             liveness::check(self.task, &[self])?
         };
 
-        // This built-in rule gets its ruling after any limit, that of memory too.
-        liveness.rulings.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(self.task, self));
+        // This built-in rule gets its result after any limit, that of memory too.
+        liveness.rule_results.insert(Builtin::RowsComeBack.into(), liveness::check_resettable(self.task, self));
         Ok(liveness)
     }
 
@@ -84,22 +84,22 @@ impl RelatedRows<'_> {
     }
 
     /// Takes the findings about a rule out of the search, and returns them with their paths.
-    fn take_ruling(&mut self, rule: RuleId, symmetry: &mut SymmetryResult) -> Result<Ruling, String> {
+    fn take_result(&mut self, rule: RuleId, symmetry: &mut SymmetryResult) -> Result<RuleResult, String> {
         let exercising = self.counts.exercised.iter().filter(|(rules, _)| rules.contains(rule));
         let exercised = saturated(exercising.map(|(_, worlds)| *worlds).fold(0, u128::saturating_add));
 
         let decided = self.take_finding(FindingKey { rule, kind: FindingKind::Decision }, symmetry)?;
-        let meaningless = self.take_finding(FindingKey { rule, kind: FindingKind::Error }, symmetry)?;
-        // A ruling has one first world and one detail. Those of a failed evaluation take precedence.
-        let shown = meaningless.as_ref().or(decided.as_ref());
-        Ok(Ruling {
+        let unevaluable = self.take_finding(FindingKey { rule, kind: FindingKind::Error }, symmetry)?;
+        // A result has one first world and one detail. Those of a failed evaluation take precedence.
+        let shown = unevaluable.as_ref().or(decided.as_ref());
+        Ok(RuleResult {
             exercised,
             // Only the path of a liveness rule ends in a cycle.
             again: None,
             first: shown.map(|path| Arc::clone(&path.first)),
             detail: shown.map(|path| path.detail.clone()).unwrap_or_default(),
             decided: decided.map(|path| path.steps),
-            meaningless: meaningless.map(|path| path.steps),
+            unevaluable: unevaluable.map(|path| path.steps),
         })
     }
 

@@ -83,7 +83,7 @@ impl WorldGraph for RunGraph {
             Vertex::Edge(_) => return None,
         };
         // The action is a dummy: routes are built from the edges of the `RunGraph` itself.
-        Some(Edge { to: self.world_of(to), act: Action::wait(0), answer: None })
+        Some(Edge { to: self.world_of(to), action: Action::wait(0), answer: None })
     }
 
     fn rows(&self, id: WorldId) -> Option<Arc<World>> {

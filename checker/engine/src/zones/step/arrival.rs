@@ -34,31 +34,31 @@ impl SymbolicStep<'_, '_> {
     /// Puts the command in flight. `basis` is the row that its sender sees. Zones do not keep the instants of a basis,
     /// so `Symbolic::find` declines a rule that reads them.
     pub(super) fn issue(&mut self, basis: Option<&Row>) -> Arrival {
-        let Shape { rows, slots, flights } = self.from;
+        let Shape { rows, slots, in_flight } = self.from;
         let basis = basis.map(|row| Arc::new(Placeholder::forget_all(row)));
-        let mut flights = flights.clone();
-        flights.push(InFlightCommand::new(CommandIndex::new(self.command_index), basis));
-        flights.sort();
+        let mut in_flight = in_flight.clone();
+        in_flight.push(InFlightCommand::new(CommandIndex::new(self.command_index), basis));
+        in_flight.sort();
 
-        let shape = self.shapes.number_shape(Shape { rows: rows.clone(), slots: slots.clone(), flights });
+        let shape = self.shapes.number_shape(Shape { rows: rows.clone(), slots: slots.clone(), in_flight });
         let values = unchanged_values(self.from.size()).collect();
         Arrival { shape, values, changes_row: false, former_commands: None }
     }
 
     /// Returns the commands in flight after this one was executed. If it was in flight itself (`Late`), it is removed.
     /// Any other is marked with `is_gone` once the row that its sender saw has been deleted.
-    fn flights_after(&self, after: &World) -> Vec<InFlightCommand> {
-        let mut flights = self.from.flights.clone();
+    fn in_flight_after(&self, after: &World) -> Vec<InFlightCommand> {
+        let mut in_flight = self.from.in_flight.clone();
         if let Delivery::Late(index) = self.way {
-            flights.remove(index);
+            in_flight.remove(index);
         }
 
-        for flight in &mut flights {
+        for flight in &mut in_flight {
             let entity = self.input.command(flight.command as usize).entity;
             flight.is_gone |= flight.basis.as_ref().is_some_and(|basis| after.row(entity, &basis.key).is_none());
         }
-        flights.sort();
-        flights
+        in_flight.sort();
+        in_flight
     }
 
     /// Returns the shape after the step with the values of its variables; `None` if nothing has changed.
@@ -79,8 +79,8 @@ impl SymbolicStep<'_, '_> {
         let stored = slots.iter().map(|(_, value)| *value);
         let values: Vec<Offset> = [ZERO.into(), NOW.into()].into_iter().chain(stored).collect();
         let slots = slots.iter().map(|(slot, _)| *slot).collect();
-        let flights = self.flights_after(after);
-        let shape = self.shapes.number_shape(Shape { rows, slots, flights });
+        let in_flight = self.in_flight_after(after);
+        let shape = self.shapes.number_shape(Shape { rows, slots, in_flight });
 
         let keeps_values = || values.iter().copied().eq(unchanged_values(values.len()));
         if shape == self.from_id && keeps_values() {

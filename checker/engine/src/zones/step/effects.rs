@@ -1,7 +1,7 @@
 //! Applies an outcome to rows in which *placeholders* stand for the values that depend on the clock.
 //!
 //! All expressions read the rows before the step, and all changes go to a copy. For example, `expires = now + 10s`
-//! writes a new placeholder that stands for this sum. `NoValue::Meaningless` means that the interpreter fails too.
+//! writes a new placeholder that stands for this sum. `NoValue::Unevaluable` means that the interpreter fails too.
 
 use super::SymbolicStep;
 use crate::search::Observation;
@@ -62,7 +62,7 @@ impl SymbolicStep<'_, '_> {
                 self.change_row(also.change(), &target_key, &at_target, &mut after, clamping)?;
                 // An outcome may not change a row twice.
                 if touched.contains(also.entity(), &target_key) {
-                    return Err(NoValue::Meaningless);
+                    return Err(NoValue::Unevaluable);
                 }
                 touched.0.push((also.entity(), target_key));
             }
@@ -79,7 +79,7 @@ impl SymbolicStep<'_, '_> {
     ) -> Result<Vec<(Value, Surroundings<'w>)>, NoValue> {
         match target {
             Target::One(lookup) => {
-                let key = self.symbolic.key(&lookup.key, at)?.ok_or(NoValue::Meaningless)?;
+                let key = self.symbolic.key(&lookup.key, at)?.ok_or(NoValue::Unevaluable)?;
                 Ok(vec![(key, at.clone())])
             }
             Target::Each { entity, condition } => {
@@ -119,7 +119,7 @@ impl SymbolicStep<'_, '_> {
             }
             (Effect::Update, Some(row)) => row.clone(),
             (Effect::Create(_) | Effect::Move(_) | Effect::Update | Effect::Delete, _) => {
-                return Err(NoValue::Meaningless);
+                return Err(NoValue::Unevaluable);
             }
         };
 

@@ -56,7 +56,7 @@ impl<'a> SymbolicStep<'a, '_> {
         let (id, values) = &self.input.task.commands[self.command_index];
         let row_before = self.from.rows.row(rule.entity, key);
         let (basis, is_gone) = if let Delivery::Late(index) = self.way {
-            let flight = &self.from.flights[index];
+            let flight = &self.from.in_flight[index];
             (flight.basis.as_deref(), flight.is_gone)
         } else {
             // The sender of a command that was never in flight has seen the current row.

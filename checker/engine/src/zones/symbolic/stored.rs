@@ -30,14 +30,14 @@ impl Symbolic<'_, '_> {
             ValueExpr::Number(condition) if condition.is_condition() => Some(Value::Bool(self.holds(condition, at)?)),
             ValueExpr::Number(number) => Some(self.stored_number(number, at, clamping)?),
             ValueExpr::List(list, edits) => {
-                let mut list = self.stored(list, at, clamping)?.ok_or(NoValue::Meaningless)?;
+                let mut list = self.stored(list, at, clamping)?.ok_or(NoValue::Unevaluable)?;
                 for (edit, element) in edits {
-                    let element = self.stored(element, at, clamping)?.ok_or(NoValue::Meaningless)?;
+                    let element = self.stored(element, at, clamping)?.ok_or(NoValue::Unevaluable)?;
                     // The other edits compare elements, which the interpreter must not do with placeholders.
                     if *edit != ListEdit::Append && (Placeholder::is_in(&list) || Placeholder::is_in(&element)) {
                         return Err(NoValue::Undecidable("it inserts or removes a value that depends on the clock"));
                     }
-                    list = list.edited([(*edit, element)]).ok_or(NoValue::Meaningless)?;
+                    list = list.edited([(*edit, element)]).ok_or(NoValue::Unevaluable)?;
                 }
                 Some(list)
             }
@@ -61,7 +61,7 @@ impl Symbolic<'_, '_> {
         }
 
         match sum.as_constant() {
-            Some(constant) => i64::try_from(constant).map(Value::Int).map_err(|_| NoValue::Meaningless),
+            Some(constant) => i64::try_from(constant).map(Value::Int).map_err(|_| NoValue::Unevaluable),
             None => Ok(Placeholder { referent: self.add_computed(sum), is_instant: false }.value()),
         }
     }

@@ -44,7 +44,7 @@ impl Symbolic<'_, '_> {
         };
 
         match from.as_constant() {
-            Some(from) => months(self.system, from, count).map(LinearSum::from).ok_or(NoValue::Meaningless),
+            Some(from) => months(self.system, from, count).map(LinearSum::from).ok_or(NoValue::Unevaluable),
             None if count == 0 => Ok(from),
             None => {
                 let from = self.case.offset(&from)?;

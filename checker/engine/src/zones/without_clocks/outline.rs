@@ -113,10 +113,10 @@ impl UntimedOutline {
             let rule = RuleId::declared(index);
             // The search has no path for an exercised rule itself. It has one for an added `reach` rule, which seeks a
             // world in which the premise of the liveness rule holds and its goal does not.
-            if self.explored.rulings[rule.0].exercised > 0
+            if self.explored.rule_results[rule.0].exercised > 0
                 && let Some(reach_rule) = paths.task.rule_for_obligation_of(index)
             {
-                paths.confirm_obligation(rule, &self.explored.rulings[reach_rule.0])?;
+                paths.confirm_obligation(rule, &self.explored.rule_results[reach_rule.0])?;
             }
         }
         Ok(())
@@ -162,7 +162,7 @@ fn possible_observations(
     // The rounds have seen these paths, premises, outcomes, moves and states.
     possible.extend(rules.with_path().map(Observation::Decides));
     let searched = rules.searched().iter().copied().map(RuleId::declared);
-    possible.extend(searched.filter(|rule| explored.rulings[rule.0].exercised > 0).map(Observation::Exercises));
+    possible.extend(searched.filter(|rule| explored.rule_results[rule.0].exercised > 0).map(Observation::Exercises));
     possible.extend(examples.observed.keys().filter(|observation| observation.is_about_coverage()));
 
     // The last round says nothing about the rules that it has left out, nor whether time passes. Only a timer without
@@ -180,7 +180,7 @@ fn exercise_counts(input: &ModelInput<'_>, explored: &Explored, searched: &BTree
     let mut counts = vec![0; input.rules.count];
     let builtin = Builtin::ALL.iter().map(|rule| RuleId::from(*rule));
     for rule in builtin.chain(searched.iter().copied().map(RuleId::declared)) {
-        counts[rule.0] = explored.rulings[rule.0].exercised;
+        counts[rule.0] = explored.rule_results[rule.0].exercised;
     }
     if !input.timers.is_empty() {
         counts[TimerRule::TimePasses.id(&input.task.system).0] = explored.worlds;
@@ -203,8 +203,8 @@ fn confirm_findings(
     rules: &BTreeSet<usize>,
 ) -> Result<(), String> {
     for &index in rules {
-        if let Some((observation, ruling)) = finding(explored, RuleId::declared(index)) {
-            paths.confirm_finding(observation, ruling)?;
+        if let Some((observation, rule_result)) = finding(explored, RuleId::declared(index)) {
+            paths.confirm_finding(observation, rule_result)?;
         }
     }
     Ok(())

@@ -10,7 +10,7 @@
 
 use super::routes::routes_along;
 use super::task::{UntimedPath, UntimedTask};
-use crate::rules::{RuleId, Ruling};
+use crate::rules::{RuleId, RuleResult};
 use crate::search::{ExampleSearch, ExampleWorld, Observation};
 use crate::zones::control::WorkLimit;
 use crate::zones::input::ModelInput;
@@ -47,12 +47,12 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         Self { check, task, model: TimedModel::new(input, first), first, failures: 0 }
     }
 
-    /// Seeks a real run for the path in a `Ruling`, the result for one rule without clocks. That path may be a *lasso*,
+    /// Seeks a real run for the path in the result for one rule without clocks. That path may be a *lasso*,
     /// which ends in a cycle.
-    pub(super) fn confirm_finding(&mut self, observation: Observation, ruling: &Ruling) -> Result<(), String> {
-        let Some(path) = self.path_of(ruling) else { return Ok(()) };
+    pub(super) fn confirm_finding(&mut self, observation: Observation, rule_result: &RuleResult) -> Result<(), String> {
+        let Some(path) = self.path_of(rule_result) else { return Ok(()) };
         // A route is finite, so only `search_near` can confirm an endless run.
-        let is_lasso = ruling.again.is_some();
+        let is_lasso = rule_result.again.is_some();
         if !is_lasso {
             for followed in routes_along(&mut self.model, &path) {
                 if self.check.confirmed.confirm(&self.model, &followed.route, observation) {
@@ -65,7 +65,7 @@ impl<'a, 'c> PathFinder<'a, 'c> {
 
     /// Seeks a real run for a path to a world in which a liveness rule has an *obligation*: its premise holds, and
     /// its goal is still to come.
-    pub(super) fn confirm_obligation(&mut self, rule: RuleId, start: &Ruling) -> Result<(), String> {
+    pub(super) fn confirm_obligation(&mut self, rule: RuleId, start: &RuleResult) -> Result<(), String> {
         let Some(path) = self.path_of(start) else { return Ok(()) };
 
         // A real run with the outcomes of the path has the obligation too: the same outcomes lead to the same rows,
@@ -133,10 +133,10 @@ impl<'a, 'c> PathFinder<'a, 'c> {
         Ok(())
     }
 
-    /// Returns the path to where a rule cannot be evaluated (`meaningless`), or else the path that decides the rule.
-    fn path_of(&self, ruling: &Ruling) -> Option<UntimedPath> {
-        let first_world = ruling.first.as_ref()?;
-        let steps = ruling.path()?;
+    /// Returns the path to where a rule cannot be evaluated (`unevaluable`), or else the path that decides the rule.
+    fn path_of(&self, rule_result: &RuleResult) -> Option<UntimedPath> {
+        let first_world = rule_result.first.as_ref()?;
+        let steps = rule_result.path()?;
         self.task.path(first_world, steps)
     }
 

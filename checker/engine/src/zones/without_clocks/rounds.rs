@@ -7,7 +7,7 @@
 
 use crate::explored::Explored;
 use crate::limits::Stop;
-use crate::rules::{Builtin, RuleId, RuleRef, Ruling};
+use crate::rules::{Builtin, RuleId, RuleRef, RuleResult};
 use crate::search::Observation;
 use crate::zones::ZoneCheck;
 use crate::zones::input::ModelInput;
@@ -127,8 +127,10 @@ fn is_searchable(system: &System, untimed: &WithoutClocks, index: usize) -> bool
 /// Iterates over those of these declared rules that a search has decided, each with the length of its path.
 fn path_lengths(explored: &Explored, rules: &BTreeSet<usize>) -> impl Iterator<Item = (RuleId, usize)> {
     rules.iter().filter_map(move |index| {
-        let (Observation::Decides(rule), ruling) = finding(explored, RuleId::declared(*index))? else { return None };
-        Some((rule, ruling.decided.as_ref()?.len()))
+        let (Observation::Decides(rule), rule_result) = finding(explored, RuleId::declared(*index))? else {
+            return None;
+        };
+        Some((rule, rule_result.decided.as_ref()?.len()))
     })
 }
 
@@ -136,18 +138,19 @@ fn path_lengths(explored: &Explored, rules: &BTreeSet<usize>) -> impl Iterator<I
 fn violated_rules(input: &ModelInput<'_>, explored: &Explored, rules: &BTreeSet<usize>) -> Vec<usize> {
     let is_violated = |index: &usize| {
         let rule = RuleId::declared(*index);
-        finding(explored, rule).is_some_and(|(_, ruling)| input.rules.is_violation(rule, ruling.meaningless.is_some()))
+        finding(explored, rule)
+            .is_some_and(|(_, rule_result)| input.rules.is_violation(rule, rule_result.unevaluable.is_some()))
     };
     rules.iter().copied().filter(is_violated).collect()
 }
 
 /// Returns what a search has found about a rule, if it has a path for it: a path on which the rule cannot be
 /// evaluated (`Fails`), or else a violation or an example (`Decides`).
-pub(super) fn finding(explored: &Explored, rule: RuleId) -> Option<(Observation, &Ruling)> {
-    let ruling = &explored.rulings[rule.0];
-    match (&ruling.meaningless, &ruling.decided) {
-        (Some(_), _) => Some((Observation::Fails(rule), ruling)),
-        (None, Some(_)) => Some((Observation::Decides(rule), ruling)),
+pub(super) fn finding(explored: &Explored, rule: RuleId) -> Option<(Observation, &RuleResult)> {
+    let rule_result = &explored.rule_results[rule.0];
+    match (&rule_result.unevaluable, &rule_result.decided) {
+        (Some(_), _) => Some((Observation::Fails(rule), rule_result)),
+        (None, Some(_)) => Some((Observation::Decides(rule), rule_result)),
         (None, None) => None,
     }
 }

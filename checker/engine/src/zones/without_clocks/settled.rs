@@ -45,16 +45,16 @@ impl UntimedOutline {
 
     /// Returns true if a rule that is not about coverage is settled.
     ///
-    /// Its *ruling* has the best real paths so far: `meaningless` to a world in which it cannot be evaluated, and
+    /// Its result has the best real paths so far: `unevaluable` to a world in which it cannot be evaluated, and
     /// `decided` to a violation or an example. `again` is set if that path ends in a cycle. Without such a path, the
     /// rule is settled once real runs have shown all that is possible about it.
     fn settles(&self, check: &ZoneCheck<'_>, rule: RuleId) -> bool {
-        let ruling = &check.confirmed.rulings[rule.0];
+        let rule_result = &check.confirmed.rule_results[rule.0];
         // A real run on which the rule cannot be evaluated violates it for good.
-        if ruling.meaningless.is_some() {
+        if rule_result.unevaluable.is_some() {
             return true;
         }
-        let Some(path) = &ruling.decided else {
+        let Some(path) = &rule_result.decided else {
             return self.has_enough_real_runs(check, |observation| observation.rule() == Some(rule));
         };
 
@@ -62,7 +62,7 @@ impl UntimedOutline {
         // built-in rule, including those about timers.
         let Some(declared) = written_rule(&check.task.system, rule) else { return true };
         let is_example = Kind::from(declared.kind).is_search();
-        let is_endless_run = ruling.again.is_some();
+        let is_endless_run = rule_result.again.is_some();
         if is_example || is_endless_run {
             return true;
         }

@@ -92,10 +92,10 @@ impl UntimedTask {
         let start = self.task.subject.restore(start)?;
         let first = self.task.first.iter().position(|world| *world == start)?;
 
-        let steps = steps.iter().map(|PathStep { before, act, .. }| {
-            let command = act.command as usize;
-            let outcome = if act.way == Delivery::Issued { None } else { self.outcome(before, command) };
-            UntimedStep { action: Action::send(self.real_command(command), act.way), outcome }
+        let steps = steps.iter().map(|PathStep { before, action, .. }| {
+            let command = action.command as usize;
+            let outcome = if action.way == Delivery::Issued { None } else { self.outcome(before, command) };
+            UntimedStep { action: Action::send(self.real_command(command), action.way), outcome }
         });
         Some(UntimedPath { first, steps: steps.collect() })
     }

@@ -26,7 +26,7 @@ pub fn describe_path_from(
     mut now: i64,
 ) -> Vec<StepReport> {
     let steps = path.iter().map(|step| {
-        now = step.act.time_after(now);
+        now = step.action.time_after(now);
         describe_step(declaration, commands, step, now)
     });
     steps.collect()
@@ -34,8 +34,8 @@ pub fn describe_path_from(
 
 fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
     // The index of a command, of a view or of a first world, according to the kind of step.
-    let index = step.act.command as usize;
-    match step.act.way {
+    let index = step.action.command as usize;
+    match step.action.way {
         Delivery::AtOnce => execution(declaration, commands, step, now),
         Delivery::Skewed(ahead) => StepReport { skew_ms: Some(ahead), ..execution(declaration, commands, step, now) },
         Delivery::Wait(length) => time::wait(length, now),
@@ -99,7 +99,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
 
 /// A command that is executed. `now` is the true time, from which the clock of its actor may differ.
 fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
-    let (id, ref input) = commands[step.act.command as usize];
+    let (id, ref input) = commands[step.action.command as usize];
     let before = &*step.before;
     let system = &declaration.system;
     // For a message, `input` selects the hidden row in which it waits. The report shows the inputs of the message.
@@ -107,7 +107,7 @@ fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &
     let command = command_text(system, id, &declared) + &source_of_message(system.command(id), before, input);
     let on_wire = wire::encode_command(system.as_declared(), id, &declared);
 
-    let expected = match interpret::step_at(system, before, id, input, step.act.reading(now)) {
+    let expected = match interpret::step_at(system, before, id, input, step.action.reading(now)) {
         Ok(expected) => expected,
         Err(error) => return without_outcome(command, on_wire, &error.to_string()),
     };

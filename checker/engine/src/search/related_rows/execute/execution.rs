@@ -81,7 +81,7 @@ impl Execution {
         for rule in (0..self.graph.rules()).map(RuleId) {
             let record = self.graph.record(rule);
             let decision = (FindingKind::Decision, record.decided);
-            let failed_evaluation = (FindingKind::Error, record.meaningless);
+            let failed_evaluation = (FindingKind::Error, record.unevaluable);
             for (kind, witness) in [decision, failed_evaluation] {
                 let Some(witness) = witness else { continue };
                 let witness = self.seen_from_origin(witness, successors);
@@ -91,7 +91,7 @@ impl Execution {
     }
 
     fn seen_from_origin(&self, witness: Witness, successors: &LocalSuccessors) -> WitnessAt {
-        match (witness.act, successors.get(&witness.world)) {
+        match (witness.action, successors.get(&witness.world)) {
             // Steps are taken only from the origin.
             (Some(action), _) => WitnessAt::Step { action: self.local(action), part: StepPart::Itself },
             (None, Some(LocalSuccessor { action, packed })) => {
@@ -103,6 +103,6 @@ impl Execution {
     }
 
     fn local(&self, action: Action) -> LocalAction {
-        LocalAction::new(action, &self.origin.flights)
+        LocalAction::new(action, &self.origin.in_flight)
     }
 }

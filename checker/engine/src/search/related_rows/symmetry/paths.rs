@@ -136,7 +136,7 @@ fn path_step(executor: &Executor<'_>, before: &Unpacked, action: LocalAction, af
     let rows = |world| Arc::new(executor.identities.rows(&executor.task.system, world));
     PathStep {
         before: rows(before),
-        act: action.action(|| executor.identities.in_flight(before)),
+        action: action.action(|| executor.identities.in_flight(before)),
         after: after.map(rows),
     }
 }

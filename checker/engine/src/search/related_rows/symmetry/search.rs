@@ -141,11 +141,11 @@ mod tests {
         on_all(|| {
             let task = seats(3).interpreted_task(1, &Arc::default());
             let explore = |mode: SymmetryMode| {
-                let mut finished = search_all(&task, WantedResult::Rulings, mode).expect("the system fits");
+                let mut finished = search_all(&task, WantedResult::RuleResults, mode).expect("the system fits");
                 let found = finished.search.result(finished.symmetry).expect("no contradiction");
-                let rulings: Vec<_> =
-                    found.rulings.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();
-                ((found.worlds, found.steps, found.depth, rulings), found.method)
+                let rule_results: Vec<_> =
+                    found.rule_results.iter().map(|it| (it.exercised, it.decided.as_ref().map(Vec::len))).collect();
+                ((found.worlds, found.steps, found.depth, rule_results), found.method)
             };
             let (expected, _) = explore(SymmetryMode::Off(Vec::new()));
             let mut visited = 0;
