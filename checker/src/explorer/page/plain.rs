@@ -65,7 +65,7 @@ pub(in super::super) fn found(
         }
     };
 
-    if let Some((count, why)) = &found.meaningless {
+    if let Some((count, why)) = &found.unevaluable {
         body.raw("<p class=\"warn\">In ").text(&plural(*count, "world"));
         body.raw(" it cannot be evaluated: ").text(why).raw(".</p>");
     }
@@ -174,24 +174,25 @@ fn titled(session: &WebSession, title: &str, from: &[Action], sought: &str, body
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::systems::{NamedSystem, start_interpreted_session};
+    use selvedge_engine::__private::interactive::start_interpreted_session;
+    use selvedge_engine::declaration::Declaration;
 
     #[test]
     fn a_search_that_stopped_or_could_not_read_is_no_proof() {
-        let declaration =
-            NamedSystem::named("loom_agent").unwrap().declaration(false).unwrap_or_else(|_| panic!("sound"));
+        let declaration = Declaration::parse("loom_agent.rs", selvedge_model::loom_agent::SOURCE, false)
+            .unwrap_or_else(|_| panic!("sound"));
         let session = WebSession::new(declaration, None, |input| Ok(start_interpreted_session(input)));
         let session = session.unwrap_or_else(|refused| panic!("{}", refused.message));
         let page = |it: &SearchResult| {
             String::from_utf8(found(&session, &[], SearchTarget::Condition("true"), it).into_bytes()).unwrap()
         };
 
-        let complete = SearchResult { path: None, looked_at: 7, is_complete: true, meaningless: None, unread: 0 };
+        let complete = SearchResult { path: None, looked_at: 7, is_complete: true, unevaluable: None, unread: 0 };
         let proof = page(&complete);
         assert!(proof.contains("it holds in none of its 7 worlds.") && !proof.contains("class=\"warn\""), "{proof}");
 
-        let meaningless = Some((1, "a sum overflows".to_owned()));
-        let stopped = page(&SearchResult { is_complete: false, unread: 2, meaningless, ..complete });
+        let unevaluable = Some((1, "a sum overflows".to_owned()));
+        let stopped = page(&SearchResult { is_complete: false, unread: 2, unevaluable, ..complete });
         for words in [
             "Not found, but the search stopped after 7 worlds",
             "In 1 world it cannot be evaluated: a sum overflows.",
