@@ -4,7 +4,7 @@
 target=$(realpath -m "${CARGO_TARGET_DIR:-target}")
 tools=$target/packaging-tools
 versions=(actionlint=1.7.12 lychee=0.23.0 maturin=1.12.6 mdbook=0.5.2 python=3.15 shellcheck=0.11.0 uv=0.12.21)
-# This toolchain builds for the browser and for Windows.
+# This toolchain builds for the browser and for Windows. It is older than the project's, so Cargo needs `--ignore-rust-version`.
 versions+=(rust=1.96.0 rust-src=1.96.0 rust-std-wasm32-unknown-unknown=1.96.0)
 
 fail() {

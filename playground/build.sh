@@ -11,7 +11,7 @@ mkdir -p "$work/examples" "$page"
 
 checker() {
     local triple=wasm32-unknown-unknown
-    cargo rustc --release --locked --package selvedge-playground --crate-type cdylib --target "$triple" --target-dir "$work"
+    cargo rustc --release --locked --ignore-rust-version --package selvedge-playground --crate-type cdylib --target "$triple" --target-dir "$work"
     cargo run --locked --manifest-path playground/bindgen/Cargo.toml --target-dir "$work" -- "$work/$triple/release/selvedge_playground.wasm" "$work"
     mv "$work/checker_bg.wasm" "$page/checker.wasm"
 }

@@ -39,13 +39,13 @@ jobs:
     timeout-minutes: 90
     # The script installs packages of Debian, and its tests start a Docker Engine.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       # It installs Kubernetes for the tests of the operator.
       - uses: mamba-org/setup-micromamba@v3
         with:

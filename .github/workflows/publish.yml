@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # The C library of this image decides on which systems the wheel installs.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
@@ -27,7 +27,7 @@ jobs:
           init-shell: none
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium jq
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Compare the tag with the version

@@ -1,5 +1,5 @@
 # docker build --file daemons/operator/Dockerfile --tag IMAGE .
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 COPY . /source
 RUN cargo install --locked --path /source/daemons/operator --root /usr/local
 

@@ -26,7 +26,7 @@ build() (
         "$RUSTC" --target $triple --emit obj -o "$rustlib/$triple/lib/$name.o" "$rustlib/src/rust/library/rtstartup/$name.rs"
     done
 
-    "$tools/bin/cargo" build --locked -Zbuild-std=std --target $triple --target-dir "$target/windows" --package selvedge-checker
+    "$tools/bin/cargo" build --locked --ignore-rust-version -Zbuild-std=std --target $triple --target-dir "$target/windows" --package selvedge-checker
     x86_64-w64-mingw32-gcc -shared packaging/windows/prng.c -ladvapi32 -o "$built/bcryptprimitives.dll"
 )
 

@@ -45,7 +45,7 @@ impl Checked {
         let outline = Outline::of(report);
         let reports = std::slice::from_ref(report);
         Self {
-            figures: figures(report.declaration.system.as_declared(), &outline),
+            figures: figures(&report.declaration.system, &outline),
             outline,
             text: report::text(report.verdict, reports, TEXT_STYLE),
             json: selvedge_render::json(report.verdict, reports),

@@ -31,7 +31,7 @@ impl Description {
 }
 
 fn diagrams(declaration: &Declaration) -> Vec<EntityDiagram> {
-    let system = declaration.system.as_declared();
+    let system = &*declaration.system;
     let entities = system.entities.iter().enumerate();
     entities
         .map(|(index, entity)| EntityDiagram {

@@ -2,7 +2,7 @@
 
 use selvedge::{Store, wire};
 
-#[allow(non_camel_case_types, non_snake_case)]
+#[allow(non_camel_case_types, non_snake_case, clippy::used_underscore_items)]
 mod names {
     selvedge::lifecycle! {
         context names {

@@ -16,7 +16,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> Result<(), String> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let [file, bound] = &arguments[..] else { return Err("usage: bare FILE BOUND".to_owned()) };
-    let system = Declaration::read(file, false).map_err(|error| error.message)?.system;
+    let system = Declaration::read(file, false).map_err(|error| error.message)?.lowered;
     let (worlds, steps) = match system.name.as_str() {
         LoomAgents::SYSTEM => Bare::<LoomAgents>::new(&system, bound)?.explore(),
         WorkerDeploymentStore::SYSTEM => Bare::<WorkerDeploymentStore>::new(&system, bound)?.explore(),

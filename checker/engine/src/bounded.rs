@@ -12,11 +12,11 @@ use crate::support::Instant;
 use crate::task::Task;
 use crate::verdict::{Exit, Verdict};
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{Bound, Command, CommandId, Oversize, System};
+use selvedge_spec::ir::{Bound, Command, CommandId, LoweredSystem, Oversize, System};
 use std::sync::Arc;
 
 /// Creates the system under check for the commands of a bound.
-type MakeSubjectOnce<'a> = Box<dyn FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String> + 'a>;
+type MakeSubjectOnce<'a> = Box<dyn FnOnce(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<Opaque, String> + 'a>;
 
 /// Checks within a bound, with the engine that the options name.
 pub(crate) fn check_within_bound(
@@ -45,7 +45,7 @@ pub(crate) fn check_with_engine(
     options: &Options,
     make: MakeSubjectOnce<'_>,
 ) -> Result<Report, CommandError> {
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     let (bound_index, bound) = declaration.bound(options.bound.as_deref())?;
 
     let commands = list_commands(system, bound)?;
@@ -112,7 +112,7 @@ pub fn list_commands(system: &System, bound: &Bound) -> Result<Arc<[(CommandId, 
 /// and by `without`; too few keys or values are no excuse. An `until` can cut off any way back. A command after
 /// `without` matters only if it changes a row or emits an event, and addresses a resettable entity or one that is
 /// related to it. A bound that `resettable within` names has no excuse.
-fn may_lack_way_back(system: &System, bound: usize) -> bool {
+fn may_lack_way_back(system: &LoweredSystem, bound: usize) -> bool {
     let system = system.as_declared();
     if system.entities.iter().flat_map(|entity| &entity.resettable).any(|claim| claim.within.contains(&bound)) {
         return false;

@@ -10,7 +10,7 @@ use crate::subject::{Interpreted, Opaque, Subject};
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::sync::Arc;
 
 /// Checks a subject that `make` creates for the commands of the bound.
@@ -20,7 +20,7 @@ use std::sync::Arc;
 pub fn check_subject<S: Subject>(
     declaration: &Declaration,
     options: &Options,
-    make: impl FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<S, String>,
+    make: impl FnOnce(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<S, String>,
 ) -> Result<Report, CommandError> {
     if options.unbounded.enabled {
         return Err(CommandError::usage("`check_subject` needs a bound"));
@@ -36,7 +36,7 @@ pub fn check_subject<S: Subject>(
 /// If the bound is unknown or too large, or the search contradicts itself.
 pub fn check_with_clocks_last(
     declaration: &Declaration,
-    executed: &Arc<System>,
+    executed: &Arc<LoweredSystem>,
     options: &Options,
 ) -> Result<Report, CommandError> {
     struct ClocksLast;
@@ -47,7 +47,8 @@ pub fn check_with_clocks_last(
         }
     }
 
-    let make =
-        |_: &Arc<System>, commands: &[_]| Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())));
+    let make = |_: &Arc<LoweredSystem>, commands: &[_]| {
+        Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())))
+    };
     check_with_engine(&ClocksLast, declaration, options, Box::new(make))
 }

@@ -38,7 +38,7 @@ pub fn compare(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Comparison, CommandError> {
-    let system = declaration.system.as_declared();
+    let system = &*declaration.system;
     let demands = Demands::new(system);
     let is_wanted = |(command, outcome): &(CommandId, OutcomeId)| demands.is_wanted(*command, *outcome);
     let coverage = [Builtin::EveryOutcomeReached.name().to_owned()];

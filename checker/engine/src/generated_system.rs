@@ -12,7 +12,7 @@ use crate::verdict::Verdict;
 use selvedge::Store;
 use selvedge_report::declaration::{with_proof_file, with_proof_text};
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::io::Write;
 use std::path::Path;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ pub struct GeneratedSystem {
     start_session: StartSession,
 }
 
-type MakeGenerated = fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
+type MakeGenerated = fn(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 type StartSession = fn(&SessionInput) -> Result<Box<dyn DynSession>, String>;
 
 /// Creates a [`GeneratedSystem`] in the crate that declares it, from a name for the command line, the store that
@@ -237,7 +237,10 @@ fn assert_passed(checked: Result<Report, CommandError>) {
 }
 
 /// Wraps the generated store for the engine. `Surrounded` adds what the store lacks, such as outside systems.
-fn make_subject<S: Store + 'static>(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+fn make_subject<S: Store + 'static>(
+    system: &Arc<LoweredSystem>,
+    commands: &[(CommandId, Input)],
+) -> Result<Opaque, String> {
     if Surrounded::<S>::is_needed(system) {
         return Surrounded::<S>::new(system, commands).map(Opaque::new);
     }

@@ -6,7 +6,7 @@ use crate::state_graph::SystemState;
 use crate::subject::{Opaque, OpaqueWorld};
 use crate::support::Instant;
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::sync::Arc;
 
 /// The number of worlds beyond which a search uses symmetry reduction by itself.
@@ -16,7 +16,7 @@ const LARGE_SEARCH: u128 = 100_000;
 #[derive(Clone, Debug)]
 pub struct Task {
     /// The declaration that the interpreter executes.
-    pub system: Arc<System>,
+    pub system: Arc<LoweredSystem>,
     /// The commands of the bound.
     pub commands: Arc<[(CommandId, Input)]>,
     /// The system under check.

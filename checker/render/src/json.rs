@@ -169,7 +169,7 @@ fn part(share: &Share) -> ShareEntry<'_> {
 }
 
 fn cell<'r>(report: &'r Report, cell: &CellReport) -> CellEntry<'r> {
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let command = system.command(cell.command);
     CellEntry {
         command: command.name.as_str(),

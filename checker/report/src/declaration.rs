@@ -13,6 +13,7 @@ pub use refusal::{DeclarationError, RefusedDeclaration, examine_text};
 
 use crate::verdict::Exit;
 use selvedge_spec::export::Unexportable;
+use selvedge_spec::ir::LoweredSystem;
 use selvedge_spec::ir::{Bound, SpanId, System};
 use selvedge_spec::spelling::nearest;
 use selvedge_spec::{Analysis, examine, examine_without_lints, render, source};
@@ -22,8 +23,11 @@ use std::sync::Arc;
 /// A valid declaration and its text.
 #[derive(Clone, Debug)]
 pub struct Declaration {
-    /// The checked declaration, [with its messages](System::with_messages).
+    /// The checked declaration, as written.
     pub system: Arc<System>,
+    /// The form of it that a check explores.
+    #[doc(hidden)]
+    pub lowered: Arc<LoweredSystem>,
     /// The file name of the text, as messages and reports print it.
     pub path: String,
     /// The text.
@@ -120,7 +124,8 @@ impl Declaration {
         };
         match analysis.into_valid() {
             Ok((system, spans)) => Ok(Self {
-                system: Arc::new(system.with_messages()),
+                lowered: Arc::new(system.clone().with_messages()),
+                system: Arc::new(system),
                 path: path.to_owned(),
                 text: text.into(),
                 positions: spans.positions().into(),
@@ -135,7 +140,7 @@ impl Declaration {
     /// # Errors
     /// If the declaration has no such bound, or none at all.
     pub fn bound(&self, name: Option<&str>) -> Result<(usize, &Bound), CommandError> {
-        let bounds = &self.system.bounds;
+        let bounds = &self.lowered.bounds;
         let path = &self.path;
         let Some(first) = bounds.first() else {
             let message = format!("`{path}` declares no bound, so there is nothing finite to check");
@@ -163,7 +168,9 @@ impl Declaration {
     /// The service alone, without outside items.
     #[must_use]
     pub fn service(&self) -> Self {
-        Self { system: Arc::new(self.system.service().into_owned()), ..self.clone() }
+        let service = self.system.service().into_owned();
+        let lowered = Arc::new(LoweredSystem::without_messages(service.clone()));
+        Self { system: Arc::new(service), lowered, ..self.clone() }
     }
 
     /// The line at a span: its number, from 1, and its text.

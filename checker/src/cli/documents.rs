@@ -19,7 +19,7 @@ pub(super) fn doc(args: &DocArgs, targets: Targets<'_>) -> Result<Exit, CommandE
 pub(super) fn graph(args: &GraphArgs, targets: Targets<'_>) -> Result<Exit, CommandError> {
     let target = targets.find(&args.target)?;
     let destination = ResultDestination::of_result(args.output.as_deref(), target.files())?;
-    let system = target.declaration.system.as_declared();
+    let system = &*target.declaration.system;
     let entity = target.entity(args.entity.as_deref())?;
     let any = if args.each { AnyState::Each } else { AnyState::Once };
     let diagram = Diagram::new(system, entity, any);

@@ -202,7 +202,7 @@ fn vectors(destination: &ResultDestination, system: &System) -> Result<Exit, Com
 }
 
 fn crd(args: &ExportArgs, target: &CliTarget) -> Result<Value, CommandError> {
-    let system = target.declaration.system.as_declared();
+    let system = &*target.declaration.system;
     let group = args.group.as_deref().or(target.group()).ok_or_else(|| {
         let place = format!("context {}", system.name);
         CommandError::usage(format!(

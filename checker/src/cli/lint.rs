@@ -72,7 +72,7 @@ fn warn_of_macro_errors(declaration: &Declaration) {
 
 /// The line for a declaration without errors.
 fn contents(declaration: &Declaration) -> String {
-    let system = declaration.system.as_declared();
+    let system = &*declaration.system;
     let rules = plural(system.rules.len(), "rule");
     let items = if system.is_machine() { items_of_machine(system) } else { items_of_context(system) };
     format!("{}: {items}, {rules}: no errors\n", declaration.path)

@@ -286,7 +286,6 @@ enum GraphFormat {
 }
 
 /// Runs the command line for these systems, each of which [`system!`](crate::system) has made.
-#[must_use]
 pub fn run(systems: &[GeneratedSystem], arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     program::run(systems, &[], arguments)
 }

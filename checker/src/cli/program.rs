@@ -15,7 +15,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
 
 /// Runs the command line of a program whose compiled systems are these examples.
-#[must_use]
 pub fn run_with_examples(examples: &'static [Example], arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let systems: Vec<_> = examples.iter().map(|example| example.system).collect();
     run(&systems, examples, arguments)

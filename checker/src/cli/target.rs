@@ -203,7 +203,7 @@ impl CliTarget {
 
     /// The entity of this name, or the only one.
     pub(super) fn entity(&self, name: Option<&str>) -> Result<EntityId, CommandError> {
-        let entities = &self.declaration.system.as_declared().entities;
+        let entities = &self.declaration.system.entities;
         let names: Vec<&str> = entities.iter().map(|entity| entity.name.as_str()).collect();
         let found = match name {
             None if names.len() == 1 => Some(0),

@@ -60,7 +60,7 @@ pub(super) fn list(Versions { old, new }: Versions<'_>) -> Vec<DiffClaim<'_>> {
         supplied: _,
         // Both versions are services alone. `DiffClaim::OutsideRule` compares what the rest promises.
         boundary: _,
-        declared: _,
+        whole: _,
         // It follows from the constants, which are compared where they stand.
         clock_start: _,
         // These are in no message.

@@ -65,7 +65,7 @@ use selvedge_engine::declaration::Declaration;
 use selvedge_report::checklist::{Checklist, Finding};
 use selvedge_report::declaration::without_text;
 use selvedge_report::verdict::Exit;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{LoweredSystem, System};
 use serde::Serialize;
 use std::time::Instant;
 
@@ -126,7 +126,8 @@ pub fn compare(old: &System, new: &System) -> Compared {
 /// which applies to each search for an example.
 #[must_use]
 pub fn compare_with(old: &System, new: &System, options: &Options) -> Compared {
-    compare_observed([&without_text(old.clone()), &without_text(new.clone())], options, &|_| ())
+    let declaration = |system: &System| without_text(LoweredSystem::without_messages(system.clone()));
+    compare_observed([&declaration(old), &declaration(new)], options, &|_| ())
 }
 
 /// Works like [`compare_with`], and also uses the paths of the proof files. `observer` gets the subject of each claim

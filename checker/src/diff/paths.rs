@@ -9,7 +9,7 @@ use selvedge_engine::__private::unbounded::{TimedRun, runs_to_outcomes};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::declaration::with_system;
-use selvedge_spec::ir::{CommandId, ExemptPart, Expr, System};
+use selvedge_spec::ir::{CommandId, ExemptPart, Expr, LoweredSystem, System};
 use std::cell::OnceCell;
 
 /// The paths of one version, which are sought when they are first needed.
@@ -21,8 +21,7 @@ pub(crate) struct KnownPaths {
 
 impl KnownPaths {
     pub(crate) fn new(declaration: &Declaration) -> Self {
-        // The checker's system may have hidden rows for messages, and then links to the written one by `declared`.
-        let as_written = System { declared: None, ..declaration.system.as_declared().clone() };
+        let as_written = LoweredSystem::without_messages(System { whole: None, ..System::clone(&declaration.system) });
         Self { declaration: with_system(declaration, as_written), to_outcomes: OnceCell::new() }
     }
 
@@ -34,7 +33,7 @@ impl KnownPaths {
     /// Seeks paths whose last command satisfies a condition in the scope of its guards. The result also has the
     /// paths to the declared outcomes.
     pub(super) fn to_condition(&self, id: CommandId, condition: &Expr, options: &Options) -> Vec<TimedRun> {
-        let mut system = System::clone(&self.declaration.system);
+        let mut system = LoweredSystem::clone(&self.declaration.lowered);
         let command = &mut system.commands[id.0];
         // This is a single outcome, which has the condition as its guard and changes nothing.
         let sought = command.with_only_guard(condition.clone()).outcomes;

@@ -122,6 +122,7 @@ pub(super) fn lifecycle(versions: Versions<'_>, before: &Entity, after: &Entity,
         facts: _,
         table: _,
         docs: _,
+        is_hidden: _,
     } = before;
 
     if initial_wire_names(before) != initial_wire_names(after) {

@@ -84,7 +84,7 @@ pub(super) fn fingerprint(declaration: &Declaration, bound: &str) -> String {
     let text =
         source::tokens(&declaration.text).map_or_else(|_| declaration.text.to_string(), |tokens| tokens.to_string());
     let words = text.split_whitespace().chain([bound]);
-    let bytes = words.flat_map(|word| word.bytes().chain([b' ']));
+    let bytes = words.flat_map(|word| word.bytes().chain(*b" "));
 
     // Nobody gains from two declarations with one fingerprint, so 48 bits of a weak hash are enough.
     format!("{:012x}", fnv1a(bytes) >> 16)

@@ -8,7 +8,7 @@ use selvedge_engine::__private::rules::{RuleInfo, rules_of};
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Exit;
-use selvedge_spec::ir::{Bound, System};
+use selvedge_spec::ir::{Bound, LoweredSystem};
 use selvedge_spec::{Diagnostic, interpret, source};
 use std::sync::{Arc, OnceLock};
 
@@ -39,13 +39,13 @@ impl WebSession {
         start_session: impl FnOnce(&SessionInput) -> Result<Box<dyn DynSession>, String>,
     ) -> Result<Self, CommandError> {
         let (index, chosen) = declaration.bound(bound)?;
-        require_listable(chosen, interpret::command_count(&declaration.system, chosen), "commands")?;
-        let first = interpret::first_worlds(&declaration.system, chosen);
+        require_listable(chosen, interpret::command_count(&declaration.lowered, chosen), "commands")?;
+        let first = interpret::first_worlds(&declaration.lowered, chosen);
         require_listable(chosen, first.len() as u128, "first worlds")?;
 
         let input = SessionInput {
-            system: Arc::clone(&declaration.system),
-            commands: interpret::commands(&declaration.system, chosen).collect(),
+            system: Arc::clone(&declaration.lowered),
+            commands: interpret::commands(&declaration.lowered, chosen).collect(),
             late: chosen.late.as_slice().into(),
             // An empty list stands for the one world without rows.
             first: if chosen.start.is_empty() { [].into() } else { first.into() },
@@ -56,12 +56,12 @@ impl WebSession {
 
         let bound = chosen.name.text.clone();
         let fingerprint = fingerprint(&declaration, &bound);
-        let rules = rules_of(&declaration.system);
+        let rules = rules_of(&declaration.lowered);
         Ok(Self { rules, bound, input, exploration, report: OnceLock::new(), fingerprint, declaration })
     }
 
-    pub(super) fn system(&self) -> &System {
-        &self.declaration.system
+    pub(super) fn system(&self) -> &LoweredSystem {
+        &self.declaration.lowered
     }
 
     /// Searches for the nearest world that satisfies a condition. The name of a state stands for "some row is in it".

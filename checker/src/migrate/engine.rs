@@ -21,7 +21,7 @@ use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
 use selvedge_report::declaration::{proof_text, with_proof_text, with_system};
 use selvedge_report::report::Report;
-use selvedge_spec::ir::{Rule, System};
+use selvedge_spec::ir::{LoweredSystem, Rule, System};
 use std::time::Instant;
 
 /// A function that gets the name of each method that begins, and the rules for which it runs.
@@ -116,12 +116,12 @@ impl<'a> MigrationEngine<'a> {
     }
 
     /// The declaration of the new version with another system, and with the current proof file.
-    pub(super) fn declaration(&self, system: System) -> Declaration {
+    pub(super) fn declaration(&self, system: LoweredSystem) -> Declaration {
         with_proof_text(with_system(self.new, system), &self.proof_file)
     }
 
     /// The declaration of a version with another system, and with the proof file of that version.
-    pub(super) fn declaration_of(&self, version: CodeVersion, system: System) -> Declaration {
+    pub(super) fn declaration_of(&self, version: CodeVersion, system: LoweredSystem) -> Declaration {
         match version {
             CodeVersion::Old => with_system(self.old, system),
             CodeVersion::New => self.declaration(system),
@@ -142,7 +142,7 @@ impl<'a> MigrationEngine<'a> {
         keep_resettable_within(&mut system, choice.declared());
         let builder = BoundBuilder { union: self.union, choice, purpose: phases.purpose, cone, numbers };
         system.bounds = vec![builder.build(&system)];
-        Ok(self.declaration(system))
+        Ok(self.declaration(LoweredSystem::without_messages(system)))
     }
 
     /// Builds a [phased system](Self::phased) with these rules, and searches it.
@@ -158,7 +158,7 @@ impl<'a> MigrationEngine<'a> {
 
     /// Searches a system within its only bound.
     pub(super) fn check(&self, declaration: &Declaration, worlds: Option<usize>) -> Result<Report, String> {
-        let bound = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+        let bound = declaration.lowered.bounds.first().map(|bound| bound.name.text.clone());
         let options = Options { bound, ..self.remaining_options(worlds) };
         let report = CheckPlan::new().check_interpreted(declaration, &options).map_err(|error| reason(&error))?;
         // The search does not go on after a command that has no result, so it may have missed worlds.
@@ -171,6 +171,7 @@ impl<'a> MigrationEngine<'a> {
     /// Proves the rules of a mixed system. The invariants of both versions are its first guesses.
     pub(super) fn prove_with_messages(&self, system: System, task: ProofTask<'_>) -> Result<Proofs, String> {
         let both = [self.proof_file.as_str(), proof_text(self.old).unwrap_or_default()].join("\n");
-        prove_with_invariants(&with_proof_text(self.declaration(system), &both), &self.remaining_options(None), task)
+        let declaration = self.declaration(LoweredSystem::without_messages(system));
+        prove_with_invariants(&with_proof_text(declaration, &both), &self.remaining_options(None), task)
     }
 }

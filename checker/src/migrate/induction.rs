@@ -24,7 +24,7 @@ use selvedge_engine::__private::unbounded::{
     Induction, Inference, ProofTask, Proofs, all_invariants, prove_with_invariants,
 };
 use selvedge_engine::declaration::Declaration;
-use selvedge_spec::ir::{Bound, Expr, Rule, RuleKind};
+use selvedge_spec::ir::{Bound, Expr, LoweredSystem, Rule, RuleKind};
 use std::collections::BTreeSet;
 
 /// The number of extra lemmas up to which a first attempt without them is not worth its time.
@@ -127,7 +127,7 @@ impl PhasedInduction<'_> {
             ..ProofTask::new(inference)
         };
         let proofs = prove_with_invariants(&declaration, &engine.remaining_options(None), task)?;
-        Ok(self.for_goals_only(proofs, &declaration.system.rules))
+        Ok(self.for_goals_only(proofs, &declaration.lowered.rules))
     }
 
     /// Reduces the results for all rules of the phased system to one for each goal. A goal fails if one of its copies
@@ -171,7 +171,7 @@ struct VersionProofs {
 /// none of the rules, the result is empty: it offers no invariant, and excludes no goal from further attempts.
 fn prove_alone(engine: &MigrationEngine<'_>, version: CodeVersion, names: &BTreeSet<String>) -> VersionProofs {
     let declaration = alone(engine, version);
-    let rules = &declaration.system.rules;
+    let rules = &declaration.lowered.rules;
     let is_goal = |rule: &Rule| names.contains(rule.name.as_str());
     if !rules.iter().any(is_goal) {
         return VersionProofs::default();
@@ -187,7 +187,7 @@ fn prove_alone(engine: &MigrationEngine<'_>, version: CodeVersion, names: &BTree
 /// Proves a rule of the new version alone, with as few invariants as possible and the greatest skews of all bounds. The
 /// rule then holds from any rows on that satisfy those. Fails with the reason if Z3 does not answer.
 pub(super) fn prove_from_any_rows(engine: &MigrationEngine<'_>, goal: &Rule) -> Result<(Induction, Proofs), String> {
-    let mut system = (*alone(engine, CodeVersion::New).system).clone();
+    let mut system = (*alone(engine, CodeVersion::New).lowered).clone();
     let mut skew = engine.union.skews(BoundChoice::FOR_UNBOUNDED);
     skew.truncate(system.actors.len());
     system.bounds = vec![Bound { skew, ..empty_bound(&system) }];
@@ -214,5 +214,5 @@ fn alone(engine: &MigrationEngine<'_>, version: CodeVersion) -> Declaration {
     if system.bounds.is_empty() {
         system.bounds.push(empty_bound(&system));
     }
-    engine.declaration_of(version, system)
+    engine.declaration_of(version, LoweredSystem::without_messages(system))
 }

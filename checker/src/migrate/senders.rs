@@ -21,9 +21,9 @@ pub(super) fn has_sender(command: &Command) -> bool {
 }
 
 /// Copies a service so that clients can send each command with any inputs. The copy has no link to the whole
-/// declaration (`declared`, `boundary`), whose messages and outside systems the engine would follow otherwise.
+/// declaration (`whole`, `boundary`), whose messages and outside systems the engine would follow otherwise.
 pub(super) fn with_any_inputs(service: &System) -> System {
-    let mut system = System { declared: None, boundary: None, ..service.clone() };
+    let mut system = System { whole: None, boundary: None, ..service.clone() };
     for command in &mut system.commands {
         command.from = None;
         command.reads.clear();

@@ -93,7 +93,7 @@ impl VersionCheck {
 
 /// Returns true if one of some rules needs a proof, which the declared rules may help to find.
 fn needs_lemmas(declaration: &Declaration, rules: &[String]) -> bool {
-    let declared = declaration.system.rules.iter().map(|rule| rule.name.as_str());
+    let declared = declaration.lowered.rules.iter().map(|rule| rule.name.as_str());
     let mut provable = declared.chain([TimerRule::TimersAdvance.name(), Builtin::RowsComeBack.name()]);
     provable.any(|name| rules.iter().any(|rule| rule == name))
 }

@@ -8,8 +8,9 @@ use selvedge_engine::__private::limits::Limits;
 use selvedge_engine::__private::progress::Watch;
 use selvedge_engine::__private::search::{ReachableRows, list_commands};
 use selvedge_engine::declaration::{CommandError, Declaration};
+use selvedge_report::declaration::with_system;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{Bound, CommandId, Inbox, System};
+use selvedge_spec::ir::{Bound, CommandId, Inbox, LoweredSystem, System};
 use std::sync::Arc;
 
 /// The lowest limit on the worlds that [`Bounds::explore`] keeps, however many commands the bound has.
@@ -18,7 +19,7 @@ const MIN_WORLDS: usize = 2_000_000;
 /// A declaration with one of its bounds and the commands of that bound.
 pub(super) struct SurveyBound {
     /// The checked declaration, which contains the bound.
-    pub(super) system: Arc<System>,
+    pub(super) system: Arc<LoweredSystem>,
     /// The bound's name.
     pub(super) name: String,
     /// Its commands.
@@ -34,7 +35,7 @@ impl SurveyBound {
     /// declaration as written, without the hidden rows of messages; they are added here.
     pub(super) fn new(declared: &System, bound: Bound) -> Result<Self, CommandError> {
         let name = bound.name.text.clone();
-        let mut system = declared.as_declared().clone();
+        let mut system = declared.clone();
         let index = if let Some(index) = system.bounds.iter().position(|other| other.name.text == name) {
             index
         } else {
@@ -73,9 +74,7 @@ impl SurveyBound {
 
     /// A copy of `original` whose system contains this bound.
     pub(super) fn declaration(&self, original: &Declaration) -> Declaration {
-        let mut declaration = original.clone();
-        declaration.system = Arc::clone(&self.system);
-        declaration
+        with_system(original, LoweredSystem::clone(&self.system))
     }
 }
 
@@ -94,7 +93,7 @@ pub(super) struct Bounds {
 
 impl Bounds {
     /// Derives the bounds from the given one.
-    pub(super) fn derive(system: &System, bound: &Bound) -> Result<Self, CommandError> {
+    pub(super) fn derive(system: &LoweredSystem, bound: &Bound) -> Result<Self, CommandError> {
         // `SurveyBound::new` needs the bound as it is written.
         let system = system.as_declared();
         let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);

@@ -8,6 +8,7 @@
 
 use super::threads::for_each_mutant;
 use super::{FaultKind, Mutant, MutantResult, Survey, SurveyWatch, mutants_of};
+use selvedge_core::ir::{LoweredSystem, System};
 use selvedge_engine::__private::check::RefutationPlan;
 use selvedge_engine::Options;
 use selvedge_engine::declaration::{CommandError, Declaration};
@@ -74,7 +75,7 @@ fn killed_changes(declaration: &Declaration, survey: &Survey) -> Vec<Mutant> {
 impl DesignCheck {
     fn new(declaration: &Declaration, survey: &Survey, options: Options) -> Result<Self, CommandError> {
         let plan = RefutationPlan::new(declaration, Options { threads: Some(1), ..options })?;
-        let refutable = declaration.system.rules.iter().filter(|rule| plan.can_refute(rule));
+        let refutable = declaration.lowered.rules.iter().filter(|rule| plan.can_refute(rule));
         let mut rules: Vec<String> = refutable.map(|rule| rule.name.text.clone()).collect();
         rules.retain(|name| !survey.without.contains(name));
 
@@ -91,19 +92,20 @@ impl DesignCheck {
 
     fn scope(&self, declaration: &Declaration) -> String {
         let method = self.plan.scope();
-        let unused = declaration.system.rules.iter().filter(|rule| !self.rules.contains(&rule.name.text));
+        let unused = declaration.lowered.rules.iter().filter(|rule| !self.rules.contains(&rule.name.text));
         let unused: Vec<_> = unused.map(|rule| rule.name.as_str()).collect();
         if unused.is_empty() { method } else { format!("{method}, without `{}`", unused.join("`, `")) }
     }
 
     /// Returns true if the declaration, with the change of a mutant, breaks one of the rules.
     fn finds(&self, declaration: &Declaration, mutant: &Mutant) -> Result<bool, CommandError> {
-        let mut changed = declaration.system.as_declared().clone();
+        let mut changed = System::clone(&declaration.system);
         if let FaultKind::Declaration(change) = &mutant.seed {
             change(&mut changed);
         }
 
-        let broken = self.plan.refuted(&with_system(declaration, changed), &self.rules)?;
+        let broken =
+            self.plan.refuted(&with_system(declaration, LoweredSystem::without_messages(changed)), &self.rules)?;
         Ok(!broken.is_empty())
     }
 }

@@ -88,8 +88,8 @@ impl MutantRunner<'_> {
 
     /// A mutant, or the unchanged system. It has no commands yet: each run supplies its own.
     fn subject_for_runs(&self, mutant: Option<&Mutant>) -> MutatedSystem {
-        let system = &self.declaration.system;
-        let sound = MutatedSystem::for_commands(system.declared.as_ref().unwrap_or(system), [].into());
+        let sound =
+            MutatedSystem::for_commands(&super::subject::without_message_rows(&self.declaration.lowered), [].into());
         match mutant {
             Some(mutant) => sound.with_fault_of(mutant),
             None => sound,

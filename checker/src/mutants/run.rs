@@ -61,11 +61,11 @@ pub(crate) fn run_watched(
     threads: usize,
     observer: SurveyWatch<'_>,
 ) -> Result<Survey, CommandError> {
-    if declaration.system.bounds.is_empty() && bound.is_none() {
+    if declaration.lowered.bounds.is_empty() && bound.is_none() {
         return run_unbounded(declaration, without, threads, observer);
     }
 
-    let mut bounds = Bounds::derive(&declaration.system, declaration.bound(bound)?.1)?;
+    let mut bounds = Bounds::derive(&declaration.lowered, declaration.bound(bound)?.1)?;
     if !holds(declaration, &bounds.given, threads, observer.watch)? {
         return Err(violation_without_fault(declaration, &format!("a rule within `{}`", bounds.given.name)));
     }
@@ -76,7 +76,7 @@ pub(crate) fn run_watched(
     // To save time, `explore` lists the worlds of the unchanged system once, in place of a search for each mutant.
     // Of the worlds in which a command reads the same data, only one is then used to compare mutant and system.
     // Independent rows may gain little, because the worlds of a single row seldom have the same data.
-    if declaration.system.relates_rows() {
+    if declaration.lowered.relates_rows() {
         bounds.explore(MAX_STEPS, threads, observer.watch);
     }
 
@@ -191,7 +191,7 @@ mod tests {
         {
             let declaration =
                 Declaration::parse("test.life", text, false).unwrap_or_else(|no| panic!("{}", no.message));
-            let system = &declaration.system;
+            let system = &declaration.lowered;
             let watch = &Arc::default();
             let runner = MutantRunner { declaration: &declaration, without: &BTreeSet::new(), watch };
             let [pairs, mut shared] = [(); 2].map(|()| {

@@ -40,7 +40,7 @@ pub(super) fn holds(
     let declaration = within.declaration(declaration);
     let mut options = Options { threads: Some(threads), ..check_options(within, watch) };
     // One violation is enough. But with time, `fail_fast` would repeat the search at several depths.
-    options.limits.fail_fast = !declaration.system.uses_time();
+    options.limits.fail_fast = !declaration.lowered.uses_time();
     let report = CheckPlan::new().check_interpreted(&declaration, &options)?;
     Ok(report.verdict != Verdict::Violated)
 }
@@ -68,7 +68,7 @@ pub(super) struct MutantRunner<'a> {
 impl MutantRunner<'_> {
     /// Checks a mutant in each of its bounds. The first bound in which it differs from the system decides.
     pub(super) fn check(&self, bounds: &Bounds, mutant: &Mutant) -> Result<MutantResult, CommandError> {
-        if self.declaration.system.uses_time() {
+        if self.declaration.lowered.uses_time() {
             return self.check_with_zones(bounds, mutant);
         }
 
@@ -133,7 +133,7 @@ impl MutantRunner<'_> {
             return false;
         }
 
-        let declared = self.declaration.system.as_declared();
+        let declared = &*self.declaration.system;
         let mut changed = declared.clone();
         change(&mut changed);
 

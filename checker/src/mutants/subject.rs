@@ -13,7 +13,7 @@ use selvedge_engine::__private::subject::{Fault, Observed, Opaque, Subject, View
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, Row, RowChange, StepResult, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, LoweredSystem, System};
 use std::borrow::Cow;
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -52,11 +52,20 @@ enum EnvironmentStep {
 #[derive(Debug)]
 pub(crate) struct MutatedSystem {
     /// The declaration with the mutant's change. It executes the commands of the service.
-    pub(super) system: Arc<System>,
+    pub(super) system: Arc<LoweredSystem>,
     /// The unchanged declaration with its messages. It delivers them, and executes the commands of other systems.
-    unchanged: Arc<System>,
+    unchanged: Arc<LoweredSystem>,
     commands: Arc<[(CommandId, Input)]>,
     fault: Option<InterpreterFault>,
+}
+
+/// The same declaration, in which any client can send the commands with `from`.
+pub(super) fn without_message_rows(system: &Arc<LoweredSystem>) -> Arc<LoweredSystem> {
+    if system.has_hidden_entities() {
+        Arc::new(LoweredSystem::without_messages(system.as_declared().clone()))
+    } else {
+        Arc::clone(system)
+    }
 }
 
 impl MutatedSystem {
@@ -66,9 +75,8 @@ impl MutatedSystem {
     }
 
     /// The unchanged system, for commands that no bound lists.
-    pub(super) fn for_commands(unchanged: &Arc<System>, commands: Arc<[(CommandId, Input)]>) -> Self {
-        let as_declared = unchanged.declared.as_ref().unwrap_or(unchanged);
-        Self { system: Arc::clone(as_declared), unchanged: Arc::clone(unchanged), commands, fault: None }
+    pub(super) fn for_commands(unchanged: &Arc<LoweredSystem>, commands: Arc<[(CommandId, Input)]>) -> Self {
+        Self { system: without_message_rows(unchanged), unchanged: Arc::clone(unchanged), commands, fault: None }
     }
 
     /// The system with the mutant's fault.
@@ -90,7 +98,7 @@ impl MutatedSystem {
         match &mutant.seed {
             FaultKind::Interpreter(fault) => Self { fault: Some(*fault), ..self },
             FaultKind::Declaration(change) => {
-                let mut changed = System::clone(&self.system);
+                let mut changed = LoweredSystem::clone(&self.system);
                 change(&mut changed);
                 Self { system: Arc::new(changed), ..self }
             }
@@ -120,7 +128,7 @@ impl MutatedSystem {
     }
 
     /// Returns a function that creates this system for the commands of a run.
-    pub(super) fn for_runs(&self) -> impl Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String> {
+    pub(super) fn for_runs(&self) -> impl Fn(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<Opaque, String> {
         |_, commands| Ok(Opaque::new(self.with_commands(commands)))
     }
 
@@ -179,8 +187,7 @@ impl MutatedSystem {
     ) -> Result<EnvironmentStep, Fault> {
         let command = self.unchanged.command(id);
         let is_outside = self.unchanged.is_outside(command.entity);
-        // A system that has got rows for its messages keeps the written declaration in `declared`.
-        let has_hidden_rows = self.unchanged.declared.is_some();
+        let has_hidden_rows = self.unchanged.has_hidden_entities();
         if !has_hidden_rows && !is_outside {
             return Ok(EnvironmentStep::ServiceFollows);
         }

@@ -118,6 +118,6 @@ impl Example {
 
 fn declared_hazards(declaration: &Declaration, bound: &str) -> Vec<String> {
     let Ok((index, _)) = declaration.bound(Some(bound)) else { return Vec::new() };
-    let rules = declaration.system.rules.iter().filter(|rule| rule.is_decided_within(index));
+    let rules = declaration.lowered.rules.iter().filter(|rule| rule.is_decided_within(index));
     rules.filter(|rule| rule.kind == RuleKind::Hazard).map(|rule| rule.name.text.clone()).collect()
 }

@@ -138,7 +138,7 @@ impl<S: Subject> Subject for LosesOneChange<S> {
 
 /// Checks with a fault in each change of each command of a bound, and returns the number of faults.
 fn lose_each_change(declaration: &Declaration, bound: usize, check: impl Fn(usize, OutcomeId) -> Report) -> usize {
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     let mut count = 0;
     for (index, (id, input)) in interpret::commands(system, &system.bounds[bound]).enumerate() {
         let command = system.command(id);
@@ -209,7 +209,7 @@ fn the_order_of_pages_tells_keys_apart_only_for_code() {
 #[ignore = "slow: checks each mutant twice"]
 fn the_reduction_hides_no_mutant() {
     for declaration in [seats("Seat: 2; Booking: 2;"), declared(include_str!("two_phase.life"))] {
-        let bound = declaration.system.bounds[0].name.as_str();
+        let bound = declaration.lowered.bounds[0].name.as_str();
         let mutants = mutants_of(&declaration.system);
         assert!(mutants.len() > 50);
         for mutant in mutants {

@@ -86,7 +86,7 @@ fn stateright_decides_every_declared_rule_of_loom_agent() {
     let rules: Vec<&Value> = checks.flat_map(|check| check["rules"].as_array().expect("the rules")).collect();
 
     let declaration = super::support::loom_agent(LOOM_AGENT);
-    for name in declaration.system.rules.iter().map(|rule| rule.name.as_str()).chain(["others_untouched"]) {
+    for name in declaration.lowered.rules.iter().map(|rule| rule.name.as_str()).chain(["others_untouched"]) {
         assert!(rules.iter().any(|rule| rule["name"] == name && rule["verdict"] == "holds"), "{name}");
     }
 }

@@ -4,7 +4,7 @@ use selvedge_engine::__private::subject::{Fault, Interpreted, Observed, Subject,
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Row, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, ErrorId, EventId, OutcomeId, Payload, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, ErrorId, EventId, LoweredSystem, OutcomeId, Payload, StateId, System};
 use std::sync::Arc;
 
 const ENTITY: EntityId = EntityId(0);
@@ -194,20 +194,24 @@ fn shut(key: Value) -> Row {
 
 /// The content of the views according to the interpreter.
 fn shown(system: &System, rows: &World) -> Result<Vec<ViewRows>, Fault> {
-    let system = Arc::new(system.clone());
+    let system = Arc::new(LoweredSystem::without_messages(system.clone()));
     Interpreted::new(system, Arc::new([])).observe(rows).map(|observed| observed.views)
 }
 
 /// The interpreter with one fault.
 pub(crate) struct Planted {
-    system: Arc<System>,
+    system: Arc<LoweredSystem>,
     commands: Arc<[(CommandId, Input)]>,
     inner: Interpreted,
     bend: fn(&mut Taken) -> Bent,
 }
 
 impl Planted {
-    pub(crate) fn new(system: Arc<System>, commands: Arc<[(CommandId, Input)]>, bend: fn(&mut Taken) -> Bent) -> Self {
+    pub(crate) fn new(
+        system: Arc<LoweredSystem>,
+        commands: Arc<[(CommandId, Input)]>,
+        bend: fn(&mut Taken) -> Bent,
+    ) -> Self {
         let inner = Interpreted::new(Arc::clone(&system), Arc::clone(&commands));
         Self { system, commands, inner, bend }
     }

@@ -17,7 +17,7 @@ macro_rules! text {
 #[track_caller]
 fn assert_checked(text: &str, verdict: Verdict, worlds: usize) {
     let declaration = declared(text);
-    let bound = declaration.system.bounds[0].name.text.clone();
+    let bound = declaration.lowered.bounds[0].name.text.clone();
     let report = interpreted(&declaration, &within(&bound, EngineChoice::Exact));
     assert_eq!((report.verdict, report.worlds), (verdict, worlds), "{text}");
 }

@@ -8,7 +8,7 @@ use selvedge_report::report::Report;
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, Value, World};
-use selvedge_spec::ir::{CommandId, EntityId, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, StateId};
 use std::sync::Arc;
 
 /// A sheet with a note that no guard reads, any number of overwrites, and the writer's name.
@@ -144,7 +144,7 @@ fn forgotten(before: &World, after: &mut World, _: &mut Reply) {
 }
 
 fn checked(bend: Bend) -> Report {
-    let make = |system: &Arc<System>, commands: &[(CommandId, Input)]| {
+    let make = |system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)]| {
         Ok(Bent { inner: Interpreted::new(Arc::clone(system), commands.into()), bend })
     };
     subject(&declared(SHEET), &within("two", EngineChoice::Exact), make)

@@ -9,7 +9,7 @@ use selvedge_model::loom_agent;
 use selvedge_report::report::{Report, RuleReport};
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use selvedge_systems::EXAMPLES;
 use std::sync::Arc;
 
@@ -88,7 +88,7 @@ pub(crate) fn generated<S: Store + 'static>(declaration: &Declaration, options: 
 pub(crate) fn subject<S: Subject>(
     declaration: &Declaration,
     options: &Options,
-    make: impl FnOnce(&Arc<System>, &[(CommandId, Input)]) -> Result<S, String>,
+    make: impl FnOnce(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<S, String>,
 ) -> Report {
     check_subject(declaration, options, make).unwrap_or_else(|refused| panic!("{}", refused.message))
 }
@@ -118,7 +118,7 @@ pub(crate) fn assert_violated(report: &Report, name: &str, steps: usize, what: &
 
 /// The options with the first declared bound, unless they name one.
 fn in_one_bound(declaration: &Declaration, options: &Options) -> Options {
-    let first = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+    let first = declaration.lowered.bounds.first().map(|bound| bound.name.text.clone());
     Options { bound: options.bound.clone().or(first), ..options.clone() }
 }
 

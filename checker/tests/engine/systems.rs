@@ -207,7 +207,7 @@ fn describe_step(step: &StepReport) -> String {
 #[ignore = "slow: explores large systems"]
 fn every_engine_finds_the_same_worlds_and_hazards() {
     let declaration = loom_agent(LOOM_AGENT);
-    let declared = declaration.system.rules.iter().filter(|rule| rule.kind == RuleKind::Hazard);
+    let declared = declaration.lowered.rules.iter().filter(|rule| rule.kind == RuleKind::Hazard);
     assert!(declared.map(|rule| rule.name.as_str()).eq(HAZARDS.map(|(_, name, _)| name)));
     for engine in ENGINES {
         let sizes = [("s", (227, 5_675, 5)), ("late", (45_347, 726_210, 12)), ("times", (115, 2_415, 5))];

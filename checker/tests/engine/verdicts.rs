@@ -11,7 +11,6 @@ use selvedge_report::verdict::{Exit, Verdict};
 use selvedge_spec::ir::{
     Comparison, Expr, Facts, FieldId, Literal, Path, Presence, Root, RuleBody, Slot, Step, System,
 };
-use std::sync::Arc;
 use std::time::Duration;
 
 /// Rules of the door whose premise never holds, so nothing is proved about them.
@@ -162,9 +161,10 @@ fn a_rule_of_another_bound_is_not_decided() {
 
 /// A door whose checked declaration was changed afterwards, like a fault of the static analysis.
 fn tampered(rules: &str, tamper: impl FnOnce(&mut System)) -> Declaration {
-    let mut door = door_with(rules);
-    tamper(Arc::make_mut(&mut door.system));
-    door
+    let door = door_with(rules);
+    let mut system = System::clone(&door.system);
+    tamper(&mut system);
+    selvedge_report::declaration::with_system(&door, system.with_messages())
 }
 
 #[test]

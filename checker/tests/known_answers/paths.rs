@@ -78,7 +78,7 @@ fn a_saved_path_starts_in_the_same_world() {
 
 #[test]
 fn a_session_begins_with_the_choice_of_a_first_world() {
-    let system = declaration().system;
+    let system = declaration().lowered;
     let bound = &system.bounds[0];
     let input = SessionInput {
         bound: None,

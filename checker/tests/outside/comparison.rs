@@ -10,14 +10,14 @@ use selvedge_engine::__private::task::Task;
 use selvedge_report::report::Report;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::{self, Scope, has_uncounted_copies, is_in_transaction, is_repeat};
-use selvedge_spec::ir::{Inbox, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{Inbox, LoweredSystem, RuleBody, RuleKind};
 use std::sync::Arc;
 use std::time::Instant;
 
 /// Asserts that a complete check has every run of the explicit queues and all their waiting, and without time no more.
 /// Returns true if both reach the same.
 pub(super) fn agrees_with_queues(report: &Report) -> bool {
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let declared = system.as_declared();
     let context = format!("{}\n{}", report.declaration.text, shown(report));
     let (worlds, real) = queues::explore(declared);
@@ -46,7 +46,7 @@ pub(super) fn agrees_with_queues(report: &Report) -> bool {
 }
 
 /// Explores the lowered system in ticks, with the clock of the engine. The flag is true if a message was merged.
-fn explore_lowered(system: &Arc<System>) -> (Reached, bool) {
+fn explore_lowered(system: &Arc<LoweredSystem>) -> (Reached, bool) {
     let task = task(system);
     let lockstep = Lockstep::new(&task);
     let all: Vec<_> = (0..task.commands.len()).collect();
@@ -90,7 +90,7 @@ fn explore_lowered(system: &Arc<System>) -> (Reached, bool) {
     (reached, inboxes.any(|inbox| states.contains(&(inbox.keys.0, Inbox::MERGED))))
 }
 
-fn task(system: &Arc<System>) -> Task {
+fn task(system: &Arc<LoweredSystem>) -> Task {
     let bound = &system.bounds[0];
     let commands: Arc<[_]> = interpret::commands(system, bound).collect();
     let subject = Opaque::new(Interpreted::new(Arc::clone(system), Arc::clone(&commands)));

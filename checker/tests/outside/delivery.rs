@@ -6,7 +6,6 @@ use crate::unbounded::support::{checked, rule, shown};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::verdict::Verdict::{self, Holds, Incomplete, Violated};
-use selvedge_spec::ir::build;
 use selvedge_spec::ir::{Expr, RuleBody};
 use std::sync::Arc;
 
@@ -104,7 +103,7 @@ fn a_rule_that_has_no_value_after_a_lost_message_is_not_violated() {
         let text = edited(&text, "id = 1, n = 2", &format!("id = {key}, n = 2"));
         let mut declaration =
             Declaration::parse("late.life", &text, false).unwrap_or_else(|no| panic!("{}", no.message));
-        let rules = &mut Arc::make_mut(&mut declaration.system).rules;
+        let rules = &mut Arc::make_mut(&mut declaration.lowered).rules;
         let late = rules.iter_mut().find(|rule| rule.name.text == "late").expect("it is declared");
         let RuleBody::World(condition) = &mut late.body else { panic!("it is about worlds") };
         *condition = without_presence(condition);

@@ -69,7 +69,7 @@ fn assert_laws_of_options(plain: &Report, proof_file: &str, options: &Options) -
     skipping.unbounded.enabled = true;
     let unbounded = planned(text, &skipping);
     let passes_wrongly = unbounded.verdict == Verdict::Holds && plain.verdict == Verdict::Violated;
-    let declared_rules = &plain.declaration.system.rules;
+    let declared_rules = &plain.declaration.lowered.rules;
     let is_declared = |name: &&str| declared_rules.iter().any(|rule| rule.name.text == *name);
     assert!(!passes_wrongly || !refuted(plain).iter().any(is_declared), "`--unbounded` passes {text}");
     unbounded

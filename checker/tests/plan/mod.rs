@@ -72,7 +72,7 @@ fn assert_rule(text: &str, name: &str, verdict: Verdict) -> Report {
 #[track_caller]
 pub(crate) fn assert_holds_only_within_bound(text: &str, name: &str) -> String {
     let report = assert_rule(text, name, Verdict::Incomplete);
-    let (text, bound) = if let Some(bound) = report.declaration.system.bounds.first() {
+    let (text, bound) = if let Some(bound) = report.declaration.lowered.bounds.first() {
         (text.to_owned(), bound.name.as_str())
     } else {
         let entries =

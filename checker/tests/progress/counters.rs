@@ -55,7 +55,7 @@ fn a_counter_that_nothing_reads_changes_no_verdict() {
 
     for [plain, counting] in pairs.into_iter().take(scaled(6)) {
         let text = plain.text.clone();
-        let rules = plain.system.rules.iter().filter(|rule| rule.kind == RuleKind::Eventually);
+        let rules = plain.lowered.rules.iter().filter(|rule| rule.kind == RuleKind::Eventually);
         let rules: Vec<_> = rules.map(|rule| rule.name.text.clone()).collect();
 
         let plan = CheckPlan::new().only_rules(&rules);

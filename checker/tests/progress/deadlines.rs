@@ -95,7 +95,7 @@ fn within_a_bound_a_deadline_beyond_the_clock_does_not_pass() {
         let text = text.replace("eventually", &format!("bound one {{ Key: 1; until: {{{until}}}; }} eventually"));
         let declaration = declared(&text);
         let clocks_last =
-            check_with_clocks_last(&declaration, &declaration.system, &options).expect("it has the bound");
+            check_with_clocks_last(&declaration, &declaration.lowered, &options).expect("it has the bound");
         [planned(&text, &options), clocks_last].map(|report| rule(&report, "ends").verdict)
     };
 

@@ -14,7 +14,7 @@ fn is_found(declaration: &Declaration, mutant: &Mutant, engine: EngineChoice) ->
     let limits = Limits { worlds: Some(MAX_WORLDS), ..Limits::default() };
     let options = Options { engine, limits, threads: Some(1), ..Options::default() };
     let report = mutant.check(declaration, &options).unwrap_or_else(|refused| panic!("{}", refused.message));
-    let is_declared = |name: &str| declaration.system.rules.iter().any(|rule| rule.name.text == name);
+    let is_declared = |name: &str| declaration.lowered.rules.iter().any(|rule| rule.name.text == name);
     let mut violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
     violated.any(|rule| !is_declared(&rule.name) && rule.name != "rows_come_back")
 }

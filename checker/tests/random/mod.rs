@@ -80,7 +80,7 @@ fn compare(count: usize, declarations: impl Iterator<Item = Drawn>) {
         let walk = checked(&declaration, EngineChoice::Walk, 1);
 
         // The cached search takes the same steps in the same order, so it agrees even in paths and under a limit.
-        if declaration.system.relates_rows() && !drawn.has(Construct::Reads) && !drawn.has(Construct::Until) {
+        if declaration.lowered.relates_rows() && !drawn.has(Construct::Reads) && !drawn.has(Construct::Until) {
             assert!(exact.method.contains("reused"), "the cache is not used for {drawn}");
             let whole = |report: &Report| (found(report), format!("{:?}", report.rules));
             assert_eq!(whole(&exact), whole(&walk), "{drawn}");

@@ -29,13 +29,13 @@ fn compare<S: selvedge::Store + 'static>(text: &'static str, worlds: usize) -> u
     let system = GeneratedSystem::new::<S>("drawn", "drawn.life", text, "");
     let (declaration, mut options) = (system.declaration(false).unwrap(), selvedge_engine::Options::default());
     options.limits.worlds = Some(worlds);
-    options.bound = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
+    options.bound = declaration.lowered.bounds.first().map(|bound| bound.name.text.clone());
     let plan = selvedge_engine::__private::check::without_derived_bounds(CheckPlan::new());
     let mut generated = system.check(&declaration, &options, plan).unwrap();
     let mut interpreted = plan.check_interpreted(&declaration, &options).unwrap();
     // Zones execute generated code more often than the interpreter.
     for rule in generated.rules.iter_mut().chain(&mut interpreted.rules) {
-        if declaration.system.uses_time() && rule.kind == selvedge_engine::__private::rules::Kind::Builtin {
+        if declaration.lowered.uses_time() && rule.kind == selvedge_engine::__private::rules::Kind::Builtin {
             rule.worlds_exercised = rule.worlds_exercised.min(1);
         }
     }

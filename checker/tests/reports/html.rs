@@ -90,7 +90,7 @@ fn every_name_is_there() {
         let page = page(report.clone());
         let text = words(parsed(&page).root());
         let rules = report.rules.iter().map(|rule| rule.name.as_str());
-        let outcomes = report.declaration.system.commands.iter().flat_map(|command| &command.outcomes);
+        let outcomes = report.declaration.lowered.commands.iter().flat_map(|command| &command.outcomes);
         let outcomes = outcomes.map(|outcome| outcome.wire.as_str());
         let not_applicable = report.not_applicable.iter().map(String::as_str);
         for name in rules.chain(not_applicable).chain(outcomes).chain([report.verdict.word()]) {

@@ -29,7 +29,7 @@ fn narrowed(step: &str) -> Declaration {
     );
     let mut declaration = declared(&expanded(&short));
     let TypeKind::Newtype(_, Limit::Range(range) | Limit::Duration(range)) =
-        &mut Arc::make_mut(&mut declaration.system).types[0].kind
+        &mut Arc::make_mut(&mut declaration.lowered).types[0].kind
     else {
         panic!("a range")
     };

@@ -41,7 +41,7 @@ fn the_clock_starts_before_each_instant_that_is_named_or_computed() {
         let report = report(&permits(early, bound));
         let start = format!("{year}-01-01T00:00:00Z");
 
-        assert_eq!(instant_text(report.declaration.system.clock_start), start, "{early} {bound}");
+        assert_eq!(instant_text(report.declaration.lowered.clock_start), start, "{early} {bound}");
         assert_eq!(rule(&report, "waved").verdict, Violated, "{}", shown(&report));
         assert_eq!(shown(&report).contains(&format!("the clock starts at {start}")), year != "2028");
         assert_eq!(replay_all(&report), 1);

@@ -48,7 +48,7 @@ fn every_format_shows_the_time_that_passes_and_the_assumptions() {
 #[test]
 fn a_session_waits_until_something_changes_and_no_longer_than_assumed() {
     const DAY: i64 = 86_400_000;
-    let system = parsed(&example("grace")).system;
+    let system = parsed(&example("grace")).lowered;
     let commands = interpret::commands(&system, &system.bounds[0]).collect();
     let input =
         SessionInput { system: Arc::clone(&system), commands, late: [0].into(), first: [].into(), bound: Some(0) };

@@ -42,7 +42,7 @@ always r: all x in E: x.ends == x.at || x.ends >= «x.at + 30d¦months(x.at, 1)�
 
 fn is_inductive(text: &str, name: &str) -> bool {
     let declaration = declared(text);
-    let index = declaration.system.rules.iter().position(|rule| rule.name.text == name).expect("the rule");
+    let index = declaration.lowered.rules.iter().position(|rule| rule.name.text == name).expect("the rule");
     prove_by_induction(&declaration, &unbounded()).expect("Z3 answers")[index] == Induction::Proved
 }
 

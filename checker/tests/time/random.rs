@@ -51,7 +51,7 @@ fn zones_agree_with_ticks_of_one_millisecond() {
     for drawn in declarations().take(count * 4) {
         let declaration = parsed(&drawn);
         let report = checked(&declaration, &options);
-        let ticks = if report.incomplete.is_none() { BruteForce::explore(&declaration.system) } else { None };
+        let ticks = if report.incomplete.is_none() { BruteForce::explore(&declaration.lowered) } else { None };
         let Some(ticks) = ticks else {
             let cause = if report.incomplete.is_none() { "too many ticks" } else { "too many zones" };
             *tally.entry(cause).or_default() += 1;
@@ -74,7 +74,7 @@ fn zones_agree_with_ticks_of_one_millisecond() {
 }
 
 fn compare(drawn: &Drawn, report: &Report, ticks: &BruteForce<'_>, tally: &mut BTreeMap<&str, usize>) {
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let context = || format!("{drawn}\n{}", shown(report));
 
     for (index, declared) in system.rules.iter().enumerate() {
@@ -124,10 +124,10 @@ fn induction_proves_no_rule_that_ticks_break() {
         // A proof assumes no delay, so it must also hold in the runs in which timers are late.
         let late = drawn.edited(|outline| outline.bounds[0].entries.retain(|(name, _)| !name.ends_with("delay")));
         let late = parsed(&late.expect("a delay is optional"));
-        let Some(ticks) = BruteForce::explore(&late.system) else { continue };
+        let Some(ticks) = BruteForce::explore(&late.lowered) else { continue };
 
         let proofs = prove_by_induction(&parsed(&drawn), &Options::default()).expect("Z3 answers");
-        for (index, rule) in late.system.rules.iter().enumerate() {
+        for (index, rule) in late.lowered.rules.iter().enumerate() {
             if matches!(rule.kind, RuleKind::Always | RuleKind::Never) {
                 let result = match (proofs[index] == Induction::Proved, ticks.verdict(index) == Some(Verdict::Violated))
                 {

@@ -29,7 +29,7 @@ const DESKS: &str = "context small.desks {
 }";
 
 fn clocks_last(declaration: &Declaration) -> Report {
-    let report = check_with_clocks_last(declaration, &declaration.system, &Options::default());
+    let report = check_with_clocks_last(declaration, &declaration.lowered, &Options::default());
     report.unwrap_or_else(|error| panic!("{}", error.message))
 }
 
@@ -71,7 +71,7 @@ fn a_limit_of_the_zones_keeps_the_verdicts_without_clocks() {
         "never early: some h in Hold: h in Lapsed && now < h.until; bound desks { Hold: 3; Lapse.delay: 1min; }";
     let declaration = parsed(&edited(DESKS, "bound desks { Hold: 7; }", timed));
     let options = Options { limits: Limits { worlds: Some(65), ..Limits::default() }, ..Options::default() };
-    let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+    let report = check_with_clocks_last(&declaration, &declaration.lowered, &options).expect("a report");
 
     let verdicts = ["overfull", "ends", "early"].map(|name| rule(&report, name).verdict);
     assert_eq!(verdicts, [Verdict::Holds, Verdict::Holds, Verdict::Incomplete], "{}", shown(&report));
@@ -97,7 +97,7 @@ fn zones_end_a_check_whose_worlds_without_clocks_exceed_the_memory() {
     }",
     );
     let options = Options { limits: Limits { bytes: Some(4 << 20), ..Limits::default() }, ..Options::default() };
-    let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+    let report = check_with_clocks_last(&declaration, &declaration.lowered, &options).expect("a report");
     assert!(rule(&report, "single").verdict == Verdict::Holds && report.incomplete.is_none(), "{}", shown(&report));
 }
 
@@ -113,7 +113,7 @@ fn keys_that_only_time_tells_apart_are_not_swapped() {
         )));
 
         let options = Options { symmetry: true, ..Options::default() };
-        let report = check_with_clocks_last(&declaration, &declaration.system, &options).expect("a report");
+        let report = check_with_clocks_last(&declaration, &declaration.lowered, &options).expect("a report");
         assert_eq!(rule(&report, "timers_advance").verdict, Verdict::Violated, "{}", shown(&report));
     }
 }
@@ -134,7 +134,7 @@ fn code_that_is_wrong_about_time_is_found() {
         ("due self.until", "due self.until - 1ms"),
         ("move lapse;", "move lapse, set { until = now };"),
     ] {
-        let executed = parsed(&edited(&text, right, wrong)).system;
+        let executed = parsed(&edited(&text, right, wrong)).lowered;
         let report = check_with_clocks_last(&parsed(&text), &executed, &Options::default()).expect("a report");
         assert_eq!(report.verdict, Verdict::Violated, "{wrong}: {}", shown(&report));
     }
@@ -153,7 +153,7 @@ fn random_declarations_get_the_verdicts_of_plain_zones() {
     for (expected, drawn) in small.take(count) {
         // Where zones follow, the check itself fails if they find what the search without clocks has excluded.
         let declaration = &expected.declaration;
-        let report = check_with_clocks_last(declaration, &declaration.system, &Options::default());
+        let report = check_with_clocks_last(declaration, &declaration.lowered, &Options::default());
         let report = report.unwrap_or_else(|error| panic!("{}: {drawn}", error.message));
         assert_same_verdicts(&expected, &report, &drawn);
 

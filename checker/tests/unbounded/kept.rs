@@ -154,7 +154,7 @@ fn invariants_lose_no_proof_and_false_entries_give_none() {
         }
 
         // The file claims each rule, that no row exists, and what was true of another declaration.
-        let system = declaration.system.as_declared();
+        let system = &*declaration.system;
         stale.extend(system.entities.iter().map(|entity| format!("inferred: all a in {}: false;\n", entity.name)));
         for rule in system.rules.iter().filter(|rule| matches!(rule.body, RuleBody::World(_))) {
             let sign = if rule.kind == RuleKind::Always { "" } else { "!" };

@@ -35,7 +35,7 @@ fn each_law_proves_a_rule_and_not_its_false_neighbour() {
 #[test]
 fn each_month_adds_28_to_31_days_up_to_the_ends_of_the_calendar() {
     const DAY: i64 = 86_400_000;
-    let system = declared(&expanded("make()")).system;
+    let system = declared(&expanded("make()")).lowered;
     let world = World::empty(&system);
     let int = |number| Box::new(Expr::Literal(Literal::Int(number)));
     let months = |anchor, count| {

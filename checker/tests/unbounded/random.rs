@@ -196,12 +196,12 @@ fn compare_with_bounds(
         return Err(fault.to_owned());
     }
     let mut others = Vec::new();
-    for bound in &declaration.system.bounds {
+    for bound in &declaration.lowered.bounds {
         count("bounds", 1);
         for engine in [EngineChoice::Exact, EngineChoice::Walk, EngineChoice::Stateright] {
             let bound = Some(bound.name.text.clone());
             // A zone or a world with messages costs as much as ten others.
-            let is_costly = declaration.system.uses_time() || declaration.system.declared.is_some();
+            let is_costly = declaration.lowered.uses_time() || declaration.lowered.has_hidden_entities();
             let worlds = if is_costly { FEW_WORLDS } else { MAX_WORLDS };
             let options = Options { bound, engine, limits: limits(worlds), threads: Some(1), ..Options::default() };
             let bounded = checked(declaration, &options);
@@ -230,7 +230,7 @@ fn compare_with_bounds(
 }
 
 fn compare(report: &Report, bounded: &Report) -> Result<(), String> {
-    let Declaration { system, text, .. } = &report.declaration;
+    let Declaration { lowered: system, text, .. } = &report.declaration;
     let has_shortest_paths =
         !system.computes_numbers() && !text.contains("count(") && !text.contains("sum(") && !system.relates_rows();
     for other in &bounded.rules {

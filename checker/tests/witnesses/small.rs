@@ -17,7 +17,7 @@ pub(crate) fn declared_in(name: &str, text: &str) -> Declaration {
 #[track_caller]
 pub(crate) fn agree(text: &str, worlds: usize) {
     let declaration = declared(text);
-    let bound = declaration.system.bounds[0].name.text.clone();
+    let bound = declaration.lowered.bounds[0].name.text.clone();
     agree_within(&declaration, &bound, worlds);
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn agree_within(declaration: &Declaration, bound: &str, worlds: usize
 #[track_caller]
 pub(crate) fn broken(text: &str, rule: &str) {
     let declaration = declared(text);
-    let bound = declaration.system.bounds[0].name.text.clone();
+    let bound = declaration.lowered.bounds[0].name.text.clone();
     let report = checked(&declaration, &bound);
     let violated = report.rules.iter().filter(|rule| rule.verdict == Verdict::Violated);
     assert_eq!(violated.map(|rule| rule.name.as_str()).collect::<Vec<_>>(), [rule]);

@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// Checks the system without clocks. `None` if there is no such system.
 fn checked_without_clocks(declaration: &Declaration, bound: &str, most_worlds: usize) -> Option<Report> {
     let mut untimed = declaration.clone();
-    untimed.system = Arc::new(WithoutClocks::new(&declaration.system).ok()?.system);
+    untimed.lowered = Arc::new(declaration.lowered.executed_as(WithoutClocks::new(&declaration.lowered).ok()?.system));
 
     let mut options = Options { bound: Some(bound.to_owned()), engine: EngineChoice::Exact, ..Options::default() };
     options.limits.worlds = Some(most_worlds);
@@ -60,17 +60,17 @@ fn random_declarations() {
     let small = drawn.take(20 * wanted).filter_map(|drawn| {
         // The other checkers stop at the first violation.
         let declaration = declared(&drawn.edited(|outline| outline.rules.clear())?.text);
-        if selvedge_spec::export::promela(&declaration.system, 0, true).ok()?.contains("creates a row beyond") {
+        if selvedge_spec::export::promela(&declaration.lowered, 0, true).ok()?.contains("creates a row beyond") {
             return None;
         }
 
-        let report = checked_without_clocks(&declaration, declaration.system.bounds[0].name.as_str(), MAX_WORLDS)?;
+        let report = checked_without_clocks(&declaration, declaration.lowered.bounds[0].name.as_str(), MAX_WORLDS)?;
         (10..MAX_WORLDS).contains(&report.worlds).then_some((declaration, report))
     });
     let small: Vec<_> = small.take(wanted).collect();
     assert_eq!(small.len(), wanted);
 
     for (declaration, report) in small {
-        assert_agreement(&witnesses, &declaration, declaration.system.bounds[0].name.as_str(), &report);
+        assert_agreement(&witnesses, &declaration, declaration.lowered.bounds[0].name.as_str(), &report);
     }
 }

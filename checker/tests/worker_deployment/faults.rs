@@ -346,7 +346,7 @@ fn without_a_fault_nothing_is_found() {
 #[test]
 fn no_rule_is_forgotten() {
     let declaration = Declaration::parse("worker_deployment.rs", SOURCE, false).expect("it is sound");
-    let rules = declaration.system.rules.iter().map(|rule| rule.name.as_str());
+    let rules = declaration.lowered.rules.iter().map(|rule| rule.name.as_str());
     let is_claim = |name: &&str| *name != "broken_in_force" && !name.starts_with("every_");
     let rules: BTreeSet<&str> = rules.filter(is_claim).collect();
     let broken: BTreeSet<&str> = FAULTS.iter().map(|fault| fault.rule).collect();

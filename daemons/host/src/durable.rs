@@ -10,7 +10,7 @@ use super::journal::{Entry, Journal, Snapshot, SnapshotRow, Unwritten};
 use super::records::Record;
 use format::{ENTRIES, Format, ROWS, STATUS, STORED, WRITTEN, record_key, row_key};
 use redb::backends::FileBackend;
-use redb::{Builder, ConcurrencyMode, Database, ReadableDatabase, StorageBackend, WriteTransaction};
+use redb::{Builder, CompactionMode, ConcurrencyMode, Database, ReadableDatabase, StorageBackend, WriteTransaction};
 use std::fmt::Display;
 use std::fs::{self, File, Permissions};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
@@ -52,7 +52,7 @@ impl Redb {
         let path = path.as_ref();
         if fs::metadata(path).map_or(true, |file| file.len() == 0) {
             path.try_exists().map_err(unwritten)?;
-            replace(path, |file| drop_journal(Self::open_in(FileBackend::new(file).map_err(unwritten)?)))?;
+            replace(path, |file| drop_journal(Self::open_in(FileBackend::new(file))))?;
         }
         let file = Some(std::path::absolute(path).map_err(unwritten)?).zip(identity(path));
         let journal = Self { file, ..Self::over(builder().open(path).map_err(unwritten)?)? };
@@ -163,7 +163,7 @@ impl Journal for Redb {
         write.commit().map_err(unwritten)?;
         if was_outdated {
             // Commands need much more space than the resulting rows. This returns the space to the file system.
-            self.database.compact().map_err(unwritten)?;
+            self.database.compact(CompactionMode::Balanced).map_err(unwritten)?;
         }
         self.format = Format::Rows;
         Ok(())

@@ -45,7 +45,6 @@ impl Spec {
     }
 
     /// The Versions with their weights, by UID.
-    #[must_use]
     pub fn versions(&self) -> impl ExactSizeIterator<Item = (&Uid, Weight)> {
         self.versions.iter().map(|(version, weight)| (version, *weight))
     }

@@ -18,7 +18,7 @@ fn begin(program: &str) -> (Processes, TempDir, PathBuf) {
     let mut output = processes.output(&uid("ctx-1")).unwrap();
     let mut line = Vec::new();
     let mut byte = [0];
-    while output.stream.read(&mut byte).unwrap() == 1 && byte != [b'\n'] {
+    while output.stream.read(&mut byte).unwrap() == 1 && byte != *b"\n" {
         line.push(byte[0]);
     }
     (processes, directory, PathBuf::from(format!("/proc/{}", String::from_utf8(line).unwrap())))

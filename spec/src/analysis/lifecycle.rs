@@ -46,6 +46,7 @@ fn entity(decl: &EntityDecl, scope: &GlobalScope<'_>, styles: &WireStyles) -> En
         facts: vec![None; decl.states.len()],
         key,
         table: None,
+        is_hidden: false,
     };
 
     scope.check_distinct("field", &mut decl.key.iter().chain(&decl.fields).map(|field| &field.name));

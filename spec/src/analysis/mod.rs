@@ -84,7 +84,7 @@ pub(crate) fn check(context: &Context, poisoned: NameSet, sink: &Sink, is_expand
         exemptions: Vec::new(),
         clock_start: crate::ir::CLOCK_START,
         boundary: None,
-        declared: None,
+        whole: None,
     };
     system.entities = lifecycle::entities(context, &scope, &styles);
     lifecycle::keys_without_references(&mut system, &scope);

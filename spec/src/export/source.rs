@@ -33,7 +33,7 @@ fn with_messages(system: &System) -> Result<System, Unexportable> {
     if let Some(command) = system.commands.iter().find(|command| !command.reads.is_empty()) {
         return Err(Unexportable::new(format!("command {}", command.name), "`reads` has no counterpart in an export"));
     }
-    let mut system = system.clone().with_messages();
+    let mut system = System::clone(&system.clone().with_messages());
     for command in &system.commands {
         let Some(inbox) = &command.inbox else { continue };
         let has_lost = Box::new(Expr::In(Root::Bound(0), Inbox::LOST.into_iter().chain([Inbox::MERGED]).collect()));

@@ -4,7 +4,6 @@ use crate::backend::driver::Dialect;
 use crate::backend::{Backend, Cells};
 use crate::{Error, mapping};
 use selvedge::storage::{Column, ColumnType, Persistent, SqlType, Table, TimerView};
-use std::collections::BTreeSet;
 
 /// `PostgreSQL` cuts longer names, so the schema shortens them.
 const MOST_NAME_BYTES: usize = 63;
@@ -176,9 +175,9 @@ async fn staleness<B: Backend>(
 /// The first move that a trigger refuses. The texts in its definition are the start and the end of each allowed move.
 fn missing_move(table: &Table, definition: &str) -> Option<(&'static str, &'static str)> {
     let texts: Vec<&str> = definition.split('\'').skip(1).step_by(2).collect();
-    let allowed: BTreeSet<&[&str]> = texts.chunks_exact(2).collect();
+    let (allowed, _) = texts.as_chunks::<2>();
     let stored = |state| mapping::spelled(crate::filter::state_column(table), state);
-    table.moves.iter().copied().find(|(from, to)| !allowed.contains([stored(from), stored(to)].as_slice()))
+    table.moves.iter().copied().find(|(from, to)| !allowed.contains(&[stored(from), stored(to)]))
 }
 
 async fn definition<B: Backend>(

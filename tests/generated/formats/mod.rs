@@ -95,6 +95,9 @@ fn a_binary_format_refuses_to_write_null_in_an_optional_field() {
 
 #[test]
 fn deep_nesting_is_refused_before_the_stack_overflows() {
-    let level = postcard::to_allocvec(&(1_u8, "children", 1_u8)).unwrap();
-    assert_eq!(postcard::from_bytes::<Tree>(&level.repeat(100_000)), Err(postcard::Error::SerdeDeCustom));
+    let level = postcard::to_vec(&(1_u8, "children", 1_u8)).unwrap();
+    std::assert_matches!(
+        postcard::from_bytes::<Tree>(&level.repeat(100_000)),
+        Err(postcard::DeserializerError::Custom(_))
+    );
 }

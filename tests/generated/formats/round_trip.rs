@@ -18,5 +18,5 @@ pub(crate) fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + D
         rmp_serde::from_slice(&rmp_serde::to_vec(&written).expect("MessagePack")).expect("MessagePack"),
     );
     check("bincode", bincode::deserialize(&bincode::serialize(&written).expect("bincode")).expect("bincode"));
-    check("postcard", postcard::from_bytes(&postcard::to_allocvec(&written).expect("postcard")).expect("postcard"));
+    check("postcard", postcard::from_bytes(&postcard::to_vec(&written).expect("postcard")).expect("postcard"));
 }

@@ -62,7 +62,7 @@ pub(crate) fn desk() -> System {
         exemptions: Vec::new(),
         clock_start: selvedge_spec::ir::CLOCK_START,
         boundary: None,
-        declared: None,
+        whole: None,
         form: Form::Context,
     }
 }
@@ -110,6 +110,7 @@ fn ticket() -> Entity {
         derives: Vec::new(),
         resettable: None,
         table: None,
+        is_hidden: false,
         moves: vec![move_("close", OPEN, CLOSED), move_("reopen", CLOSED, OPEN)],
         facts: Vec::new(),
     }

@@ -23,7 +23,7 @@ use super::records::SearchRecord;
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak, SearchStop};
 use super::step_limits::{PROOF_STEPS, Postponement, StepLimits, TRIAL_STEPS};
 use crate::support::numbers::plural;
-use selvedge_spec::ir::System;
+use selvedge_spec::ir::{LoweredSystem, System};
 use std::sync::Arc;
 
 /// The reason why random runs test the built-in rules in place of a search.
@@ -139,7 +139,7 @@ impl<'a> Cutoffs<'_, 'a> {
     }
 
     /// Copies the system, without the declared rules that other searches decide.
-    fn system_with_rules_of(&self, plan: &SearchPlan) -> Arc<System> {
+    fn system_with_rules_of(&self, plan: &SearchPlan) -> Arc<LoweredSystem> {
         let mut system = self.setting.system_with_logs.clone();
         system.rules = plan.rules.iter().map(|rule| system.rules[*rule].clone()).collect();
         Arc::new(system)
@@ -188,7 +188,7 @@ impl<'a> Cutoffs<'_, 'a> {
     fn explore(
         &mut self,
         plan: &SearchPlan,
-        system: &Arc<System>,
+        system: &Arc<LoweredSystem>,
         classes: &mut ValueClasses<'a>,
         limits: StepLimits,
     ) -> Exploration {

@@ -28,7 +28,7 @@ use crate::rules::RuleId;
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, StateGraph, SystemState, WorldId};
 use crate::support::fast_map::Set;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem};
 use selvedge_spec::places::FlatValues;
 use std::sync::Arc;
 
@@ -99,7 +99,7 @@ pub(super) struct ArrangementSearch<'s, 'a> {
     pub(super) is_postponed: bool,
     pub(super) plan: &'s SearchPlan,
     /// The system with only the rules of the plan.
-    system: &'s Arc<System>,
+    system: &'s Arc<LoweredSystem>,
     pub(super) classes: &'s ValueClasses<'a>,
     /// The arrangements in order of depth. Those not yet expanded are the queue.
     pub(super) reached: Vec<ReachedArrangement>,
@@ -115,7 +115,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     pub(super) fn new(
         evidence: &'s mut Evidence<'a>,
         plan: &'s SearchPlan,
-        system: &'s Arc<System>,
+        system: &'s Arc<LoweredSystem>,
         classes: &'s ValueClasses<'a>,
     ) -> Self {
         Self {

@@ -15,7 +15,7 @@ const MAX_COMMANDS: u128 = 200;
 /// has a bound, or if none can be derived.
 #[must_use]
 pub fn with_derived_bound(declaration: &Declaration) -> Option<(Declaration, String)> {
-    if !declaration.system.bounds.is_empty() {
+    if !declaration.lowered.bounds.is_empty() {
         return None;
     }
 
@@ -34,7 +34,7 @@ fn choose(evidence: &Evidence<'_>) -> Option<DerivedBound> {
     (2..=max_rows)
         .rev()
         .filter_map(|rows| small_bound(evidence, rows))
-        .find(|derived| command_count(&derived.declaration.system, derived.bound()) <= MAX_COMMANDS)
+        .find(|derived| command_count(&derived.declaration.lowered, derived.bound()) <= MAX_COMMANDS)
         .or_else(|| small_bound(evidence, 1))
 }
 

@@ -34,7 +34,7 @@ use crate::report::Report;
 use crate::verdict::Verdict;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
-use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, Type};
+use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, System, Type};
 use selvedge_spec::print::Printer;
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeSet;
@@ -57,7 +57,7 @@ impl BoundSketch {
         let Some(clients_stop) = &self.last_world else { return Some(derived) };
 
         // Clients stop at the `until` of a bound. A rule says that some run gets there.
-        let mut system = derived.declaration.system.as_declared().clone();
+        let mut system = System::clone(&derived.declaration.system);
         derived.clients_stop = Some(Printer::new(&system).expr(clients_stop));
         system.rules.push(Rule {
             name: Name { text: Rule::until_name(&derived.bound().name), at: system.name.at },
@@ -83,7 +83,7 @@ pub(crate) struct DerivedBound {
 
 impl DerivedBound {
     pub(crate) fn bound(&self) -> &Bound {
-        self.declaration.system.bounds.last().expect("one was added")
+        self.declaration.lowered.bounds.last().expect("one was added")
     }
 
     /// Returns the text of the bound.
@@ -114,7 +114,7 @@ impl DerivedBound {
 
     /// Returns true if a complete search of the bound proves the rules about single rows.
     pub(crate) fn has_every_run(&self) -> bool {
-        has_every_run(&self.declaration.system, self.bound())
+        has_every_run(&self.declaration.lowered, self.bound())
     }
 }
 

@@ -16,7 +16,7 @@ const FOUND_IN_BOUND: &str = "a search within a derived bound found the path, so
 pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, report: &Report) {
     let system = evidence.setting.declared_system;
     // A report has one start of the clock for all its paths.
-    if derived.declaration.system.clock_start != system.clock_start {
+    if derived.declaration.lowered.clock_start != system.clock_start {
         return;
     }
 
@@ -32,7 +32,7 @@ pub(crate) fn take_paths(evidence: &mut Evidence<'_>, derived: &DerivedBound, re
 
         // Such a path ends where something is impossible, which may be due to the bound.
         let is_about_passing_time = TimerRule::of(system, id) == Some(TimerRule::TimePasses);
-        if is_about_passing_time || may_be_due_to_bound(&derived.declaration.system, derived.bound(), rule) {
+        if is_about_passing_time || may_be_due_to_bound(&derived.declaration.lowered, derived.bound(), rule) {
             continue;
         }
         if rule.path.is_some() && evidence.accepts_path(id) {
@@ -54,7 +54,7 @@ pub(crate) fn take_proofs(evidence: &mut Evidence<'_>, derived: &DerivedBound, r
     }
 
     let system = evidence.setting.declared_system;
-    let has_every_run = derived.declaration.system.clock_start == system.clock_start && derived.has_every_run();
+    let has_every_run = derived.declaration.lowered.clock_start == system.clock_start && derived.has_every_run();
     for (index, info) in rules_of(system).iter().enumerate() {
         let id = RuleId(index);
         let holds = report.rules.iter().any(|it| it.name == info.name && it.verdict == Verdict::Holds);

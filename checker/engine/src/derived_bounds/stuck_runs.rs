@@ -12,13 +12,13 @@ use crate::rules::{Builtin, Kind};
 use crate::verdict::Verdict;
 use selvedge_spec::interpret::{Value, wire};
 use selvedge_spec::ir::{
-    Bound, Command, CommandId, EntityId, Expr, Fairness, Outcome, OutcomeId, RuleBody, RunBody, StateId, System,
-    ValueExpr,
+    Bound, Command, CommandId, EntityId, Expr, Fairness, LoweredSystem, Outcome, OutcomeId, RuleBody, RunBody, StateId,
+    System, ValueExpr,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns true if a rule is violated within a bound, and further inputs or keys may mend that.
-pub(crate) fn may_be_due_to_bound(system: &System, bound: &Bound, rule: &RuleReport) -> bool {
+pub(crate) fn may_be_due_to_bound(system: &LoweredSystem, bound: &Bound, rule: &RuleReport) -> bool {
     let (Verdict::Violated, Some(path)) = (rule.verdict, &rule.path) else { return false };
     let system = system.as_declared();
     // The given bound may also have the hidden rows of messages.

@@ -112,7 +112,7 @@ impl Evidence<'_> {
 
     /// Executes a path up to the first step that fails; `None` if the system under check cannot be started.
     fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
-        let system = &self.setting.declaration.system;
+        let system = &self.setting.declaration.lowered;
         // `first` may end with further entities that log messages, which `system` lacks. The copy leaves them out.
         let first = World::merge(system, [first]);
         let uses_subject = true;

@@ -11,7 +11,7 @@ use crate::step::Lockstep;
 use crate::subject::{Interpreted, Opaque};
 use crate::task::Task;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::sync::Arc;
 
 impl Evidence<'_> {
@@ -21,7 +21,7 @@ impl Evidence<'_> {
     /// is enough for a search that leaves out the built-in rules.
     pub(crate) fn start(
         &mut self,
-        system: &Arc<System>,
+        system: &Arc<LoweredSystem>,
         uses_subject: bool,
         commands: &[(CommandId, Input)],
         rows: &World,
@@ -62,7 +62,7 @@ impl Evidence<'_> {
     /// Creates the system under check. If it refuses the commands, that is recorded as a violation of
     /// `wire_as_declared`, with an empty path.
     fn system_under_check(&mut self, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
-        (self.setting.make)(&self.setting.declaration.system, commands).inspect_err(|fault| {
+        (self.setting.make)(&self.setting.declaration.lowered, commands).inspect_err(|fault| {
             self.found.rule_results[Builtin::WireAsDeclared.index()] =
                 RuleResult { exercised: 1, decided: Some(Vec::new()), detail: fault.clone(), ..RuleResult::default() };
         })

@@ -102,7 +102,7 @@ impl<'a> Evidence<'a> {
     /// Takes the description of the system under check, and records the *obstacles* that are known in advance: the
     /// reasons why searches cannot prove some rules.
     fn examine_subject(&mut self) -> Result<(), CommandError> {
-        let subject = (self.setting.make)(&self.setting.declaration.system, &[]).map_err(CommandError::usage)?;
+        let subject = (self.setting.make)(&self.setting.declaration.lowered, &[]).map_err(CommandError::usage)?;
         self.subject = subject.kind();
 
         if !self.searches_arrangements {

@@ -19,20 +19,22 @@ use crate::support::Instant;
 use selvedge_report::declaration::with_system;
 use selvedge_spec::interpret::Scope;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{Bound, CommandId, EntityId, Expr, Rule, System, Type, TypeKind, rule_conditions};
+use selvedge_spec::ir::{
+    Bound, CommandId, EntityId, Expr, LoweredSystem, Rule, System, Type, TypeKind, rule_conditions,
+};
 use selvedge_spec::places::{MAX_PLACES, ValuePlaces};
 use selvedge_spec::proof_scope::has_list_operations;
 use std::sync::Arc;
 
 /// A function that creates the system under check for some commands. All its subjects must support
 /// [`Subject::restore`](crate::subject::Subject::restore).
-pub(crate) type MakeSubject<'a> = &'a dyn Fn(&Arc<System>, &[(CommandId, Input)]) -> Result<Opaque, String>;
+pub(crate) type MakeSubject<'a> = &'a dyn Fn(&Arc<LoweredSystem>, &[(CommandId, Input)]) -> Result<Opaque, String>;
 
 /// The `MakeSubject` for a check without generated code.
 ///
 /// # Errors
 /// Never, but other such functions can fail.
-pub fn interpreter(system: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
+pub fn interpreter(system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)]) -> Result<Opaque, String> {
     Ok(Opaque::new(Interpreted::new(Arc::clone(system), commands.into())))
 }
 
@@ -45,7 +47,7 @@ pub(crate) struct Setting<'a> {
     /// Its system.
     pub(crate) declared_system: &'a System,
     /// The system about which proofs reason. Its further entities, after the declared ones, log the messages.
-    pub(crate) system_with_logs: &'a System,
+    pub(crate) system_with_logs: &'a LoweredSystem,
     pub(crate) options: &'a Options,
     pub(crate) make: MakeSubject<'a>,
     /// The bound whose first rows, delays and skews the check assumes.
@@ -72,11 +74,11 @@ pub(super) fn with_setting<T>(
 ) -> Result<T, CommandError> {
     let has_messages = with_message_rows.system.commands.iter().any(|command| command.from.is_some());
     let declaration = &if has_messages {
-        with_system(with_message_rows, with_message_rows.system.as_declared().clone())
+        with_system(with_message_rows, LoweredSystem::without_messages(System::clone(&with_message_rows.system)))
     } else {
         with_message_rows.clone()
     };
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     let (with_logs, logs) = &MessageLogs::add_to(system);
 
     let bound = assumed_bound(declaration, options.bound.as_deref())?;
@@ -108,7 +110,7 @@ pub(super) fn with_setting<T>(
 
 /// Returns the bound with this name, or without a name the first one; `None` if none is declared or named.
 fn assumed_bound<'d>(declaration: &'d Declaration, name: Option<&str>) -> Result<Option<&'d Bound>, CommandError> {
-    if !declaration.system.bounds.is_empty() {
+    if !declaration.lowered.bounds.is_empty() {
         let (_index, bound) = declaration.bound(name)?;
         return Ok(Some(bound));
     }

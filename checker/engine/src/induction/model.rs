@@ -85,19 +85,15 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
         Some(places.row(entity, state, &values))
     }
 
-    /// Reads the input of a command in the step that has this index.
-    pub(super) fn input(&mut self, command: CommandId, step: usize) -> Option<Input> {
+    /// Reads the input of a command in the step that has this index, as the `declared` system takes it.
+    pub(super) fn input(&mut self, declared: &System, command: CommandId, step: usize) -> Option<Input> {
         let places = self.script.places;
         let inputs = places.commands[command.0];
         let values = self.values(inputs, Holder::Input { step })?;
 
         // With messages, the encoded command has further inputs, which choose rows in their logs. These are cut off.
         let mut input = places.nest(inputs.start, &values);
-        let declared = places.system.as_declared();
-        let has_logs = places.entities.len() > declared.entities.len();
-        if has_logs {
-            input.truncate(declared.command(command).inputs.len());
-        }
+        input.truncate(declared.command(command).inputs.len());
         Some(Input(input))
     }
 

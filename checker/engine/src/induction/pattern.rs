@@ -43,6 +43,8 @@ struct Round {
 
 pub(super) struct SymbolicPath<'a> {
     pub(super) script: SmtScript<'a>,
+    /// The system without the logs of messages.
+    declared: &'a System,
     /// The term for the index of the first world.
     start: String,
     rounds: Vec<Round>,
@@ -62,7 +64,7 @@ impl<'a> SymbolicPath<'a> {
             script.ignored = without_influence(setting.declared_system, sought);
         }
         let start = script.start_in(worlds);
-        Self { script, start, rounds: Vec::new(), skipped: Vec::new() }
+        Self { script, declared: setting.declared_system, start, rounds: Vec::new(), skipped: Vec::new() }
     }
 
     /// Estimates the size of one pass. Each outcome has a step for each key of its entity, and each step counts once
@@ -149,7 +151,7 @@ impl<'a> SymbolicPath<'a> {
         let mut model = SolverModel::new(&mut session.solver, &mut self.script);
         let first = model.index(&self.start)?;
 
-        let mut reader = RunReader { model, now, steps: Vec::new() };
+        let mut reader = RunReader { model, declared: self.declared, now, steps: Vec::new() };
         for round in &self.rounds {
             reader.read_round(round)?;
         }
@@ -164,6 +166,7 @@ impl<'a> SymbolicPath<'a> {
 /// A run that is being read from a model of the solver.
 struct RunReader<'m, 's, 'p> {
     model: SolverModel<'m, 's, 'p>,
+    declared: &'p System,
     /// The instant at the end of `steps`.
     now: i64,
     steps: Vec<RunStep>,
@@ -178,7 +181,8 @@ impl RunReader<'_, '_, '_> {
             let taken = step.answers.iter().find(|answer| self.model.index(&answer.is_taken) == Some(1));
             let Some(answer) = taken else { continue };
 
-            let command = RunStep::Command(answer.command, self.model.input(answer.command, step.index)?);
+            let command =
+                RunStep::Command(answer.command, self.model.input(self.declared, answer.command, step.index)?);
             self.wait_until_step(step.index);
             self.steps.push(command.clone());
             commands.push(command);

@@ -25,14 +25,14 @@ use rule_status::rule_statuses;
 use search::ReachableWorlds;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, Expr, System};
+use selvedge_spec::ir::{CommandId, Expr, LoweredSystem};
 use std::sync::{Arc, OnceLock};
 
 /// The input of a session: a declaration, its commands, and the number of commands that may be in flight.
 #[derive(Clone, Debug)]
 pub struct SessionInput {
     /// The declaration.
-    pub system: Arc<System>,
+    pub system: Arc<LoweredSystem>,
     /// The commands, which steps name by their index.
     pub commands: Arc<[(CommandId, Input)]>,
     /// The greatest number of commands in flight for one row, by entity.

@@ -176,7 +176,7 @@ mod tests {
     use std::time::{Duration, Instant};
 
     fn session(path: &str, text: &str) -> Session {
-        let system = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message)).system;
+        let system = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message)).lowered;
         let bound = &system.bounds[0];
         let input = SessionInput {
             commands: interpret::commands(&system, bound).collect(),

@@ -13,7 +13,7 @@ use crate::support::Instant;
 use crate::task::Task;
 use crate::zones::{self, Shortcuts};
 use selvedge_spec::interpret::World;
-use selvedge_spec::ir::{Rule, RuleBody, RuleKind, RuleOrigin, System};
+use selvedge_spec::ir::{LoweredSystem, Rule, RuleBody, RuleKind, RuleOrigin};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -87,7 +87,7 @@ impl Session {
 
     /// Returns the session's task with one `reach` rule in place of the declared ones: zones search only for rules.
     fn task_to_reach(&self, body: RuleBody) -> Task {
-        let mut system = System::clone(&self.task.system);
+        let mut system = LoweredSystem::clone(&self.task.system);
         let name = system.name.clone();
         system.rules = vec![Rule {
             name,

@@ -40,7 +40,7 @@ impl<S: Store + 'static> StoreModel<S> {
     /// If the declaration has time, messages or outside items, or more than 256 safety rules; if the bound is unknown
     /// or too large; or if the store refuses the bound's commands or first rows.
     pub fn new(declaration: &Declaration, bound: &str) -> Result<Self, CommandError> {
-        let system = &declaration.system;
+        let system = &declaration.lowered;
         let (bound, _) = declaration.bound(Some(bound))?;
         let inputs = steps::commands_of(declaration, bound)?;
         let subject = Generated::<S>::new(Arc::clone(system), &inputs).map_err(CommandError::usage)?;

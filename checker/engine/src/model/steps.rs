@@ -15,7 +15,7 @@ use crate::subject::Opaque;
 use crate::support::Instant;
 use crate::task::Task;
 use selvedge_spec::interpret::Input;
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -38,7 +38,7 @@ pub(super) struct JudgedWorld {
 
 /// Lists the commands of a bound, unless executing them on a store would miss some runs.
 pub(super) fn commands_of(declaration: &Declaration, bound: usize) -> Result<Arc<[(CommandId, Input)]>, CommandError> {
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     let has_outside_items = system.boundary.is_some();
     let has_messages = system.commands.iter().any(|command| command.from.is_some());
     if has_outside_items || has_messages {
@@ -60,7 +60,7 @@ pub(super) struct ModelSteps {
 
 impl ModelSteps {
     pub(super) fn new(
-        system: &Arc<System>,
+        system: &Arc<LoweredSystem>,
         bound: usize,
         commands: Arc<[(CommandId, Input)]>,
         subject: Opaque,

@@ -39,7 +39,7 @@ impl PlanRun<'_> {
     /// Lists the answers that come from another method, or that add a scope to the main report.
     fn new_answers(&self, main: &Report) -> Vec<MethodResult<'static>> {
         let mut answers = Vec::new();
-        for rule in rules_of(&main.declaration.system) {
+        for rule in rules_of(&main.declaration.lowered) {
             let Some(answer) = self.answer(main, &rule) else { continue };
             let is_new = match answer.source {
                 // The answer comes from another report.
@@ -57,7 +57,7 @@ impl PlanRun<'_> {
     }
 
     fn answer<'r>(&'r self, main: &'r Report, rule: &RuleInfo) -> Option<MethodResult<'r>> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let mut named = bounds_named_by(system, &rule.name);
         if named.is_empty() {
             return answer_for_all_worlds(main, &self.reports, rule);
@@ -74,7 +74,7 @@ impl PlanRun<'_> {
     fn bound_left_by(&self, answer: &MethodResult<'_>) -> Option<&str> {
         let chosen = self.reports.chosen.as_ref()?;
         let leaves_bound = !answer.source.is_main() && answer.is_counterexample() && chosen.incomplete.is_none();
-        if leaves_bound && bounds_named_by(&self.declaration.system, &answer.result.name).is_empty() {
+        if leaves_bound && bounds_named_by(&self.declaration.lowered, &answer.result.name).is_empty() {
             Some(chosen.bound.word())
         } else {
             None
@@ -86,7 +86,7 @@ impl PlanRun<'_> {
         let remedy = format!("write `within {bound}` after the rule's name, or use `--bound {bound}`");
         note(report, format!("A path leaves the bound `{bound}`. To claim only that bound, {remedy}."));
 
-        let mut declared = self.declaration.system.as_declared().rules.iter();
+        let mut declared = self.declaration.system.rules.iter();
         if declared.any(|it| it.name.text == rule.name && it.row_constraint().is_some()) {
             note(report, format!("With `within`, the SQL schema has no constraint for `{}`.", rule.name));
         }
@@ -109,7 +109,7 @@ pub(super) fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScop
 
     report.findings.retain(|hazard| hazard.name != rule.name);
     if rule.kind == Kind::Hazard && rule.verdict == Verdict::Holds {
-        let earlier = report.declaration.system.rules.iter().take_while(|other| other.name.text != rule.name);
+        let earlier = report.declaration.lowered.rules.iter().take_while(|other| other.name.text != rule.name);
         let position = earlier.filter(|other| report.findings.iter().any(|it| it.name == other.name.text)).count();
         report.findings.insert(position, FoundHazard::of(&rule));
     }
@@ -117,7 +117,7 @@ pub(super) fn set_rule(report: &mut Report, rule: RuleReport, scope: VerdictScop
     if let Some(known) = report.rules.iter_mut().find(|known| known.name == rule.name) {
         *known = rule;
     } else {
-        let earlier = rules_of(&report.declaration.system).into_iter().take_while(|info| info.name != rule.name);
+        let earlier = rules_of(&report.declaration.lowered).into_iter().take_while(|info| info.name != rule.name);
         let position = earlier.filter(|info| find(report, &info.name).is_some()).count();
         report.rules.insert(position, rule);
     }

@@ -30,7 +30,7 @@ struct AttemptTask<'b> {
 impl PlanRun<'_> {
     /// Makes an attempt for each combination of a start, delays and skews that one of the considered bounds has.
     pub(super) fn attempt_beyond_each_bound(&mut self) -> Result<(), CommandError> {
-        let system = self.declaration.system.as_declared();
+        let system = &*self.declaration.system;
         if system.bounds.is_empty() {
             self.reports.starts = vec![Start(0)];
             let bound = self.options.bound.as_deref();

@@ -43,7 +43,7 @@ impl PlanRun<'_> {
 
     /// Searches the other bounds that are worth this effort, unless an earlier search has reached their end.
     pub(super) fn search_other_bounds(&mut self, effort: Effort) -> Result<(), CommandError> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         for (index, bound) in system.bounds.iter().enumerate() {
             let name = bound.name.as_str();
             let is_chosen = self.reports.chosen.as_ref().is_some_and(|chosen| chosen.bound.is(name));
@@ -80,7 +80,7 @@ impl PlanRun<'_> {
             return Ok(report);
         }
 
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let (_, bound) = self.declaration.bound(options.bound.as_deref())?;
         let claims: Vec<_> = rules_of(system).into_iter().filter(|info| needs_proof(system, info)).collect();
         for rule in &mut report.rules {
@@ -117,7 +117,7 @@ impl PlanRun<'_> {
 
     /// Lists the selected rules that name the bound with this index, and that no search of it has decided.
     fn rules_that_wait_for(&self, bound: usize) -> Vec<RuleInfo> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let searched = self.reports.of_bound(system.bounds[bound].name.as_str()).ok();
         let is_decided = |rule: &RuleInfo| {
             let result = searched.and_then(|report| find(report, &rule.name));
@@ -160,7 +160,7 @@ impl PlanRun<'_> {
         }
 
         let command = command_with_full_inbox(report)?;
-        Some(report.declaration.system.command(command).name.text.clone())
+        Some(report.declaration.lowered.command(command).name.text.clone())
     }
 }
 
@@ -173,6 +173,6 @@ pub(super) fn command_with_full_inbox(report: &Report) -> Option<CommandId> {
         let EntityId(entity) = inbox.keys;
         reached_states.contains(&(entity, Inbox::FULL)) || reached_states.contains(&(entity, Inbox::MERGED))
     };
-    let mut commands = report.declaration.system.commands.iter();
+    let mut commands = report.declaration.lowered.commands.iter();
     commands.position(|command| command.inbox.as_ref().is_some_and(is_full)).map(CommandId)
 }

@@ -69,7 +69,7 @@ impl PlanRun<'_> {
 
     /// Returns the options of a search that only looks for paths; `None` if it is not worth beginning.
     pub(super) fn options_for_paths(&self, derived: &DerivedBound, budget: BoundBudget) -> Option<Options> {
-        let system = &derived.declaration.system;
+        let system = &derived.declaration.lowered;
         let worlds = budget.worlds_in(system, derived.bound());
         if worlds < MIN_WORLDS {
             return None;
@@ -95,7 +95,7 @@ impl PlanRun<'_> {
         for rule in report.rules.iter_mut().filter(|rule| rule.kind == Kind::Eventually) {
             let detail = match rule.verdict {
                 // The endless run counts only if it stays fair with the inputs that the bound lacks.
-                Verdict::Violated if may_be_due_to_bound(&derived.declaration.system, derived.bound(), rule) => {
+                Verdict::Violated if may_be_due_to_bound(&derived.declaration.lowered, derived.bound(), rule) => {
                     MAY_LACK_INPUT.to_owned()
                 }
                 Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),

@@ -73,7 +73,7 @@ impl SearchedBound {
     /// Returns the result for a rule that is still open after the search; `None` if it has none to offer.
     fn result_of(&self, rule: &Rule) -> Option<DerivedResult> {
         let result = self.results().find(|result| result.name == rule.name.text)?;
-        let counters = endless_counters(self.bound.declaration.system.as_declared());
+        let counters = endless_counters(&self.bound.declaration.system);
         let reason = match result.verdict {
             Verdict::Holds => return self.bound.entries_to_declare(&self.report).map(DerivedResult::Holds),
             // The path was not taken, because it needs another start of the clock.
@@ -122,7 +122,7 @@ impl PlanRun<'_> {
 
     /// Returns true if the user has declared no bound. The derived ones then get a larger budget.
     fn has_only_derived_bounds(&self) -> bool {
-        self.declaration.system.bounds.is_empty()
+        self.declaration.lowered.bounds.is_empty()
     }
 
     /// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
@@ -134,7 +134,7 @@ impl PlanRun<'_> {
         // A small budget is enough, because the bounds of the single rules take over if it runs out.
         let narrow = self.search_for_cycles(runs.evidence, narrow_bound, SMALL_FOR_LIVENESS)?;
 
-        let large_limit = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.system, narrow.bound.bound());
+        let large_limit = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.lowered, narrow.bound.bound());
         let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(large_limit) / WIDER_FACTOR;
         if narrow.count(Verdict::Violated) > 0 || !narrow.is_complete() || !can_afford_wider {
             return Some(narrow);
@@ -209,7 +209,7 @@ impl PlanRun<'_> {
         bound: DerivedBound,
         budget: BoundBudget,
     ) -> Option<SearchedBound> {
-        let system = &bound.declaration.system;
+        let system = &bound.declaration.lowered;
         let options = if self.has_only_derived_bounds() {
             let mut options = self.remaining_options(Some(bound.bound().name.as_str()));
             options.limits.worlds.get_or_insert(budget.worlds_in(system, bound.bound()));

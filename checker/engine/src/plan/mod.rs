@@ -146,7 +146,7 @@ impl<'a> CheckPlan<'a> {
         // An unknown bound is reported by the step that searches it.
         let Ok((bound, _)) = declaration.bound(Some(name)) else { return Ok(()) };
 
-        let mut selected = declaration.system.rules.iter().filter(|rule| self.rules.contains(&rule.name.text));
+        let mut selected = declaration.lowered.rules.iter().filter(|rule| self.rules.contains(&rule.name.text));
         if let Some(rule) = selected.find(|rule| !rule.is_decided_within(bound)) {
             let problem = format!("the rule `{}` does not apply within the bound `{name}`", rule.name);
             return Err(CommandError::usage(format!("{problem}: choose a bound that its `within` names")));
@@ -195,7 +195,7 @@ pub fn without_derived_bounds(plan: CheckPlan<'_>) -> CheckPlan<'_> {
 /// # Errors
 /// If one is not. The message has the nearest name.
 pub fn require_rules(declaration: &Declaration, names: &[String]) -> Result<(), CommandError> {
-    let rules = rules_of(&declaration.system);
+    let rules = rules_of(&declaration.lowered);
     let Some(name) = names.iter().find(|name| rules.iter().all(|rule| rule.name != **name)) else { return Ok(()) };
 
     let near = nearest(name, rules.iter().map(|rule| rule.name.as_str()));

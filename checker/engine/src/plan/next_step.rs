@@ -71,7 +71,7 @@ impl PlanRun<'_> {
             return Some(NextStep::new(format!("{seek}. Or check only what was shown, with `--bound {bound}`")));
         };
 
-        let rules = &self.declaration.system.as_declared().rules;
+        let rules = &self.declaration.system.rules;
         let is_limited = |rule: &&Rule| unproved.iter().any(|info| info.name == rule.name.text);
         let loss = match rules.iter().filter(is_limited).find(|rule| rule.row_constraint().is_some()) {
             Some(rule) => format!(", although no SQL constraint or decoder tests `{}` then", rule.name),
@@ -115,7 +115,7 @@ fn raise_capacity(report: &Report) -> Option<String> {
         return None;
     }
 
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let bound = system.bounds.iter().find(|bound| report.bound.is(bound.name.as_str()))?;
     let command = command_with_full_inbox(report)?;
     let capacity = bound.messages.get(command.0)?;
@@ -141,7 +141,7 @@ fn is_for_induction(rule: &RuleInfo) -> bool {
 
 /// Returns true for a liveness rule of the form that a rank can prove.
 fn may_have_rank(report: &Report, rule: &RuleInfo) -> bool {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let index = system.rules.iter().position(|declared| declared.name.text == rule.name);
     index.is_some_and(|index| RowLiveness::of(system, index).is_some_and(|it| it.has_fairness()))
 }
@@ -168,7 +168,7 @@ fn add_example(report: &Report, methods: &MethodReports) -> Option<String> {
 /// Advises on a rule that a command with several tenants may break. No lemma can help there, and no run sends one.
 fn refuse_mixed_tenants(report: &Report, methods: &MethodReports) -> Option<String> {
     open_rule_with(Gap::MixedTenants, report, methods)?;
-    edits_against_mixed_tenants(report.declaration.system.as_declared())
+    edits_against_mixed_tenants(&report.declaration.system)
 }
 
 /// Advises on a safety rule without a proof. Only the author can find its lemma.
@@ -216,7 +216,7 @@ fn decide_rule(report: &Report) -> Option<String> {
         Kind::Eventually if names_stop(&rule.detail, Stop::Worlds) => {
             format!("paste the derived bound, with values that get to the premise of `{name}` in fewer steps")
         }
-        Kind::Eventually if report.declaration.system.bounds.is_empty() => {
+        Kind::Eventually if report.declaration.lowered.bounds.is_empty() => {
             format!(
                 "paste the derived bound, with inputs that get to the premise of `{name}`, and that its fair commands accept"
             )

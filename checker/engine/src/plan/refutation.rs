@@ -15,7 +15,7 @@ use crate::support::numbers::{grouped, plural};
 use crate::verdict::Verdict;
 use selvedge_report::declaration::with_system;
 use selvedge_spec::interpret::command_count;
-use selvedge_spec::ir::{Bound, Rule, RuleBody, RuleKind, System};
+use selvedge_spec::ir::{Bound, LoweredSystem, Rule, RuleBody, RuleKind};
 
 /// The steps within the first or the chosen bound.
 const CHOSEN_STEPS: u128 = 20_000;
@@ -51,7 +51,7 @@ impl RefutationPlan {
     /// # Errors
     /// If a bound that is not ignored is unknown, or the declaration is too large.
     pub fn new(declaration: &Declaration, options: Options) -> Result<Self, CommandError> {
-        let system = &declaration.system;
+        let system = &declaration.lowered;
         let mut plan = Self { options, chosen: None, others: Vec::new(), derived: Vec::new(), has_runs: true };
 
         // Zones and the rows of messages rest on the static analysis too.
@@ -139,7 +139,7 @@ impl RefutationPlan {
         rules: &[String],
     ) -> Result<Vec<String>, CommandError> {
         for bound in &self.derived {
-            let mut system = System::clone(&declaration.system);
+            let mut system = LoweredSystem::clone(&declaration.lowered);
             system.bounds.push(bound.clone());
             let found = self.refute_within(&with_system(declaration, system), bound, steps, rules)?;
             if !found.is_empty() {
@@ -167,7 +167,7 @@ impl RefutationPlan {
 
         let mut options =
             Options { bound: Some(bound.name.text.clone()), engine: EngineChoice::Walk, ..self.options.clone() };
-        let steps_per_world = command_count(&declaration.system, bound).max(1);
+        let steps_per_world = command_count(&declaration.lowered, bound).max(1);
         options.limits.worlds = usize::try_from(steps.div_ceil(steps_per_world)).ok();
         Ok(violated(check_within_bound(declaration, &options, Box::new(interpreter))?, rules))
     }
@@ -185,7 +185,7 @@ impl RefutationPlan {
 
 /// Returns the names of those among the named `rules` that pass a test, in declared order.
 fn those_of(rules: &[String], declaration: &Declaration, is_kept: fn(&Rule) -> bool) -> Vec<String> {
-    let kept = declaration.system.rules.iter().filter(|rule| rules.contains(&rule.name.text) && is_kept(rule));
+    let kept = declaration.lowered.rules.iter().filter(|rule| rules.contains(&rule.name.text) && is_kept(rule));
     kept.map(|rule| rule.name.text.clone()).collect()
 }
 

@@ -44,12 +44,12 @@ pub(super) fn check(
     options: &Options,
     make: MakeSubject<'_>,
 ) -> Result<Report, CommandError> {
-    let mut bounds: Vec<usize> = (0..declaration.system.bounds.len()).collect();
+    let mut bounds: Vec<usize> = (0..declaration.lowered.bounds.len()).collect();
     if !bounds.is_empty() && options.bound.is_some() {
         bounds = vec![declaration.bound(options.bound.as_deref())?.0];
     }
 
-    let mode = Mode::of(&declaration.system, options);
+    let mode = Mode::of(&declaration.lowered, options);
     plan.filter.omits_derived_bounds |= mode == Mode::OneBound;
 
     let mut run = PlanRun {
@@ -113,7 +113,7 @@ impl PlanRun<'_> {
 
     /// Returns the new text of the proof file.
     fn into_proof_file(self) -> Result<String, CommandError> {
-        let system = self.declaration.system.as_declared();
+        let system = &*self.declaration.system;
         let has_tried_every_start = self.bounds.len() == system.bounds.len() || has_one_start(system);
 
         // A check that has left work undone does not know which of the old entries are needless.

@@ -81,7 +81,7 @@ impl PlanRun<'_> {
 
     /// Makes each rule incomplete whose verdict is about all worlds, and rests on neither a proof nor a path.
     fn demand_proofs(&self, report: &mut Report) {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         for rule in rules_of(system).into_iter().filter(|rule| self.plan.selects(&rule.name)) {
             let result = find(report, &rule.name);
             // A built-in rule has no result if the main report has no instance of it.
@@ -107,7 +107,7 @@ impl PlanRun<'_> {
 
     /// Adds to the description of the method the further bounds that were not searched to their end.
     fn name_partly_searched_bounds(&self, report: &mut Report) {
-        let further = self.declaration.system.bounds.iter().skip(1).map(|bound| bound.name.as_str());
+        let further = self.declaration.lowered.bounds.iter().skip(1).map(|bound| bound.name.as_str());
         let names: Vec<_> = further.filter(|name| !self.reports.has_reached_end_of(name)).collect();
         if !names.is_empty() {
             report.method += &format!("; searched only in part: `{}`", names.join("`, `"));
@@ -118,12 +118,12 @@ impl PlanRun<'_> {
     fn leave_out_unselected(&self, report: &mut Report) {
         // A rule that the user has named must not pass as not applicable. Without a result, it then counts as not
         // examined.
-        let is_declared = |name: &&String| self.declaration.system.rules.iter().any(|rule| rule.name.text == **name);
+        let is_declared = |name: &&String| self.declaration.lowered.rules.iter().any(|rule| rule.name.text == **name);
         for name in self.plan.rules.iter().filter(is_declared) {
             report.not_applicable.retain(|other| other != name);
         }
 
-        for info in rules_of(&self.declaration.system).into_iter().filter(|info| !self.plan.selects(&info.name)) {
+        for info in rules_of(&self.declaration.lowered).into_iter().filter(|info| !self.plan.selects(&info.name)) {
             // Every method evaluates the built-in rules, and a violation that was seen must not pass.
             if find(report, &info.name).is_some_and(is_refuted) {
                 continue;

@@ -44,7 +44,7 @@ impl WithinEdits {
 impl PlanRun<'_> {
     /// Returns the edits for these rules; `None` unless each can be limited to a bound in which it has held.
     pub(super) fn within_edits(&self, report: &Report, rules: &[RuleInfo]) -> Option<WithinEdits> {
-        let system = self.declaration.system.as_declared();
+        let system = &*self.declaration.system;
         let mut edits = WithinEdits::default();
         for rule in rules {
             let mut bounds = self.declared_bounds_of(rule);
@@ -78,7 +78,7 @@ impl PlanRun<'_> {
 
 /// Lists the rules that are incomplete, and need a proof that they lack.
 pub(super) fn unproved_rules(report: &Report) -> Vec<RuleInfo> {
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let is_incomplete = |rule: &RuleInfo| find(report, &rule.name).is_some_and(|it| it.verdict == Verdict::Incomplete);
 
     let mut rules = rules_of(system);

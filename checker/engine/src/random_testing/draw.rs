@@ -174,7 +174,8 @@ mod tests {
     /// dim or not.
     #[test]
     fn every_combination_of_few_values_is_drawn() {
-        let lamps = Declaration::parse("lamps.life", LAMPS, false).unwrap_or_else(|no| panic!("{}", no.message)).system;
+        let lamps =
+            Declaration::parse("lamps.life", LAMPS, false).unwrap_or_else(|no| panic!("{}", no.message)).lowered;
         let mut draw = Draw::new(1);
         let drawn: BTreeSet<_> = (0..2_000).map(|_| draw.command(&lamps, &[])).collect();
         assert_eq!(drawn.len(), 2 * 4 * 3 * 2);
@@ -187,7 +188,7 @@ mod tests {
             entity Tree { key id: Int; root: Node; states initial final Planted; }
             command Plant(id: Int, root: Node) on Tree[id] { made when absent => create, set { root }; stays otherwise => keep; }
         }";
-        let trees = Declaration::parse("trees.life", text, false).unwrap_or_else(|no| panic!("{}", no.message)).system;
+        let trees = Declaration::parse("trees.life", text, false).unwrap_or_else(|no| panic!("{}", no.message)).lowered;
         let mut draw = Draw::new(1);
         let drawn: BTreeSet<_> = (0..200).map(|_| draw.command(&trees, &[])).collect();
         assert!(drawn.len() > 100, "only {} different commands", drawn.len());

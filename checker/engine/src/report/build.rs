@@ -35,7 +35,7 @@ pub(crate) struct CheckRun<'a> {
 impl CheckRun<'_> {
     /// The report on an exploration.
     pub(crate) fn report(&self, explored: &Explored) -> Report {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
 
         // If messages did not fit into the bound, some paths of the search are not real.
         let overflow = overflow_reason(system, self.bound, explored);
@@ -108,7 +108,7 @@ impl CheckRun<'_> {
     fn why_incomplete(&self, explored: &Explored, overflow: Option<String>) -> Option<String> {
         let stopped = explored.stop.map(|stop| match zones_of(explored) {
             Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
-            _ => incomplete_reason(&self.declaration.system, self.bound, stop, &explored.contents),
+            _ => incomplete_reason(&self.declaration.lowered, self.bound, stop, &explored.contents),
         });
 
         // Merged messages can be both the reason of a rule and a part of `overflow`. They are named once.

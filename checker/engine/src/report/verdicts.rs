@@ -190,7 +190,7 @@ impl SearchedRule<'_> {
     /// Returns true for an `eventually` rule whose whole condition is `a implies b`, for all rows or for the world.
     fn awaits_implication(&self) -> bool {
         // In the system of the search, messages have become rows. The advice is about the rule as the user wrote it.
-        let as_written = self.declared_in(self.system().as_declared());
+        let as_written = self.declared_in(&self.run.declaration.system);
         let Some(RuleBody::Run(body)) = as_written.map(|rule| &rule.body) else { return false };
 
         let goal = match &body.goal {
@@ -252,7 +252,7 @@ impl SearchedRule<'_> {
     }
 
     fn system(&self) -> &System {
-        &self.run.declaration.system
+        &self.run.declaration.lowered
     }
 }
 

@@ -324,7 +324,7 @@ mod tests {
             let text = format!("machine Drawn {{ {fields} states initial final On; {transitions} }}");
             let Ok(declaration) = Declaration::parse("drawn.life", &text, false) else { continue };
 
-            let system = &declaration.system;
+            let system = &declaration.lowered;
             let logs = MessageLogs::default();
             let step = |command| RunStep::Command(CommandId(command), Input(vec![Some(Value::Int(1))]));
             let round: Vec<_> = (0..random.usize(1..4)).map(|_| step(random.usize(1..3))).collect();

@@ -12,7 +12,7 @@ use crate::report::Report;
 use crate::simulation::{Run, RunStep};
 use selvedge_report::declaration::without_text;
 use selvedge_spec::interpret::{Input, World, step_at};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem, System};
 use selvedge_spec::sort::inserted;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -123,7 +123,7 @@ pub fn seek_violations_together(
 /// of the declared ones. There are no examples if a check of the system cannot begin.
 #[must_use]
 pub fn example_steps(system: &System) -> Vec<(World, CommandId, Input)> {
-    let declaration = without_text(system.as_declared().clone());
+    let declaration = without_text(LoweredSystem::without_messages(system.as_declared().clone()));
     let collect = |mut runs: RandomRuns<'_, '_>| {
         runs.explore();
 

@@ -56,7 +56,7 @@ pub fn seek_violation_from(
     seeds: &[TimedRun],
     effort: RunEffort,
 ) -> Result<Report, CommandError> {
-    let is_declared = |name: &str| declaration.system.rules.iter().any(|rule| rule.name.text == name);
+    let is_declared = |name: &str| declaration.lowered.rules.iter().any(|rule| rule.name.text == name);
     with_runs(declaration, options, &interpreter, Purpose::violation_of(&is_declared), |mut runs| {
         runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), FOUND_BY_RUN);
         if effort == RunEffort::Longest {

@@ -12,7 +12,7 @@ use crate::support::sync::thread;
 use crate::task::Task;
 use selvedge_model::loom_agent::{LoomAgents, SOURCE};
 use selvedge_spec::interpret::{self, Input};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use selvedge_tests::schedules::on_many;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -26,7 +26,7 @@ const DELAY_STEP: usize = 97;
 /// A system with a bound, from which each search creates its task.
 #[derive(Clone)]
 pub(super) struct SearchFixture {
-    system: Arc<System>,
+    system: Arc<LoweredSystem>,
     commands: Arc<[(CommandId, Input)]>,
     bound: usize,
     symmetry: bool,
@@ -35,7 +35,7 @@ pub(super) struct SearchFixture {
 impl SearchFixture {
     fn parse(path: &str, text: &str, bound: &str) -> Self {
         let declared = Declaration::parse(path, text, false).unwrap_or_else(|error| panic!("{}", error.message));
-        let system = declared.system;
+        let system = declared.lowered;
         let bound = system.bounds.iter().position(|it| it.name.text == bound).expect("the bound is declared");
         let commands = interpret::commands(&system, &system.bounds[bound]).collect();
         Self { system, commands, bound, symmetry: false }

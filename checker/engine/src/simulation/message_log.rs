@@ -15,8 +15,8 @@ use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::build::{all, any, compare};
 use selvedge_spec::ir::{
     Assignment, Command, Comparison, Effect, Emission, Entity, EntityId, EventId, Expr, Fact, Facts, Field, FieldId,
-    Known, Lookup, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId, Step, System,
-    Target, Type, ValueExpr, declared_paths,
+    Known, Lookup, LoweredSystem, Name, Outcome, Path, Presence, RelatedChange, Root, Slot, SpanId, State, StateId,
+    Step, System, Target, Type, ValueExpr, declared_paths,
 };
 use std::sync::Arc;
 
@@ -50,13 +50,13 @@ pub(crate) fn declared_rows<'w>(
 
 impl MessageLogs {
     /// Returns the system about which proofs reason, and its logs. Declared ids stay as they are.
-    pub(crate) fn add_to(declared: &Arc<System>) -> (Arc<System>, Self) {
+    pub(crate) fn add_to(declared: &Arc<LoweredSystem>) -> (Arc<LoweredSystem>, Self) {
         let mut logs = Self::default();
         if declared.commands.iter().all(|command| command.from.is_none()) {
             return (Arc::clone(declared), logs);
         }
 
-        let mut system = System { declared: Some(Arc::clone(declared)), ..System::clone(declared) };
+        let mut system = LoweredSystem::new(Arc::new(System::clone(declared)), System::clone(declared));
         for event in (0..declared.events.len()).map(EventId) {
             if declared.commands.iter().any(|command| command.comes_from(event)) {
                 let log =
@@ -121,6 +121,7 @@ impl MessageLog {
             moves: Vec::new(),
             facts: vec![Some(unknown)],
             table: None,
+            is_hidden: true,
         }
     }
 

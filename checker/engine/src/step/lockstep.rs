@@ -16,7 +16,7 @@ use crate::support::Instant;
 use crate::support::sync::Mutex;
 use crate::task::Task;
 use selvedge_spec::interpret::{Input, Value};
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, OutcomeId};
 use std::sync::{Arc, PoisonError};
 
 /// The world after a step.
@@ -36,7 +36,7 @@ pub struct Successor {
 #[derive(Debug)]
 pub struct Lockstep {
     /// The declaration that the interpreter executes.
-    pub system: Arc<System>,
+    pub system: Arc<LoweredSystem>,
     /// The commands of the bound.
     pub commands: Arc<[(CommandId, Input)]>,
     /// The system under check.

@@ -12,14 +12,14 @@ use selvedge::{Store, Timestamp, wire};
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire as reference;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, LoweredSystem, System};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, PoisonError};
 
 /// A generated store as the system under check.
 #[derive(Debug)]
 pub struct Generated<S: Store> {
-    system: Arc<System>,
+    system: Arc<LoweredSystem>,
     commands: Vec<S::Command>,
     /// The replies decoded so far. Equal replies have equal encodings, so each is encoded and decoded once.
     decoded: RwLock<Map<S::Reply, reference::Reply>>,
@@ -32,7 +32,7 @@ impl<S: Store> Generated<S> {
     ///
     /// # Errors
     /// If the generated code cannot decode a command of the bound, or encodes it differently.
-    pub fn new(system: Arc<System>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
+    pub fn new(system: Arc<LoweredSystem>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
         let typed = commands.iter().map(|(command, input)| Self::typed(&system, *command, input));
         let commands = typed.collect::<Result<_, _>>()?;
         Ok(Self { system, commands, decoded: RwLock::default(), known: RwLock::default(), pages: PageCheck::default() })

@@ -5,25 +5,25 @@ use crate::subject::{Fault, Observed, Subject};
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{CLOCK_START, CommandId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, LoweredSystem, System};
 use std::sync::Arc;
 
 /// A system under check that interprets its declaration.
 #[derive(Debug)]
 pub struct Interpreted {
-    system: Arc<System>,
+    system: Arc<LoweredSystem>,
     commands: Arc<[(CommandId, Input)]>,
 }
 
 impl Interpreted {
     /// Creates a subject that interprets `system`.
     #[must_use]
-    pub fn new(system: Arc<System>, commands: Arc<[(CommandId, Input)]>) -> Self {
+    pub fn new(system: Arc<LoweredSystem>, commands: Arc<[(CommandId, Input)]>) -> Self {
         Self { system, commands }
     }
 
     /// Creates a subject that interprets `system`, but that a search tests as thoroughly as generated code.
-    pub(crate) fn posing_as_code(system: &System, commands: Arc<[(CommandId, Input)]>) -> Self {
+    pub(crate) fn posing_as_code(system: &LoweredSystem, commands: Arc<[(CommandId, Input)]>) -> Self {
         // `interprets` recognises a system by its address, so it is false for the original of this copy.
         Self::new(Arc::new(system.clone()), commands)
     }
@@ -54,7 +54,8 @@ impl Subject for Interpreted {
     }
 
     fn interprets(&self, system: &System) -> bool {
-        std::ptr::eq(self.system.as_ref(), system)
+        let own: &System = &self.system;
+        std::ptr::eq(own, system)
     }
 
     fn observe(&self, world: &World) -> Result<Observed, Fault> {

@@ -9,15 +9,15 @@ use selvedge::Store;
 use selvedge_report::report::SubjectKind;
 use selvedge_spec::interpret::wire::Reply;
 use selvedge_spec::interpret::{Input, World, declared_input};
-use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, System};
+use selvedge_spec::ir::{CLOCK_START, CommandId, EntityId, LoweredSystem, System};
 use std::sync::Arc;
 
 /// A system under check whose worlds are rows. Each step of the service loads its rows into the generated store.
 pub(crate) struct Surrounded<S: Store> {
     /// The declaration with its outside items and hidden rows.
-    whole: Arc<System>,
+    whole: Arc<LoweredSystem>,
     /// The part of it from which the store was generated. Its items come first in `whole`, so their ids agree.
-    service: Arc<System>,
+    service: Arc<LoweredSystem>,
     commands: Arc<[(CommandId, Input)]>,
     interpreted: Interpreted,
     generated: Generated<S>,
@@ -29,11 +29,11 @@ impl<S: Store + 'static> Surrounded<S> {
         system.boundary.is_some() || system.commands.iter().any(|command| command.inbox.is_some())
     }
 
-    pub(crate) fn new(whole: &Arc<System>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
+    pub(crate) fn new(whole: &Arc<LoweredSystem>, commands: &[(CommandId, Input)]) -> Result<Self, String> {
         if S::LAGS {
             return Err("a store whose views lag cannot be checked with `outside` or `from`".to_owned());
         }
-        let service = Arc::new(whole.service().into_owned());
+        let service = Arc::new(LoweredSystem::without_messages(whole.service().into_owned()));
         let commands: Arc<[_]> = commands.into();
         let interpreted = Interpreted::new(Arc::clone(whole), Arc::clone(&commands));
         let generated = Generated::new(Arc::clone(&service), &[])?;

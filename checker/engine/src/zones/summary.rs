@@ -21,7 +21,7 @@ use crate::rules::compiled::CompiledRules;
 use crate::rules::{Kind, RuleId, RuleRef, RuleResult, TimerRule};
 use crate::search::Observation;
 use crate::state_graph::Cell;
-use selvedge_spec::ir::{MoveId, Rule, StateId, System};
+use selvedge_spec::ir::{LoweredSystem, MoveId, Rule, StateId, System};
 use std::collections::BTreeSet;
 
 /// The cells, moves and states that real runs have reached.
@@ -47,7 +47,7 @@ impl ReachedItems {
     }
 
     /// Counts the items that the rules about coverage ask for and that were not reached.
-    fn missing(&self, system: &System) -> usize {
+    fn missing(&self, system: &LoweredSystem) -> usize {
         let all = coverage(system, &self.cells, &self.moves, &self.states);
         [all.outcomes, all.moves, all.states, all.cells].iter().map(|share| share.missing.len()).sum()
     }

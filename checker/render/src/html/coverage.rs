@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 /// One table for each entity: a row for each outcome, a column for each state.
 pub(super) fn heat_maps(report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let mut out = legend(report);
     for index in 0..system.entities.len() {
         out.push_str(&heat_map(report, EntityId(index)));
@@ -36,7 +36,7 @@ fn legend(report: &Report) -> String {
 }
 
 fn heat_map(report: &Report, id: EntityId) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let entity = system.entity(id);
     let states = entity.states.iter().map(|state| text(&state.name.text));
     let head = std::iter::once("Outcome".to_owned()).chain(std::iter::once("absent".to_owned())).chain(states);

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 /// One table for each command.
 pub(super) fn tables(report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let mut out = String::from("<p>Outcomes are tried in this order: the first whose condition holds answers.</p>\n");
     for command in &system.commands {
         let _ = writeln!(out, "<h4>{}</h4>", code(&command.name.text));
@@ -78,7 +78,7 @@ fn places(entity: &Entity, command: &Command, outcome: OutcomeId) -> String {
 
 /// One table for each entity: a row for each field, a column for each state.
 pub(super) fn facts(report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let mut out = String::new();
     for (index, entity) in system.entities.iter().enumerate() {
         let printer = Printer::new(system).on(EntityId(index));

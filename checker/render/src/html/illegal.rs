@@ -6,7 +6,7 @@ use selvedge_spec::ir::{Entity, EntityId, System};
 
 /// Three tables for each entity.
 pub(super) fn matrices(report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let mut out = String::new();
     for (index, entity) in system.entities.iter().enumerate() {
         for matrix in [commands(system, EntityId(index)), moves(entity), states(entity)] {

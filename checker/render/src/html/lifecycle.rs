@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 /// One diagram for each entity.
 pub(super) fn diagrams(id: &str, report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let mut out = String::new();
     for (index, entity) in system.entities.iter().enumerate() {
         let diagram = Diagram::new(system, EntityId(index), AnyState::Once);

@@ -106,7 +106,7 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
     }
     out.push_str(&summary::figures(report));
 
-    let has_few_entities = report.declaration.system.as_declared().entities.len() <= 2;
+    let has_few_entities = report.declaration.system.entities.len() <= 2;
     for Section { name, title, note, body } in sections(id, report) {
         if body.is_empty() {
             continue;
@@ -124,7 +124,7 @@ fn system(out: &mut String, id: &str, report: &Report, is_alone: bool) {
 }
 
 fn sections(id: &str, report: &Report) -> [Section; 8] {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let cells = &report.coverage.cells;
     let entities: Vec<&str> = system.entities.iter().map(|entity| entity.name.as_str()).collect();
     let holding = report.claims().filter(|rule| rule.verdict == Verdict::Holds).count();

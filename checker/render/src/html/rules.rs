@@ -47,7 +47,7 @@ fn invariants(report: &Report) -> String {
 /// A rule's description and its declared condition.
 pub(super) fn meaning(report: &Report, rule: &RuleReport) -> String {
     let claim = report.declared(rule).map_or_else(String::new, |declared| {
-        let printed = || Printer::new(&report.declaration.system).rule(&declared.body);
+        let printed = || Printer::new(&report.declaration.lowered).rule(&declared.body);
         code(&as_written(&report.declaration, declared).unwrap_or_else(printed))
     });
     let says = prose(&on_one_line(&rule.says));

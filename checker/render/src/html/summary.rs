@@ -115,7 +115,7 @@ pub(super) fn method(report: &Report) -> String {
 
 /// The number of values of each command's inputs, whose products are the commands to execute in every world.
 fn factors(report: &Report) -> String {
-    let system = report.declaration.system.as_declared();
+    let system = &*report.declaration.system;
     let Some(bound) = system.bounds.iter().find(|bound| report.bound.is(bound.name.as_str())) else {
         return String::new();
     };

@@ -2,14 +2,16 @@
 
 use super::statement::token_length;
 use super::{Declaration, Lints};
+use selvedge_spec::ir::LoweredSystem;
 use selvedge_spec::ir::{Bound, Rule, System};
 use std::sync::Arc;
 
 /// Wraps a system for a caller that prints no report.
 #[must_use]
-pub fn without_text(system: System) -> Declaration {
+pub fn without_text(system: LoweredSystem) -> Declaration {
     Declaration {
-        system: Arc::new(system),
+        system: Arc::new(system.as_declared().clone()),
+        lowered: Arc::new(system),
         path: String::new(),
         text: "".into(),
         positions: [].into(),
@@ -19,18 +21,18 @@ pub fn without_text(system: System) -> Declaration {
 
 /// The same text with a system that is derived from its own.
 #[must_use]
-pub fn with_system(declaration: &Declaration, system: System) -> Declaration {
-    Declaration { system: Arc::new(system), ..declaration.clone() }
+pub fn with_system(declaration: &Declaration, system: LoweredSystem) -> Declaration {
+    Declaration { system: Arc::new(system.as_declared().clone()), lowered: Arc::new(system), ..declaration.clone() }
 }
 
 /// The same declaration with only some of its rules.
 #[must_use]
 pub fn with_rules(declaration: &Declaration, is_kept: &dyn Fn(&Rule) -> bool) -> Declaration {
-    if declaration.system.rules.iter().all(is_kept) {
+    if declaration.lowered.rules.iter().all(is_kept) {
         return declaration.clone();
     }
 
-    let mut system = declaration.system.as_declared().clone();
+    let mut system = System::clone(&declaration.system);
     system.rules.retain(is_kept);
     with_system(declaration, system.with_messages())
 }
@@ -49,8 +51,8 @@ pub fn with_bound(declaration: &Declaration, bound: &str, timing: Option<&Bound>
 
     // Reports quote the text that the user has. So the extended text supplies only the bound, and the start of the
     // clock, which the instants in a bound can move.
-    let mut system = declaration.system.as_declared().clone();
-    let mut added = extended.system.as_declared().bounds.first()?.clone();
+    let mut system = System::clone(&declaration.system);
+    let mut added = extended.system.bounds.first()?.clone();
     added.name.at = system.name.at;
     if let Some(timing) = timing {
         added.delay.clone_from(&timing.delay);

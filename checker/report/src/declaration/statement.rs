@@ -28,7 +28,7 @@ impl Declaration {
         let text = self.text_from(at);
         // An outcome that the user has not written, such as a timer's `not_due`, has the span of a `due` clause or of
         // the name of a machine. These have no semicolon of their own.
-        let is_heading = text.starts_with("due ") || self.system.entities.iter().any(|entity| entity.name.at == at);
+        let is_heading = text.starts_with("due ") || self.lowered.entities.iter().any(|entity| entity.name.at == at);
         let length = statement_length(text, if is_heading { Ending::BeforeBody } else { Ending::Semicolon });
 
         let is_comment = |token: &str| token.starts_with("//") || token.starts_with("/*");

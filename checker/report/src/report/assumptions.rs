@@ -34,11 +34,11 @@ impl Report {
     /// Returns the start of the clock, unless it is the usual one.
     #[must_use]
     pub fn early_clock_start(&self) -> Option<i64> {
-        Some(self.declaration.system.clock_start).filter(|start| *start != CLOCK_START)
+        Some(self.declaration.lowered.clock_start).filter(|start| *start != CLOCK_START)
     }
 
     fn timer_delays(&self, bound: &Bound) -> impl Iterator<Item = TimerDelay> {
-        let commands = self.declaration.system.commands.iter().zip(&bound.delay);
+        let commands = self.declaration.lowered.commands.iter().zip(&bound.delay);
         commands.filter(|(command, _)| command.due.is_some()).map(|(command, delay)| {
             let text = match delay {
                 None => format!("{} fires with any delay", command.name),
@@ -57,7 +57,7 @@ impl Report {
 
     /// Lists the assumptions for a short report: only those on which a verdict depends.
     pub(super) fn needed_assumptions(&self) -> Vec<String> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         let mut needed = match self.needed() {
             Needed::All => self.assumptions(),
@@ -108,7 +108,7 @@ impl Report {
     /// Lists what the check assumed about time, messages and symmetry, and what its bound leaves out or derives.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         // With symmetry reduction, `orbits` is the number of worlds that were visited in place of all.
         let symmetry = self.orbits.map(|count| {
@@ -131,7 +131,7 @@ impl Report {
     fn assumptions_about_inputs(&self) -> Vec<String> {
         let mut assumptions = Vec::new();
         if let Some(end) = self.end_of_runs() {
-            let end = Printer::new(self.declaration.system.as_declared()).expr(end);
+            let end = Printer::new(&self.declaration.system).expr(end);
             assumptions.push(format!("a run ends as soon as `{end}`"));
         }
         let left_out = self.left_out_commands();
@@ -142,7 +142,7 @@ impl Report {
             assumptions.push(format!("the bound has the derived entries `{}`", bound.derived.join(" ")));
         }
         if let Some(bound) = self.declared_bound() {
-            assumptions.extend(assumed_values(&self.declaration.system, bound));
+            assumptions.extend(assumed_values(&self.declaration.lowered, bound));
         }
         assumptions
     }

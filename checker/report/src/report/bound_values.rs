@@ -4,13 +4,13 @@
 //! whether `Email` accepts that, but a search uses it all the same. So its verdicts assume that `Email` accepts `"a"`.
 
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Bound, Legality, Literal, System, Type};
+use selvedge_spec::ir::{Bound, Legality, Literal, LoweredSystem, Type};
 use selvedge_spec::values::{Doubt, doubts};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns one assumption for each Rust type with unknown values, and one for each with values that it is known to
 /// refuse. The `path` of a `Doubt` is the name of that type.
-pub(super) fn assumed_values(system: &System, bound: &Bound) -> Vec<String> {
+pub(super) fn assumed_values(system: &LoweredSystem, bound: &Bound) -> Vec<String> {
     let mut by_type: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (ty, constant) in constants(system, bound) {
         for Doubt { legality, path, json } in doubts(system, ty, &Value::from(constant)) {
@@ -27,7 +27,7 @@ pub(super) fn assumed_values(system: &System, bound: &Bound) -> Vec<String> {
 }
 
 /// Lists the keys, the inputs and the values of first rows. The hidden rows of messages only copy these constants.
-fn constants<'a>(system: &'a System, bound: &'a Bound) -> Vec<(&'a Type, &'a Literal)> {
+fn constants<'a>(system: &'a LoweredSystem, bound: &'a Bound) -> Vec<(&'a Type, &'a Literal)> {
     let declared = system.as_declared();
     let mut found = Vec::new();
     for (entity, keys) in declared.entities.iter().zip(&bound.keys) {

@@ -1,7 +1,7 @@
 //! Coverage of cells: triples of command, state (or absence) and outcome.
 
 use crate::steps::Cell;
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, OutcomeId, StateId, System};
 use serde::Serialize;
 
 /// The coverage of one cell.
@@ -57,7 +57,7 @@ impl CellStatus {
 
 impl CellReport {
     /// Every outcome of every command in every state, in declared order; absence comes first.
-    pub fn all(system: &System, is_reached: impl Fn(&Cell) -> bool) -> Vec<Self> {
+    pub fn all(system: &LoweredSystem, is_reached: impl Fn(&Cell) -> bool) -> Vec<Self> {
         let system = system.as_declared();
         let mut all = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {

@@ -20,7 +20,7 @@ impl Report {
     /// The entries come from the declaration, so a rule that the report lacks counts as not examined.
     #[must_use]
     pub fn checklist(&self) -> Checklist {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let mut list = Checklist::default();
         let names: Vec<String> = if self.engine == ReportEngine::Loop {
             self.rules.iter().map(|rule| &rule.name).chain(&self.not_applicable).cloned().collect()
@@ -78,7 +78,7 @@ impl Report {
 
     /// Returns true if `--rule` or its own `within` excludes a rule that does not apply.
     pub(super) fn is_left_out(&self, name: &str) -> bool {
-        let rules = &self.declaration.system.rules;
+        let rules = &self.declaration.lowered.rules;
         self.is_unselected(name) || rules.iter().any(|rule| rule.name.text == name && !rule.within.is_empty())
     }
 

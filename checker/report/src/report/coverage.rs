@@ -10,7 +10,7 @@ use crate::report::demands::Demands;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{Coverage, Share};
 use crate::steps::Cell;
-use selvedge_spec::ir::{CommandId, EntityId, MoveId, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, MoveId, StateId, System};
 use std::collections::BTreeSet;
 
 /// The cells, moves and states that searches have reached, also those of hidden entities.
@@ -24,7 +24,7 @@ pub struct Reached {
 /// The declared items that were reached, and those that were not.
 #[must_use]
 pub fn coverage(
-    system: &System,
+    system: &LoweredSystem,
     cells: &BTreeSet<Cell>,
     moves: &BTreeSet<(usize, MoveId)>,
     states: &BTreeSet<(usize, StateId)>,
@@ -35,7 +35,7 @@ pub fn coverage(
 /// Like [`coverage`], but does not demand an answer for the absence of a row that exists in every world.
 #[must_use]
 pub fn coverage_within(
-    system: &System,
+    system: &LoweredSystem,
     permanent: &PermanentRows<'_>,
     cells: &BTreeSet<Cell>,
     moves: &BTreeSet<(usize, MoveId)>,

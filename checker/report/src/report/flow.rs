@@ -1,7 +1,7 @@
 //! Names the sender of the command of a step, and the messages that the step emits.
 
 use selvedge_spec::interpret::{self, Input, StepResult, Value, wire};
-use selvedge_spec::ir::{CommandId, EntityId, EventId, OutcomeId, System, Type, TypeKind};
+use selvedge_spec::ir::{CommandId, EntityId, EventId, LoweredSystem, OutcomeId, System, Type, TypeKind};
 
 /// The sender of a step, and the messages that it emits.
 #[derive(Clone, Debug, Default)]
@@ -78,7 +78,13 @@ impl StepFlow {
     /// The flow of a command. `input` is as the checker executes it, with messages as hidden rows, and `declared` as
     /// the user has declared it. `step` is `None` if the command is only issued.
     #[must_use]
-    pub fn of(system: &System, id: CommandId, input: &Input, declared: &Input, step: Option<&StepResult>) -> Self {
+    pub fn of(
+        system: &LoweredSystem,
+        id: CommandId,
+        input: &Input,
+        declared: &Input,
+        step: Option<&StepResult>,
+    ) -> Self {
         let command = system.command(id);
         let sender = match &command.from {
             Some(from) => {
@@ -99,7 +105,7 @@ impl StepFlow {
 }
 
 /// Lists the messages of all events of a step. An event comes from the addressed row, unless it names another.
-fn emitted_messages(system: &System, step: &StepResult, addressed: &RowName) -> Vec<SentMessage> {
+fn emitted_messages(system: &LoweredSystem, step: &StepResult, addressed: &RowName) -> Vec<SentMessage> {
     let mut sent = Vec::new();
     if let Some((event, values)) = &step.event {
         sent.extend(messages(system.as_declared(), addressed, *event, values));
@@ -132,7 +138,7 @@ impl RowName {
     fn new(system: &System, id: EntityId, key: &Value) -> Self {
         let entity = system.entity(id);
         Self {
-            is_outside: system.as_declared().is_outside(id),
+            is_outside: system.is_outside(id),
             entity: entity.name.text.clone(),
             key: key_text(system, &entity.key.ty, key),
             wire: wire::encode_value(system, &entity.key.ty, key).to_string(),

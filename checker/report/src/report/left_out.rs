@@ -14,7 +14,7 @@ pub(super) struct LeftOutClaim {
 
 impl Report {
     pub(super) fn left_out_claims(&self) -> Vec<LeftOutClaim> {
-        let mut claims = exemptions(&self.declaration.system);
+        let mut claims = exemptions(&self.declaration.lowered);
         for outcome in self.forbidden_outcomes() {
             let subject = format!("{} for {outcome}", Builtin::EveryOutcomeReached.name());
             claims.push(LeftOutClaim { subject, cause: "it would break a rule".to_owned() });
@@ -34,7 +34,7 @@ impl Report {
         if self.rules.iter().any(|rule| rule.verdict == Verdict::Violated) {
             return Vec::new();
         }
-        Demands::forbidden_outcomes(self.declaration.system.as_declared())
+        Demands::forbidden_outcomes(&self.declaration.system)
     }
 }
 

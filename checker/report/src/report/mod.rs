@@ -259,7 +259,7 @@ impl Report {
     /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
     #[must_use]
     pub fn unexamined(declaration: &Declaration, bound: Option<&Bound>, engine: EngineChoice, reason: String) -> Self {
-        let rules = rules_of(&declaration.system).into_iter().map(RuleReport::incomplete);
+        let rules = rules_of(&declaration.lowered).into_iter().map(RuleReport::incomplete);
 
         let report = Self {
             declaration: declaration.clone(),
@@ -278,7 +278,7 @@ impl Report {
             steps: 0,
             depth: 0,
             coverage: Coverage::default(),
-            cells: CellReport::all(&declaration.system, |_| false),
+            cells: CellReport::all(&declaration.lowered, |_| false),
             rules: rules.collect(),
             not_applicable: Vec::new(),
             findings: Vec::new(),

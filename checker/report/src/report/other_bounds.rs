@@ -16,12 +16,12 @@ use selvedge_spec::ir::{Bound, CommandId, Expr};
 impl Report {
     /// Returns the bound of the check, if the declaration has it.
     pub(super) fn declared_bound(&self) -> Option<&Bound> {
-        self.declaration.system.bounds.iter().find(|bound| self.bound.is(bound.name.as_str()))
+        self.declaration.lowered.bounds.iter().find(|bound| self.bound.is(bound.name.as_str()))
     }
 
     /// Lists the commands after `without`.
     pub(super) fn left_out_commands(&self) -> Vec<&str> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let Some(bound) = self.declared_bound() else { return Vec::new() };
         let commands = (0..system.commands.len()).map(CommandId).filter(|id| bound.leaves_out(system, *id));
         commands.map(|id| system.command(id).name.as_str()).collect()
@@ -29,7 +29,7 @@ impl Report {
 
     /// Returns the condition after `until`.
     pub(super) fn end_of_runs(&self) -> Option<&Expr> {
-        let system = self.declaration.system.as_declared();
+        let system = &*self.declaration.system;
         system.end_of_runs(system.bounds.iter().position(|bound| self.bound.is(bound.name.as_str()))?)
     }
 
@@ -88,7 +88,7 @@ fn is_settled_by(rule: &RuleReport, elsewhere: &Report) -> bool {
 /// Only a vacuous or incomplete rule can get another verdict, and only *holds*. The coverage and the verdict on the
 /// whole check follow. All else still describes the report's own search: a violation in `elsewhere` is not copied.
 pub fn add_coverage(report: &mut Report, elsewhere: &Report) -> bool {
-    let system = &report.declaration.system;
+    let system = &report.declaration.lowered;
     let Some(bound) = report.declared_bound() else { return false };
     let mut reached = report.coverage.reached.clone();
     reached.cells.extend(&elsewhere.coverage.reached.cells);

@@ -138,7 +138,7 @@ impl Report {
     /// bound visits those, unless the system has time, or a command that is `outside` or has `from` or `reads`.
     #[must_use]
     pub fn worlds_text(&self) -> String {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let has_arrangements = self.has_no_bound() && !system.uses_time() && system.command_with_sender().is_none();
         self.qualified(plural(self.worlds, if has_arrangements { "arrangement" } else { "world" }))
     }

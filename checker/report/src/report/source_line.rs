@@ -18,13 +18,13 @@ impl Report {
     #[must_use]
     pub fn declared(&self, rule: &RuleReport) -> Option<&Rule> {
         let declared = |other: &&Rule| other.name.text == rule.name && rule.kind == other.kind.into();
-        self.declaration.system.rules.iter().find(declared)
+        self.declaration.lowered.rules.iter().find(declared)
     }
 
     /// The line that declares a rule. A built-in rule is reported at the name of the system.
     #[must_use]
     pub fn rule_line(&self, rule: &RuleReport) -> SourceLine<'_> {
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         let at = self.declared(rule).map_or(system.name.at, |rule| rule.name.at);
         let (line, text) = self.declaration.line(at);
         SourceLine { path: &self.path, line, text: text.to_owned() }
@@ -62,7 +62,7 @@ impl Report {
             return "`--rule` does not name it.".to_owned();
         }
 
-        let system = &self.declaration.system;
+        let system = &self.declaration.lowered;
         match system.rules.iter().find(|rule| rule.name.text == name && !rule.within.is_empty()) {
             None if self.incomplete.is_some() => "The search has found no instance of it so far.".to_owned(),
             None => "The bound has no instance of it.".to_owned(),

@@ -147,7 +147,7 @@ impl Page {
     fn head(&mut self, report: &Report) {
         self.headline(report);
         // Without a bound, the introduction summarises the proofs, and names what they assume from the declared bounds.
-        let assumes_from_bounds = report.has_no_bound() && !report.declaration.system.bounds.is_empty();
+        let assumes_from_bounds = report.has_no_bound() && !report.declaration.lowered.bounds.is_empty();
         let introduction = report.bound.introduction();
         if !introduction.is_empty() && (self.style.verbose || assumes_from_bounds) {
             let says = self.inked(Ink::Faint, &introduction.replace('\n', " "));

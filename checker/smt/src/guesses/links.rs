@@ -39,7 +39,8 @@ pub(super) fn links_of(flow: &ValueFlow<'_>, entity: EntityId, restated: &Restat
 
 /// Lists the entities without the hidden ones for messages.
 fn declared_entities(flow: &ValueFlow<'_>) -> impl Iterator<Item = EntityId> {
-    (0..flow.places.system.as_declared().entities.len()).map(EntityId)
+    let system = flow.places.system;
+    (0..system.entities.len()).map(EntityId).filter(|entity| !system.is_hidden(*entity))
 }
 
 /// Returns true for a lookup by a value of the row, as in `Room[a.room]`, or of a fixed row of another entity, as in

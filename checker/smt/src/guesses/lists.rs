@@ -100,7 +100,7 @@ impl Vocabulary<'_> {
         let BoundRow { system, entity, .. } = self.row;
         let Type::Ref(target) = element_type else {
             // The service cannot have a `ref` to a row of an outside system, so a plain key may name one.
-            let declared = (0..system.as_declared().entities.len()).map(EntityId);
+            let declared = (0..system.entities.len()).map(EntityId).filter(|it| !system.is_hidden(*it));
             let targets = declared.filter(|it| system.is_outside(*it) && system.identity(*it) == element_type);
             return targets.map(|target| Expr::Exists(lookup(target, &element(OUTER)), true)).collect();
         };

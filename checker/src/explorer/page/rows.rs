@@ -5,7 +5,7 @@ use super::super::position::PathPosition;
 use super::super::session::WebSession;
 use selvedge_engine::__private::state_graph::InFlightCommand;
 use selvedge_spec::interpret::{Row, World, wire};
-use selvedge_spec::ir::{Entity, EntityId, Field, System};
+use selvedge_spec::ir::{Entity, EntityId, Field, LoweredSystem, System};
 
 pub(super) fn section(session: &WebSession, position: &PathPosition) -> Html {
     let mut section = Html::default();
@@ -59,7 +59,7 @@ impl<'a> PreviousRow<'a> {
     }
 }
 
-fn tables(system: &System, before: Option<&World>, now: &World) -> Html {
+fn tables(system: &LoweredSystem, before: Option<&World>, now: &World) -> Html {
     let mut tables = Html::default();
     for (index, entity) in system.as_declared().entities.iter().enumerate() {
         let id = EntityId(index);

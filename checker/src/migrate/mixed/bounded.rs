@@ -10,7 +10,7 @@ use crate::migrate::influence::Cone;
 use crate::migrate::phases::{Purpose, phase_entity};
 use crate::migrate::senders::has_sender;
 use crate::migrate::union::Union;
-use selvedge_spec::ir::{Bound, CommandId, Literal, Rule, SpanId, Start, System};
+use selvedge_spec::ir::{Bound, CommandId, Literal, LoweredSystem, Rule, SpanId, Start, System};
 
 impl MixedSystem<'_> {
     /// The system for an induction. An induction lets each command receive a message any number of times, or never. So
@@ -55,7 +55,7 @@ impl MixedSystem<'_> {
         rules: Vec<Rule>,
         bound: usize,
         cone: &Cone<'_>,
-    ) -> Result<System, String> {
+    ) -> Result<LoweredSystem, String> {
         // This system omits the step, so no default is ever written into a field. An induction allows every value there
         // anyway, but a search would miss the rows with those defaults.
         if let Some(conversion) = self.union.conversions.iter().find(|it| !it.defaults.is_empty()) {

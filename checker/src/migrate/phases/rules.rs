@@ -26,8 +26,8 @@ use super::{FALSE, Phases, Purpose};
 use crate::migrate::backfill;
 use crate::migrate::legal::legal_row;
 use crate::migrate::namesakes::{Namesake, namesake};
-use selvedge_spec::ir::build::{all, any, not};
 use crate::pairing::Named;
+use selvedge_spec::ir::build::{all, any, not};
 use selvedge_spec::ir::{
     CommandId, Expr, Fairness, Name, Root, Rule, RuleBody, RuleKind, RuleOrigin, RunBody, SpanId, StepBody,
 };

@@ -23,7 +23,7 @@ use crate::migrate::spliced::spliced_runs;
 use crate::migrate::union::Union;
 use selvedge_engine::__private::unbounded::{RunEffort, TimedRun, seek_violation_from};
 use selvedge_report::report::Report;
-use selvedge_spec::ir::{Rule, System};
+use selvedge_spec::ir::{LoweredSystem, Rule, System};
 use std::collections::BTreeMap;
 
 impl RuleClaims<'_> {
@@ -97,8 +97,13 @@ fn seek_with_unique_names(
         declared_names.insert(unique.clone(), std::mem::replace(&mut rule.name.text, unique));
     }
 
-    let mut report =
-        seek_violation_from(&engine.declaration(system), &engine.remaining_options(None), seeds, effort).ok()?;
+    let mut report = seek_violation_from(
+        &engine.declaration(LoweredSystem::without_messages(system)),
+        &engine.remaining_options(None),
+        seeds,
+        effort,
+    )
+    .ok()?;
     for rule in &mut report.rules {
         if let Some(name) = declared_names.remove(&rule.name) {
             rule.name = name;

@@ -42,7 +42,7 @@ fn place_old_items(old: &System, new: &System, conversions: &[RowConversion]) ->
     // and its `clock_start` are those of the new version alone.
     let mut system = System {
         form: Form::Context,
-        declared: None,
+        whole: None,
         boundary: None,
         events: Vec::new(),
         errors: Vec::new(),

@@ -17,10 +17,10 @@ use super::rules::{Moment, Rule, rules};
 use super::schedule::ScheduleResults;
 use super::world::{ABSENT, Codes, CommandNumber, IdleState, LoopStep, MAX_ROWS, World};
 use super::{Controller, Loop};
+use selvedge_core::ir::LoweredSystem;
 use selvedge_engine::__private::limits::Stop;
 use selvedge_engine::__private::support::fast_map::Map;
 use selvedge_engine::Options;
-use selvedge_spec::ir::System;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -51,7 +51,7 @@ pub(super) struct Tally {
 /// The search of one loop.
 pub(super) struct Explorer<'a, C: Controller> {
     pub(super) config: &'a Loop<C>,
-    pub(super) system: Arc<System>,
+    pub(super) system: Arc<LoweredSystem>,
     pub(super) rows: Rows<C::Store>,
     pub(super) plans: Plans<C>,
     pub(super) others: Vec<OtherActorCommand>,
@@ -86,7 +86,7 @@ impl<C: Controller> Loop<C> {
 impl<'a, C: Controller> Explorer<'a, C> {
     /// # Errors
     /// If an actor or a command does not fit the declaration.
-    pub(super) fn new(config: &'a Loop<C>, system: &Arc<System>) -> Result<Self, String> {
+    pub(super) fn new(config: &'a Loop<C>, system: &Arc<LoweredSystem>) -> Result<Self, String> {
         config.validate_for(system)?;
         let mut rows = Rows::new(Arc::clone(system));
         let others = config.intern_other_commands(&mut rows)?;

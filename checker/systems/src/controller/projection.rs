@@ -26,7 +26,7 @@ impl<C: Controller> Loop<C> {
         rows: &[&str],
         remembered: impl Fn(&C::Memory) -> String,
     ) -> Result<BTreeSet<String>, String> {
-        let mut explorer = Explorer::new(self, &declaration.system)?;
+        let mut explorer = Explorer::new(self, &declaration.lowered)?;
         explorer.explore(&Options::default())?;
         let of_world = |entry: &super::explore::Entry| explorer.project(&entry.world, rows, &remembered);
         explorer.entries.iter().map(of_world).collect()

@@ -88,7 +88,7 @@ impl<C: Controller> Explorer<'_, C> {
         let taken = PathStep {
             before: Arc::new(self.rows.world(&before.rows)?),
             // The index is one into `commands`.
-            act: state_graph::Action { command: 0, way: Delivery::AtOnce },
+            action: state_graph::Action { command: 0, way: Delivery::AtOnce },
             after: Some(Arc::new(self.rows.world(&after.rows)?)),
         };
         let mut steps = describe_path(declaration, &commands, &[taken]);

@@ -28,7 +28,7 @@ impl<C: Controller> Loop<C> {
     pub fn replay(&self, declaration: &Declaration, saved: &SavedPath) -> Replayed {
         let mut replayed =
             Replayed { steps: Vec::new(), ends: None, rows: None, subject: "the controller in its loop" };
-        let taken = Explorer::new(self, &declaration.system)
+        let taken = Explorer::new(self, &declaration.lowered)
             .and_then(|mut explorer| explorer.replay_steps(declaration, saved, &mut replayed));
         if let Err(reason_for_early_end) = taken {
             replayed.ends = Some(reason_for_early_end);

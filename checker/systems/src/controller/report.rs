@@ -31,7 +31,7 @@ impl<C: Controller> Loop<C> {
     pub fn check(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
         let started = Instant::now();
         let report = || {
-            let mut explorer = Explorer::new(self, &declaration.system)?;
+            let mut explorer = Explorer::new(self, &declaration.lowered)?;
             explorer.explore(options)?;
             explorer.report(declaration)
         };

@@ -13,7 +13,7 @@ use super::world::{ABSENT, Code, Codes, CommandNumber, MAX_ROWS};
 use selvedge::{Store, wire};
 use selvedge_spec::interpret::wire as interpreter_wire;
 use selvedge_spec::interpret::{self, Input, World};
-use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, OutcomeId, StateId};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ pub(super) type Cell = (CommandId, Option<StateId>, OutcomeId);
 
 /// The rows that the commands of a controller and of its environment have addressed so far.
 pub(super) struct Rows<S: Store> {
-    system: Arc<System>,
+    system: Arc<LoweredSystem>,
     identities: Vec<Identity<S>>,
     commands: Vec<DecodedCommand<S::Command>>,
     /// The index in `commands`, by the JSON of the command.
@@ -40,7 +40,7 @@ pub(super) struct Rows<S: Store> {
 }
 
 impl<S: Store> Rows<S> {
-    pub(super) fn new(system: Arc<System>) -> Self {
+    pub(super) fn new(system: Arc<LoweredSystem>) -> Self {
         Self { system, identities: Vec::new(), commands: Vec::new(), numbers: BTreeMap::new(), kinds: BTreeMap::new() }
     }
 

@@ -93,11 +93,8 @@ impl<'a> Pending<'a> {
 
         let mut last_blocker = None;
         for candidate in self.equal_to(request) {
-            match self.predecessors(candidate).find(|earlier| !earlier.is_accepted) {
-                Some(blocker) => last_blocker = Some(blocker),
-                // The step may mean this message, and nothing waits ahead of it.
-                None => return None,
-            }
+            // If nothing waits ahead of this message, the step may mean it.
+            last_blocker = Some(self.predecessors(candidate).find(|earlier| !earlier.is_accepted)?);
         }
 
         Some(match last_blocker {

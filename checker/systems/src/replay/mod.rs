@@ -28,7 +28,7 @@ use selvedge_engine::__private::state_graph::{Action, Delivery, PathStep};
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::report::{FirstRowReport, Late, StepReport, describe_path_from};
 use selvedge_spec::interpret::{Input, World, wire};
-use selvedge_spec::ir::{CommandId, EntityId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, System};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -72,8 +72,8 @@ pub fn replay(
 ) -> Replayed {
     // The path chooses each delivery itself, so the messages need no rows, and no bound that limits them.
     let mut declaration = declaration.clone();
-    declaration.system = Arc::new(declaration.system.as_declared().clone());
-    let system = &declaration.system;
+    declaration.lowered = Arc::new(LoweredSystem::without_messages(System::clone(&declaration.system)));
+    let system = &declaration.lowered;
     let DecodedPath { commands, undecodable } = decode_commands(system, saved);
 
     let started = session_input(system, saved, &commands).and_then(|input| Ok((start_session(&input)?, input)));
@@ -122,7 +122,7 @@ struct Follower<'a> {
 
 impl<'a> Follower<'a> {
     fn new(declaration: &'a Declaration, input: &'a SessionInput, first: &'a StateView) -> Self {
-        let pending = Pending::new(&declaration.system);
+        let pending = Pending::new(&declaration.lowered);
         Self { declaration, input, pending, steps: Vec::new(), now: first.now, rows: first.rows.as_ref().ok() }
     }
 
@@ -140,7 +140,7 @@ impl<'a> Follower<'a> {
             PathStep { before: Arc::clone(rows), action: preview.action, after: preview.rows_after().cloned() };
         // A path of one step has one description.
         for current in describe_path_from(self.declaration, &self.input.commands, &[path_step], self.now) {
-            self.steps.push(compare_step(&self.declaration.system, current, preview, saved));
+            self.steps.push(compare_step(&self.declaration.lowered, current, preview, saved));
         }
 
         self.now = until;
@@ -154,7 +154,7 @@ fn session_input(system: &System, saved: &SavedPath, commands: &[SavedCommand]) 
     Ok(SessionInput {
         first: first_world(system, saved)?,
         // The waits of the path count from its own start, whichever instants the declaration names.
-        system: Arc::new(System { clock_start: saved.clock_start, ..system.clone() }),
+        system: Arc::new(LoweredSystem::without_messages(System { clock_start: saved.clock_start, ..system.clone() })),
         commands: distinct(commands),
         // The saved path determines the number of commands in flight, so no smaller limit applies.
         late: vec![commands.len(); system.entities.len()].into(),

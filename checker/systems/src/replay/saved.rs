@@ -89,7 +89,7 @@ pub fn saved(declaration: &Declaration, bound: &str, steps: &[StepReport]) -> St
 /// Writes a path that starts with these rows as a file.
 #[must_use]
 pub fn saved_from(declaration: &Declaration, bound: &str, start: &[FirstRowReport], steps: &[StepReport]) -> String {
-    let clock_start_ms = Some(declaration.system.clock_start).filter(|start| *start != CLOCK_START);
+    let clock_start_ms = Some(declaration.lowered.clock_start).filter(|start| *start != CLOCK_START);
     let file = PathFile {
         schema_version: SCHEMA_VERSION,
         declaration: &declaration.path,

@@ -94,7 +94,7 @@ fn copy(read: &ReadTransaction, to: &Path) -> Result<(), Unwritten> {
         return Err(unwritten(detail));
     }
     replace(to, |file| {
-        let copy = Builder::new().create_with_backend(FileBackend::new(file).map_err(unwritten)?).map_err(unwritten)?;
+        let copy = Builder::new().create_with_backend(FileBackend::new(file)).map_err(unwritten)?;
         let write = copy.begin_write().map_err(unwritten)?;
         format::begin(&write)?;
         table(read, &write, ENTRIES)?;

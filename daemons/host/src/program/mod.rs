@@ -32,7 +32,6 @@ use tokio::task::{JoinError, JoinSet};
 use tracing::{error, info, warn};
 
 /// Runs the program with the arguments of this process.
-#[must_use]
 pub fn main() -> ExitCode {
     let options = Options::parse();
     options.log();

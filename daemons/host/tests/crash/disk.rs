@@ -2,8 +2,8 @@
 //! simulates torn writes.
 
 use fastrand::Rng;
-use redb::StorageBackend;
-use std::io::{Error, Result};
+use redb::{BackendError, StorageBackend};
+use std::io::Error;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 /// Shared by the host that uses the disk and the test that stops it.
@@ -91,7 +91,7 @@ impl Disk {
 
 impl Platter {
     /// Counts a write, and returns an error if the disk has stopped.
-    fn count(&mut self) -> Result<()> {
+    fn count(&mut self) -> Result<(), BackendError> {
         if self.writes >= self.stop {
             return Err(stopped());
         }
@@ -99,7 +99,7 @@ impl Platter {
         if self.writes == self.stop { Err(stopped()) } else { Ok(()) }
     }
 
-    fn change(&mut self, change: Change) -> Result<()> {
+    fn change(&mut self, change: Change) -> Result<(), BackendError> {
         let done = self.count();
         // The write at which the disk stops may still have reached it.
         if done.is_ok() || self.writes == self.stop {
@@ -110,16 +110,16 @@ impl Platter {
     }
 }
 
-fn stopped() -> Error {
-    Error::other("the disk stopped")
+fn stopped() -> BackendError {
+    Error::other("the disk stopped").into()
 }
 
 impl StorageBackend for Disk {
-    fn len(&self) -> Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.platter().written.len() as u64)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let start = usize::try_from(offset).map_err(Error::other)?;
         let platter = self.platter();
         let bytes = platter.written.get(start..start + out.len()).ok_or_else(|| Error::other("beyond the end"))?;
@@ -127,11 +127,11 @@ impl StorageBackend for Disk {
         Ok(())
     }
 
-    fn set_len(&self, len: u64) -> Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         self.platter().change(Change::Length(usize::try_from(len).map_err(Error::other)?))
     }
 
-    fn sync_data(&self) -> Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         let mut guard = self.platter();
         guard.count()?;
         let platter = &mut *guard;
@@ -139,7 +139,7 @@ impl StorageBackend for Disk {
         Ok(())
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         self.platter().change(Change::Bytes(usize::try_from(offset).map_err(Error::other)?, data.to_vec()))
     }
 }

@@ -2,11 +2,10 @@
 
 use super::workload::{World, rows_that_stay};
 use super::{Reference, open};
-use redb::StorageBackend;
 use redb::backends::FileBackend;
+use redb::{BackendError, StorageBackend};
 use selvedge_host::Redb;
 use std::fs::File;
-use std::io::Result;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
@@ -26,7 +25,7 @@ struct Deadly {
 impl Deadly {
     fn open(path: &Path, stop: u64) -> Self {
         let file = File::options().read(true).write(true).create(true).truncate(false).open(path).unwrap();
-        Self { file: FileBackend::new(file).unwrap(), left: AtomicU64::new(stop) }
+        Self { file: FileBackend::new(file), left: AtomicU64::new(stop) }
     }
 
     fn count(&self) {
@@ -37,25 +36,25 @@ impl Deadly {
 }
 
 impl StorageBackend for Deadly {
-    fn len(&self) -> Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         self.file.len()
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         self.file.read(offset, out)
     }
 
-    fn set_len(&self, len: u64) -> Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         self.count();
         self.file.set_len(len)
     }
 
-    fn sync_data(&self) -> Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         self.count();
         self.file.sync_data()
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         self.count();
         self.file.write(offset, data)
     }

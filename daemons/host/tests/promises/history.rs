@@ -191,9 +191,8 @@ impl<M: Machine> History<'_, M> {
             return Ok(None);
         }
         promise!(operation["status"] == "succeeded", "promise 2: {operation}");
-        for uid in
-            [Some(&operation["id"]), Some(&operation["resourceUid"]).filter(|_| method == "POST")].into_iter().flatten()
-        {
+        let issued: &[&str] = if method == "POST" { &["id", "resourceUid"] } else { &["id"] };
+        for uid in issued.iter().map(|field| &operation[field]) {
             promise!(self.issued.insert(uid.to_string()), "promise 3: {uid} was issued twice");
         }
         Ok(Some(operation))

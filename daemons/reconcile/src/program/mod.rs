@@ -43,7 +43,6 @@ const PATIENCE: Duration = Duration::from_secs(3);
 type TracedEngine = Traced<DockerEngine, Box<dyn Write>>;
 
 /// Runs the program with the arguments of this process.
-#[must_use]
 pub fn main() -> ExitCode {
     let options = Options::parse();
     options.log();

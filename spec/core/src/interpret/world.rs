@@ -40,7 +40,6 @@ impl World {
     }
 
     /// All rows of an entity, in the order of their keys.
-    #[must_use]
     pub fn rows(&self, entity: EntityId) -> impl ExactSizeIterator<Item = &Row> {
         self.entities[entity.0].values().map(|row| &**row)
     }

@@ -376,6 +376,6 @@ pub fn with_built_key<T>(
 /// Returns true if some command receives an event of an outcome.
 #[must_use]
 pub fn sends_message(system: &super::System, outcome: &Outcome) -> bool {
-    let receivers = &system.as_declared().commands;
+    let receivers = &system.commands;
     outcome.emissions().any(|emission| receivers.iter().any(|command| command.comes_from(emission.event)))
 }

@@ -30,6 +30,9 @@ pub struct Entity {
     pub facts: Vec<Option<Facts>>,
     /// The storage mapping, if a `table` item declares one.
     pub table: Option<TableMapping>,
+    /// True if the author did not declare the entity: its rows hold the messages of a
+    /// [`LoweredSystem`](super::LoweredSystem).
+    pub is_hidden: bool,
 }
 
 /// The claim that every row of an entity can return to an initial state from each state that is not final.

@@ -22,6 +22,7 @@ pub(crate) mod known_type;
 pub(crate) mod lifecycle;
 mod list;
 mod literal;
+mod lowered;
 mod messages;
 mod outside;
 mod query;
@@ -59,6 +60,7 @@ pub use lifecycle::{
     initial_names,
 };
 pub use list::{Elements, ListEdit, ListQuery};
+pub use lowered::LoweredSystem;
 pub use messages::Inbox;
 #[cfg(feature = "interpreter")]
 pub(crate) use messages::{OPEN, WAITING};
@@ -183,8 +185,8 @@ pub struct System {
     pub clock_start: i64,
     /// The end of the service's own items, if the declaration has an `outside` block.
     pub boundary: Option<Boundary>,
-    /// The declaration as written, if this system is derived from it: see [`System::with_messages`].
-    pub declared: Option<Arc<System>>,
+    /// The declaration with its outside systems, if this is only its [service](System::service).
+    pub whole: Option<Arc<System>>,
 }
 
 // A derived `clone` is `#[inline]`, so each optimised crate would spend a second on a copy of its own.
@@ -208,7 +210,7 @@ impl Clone for System {
             exemptions: self.exemptions.clone(),
             clock_start: self.clock_start,
             boundary: self.boundary,
-            declared: self.declared.clone(),
+            whole: self.whole.clone(),
         }
     }
 }

@@ -46,10 +46,14 @@ impl Command {
 }
 
 impl System {
-    /// The declaration as written.
+    /// The whole declaration, also if this is only its [service](Self::service).
+    ///
+    /// # Panics
+    /// If this is the inside of a [`LoweredSystem`](super::LoweredSystem), which has a method of the same name.
     #[must_use]
     pub fn as_declared(&self) -> &Self {
-        self.declared.as_deref().unwrap_or(self)
+        assert!(!self.has_hidden_entities(), "a lowered system was taken for the declared one");
+        self.whole.as_deref().unwrap_or(self)
     }
 
     /// Returns true for an entity that is not the service's.
@@ -77,7 +81,7 @@ impl System {
         let whole = self.as_declared();
         let Some(own) = whole.boundary else { return Cow::Borrowed(whole) };
 
-        let mut service = Self { boundary: None, declared: Some(Arc::new(whole.clone())), ..whole.clone() };
+        let mut service = Self { boundary: None, whole: Some(Arc::new(whole.clone())), ..whole.clone() };
         service.actors.truncate(own.actors);
         service.types.truncate(own.types);
         service.entities.truncate(own.entities);

@@ -49,7 +49,7 @@ impl<'s> Relations<'s> {
         let own = self.command.outcome(id).guard.as_ref();
         let above = self.command.outcomes[..id.0].iter().filter_map(|outcome| outcome.guard.as_ref());
         // With messages all guards of a command begin with one long condition, of which `learn` keeps too little.
-        let shared = if self.system.declared.is_some() { own } else { None };
+        let shared = if self.system.has_hidden_entities() { own } else { None };
         let above = above.map(|guard| (without_shared_start(guard, shared), false));
         let guards = own.map(|guard| (guard, true)).into_iter().chain(above);
         // What one guard establishes decides parts of the others, so all are read twice.

@@ -103,7 +103,7 @@ pub(super) fn conditions<'a>(system: &'a System, entity: &'a Entity) -> Option<(
     let is_standard = ty("reason") == Some(&Type::String)
         && ty("message") == Some(&Type::String)
         && variants(ty("status")?)? == ["True", "False", "Unknown"];
-    Some((index, variants(ty("type")?)?)).filter(|_| is_standard)
+    if is_standard { Some((index, variants(ty("type")?)?)) } else { None }
 }
 
 /// The schema of conditions: a map by type, as `meta/v1` defines `Condition`.

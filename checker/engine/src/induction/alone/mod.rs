@@ -20,10 +20,9 @@ use crate::options::Options;
 use crate::rules::RuleId;
 use crate::runs::RunCorpus;
 use selvedge_report::declaration::with_system;
-use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
+use selvedge_spec::ir::{Expr, LoweredSystem, Rule, RuleBody, System};
 use selvedge_spec::print::Printer;
 use std::mem::take;
-use std::sync::Arc;
 
 /// The result of an induction for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,23 +45,18 @@ pub enum Induction {
 /// If the solver is missing or fails, or a limit ends the work. Nothing is proved then.
 pub fn prove_by_induction(declaration: &Declaration, options: &Options) -> Result<Vec<Induction>, String> {
     let task = ProofTask::new(Inference::Plain);
-    let declaration = with_system(declaration, without_messages(&declaration.system));
+    let declaration = with_system(declaration, with_any_inputs(&declaration.system));
     prove_with_invariants(&declaration, options, task).map(|proofs| proofs.rules)
 }
 
 /// Returns a system in which any client can send any command with any inputs. That only adds runs.
-fn without_messages(system: &System) -> System {
-    // A command with an inbox takes its messages from hidden rows, which the declaration as written does not have.
-    let has_inbox = system.commands.iter().any(|command| command.inbox.is_some());
-    let written = if has_inbox { system.as_declared() } else { system };
-
-    // With `declared: None`, `as_declared` returns the edited system itself, and not the original with its messages.
-    let mut system = System { declared: None, ..written.clone() };
+fn with_any_inputs(written: &System) -> LoweredSystem {
+    let mut system = System { whole: None, ..written.clone() };
     for command in &mut system.commands {
         command.from = None;
         command.reads.clear();
     }
-    system
+    LoweredSystem::without_messages(system)
 }
 
 /// The guesses that an induction may try.
@@ -141,7 +135,7 @@ pub fn prove_with_invariants(
     task: ProofTask<'_>,
 ) -> Result<Proofs, String> {
     with_prover(declaration, options, |prover| proofs(prover, task))
-        .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.system.rules.len(), refusal.message)))
+        .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.lowered.rules.len(), refusal.message)))
 }
 
 /// Returns the wanted conditions that induction proves, whether or not a rule needs them. The candidates are the rules
@@ -154,10 +148,9 @@ pub fn all_invariants(
     options: &Options,
     is_wanted: &dyn Fn(&Expr) -> bool,
 ) -> Result<Vec<Expr>, String> {
-    let mut system = (*declaration.system).clone();
+    let mut system = (*declaration.lowered).clone();
     system.rules.retain(|rule| matches!(rule.body, RuleBody::World(_)));
-    let mut own = declaration.clone();
-    own.system = Arc::new(system);
+    let own = with_system(declaration, system);
 
     let proved = with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted));
     proved.map_err(|refusal| refusal.message)?.map_err(|error| error.to_string())

@@ -64,7 +64,7 @@ impl Prover<'_, '_> {
     ) -> Option<ShownStep> {
         let (command, _) = step;
         let world = model.world(Moment::Before)?;
-        let input = model.input(command, ONLY_STEP)?;
+        let input = model.input(self.setting.declared_system, command, ONLY_STEP)?;
         let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
 
         let has_mixed_tenants = has_several_tenants(self.setting.declared_system, command, &input)

@@ -80,7 +80,7 @@ impl<'a> Prover<'_, 'a> {
         // If a message changes the row within a transaction, the row may satisfy the goal only where no rule sees it. A
         // rank would count that as the end of the wait.
         if is_changed_by_message(self.setting.declared_system, rule.entity)
-            && has_transactions(&self.setting.with_message_rows.system)
+            && has_transactions(&self.setting.with_message_rows.lowered)
         {
             return Ok(());
         }

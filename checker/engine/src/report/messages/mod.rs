@@ -53,7 +53,7 @@ fn merged_text(command: &Command) -> String {
 
 /// Says why the result for a rule does not count, if it relies on messages that the search has not followed exactly.
 pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> Option<String> {
-    let system = &run.declaration.system;
+    let system = &run.declaration.lowered;
     let rule_result = &explored.rule_results[rule.0];
 
     let merged = match rule_result.path() {
@@ -72,7 +72,7 @@ pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: Rule
 
 /// Returns true for a liveness rule that the check has to decide.
 fn is_about_endless_runs(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> bool {
-    let system = &run.declaration.system;
+    let system = &run.declaration.lowered;
     match rule.rule() {
         // `rows_come_back` claims that a row can always return to an initial state. It applies to some entities only.
         RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && explored.rule_results[rule.0].exercised > 0,

@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn the_nearest_world_with_the_smallest_number_is_reported() {
         let system =
-            Declaration::parse("doors.life", DOORS, false).unwrap_or_else(|error| panic!("{}", error.message)).system;
+            Declaration::parse("doors.life", DOORS, false).unwrap_or_else(|error| panic!("{}", error.message)).lowered;
         let premises = CompiledRules::compile(&system, 0).premises;
         let mut both = World::empty(&system);
         for number in [1, 2] {

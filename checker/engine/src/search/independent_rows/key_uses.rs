@@ -19,7 +19,7 @@ fn without_identity_tests(expr: &Expr, roots: &PathRoots) -> Expr {
     if let Expr::Compare(Comparison::Eq | Comparison::Ne, left, right) = expr
         && whole_key(left, roots).is_some_and(|entity| whole_key(right, roots) == Some(entity))
     {
-        return Expr::All(Vec::new());
+        return selvedge_spec::ir::build::all([]);
     }
     expr.map_children(|child, role| without_identity_tests(child, &roots.bind(role.bound)))
 }

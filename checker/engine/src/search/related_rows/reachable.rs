@@ -24,7 +24,7 @@ use crate::subject::{Interpreted, Opaque, Subject};
 use crate::support::Instant;
 use crate::task::Task;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, System};
+use selvedge_spec::ir::{CommandId, LoweredSystem, System};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -65,7 +65,7 @@ impl ReachableRows {
     /// a cache of steps, as one with time never does.
     #[must_use]
     pub fn explore(
-        system_and_bound: (&Arc<System>, usize),
+        system_and_bound: (&Arc<LoweredSystem>, usize),
         commands: &Arc<[(CommandId, Input)]>,
         limits: Limits,
         threads: usize,

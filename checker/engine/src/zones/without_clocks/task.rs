@@ -16,7 +16,9 @@ use crate::task::Task;
 use selvedge_spec::WithoutClocks;
 use selvedge_spec::interpret::{self, Input, Value, World};
 use selvedge_spec::ir::build::{self, not};
-use selvedge_spec::ir::{CommandId, ExemptPart, Exemption, Expr, OutcomeId, Rule, RuleBody, RuleKind, RunBody, System};
+use selvedge_spec::ir::{
+    CommandId, ExemptPart, Exemption, Expr, LoweredSystem, OutcomeId, Rule, RuleBody, RuleKind, RunBody, System,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -54,7 +56,7 @@ impl UntimedTask {
         max_bytes: u64,
     ) -> Result<Self, String> {
         let (system, obligation_rules) = system_for_rules(untimed, rules);
-        let system = Arc::new(system);
+        let system = Arc::new(real.system.executed_as(system));
         let (commands, real_commands) = commands_with_choices(real, untimed);
         let commands: Arc<[_]> = commands.into();
         let subject = subject_like(real, &system, &commands);
@@ -146,7 +148,7 @@ fn commands_with_choices(real: &Task, untimed: &WithoutClocks) -> (Vec<(CommandI
 ///
 /// A search executes more steps for generated code than for an interpreter, to test which rows that code reads. Those
 /// steps are later repeated with clocks on the real subject. So if that is generated code, this one must count as such.
-fn subject_like(real: &Task, system: &Arc<System>, commands: &Arc<[(CommandId, Input)]>) -> Opaque {
+fn subject_like(real: &Task, system: &Arc<LoweredSystem>, commands: &Arc<[(CommandId, Input)]>) -> Opaque {
     let commands = Arc::clone(commands);
     if real.subject.interprets(&real.system) {
         Opaque::new(Interpreted::new(Arc::clone(system), commands))

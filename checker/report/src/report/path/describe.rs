@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// Describes each step of a path. If a step has no recorded world after it, the interpreter computes one.
 #[must_use]
 pub fn describe_path(declaration: &Declaration, commands: &[(CommandId, Input)], path: &[PathStep]) -> Vec<StepReport> {
-    describe_path_from(declaration, commands, path, declaration.system.clock_start)
+    describe_path_from(declaration, commands, path, declaration.lowered.clock_start)
 }
 
 /// Does the same as [`describe_path`] for a path that starts at this instant.
@@ -48,7 +48,7 @@ fn describe_step(declaration: &Declaration, commands: &[(CommandId, Input)], ste
 
 /// The choice of the world in which a path starts.
 fn start(declaration: &Declaration, index: usize, first: Option<&World>) -> StepReport {
-    let rows = first.map_or_else(Vec::new, |world| FirstRowReport::all(&declaration.system, world));
+    let rows = first.map_or_else(Vec::new, |world| FirstRowReport::all(&declaration.lowered, world));
     let command = format!("start in world {}", index + 1);
     StepReport::bare(command, serde_json::Value::Null, first_rows_text(&rows))
 }
@@ -66,7 +66,7 @@ fn view_update(declaration: &Declaration, view: &View) -> StepReport {
 
 /// A command that is issued and not yet delivered.
 fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input) -> StepReport {
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     let command = system.command(id);
     let entity = system.entity(command.entity);
     let key = input.0[command.key_input].as_ref();
@@ -101,7 +101,7 @@ fn issue(declaration: &Declaration, before: &World, id: CommandId, input: &Input
 fn execution(declaration: &Declaration, commands: &[(CommandId, Input)], step: &PathStep, now: i64) -> StepReport {
     let (id, ref input) = commands[step.action.command as usize];
     let before = &*step.before;
-    let system = &declaration.system;
+    let system = &declaration.lowered;
     // For a message, `input` selects the hidden row in which it waits. The report shows the inputs of the message.
     let declared = interpret::declared_input(system.command(id), before, input);
     let command = command_text(system, id, &declared) + &source_of_message(system.command(id), before, input);

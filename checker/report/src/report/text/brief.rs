@@ -81,7 +81,7 @@ fn is_brief(report: &Report) -> bool {
 
 /// Returns true if two reports are about the same check in two bounds.
 fn differ_only_in_bound(report: &Report, next: &Report) -> bool {
-    Arc::ptr_eq(&report.declaration.system, &next.declaration.system)
+    Arc::ptr_eq(&report.declaration.lowered, &next.declaration.lowered)
         && (&report.system, &report.engine, &report.subject) == (&next.system, &next.engine, &next.subject)
         && report.assumptions() == next.assumptions()
         && report.bound.word() != next.bound.word()

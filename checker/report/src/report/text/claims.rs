@@ -9,7 +9,7 @@ use selvedge_spec::ir::{Command, Outcome, System};
 
 /// Returns what a rule says, and its detail.
 pub(super) fn claim_and_detail(declaration: &Declaration, rule: &RuleReport) -> (String, String) {
-    let system = &*declaration.system;
+    let system = &*declaration.lowered;
     if system.is_machine()
         && let Some(claim) = claim_about_transitions(&rule.name)
         && let Some(missing) = rule.detail.strip_prefix("never reached: ")
@@ -53,7 +53,7 @@ fn stuck_timer(system: &System, rule: &RuleReport) -> Option<String> {
 /// for the cell `Ack.closed in Open`.
 #[must_use]
 pub fn written_part(declaration: &Declaration, part: &str) -> Option<String> {
-    let system = &*declaration.system;
+    let system = &*declaration.lowered;
     if !system.is_machine() {
         return None;
     }

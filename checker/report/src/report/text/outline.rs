@@ -139,7 +139,7 @@ fn outline_rule(report: &Report, rule: &RuleReport) -> OutlinedRule {
 
 fn outline_path(report: &Report, rule: &RuleReport) -> Option<OutlinedPath> {
     let path = steps_of(rule)?;
-    let wording = Wording::new(&report.declaration.system, path);
+    let wording = Wording::new(&report.declaration.lowered, path);
     let mut steps: Vec<OutlinedStep> = Vec::new();
     for part in abridged(path) {
         match part {

@@ -9,7 +9,7 @@ use crate::report::{FoundHazard, Report, StepReport};
 
 impl Page {
     pub(super) fn path(&mut self, indent: usize, report: &Report, path: &[StepReport]) {
-        let wording = Wording::new(&report.declaration.system, path);
+        let wording = Wording::new(&report.declaration.lowered, path);
         for part in if self.style.verbose { unfolded(path) } else { abridged(path) } {
             match part {
                 PathPart::Step(number, step) => self.step(indent, number, step, &wording),
@@ -52,7 +52,7 @@ impl Page {
             if self.style.verbose {
                 self.path_to_hazard(INDENT + 4, report, finding);
             } else {
-                let wording = Wording::new(&report.declaration.system, &finding.path);
+                let wording = Wording::new(&report.declaration.lowered, &finding.path);
                 let short: Vec<String> = finding.path.iter().map(|step| wording.short(step)).collect();
                 self.line(INDENT + 4, &short.join(" → "));
             }

@@ -88,6 +88,6 @@ fn remedy_for_unreached_outcome(report: &Report) -> String {
     } else {
         "Some bound has to send the commands after `without`. Add one, widen this one"
     };
-    let part = if report.declaration.system.is_machine() { "transition" } else { "outcome" };
+    let part = if report.declaration.lowered.is_machine() { "transition" } else { "outcome" };
     format!("{remedy}, or write {allow} before the {part}.")
 }

@@ -37,7 +37,7 @@ impl Page {
     fn routine_rules(&mut self, report: &Report, rules: Vec<&RuleReport>) {
         let (built_in, declared): (Vec<_>, Vec<_>) = rules.into_iter().partition(|rule| rule.kind == Kind::Builtin);
 
-        let is_declared = |name: &&str| report.declaration.system.rules.iter().any(|rule| rule.name.text == *name);
+        let is_declared = |name: &&str| report.declaration.lowered.rules.iter().any(|rule| rule.name.text == *name);
         let inapplicable = report.not_applicable.iter().map(String::as_str).filter(|name| !report.is_unselected(name));
         let (inapplicable_declared, inapplicable_built_in): (Vec<_>, Vec<_>) = inapplicable.partition(is_declared);
 

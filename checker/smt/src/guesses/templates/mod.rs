@@ -171,8 +171,7 @@ impl Vocabulary<'_> {
     }
 
     fn has_logs(&self) -> bool {
-        let system = self.row.system;
-        system.entities.len() > system.as_declared().entities.len()
+        self.row.system.has_hidden_entities()
     }
 
     /// Guesses that each stored instant lies in the past.

@@ -278,6 +278,7 @@ impl Simulated {
     }
 }
 
+#[expect(clippy::unused_async_trait_impl, reason = "a simulated call answers at once")]
 impl Api for Simulated {
     async fn list(&self) -> Result<Vec<Inspected>, DockerError> {
         self.call()?;

@@ -30,8 +30,8 @@ use super::mailbox::{Mailbox, Outbox, QueueFields, Receiver};
 use super::{Inbox, transaction};
 use crate::ir::build::{all, any, compare, compute, not};
 use crate::ir::{
-    Arithmetic, Comparison, Effect, Expr, Field, FieldId, Literal, Path, RelatedChange, Root, RuleBody, Slot, SpanId,
-    Step, System, Type, ValueExpr,
+    Arithmetic, Comparison, Effect, Expr, Field, FieldId, Literal, LoweredSystem, Path, RelatedChange, Root, RuleBody,
+    Slot, SpanId, Step, System, Type, ValueExpr,
 };
 
 /// The delivery to one receiver, of the slot that its input chooses.
@@ -43,7 +43,7 @@ pub(super) struct Delivery<'a> {
 }
 
 /// Turns a command with `from` into a delivery.
-pub(super) fn receive(system: &mut System, outbox: &Outbox, mailbox: &Mailbox, receiver: &Receiver) {
+pub(super) fn receive(system: &mut LoweredSystem, outbox: &Outbox, mailbox: &Mailbox, receiver: &Receiver) {
     let delivery = Delivery { outbox, mailbox, receiver };
     let is_possible = delivery.is_possible(system.as_declared());
     let id = receiver.command;

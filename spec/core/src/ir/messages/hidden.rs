@@ -124,6 +124,7 @@ fn entity(name: Name, key: Type, fields: Vec<Field>, states: &[&str], moves: &[(
         moves: moves.iter().map(move_).collect(),
         facts: vec![Some(unknown); states.len()],
         table: None,
+        is_hidden: true,
     }
 }
 

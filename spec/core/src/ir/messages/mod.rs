@@ -32,7 +32,9 @@ mod transaction;
 pub(crate) use hidden::{OPEN, WAITING};
 pub(crate) use mailbox::QueueFields;
 
-use super::{Command, Effect, EntityId, Expr, Fairness, Outcome, OutcomeId, Role, RuleBody, StateId, System};
+use super::{
+    Command, Effect, EntityId, Expr, Fairness, LoweredSystem, Outcome, OutcomeId, Role, RuleBody, StateId, System,
+};
 use crate::ir::build::{all, any, not};
 use mailbox::{Mailbox, Outbox};
 use std::sync::Arc;
@@ -122,20 +124,28 @@ impl Command {
 }
 
 impl System {
-    /// Returns true for an entity that [`System::with_messages`] has added.
+    /// Returns true for an entity that [holds messages](super::Entity::is_hidden).
     #[must_use]
     pub fn is_hidden(&self, entity: EntityId) -> bool {
-        entity.0 >= self.as_declared().entities.len()
+        self.entity(entity).is_hidden
+    }
+
+    /// Returns true if messages were lowered to rows.
+    #[must_use]
+    pub fn has_hidden_entities(&self) -> bool {
+        // They come after the declared ones.
+        self.entities.last().is_some_and(|entity| entity.is_hidden)
     }
 
     /// The system that a check explores: a command with `from` is executed only for an emitted event.
     #[must_use]
-    pub fn with_messages(self) -> Self {
-        if self.declared.is_some() || self.commands.iter().all(|command| command.from.is_none()) {
-            return self;
+    pub fn with_messages(self) -> LoweredSystem {
+        // A service alone lacks the senders of its messages.
+        if self.whole.is_some() || self.commands.iter().all(|command| command.from.is_none()) {
+            return LoweredSystem::without_messages(self);
         }
 
-        let mut system = Self { declared: Some(Arc::new(self.clone())), ..self };
+        let mut system = LoweredSystem::new(Arc::new(self.clone()), self);
         let outbox = Outbox::add_to(&mut system);
         for mailbox in &outbox.mailboxes {
             for receiver in &mailbox.receivers {

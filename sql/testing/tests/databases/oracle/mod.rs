@@ -211,7 +211,7 @@ fn judge(run: &Run, report: &Report, counts: &mut Counts) -> Result<(), String> 
 
     // Otherwise a message may not fit into the bound.
     if report.incomplete.is_none() {
-        steps::follow(run, &report.declaration.system)?;
+        steps::follow(run, &report.declaration.lowered)?;
         counts.add("runs followed in the checker", true);
     }
     Ok(())

@@ -48,7 +48,7 @@ impl Interpreted {
     pub(super) fn install(mut service: System) -> Arc<System> {
         Self::SYSTEM.clone_into(&mut service.name.text);
         // Or else the schema would be that of the whole declaration, with its name and all its rules.
-        service.declared = None;
+        service.whole = None;
 
         let unordered = service.events.iter().filter(|event| event.is_unordered);
         let unordered: Vec<_> = unordered.map(|event| &*event.name.text.clone().leak()).collect();
