@@ -283,7 +283,7 @@ async fn wide_values_are_refused<B: Readable>(pool: Pool<B>) {
             let mut command = application.reserve(index, index);
             command["Reserve"][input] = too_wide.clone();
             fails(outcome(&database, command.clone()).await, &format!("cannot store the value of `{column}`"));
-            assert!(database.snapshot().await.unwrap() == before);
+            assert_eq!(database.snapshot().await.unwrap(), before);
             command["Reserve"][input] = widest.clone();
             assert_eq!(outcome(&database, command).await.unwrap(), "reserved");
             let field = if *input == "now" { "booked_at" } else { input };
