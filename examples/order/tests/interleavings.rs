@@ -16,8 +16,9 @@ fn every_interleaving_satisfies_the_rules() {
 /// Runs the command of this crate in the root of the workspace, as a repository's CI does. `cargo test` builds the
 /// command.
 fn check(arguments: &[&str]) -> Output {
-    let program = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("debug").join("examples/check");
-    assert!(program.exists(), "`cargo build --example check` comes first where one test alone is built");
+    let tests = std::env::current_exe().expect("a test has a path");
+    let program = tests.ancestors().map(|folder| folder.join("examples/check")).find(|program| program.exists());
+    let program = program.expect("`cargo build --example check` comes first where one test alone is built");
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
     Command::new(program).args(arguments).current_dir(root).output().expect("it runs")
 }
