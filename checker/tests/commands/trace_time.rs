@@ -23,7 +23,7 @@ fn traced(source: &str, lines: &[Value], options: TraceOptions) -> (Verdict, Str
     let declaration =
         Declaration::parse("test.life", source, false).unwrap_or_else(|error| panic!("{}", error.message));
     let log: Vec<String> = lines.iter().map(Value::to_string).collect();
-    let traced = logs::trace(&declaration.lowered, log.join("\n").as_bytes(), options).unwrap();
+    let traced = logs::trace(&declaration.system, log.join("\n").as_bytes(), options).unwrap();
     (traced.verdict(), logs::text(&traced, "system", "log"))
 }
 

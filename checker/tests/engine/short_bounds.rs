@@ -76,9 +76,9 @@ fn derived_entries_can_be_pasted_into_any_bound() {
         }
 
         let text = Drawn::of(drawn.seed, outline).expect("a bound needs no entries").text;
-        let short = declared(&text).system.bounds[0].clone();
+        let short = declared(&text).lowered.bounds[0].clone();
         let pasted = text.replace("bound drawn {", &format!("bound drawn {{ {}", short.derived.join(" ")));
-        let long = declared(&pasted).system.bounds[0].clone();
+        let long = declared(&pasted).lowered.bounds[0].clone();
         assert!(short.inputs.iter().flatten().all(|values| !values.is_empty()), "{text}");
         assert_eq!((short.keys, short.inputs, Vec::new()), (long.keys, long.inputs, long.derived), "{pasted}");
     }

@@ -21,7 +21,7 @@ fn the_documented_command_packs_the_grammar_and_the_client() {
 
     // A zip file has the names of its files as plain text.
     let archive = String::from_utf8_lossy(&archive);
-    for file in ["extension.js", "life.tmLanguage.json", "node_modules/vscode-languageclient/node.js"] {
+    for file in ["extension.js", "life.tmLanguage.json", "node_modules/vscode-languageclient/lib/node/main.js"] {
         assert!(archive.contains(&format!("extension/{file}")), "{file}");
     }
 }

@@ -194,7 +194,7 @@ fn a_larger_bound_kills_more_mutants() {
 
 #[test]
 fn names_are_unique_and_the_same_every_time() {
-    let system = declaration().lowered;
+    let system = declaration().system;
     let names = || mutants_of(&system).into_iter().map(|mutant| mutant.id).collect::<Vec<_>>();
     let first = names();
     assert_eq!(first, names());

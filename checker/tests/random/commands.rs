@@ -17,7 +17,7 @@ fn agree<S: Store>(text: &str, bound: &str, seed: u64, execute: impl Fn(&mut S, 
     let declaration = Declaration::parse("system.rs", text, false).expect("it is sound");
     let commands = scaled(FEW);
     let how = Drive { commands, seed, bound: Some(bound.to_owned()), ..Drive::default() };
-    let driven = drive_by::<S>(&declaration.lowered, &how, execute).unwrap_or_else(|difference| panic!("{difference}"));
+    let driven = drive_by::<S>(&declaration.system, &how, execute).unwrap_or_else(|difference| panic!("{difference}"));
     let (answered, declared) = (driven.outcomes.len(), driven.declared);
     println!("{}: {commands} commands, {answered} of {declared} outcomes", S::SYSTEM);
     assert!(answered * 10 >= declared * 8, "most outcomes answer, or little is compared: {:?}", driven.outcomes);

@@ -83,7 +83,7 @@ impl<const DEFECT: u8> Store for Broken<DEFECT> {
 fn found<const DEFECT: u8>() -> Difference {
     let declaration = Declaration::parse("system.rs", loom_agent::SOURCE, false).expect("it is sound");
     let how = Drive { bound: Some("m".to_owned()), ..Drive::default() };
-    let difference = drive::<Broken<DEFECT>>(&declaration.lowered, &how).expect_err("it is not as declared");
+    let difference = drive::<Broken<DEFECT>>(&declaration.system, &how).expect_err("it is not as declared");
     assert!(!difference.commands.is_empty() && difference.commands.len() <= how.life);
     difference
 }
@@ -126,7 +126,7 @@ fn a_reply_that_is_none_of_the_declared_is_found() {
         reply
     };
     let how = Drive { bound: Some("m".to_owned()), ..Drive::default() };
-    let found = drive_by::<LoomAgents>(&declaration.lowered, &how, forgetful).expect_err("other rows are gone as well");
+    let found = drive_by::<LoomAgents>(&declaration.system, &how, forgetful).expect_err("other rows are gone as well");
     assert!(found.what.contains("the code: ") && found.what.contains("the declaration: "), "{found}");
     let mut store = LoomAgents::new();
     for text in &found.commands {
@@ -154,7 +154,7 @@ fn the_last_command_before_each_new_start_is_compared() {
                 reply
             };
             let how = Drive { commands, life, seed, bound: Some("m".to_owned()) };
-            let result = drive_by::<LoomAgents>(&declaration.lowered, &how, forgetful);
+            let result = drive_by::<LoomAgents>(&declaration.system, &how, forgetful);
             assert_eq!(result.is_err(), has_lost_rows.get(), "{how:?}");
             losses += usize::from(has_lost_rows.get());
         }

@@ -55,7 +55,7 @@ fn every_system_has_witnesses() {
 fn unsupported_constructs_are_rejected() {
     let declaration = declaration(example("loom_agent"));
     for export in [export::promela, export::murphi] {
-        let refused = export(&declaration.lowered, index(&declaration, "late"), true).expect_err("commands under way");
+        let refused = export(&declaration.system, index(&declaration, "late"), true).expect_err("commands under way");
         let words =
             "bound late: `LoomAgent.late` has no counterpart in an export: choose a bound without commands in flight";
         assert_eq!(refused.to_string(), words);

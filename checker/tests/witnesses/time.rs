@@ -60,7 +60,7 @@ fn random_declarations() {
     let small = drawn.take(20 * wanted).filter_map(|drawn| {
         // The other checkers stop at the first violation.
         let declaration = declared(&drawn.edited(|outline| outline.rules.clear())?.text);
-        if selvedge_spec::export::promela(&declaration.lowered, 0, true).ok()?.contains("creates a row beyond") {
+        if selvedge_spec::export::promela(&declaration.system, 0, true).ok()?.contains("creates a row beyond") {
             return None;
         }
 

@@ -40,7 +40,7 @@ impl Witnesses {
 
     /// Checks a bounded system with SPIN.
     pub(crate) fn spin(&self, declaration: &Declaration, bound: &str) -> Found {
-        let text = export::promela(&declaration.lowered, index(declaration, bound), true).expect("it can be exported");
+        let text = export::promela(&declaration.system, index(declaration, bound), true).expect("it can be exported");
         let place = Place::new(declaration, bound, "spin");
         place.write("model.pml", &text);
         place.run("spin", &["-a", "model.pml"]);
@@ -61,7 +61,7 @@ impl Witnesses {
 
     /// Checks a bounded system with rumur.
     pub(crate) fn rumur(&self, declaration: &Declaration, bound: &str) -> Found {
-        let text = export::murphi(&declaration.lowered, index(declaration, bound), true).expect("it can be exported");
+        let text = export::murphi(&declaration.system, index(declaration, bound), true).expect("it can be exported");
         let place = Place::new(declaration, bound, "rumur");
         place.write("model.m", &text);
         place.run("rumur", &["--deadlock-detection", "off", "--output", "pan.c", "model.m"]);
@@ -84,7 +84,7 @@ pub(crate) fn checked(declaration: &Declaration, bound: &str) -> Report {
 
 /// The index of a bound in its declaration.
 pub(crate) fn index(declaration: &Declaration, bound: &str) -> usize {
-    let found = declaration.lowered.bounds.iter().position(|declared| declared.name.text == bound);
+    let found = declaration.system.bounds.iter().position(|declared| declared.name.text == bound);
     found.unwrap_or_else(|| panic!("no bound `{bound}`"))
 }
 

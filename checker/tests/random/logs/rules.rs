@@ -85,7 +85,7 @@ fn rules_with<'a>(system: &'a System, found: &Traced, is: fn(&Finding) -> bool) 
 fn each_rule_is_broken_at_the_line_at_which_the_interpreter_finds_it_broken() {
     let mut lines_found = Vec::new();
     let declaration = Declaration::parse("booked.life", BOOKED, false).unwrap_or_else(|no| panic!("{}", no.message));
-    let system = &*declaration.lowered;
+    let system = &*declaration.system;
 
     for seed in (0..).take(wanted() / 40) {
         let random = &mut Rng::with_seed(seed);

@@ -58,7 +58,8 @@ fn needs(system: &System) -> Vec<Need<'_>> {
 
     let mut needs = Vec::new();
     if machine.seal.as_ref().is_some_and(|seal| seal.has_wire_form) {
-        needs.push(Need { item: &system.name, feature: Feature::Serde, reason: "is `#[sealed(serde)]`" });
+        let item = &system.entities[0].name;
+        needs.push(Need { item, feature: Feature::Serde, reason: "is `#[sealed(serde)]`" });
     }
     needs.extend(system.views.iter().map(|view| Need {
         item: &view.name,

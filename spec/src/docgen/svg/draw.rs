@@ -1,6 +1,6 @@
 //! Draws cells and routes as SVG elements.
 
-use super::flow::Flow;
+use super::direction::Direction;
 use super::label::{LINE, LOOP, Label, Line, PADDING, TAKER_SIZE};
 use super::place::Frame;
 use super::sheet::{Cell, Content, DOT, Route, Sheet};
@@ -35,29 +35,29 @@ pub(super) fn nodes(out: &mut String, diagram: &Diagram, sheet: &Sheet, frame: &
         let x = middle(frame, cell);
         let own = &diagram.nodes[index];
         // `cell.up` includes the space for loops.
-        let size = sheet.flow.orient((sheet.flow.node_length(own), 2.0 * cell.down));
-        node(out, own, sheet.flow.orient((x, cell.y)), size, current.contains(&index));
+        let size = sheet.direction.orient((sheet.direction.node_length(own), 2.0 * cell.down));
+        node(out, own, sheet.direction.orient((x, cell.y)), size, current.contains(&index));
         if !sheet.loops[index].is_empty() {
             let top = cell.y - cell.down;
-            loop_arc(out, sheet.flow, (x, top));
-            let apex = sheet.flow.orient((x, top - LOOP));
-            match sheet.flow {
-                Flow::Rightward => loop_labels_above(out, diagram, sheet, apex, index),
-                Flow::Downward => loop_labels_beside(out, diagram, sheet, apex, index),
+            loop_arc(out, sheet.direction, (x, top));
+            let apex = sheet.direction.orient((x, top - LOOP));
+            match sheet.direction {
+                Direction::Rightward => loop_labels_above(out, diagram, sheet, apex, index),
+                Direction::Downward => loop_labels_beside(out, diagram, sheet, apex, index),
             }
         }
     }
 }
 
 /// Draws the one arrow that stands for all self-loops of a state.
-fn loop_arc(out: &mut String, flow: Flow, (x, top): (f64, f64)) {
-    let [near, far] = match flow {
-        Flow::Rightward => [15.0, 34.0],
-        Flow::Downward => [9.0, 22.0],
+fn loop_arc(out: &mut String, direction: Direction, (x, top): (f64, f64)) {
+    let [near, far] = match direction {
+        Direction::Rightward => [15.0, 34.0],
+        Direction::Downward => [9.0, 22.0],
     };
     let high = top - 34.0;
     let points = [(x - near, top), (x - far, high), (x + far, high), (x + near, top)];
-    let [start, bend_out, bend_in, end] = points.map(|point| coordinates(flow, point));
+    let [start, bend_out, bend_in, end] = points.map(|point| coordinates(direction, point));
     let _ = writeln!(out, "<path class=\"line\" d=\"M{start}C{bend_out} {bend_in} {end}\"/>");
 }
 
@@ -130,11 +130,11 @@ fn rounded(out: &mut String, x: f64, y: f64, width: f64, half: f64, radius: f64)
 pub(super) fn routes(out: &mut String, diagram: &Diagram, sheet: &Sheet, frame: &Frame) {
     for route in &sheet.routes {
         open_edge(out, diagram, route.edge);
-        let path = curve(sheet.flow, &waypoints(diagram, sheet, frame, route));
+        let path = curve(sheet.direction, &waypoints(diagram, sheet, frame, route));
         let _ = writeln!(out, "<path class=\"line\" d=\"{path}\"/>");
         for cell in route.cells.iter().map(|cell| &sheet.cells[*cell]) {
             if cell.content == Content::Label(route.edge) {
-                route_label(out, sheet.flow, &sheet.labels[route.edge], (middle(frame, cell), cell.y));
+                route_label(out, sheet.direction, &sheet.labels[route.edge], (middle(frame, cell), cell.y));
             }
         }
         out.push_str("</g>\n");
@@ -142,11 +142,11 @@ pub(super) fn routes(out: &mut String, diagram: &Diagram, sheet: &Sheet, frame: 
 }
 
 /// Draws a label at a point of its edge.
-fn route_label(out: &mut String, flow: Flow, label: &Label, point: (f64, f64)) {
-    let (x, y) = flow.orient(point);
-    match flow {
-        Flow::Rightward => lines(out, label, TextAnchor::Middle, x, y - 6.0, y + TAKER_SIZE + 2.5),
-        Flow::Downward => {
+fn route_label(out: &mut String, direction: Direction, label: &Label, point: (f64, f64)) {
+    let (x, y) = direction.orient(point);
+    match direction {
+        Direction::Rightward => lines(out, label, TextAnchor::Middle, x, y - 6.0, y + TAKER_SIZE + 2.5),
+        Direction::Downward => {
             let first = y - label.height() / 2.0 + LINE;
             lines(out, label, TextAnchor::Start, x + PADDING, first, first + LINE);
         }
@@ -160,7 +160,7 @@ fn waypoints(diagram: &Diagram, sheet: &Sheet, frame: &Frame, route: &Route) -> 
     for (index, cell) in route.cells.iter().map(|cell| &sheet.cells[*cell]).enumerate() {
         let (left, right) = frame.columns[cell.column];
         let half = match cell.content {
-            Content::Node(node) => sheet.flow.node_length(&diagram.nodes[node]) / 2.0,
+            Content::Node(node) => sheet.direction.node_length(&diagram.nodes[node]) / 2.0,
             Content::Label(_) | Content::Lane => 0.0,
         };
         match index {
@@ -179,18 +179,18 @@ fn waypoints(diagram: &Diagram, sheet: &Sheet, frame: &Frame, route: &Route) -> 
     points
 }
 
-/// Draws a path through the points. It is parallel to the flow at each of them.
-fn curve(flow: Flow, points: &[(f64, f64)]) -> String {
+/// Draws a path through the points. It has the direction of the drawing at each of them.
+fn curve(direction: Direction, points: &[(f64, f64)]) -> String {
     let mut path = String::new();
     let mut here = None;
     for (x, y) in points.iter().copied() {
-        let end = coordinates(flow, (x, y));
+        let end = coordinates(direction, (x, y));
         let _ = match here {
             None => write!(path, "M{end}"),
             Some((_, level)) if same(level, y) => write!(path, "L{end}"),
             Some((before, level)) => {
                 let middle = f64::midpoint(before, x);
-                let [bend_out, bend_in] = [level, y].map(|y| coordinates(flow, (middle, y)));
+                let [bend_out, bend_in] = [level, y].map(|y| coordinates(direction, (middle, y)));
                 write!(path, "C{bend_out} {bend_in} {end}")
             }
         };
@@ -200,8 +200,8 @@ fn curve(flow: Flow, points: &[(f64, f64)]) -> String {
 }
 
 /// Formats a point of the layout for a path.
-fn coordinates(flow: Flow, point: (f64, f64)) -> String {
-    let (x, y) = flow.orient(point);
+fn coordinates(direction: Direction, point: (f64, f64)) -> String {
+    let (x, y) = direction.orient(point);
     format!("{} {}", number(x), number(y))
 }
 

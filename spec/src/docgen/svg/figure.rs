@@ -1,7 +1,7 @@
 //! Diagrams for web pages: moves are buttons, states can be marked, and the page's style sheet gives the colours.
 
+use super::direction::Direction;
 use super::draw::number;
-use super::flow::Flow;
 use super::label::{Label, Line, name_and_guard};
 use super::{Drawing, layered, list, marker};
 use crate::docgen::diagram::{Diagram, NodeKind};
@@ -32,7 +32,7 @@ impl Diagram {
         let role = if marks.links.is_empty() { "img" } else { "group" };
         let layouts = [
             ("down", list::draw(self, &labels, &marks.current)),
-            ("across", layered(self, &labels, &marks.current, 8.0, Flow::Rightward)),
+            ("across", layered(self, &labels, &marks.current, 8.0, Direction::Rightward)),
         ];
         let elements = layouts.map(|(class, Drawing { body, width, height })| {
             let [width, height] = [width, height].map(number);

@@ -15,9 +15,9 @@
 //!
 //! With those labels at the side, `dagre` crosses 61 lines, and puts labels under states.
 
+mod direction;
 mod draw;
 mod figure;
-mod flow;
 mod label;
 mod list;
 mod measure;
@@ -31,8 +31,8 @@ pub use figure::DiagramMarks;
 
 use super::diagram::Diagram;
 use super::escape::xml;
+use direction::Direction;
 use draw::number;
-use flow::Flow;
 use label::{Label, TAKER_SIZE};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -93,24 +93,32 @@ pub(super) fn render(diagram: &Diagram) -> String {
 /// Draws a diagram from left to right if that is legible on a page, and otherwise in the narrower direction.
 fn fit_to_page(diagram: &Diagram, labels: &[Label]) -> Drawing {
     let unmarked = BTreeSet::new();
-    let rightward = layered(diagram, labels, &unmarked, MARGIN, Flow::Rightward);
+    let rightward = layered(diagram, labels, &unmarked, MARGIN, Direction::Rightward);
     if rightward.width <= LEGIBLE_WIDTH {
         return rightward;
     }
-    let downward = layered(diagram, labels, &unmarked, MARGIN, Flow::Downward);
+    let downward = layered(diagram, labels, &unmarked, MARGIN, Direction::Downward);
     if downward.width < rightward.width { downward } else { rightward }
 }
 
 /// Draws a diagram in layers, or as a list if it is too large. `current` are the nodes to mark.
-fn layered(diagram: &Diagram, labels: &[Label], current: &BTreeSet<usize>, margin: f64, flow: Flow) -> Drawing {
-    let Some(mut sheet) = sheet::Sheet::new(diagram, labels, flow) else { return list::draw(diagram, labels, current) };
+fn layered(
+    diagram: &Diagram,
+    labels: &[Label],
+    current: &BTreeSet<usize>,
+    margin: f64,
+    direction: Direction,
+) -> Drawing {
+    let Some(mut sheet) = sheet::Sheet::new(diagram, labels, direction) else {
+        return list::draw(diagram, labels, current);
+    };
     order::arrange(&mut sheet);
     sheet.assign_ports();
     let frame = place::place(&mut sheet, margin);
     let mut body = String::new();
     draw::routes(&mut body, diagram, &sheet, &frame);
     draw::nodes(&mut body, diagram, &sheet, &frame, current);
-    let (width, height) = flow.orient((frame.width.ceil(), frame.height.ceil()));
+    let (width, height) = direction.orient((frame.width.ceil(), frame.height.ceil()));
     Drawing { body, width, height }
 }
 

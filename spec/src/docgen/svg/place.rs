@@ -1,6 +1,6 @@
 //! Places cells: vertical positions that keep edges straight, and column widths with space for their curves.
 
-use super::flow::Flow;
+use super::direction::Direction;
 use super::sheet::{Content, Link, Sheet};
 use super::{PAGE_WIDTH, straighten};
 
@@ -43,7 +43,7 @@ pub(super) fn place(sheet: &mut Sheet, margin: f64) -> Frame {
     for column in (1..sheet.columns.len()).step_by(2) {
         settle(sheet, &by_cell, column, straight, reach);
     }
-    if sheet.flow == Flow::Downward {
+    if sheet.direction == Direction::Downward {
         straighten::routes(sheet, reach);
         straighten::leaves(sheet, &by_cell, reach);
     }
@@ -60,7 +60,7 @@ pub(super) fn place(sheet: &mut Sheet, margin: f64) -> Frame {
 /// The distance from position 0 within which all cells stay. It keeps a downward drawing as narrow as a page, or as its
 /// fullest column.
 fn reach(sheet: &Sheet, margin: f64) -> f64 {
-    if sheet.flow == Flow::Rightward {
+    if sheet.direction == Direction::Rightward {
         return f64::INFINITY;
     }
     let heights = sheet.columns.iter().map(|cells| packed_height(sheet, cells));
@@ -164,9 +164,9 @@ fn borders(sheet: &Sheet, by_cell: &[Vec<Link>], margin: f64) -> Vec<(f64, f64)>
         let rises = links.map(|link| {
             (sheet.cells[link.left].y + link.left_offset - sheet.cells[link.right].y - link.right_offset).abs()
         });
-        let (least, most, share) = match sheet.flow {
-            Flow::Rightward => BEND,
-            Flow::Downward => DOWNWARD_BEND,
+        let (least, most, share) = match sheet.direction {
+            Direction::Rightward => BEND,
+            Direction::Downward => DOWNWARD_BEND,
         };
         left += width + (least + share * rises.fold(0.0, f64::max)).min(most);
     }

@@ -3,7 +3,7 @@
 //! An edge that passes a column gets a cell there as well. Cells of a column never overlap, so no label covers another
 //! label, a state or another edge.
 
-use super::flow::{Flow, Footprint};
+use super::direction::{Direction, Footprint};
 use super::label::Label;
 use super::measure;
 use super::rank::ranks;
@@ -66,7 +66,7 @@ pub(super) struct Route {
 
 /// All cells and routes of a diagram.
 pub(super) struct Sheet {
-    pub(super) flow: Flow,
+    pub(super) direction: Direction,
     pub(super) cells: Vec<Cell>,
     /// The cells of each column, from top to bottom.
     pub(super) columns: Vec<Vec<usize>>,
@@ -79,7 +79,7 @@ pub(super) struct Sheet {
 
 impl Sheet {
     /// Creates the cells and routes. `None` if there would be too many.
-    pub(super) fn new(diagram: &Diagram, labels: &[Label], flow: Flow) -> Option<Self> {
+    pub(super) fn new(diagram: &Diagram, labels: &[Label], direction: Direction) -> Option<Self> {
         let ranks = ranks(diagram);
         let edge_cells: usize = diagram.edges.iter().map(|edge| 2 * ranks[edge.from].abs_diff(ranks[edge.to])).sum();
         if edge_cells > MAX_EDGE_CELLS {
@@ -87,7 +87,7 @@ impl Sheet {
         }
         let columns = ranks.iter().max().map_or(0, |last| 2 * last + 1);
         let mut sheet = Self {
-            flow,
+            direction,
             cells: Vec::new(),
             columns: vec![Vec::new(); columns],
             routes: Vec::new(),
@@ -117,7 +117,7 @@ impl Sheet {
     /// Nodes are added first, so the cell of a node has the node's index.
     fn add_node(&mut self, index: usize, node: &Node, column: usize) {
         let loops: Vec<&Label> = self.loops[index].iter().map(|edge| &self.labels[*edge]).collect();
-        self.add(Content::Node(index), column, self.flow.node_footprint(node, &loops));
+        self.add(Content::Node(index), column, self.direction.node_footprint(node, &loops));
     }
 
     fn add_route(&mut self, edge: usize, from: usize, to: usize) {
@@ -129,7 +129,7 @@ impl Sheet {
         let mut cells = vec![left];
         for column in first..=last {
             let (content, footprint) = if column == labelled {
-                (Content::Label(edge), self.flow.label_footprint(&self.labels[edge]))
+                (Content::Label(edge), self.direction.label_footprint(&self.labels[edge]))
             } else {
                 (Content::Lane, Footprint { width: 0.0, up: LANE, down: LANE })
             };

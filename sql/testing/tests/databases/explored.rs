@@ -3,8 +3,7 @@
 use crate::support::{STOCK, declare, schema};
 use selvedge::Store;
 use selvedge_engine::__private::check::EngineChoice;
-use selvedge_engine::CheckPlan;
-use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::check::{InSqlite, Schema};
 use selvedge_sql_schema::Dialect;
@@ -37,9 +36,7 @@ schemas! {
 
 fn explore<S: Store + 'static>(text: &'static str, engine: EngineChoice) -> (Verdict, usize, u128) {
     let options = Options { engine, threads: Some(1), ..Options::default() };
-    let report = GeneratedSystem::new::<S>("test", "test", text, "Store")
-        .check(&declare(text), &options, CheckPlan::new())
-        .unwrap();
+    let report = crate::support::check_store::<S>(text, options);
     (report.verdict, report.worlds, report.steps)
 }
 

@@ -4,7 +4,7 @@ use selvedge::storage::Persistent;
 use selvedge::wire::Decode;
 use selvedge_engine::__private::check::without_derived_bounds;
 use selvedge_engine::declaration::{CommandError, Declaration};
-use selvedge_engine::{CheckPlan, Options, Report};
+use selvedge_engine::{CheckPlan, GeneratedSystem, Options, Report};
 use selvedge_sql::{Backend, Database, Error, Message};
 use selvedge_sql_schema::Dialect;
 use sqlx::sqlite::SqlitePoolOptions;
@@ -21,6 +21,13 @@ pub(crate) fn declare(text: &str) -> Declaration {
 pub(crate) fn check_narrowly(declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
     let bound = declaration.system.bounds.first().map(|bound| bound.name.text.clone());
     without_derived_bounds(CheckPlan::new()).check_interpreted(declaration, &Options { bound, ..options.clone() })
+}
+
+/// Checks a store within the first bound of its declaration.
+pub(crate) fn check_store<S: selvedge::Store + 'static>(text: &'static str, options: Options) -> Report {
+    let declaration = declare(text);
+    let options = Options { bound: Some(declaration.system.bounds[0].name.text.clone()), ..options };
+    GeneratedSystem::new::<S>("test", "test", text, "Store").check(&declaration, &options, CheckPlan::new()).unwrap()
 }
 
 pub(crate) fn schema(text: &str, dialect: Dialect) -> String {

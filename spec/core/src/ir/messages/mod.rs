@@ -124,10 +124,10 @@ impl Command {
 }
 
 impl System {
-    /// Returns true for an entity that [holds messages](super::Entity::is_hidden).
+    /// Returns true for an entity that [holds messages](super::Entity::is_hidden), here or in a lowered form of this system.
     #[must_use]
     pub fn is_hidden(&self, entity: EntityId) -> bool {
-        self.entity(entity).is_hidden
+        self.entities.get(entity.0).is_none_or(|entity| entity.is_hidden)
     }
 
     /// Returns true if messages were lowered to rows.
@@ -138,8 +138,13 @@ impl System {
     }
 
     /// The system that a check explores: a command with `from` is executed only for an emitted event.
+    ///
+    /// # Panics
+    /// If this is already the inside of a [`LoweredSystem`].
     #[must_use]
     pub fn with_messages(self) -> LoweredSystem {
+        assert!(!self.has_hidden_entities(), "a lowered system was taken for the declared one");
+
         // A service alone lacks the senders of its messages.
         if self.whole.is_some() || self.commands.iter().all(|command| command.from.is_none()) {
             return LoweredSystem::without_messages(self);

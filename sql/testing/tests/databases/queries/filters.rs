@@ -6,8 +6,7 @@ use crate::support::{declare, dialect, fails, in_memory, on_both, open, schema, 
 use fastrand::Rng;
 use selvedge::{Store, serve};
 use selvedge_engine::__private::check::EngineChoice;
-use selvedge_engine::CheckPlan;
-use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::interpret::{Input, World, query_rows, wire as reference};
 use selvedge_spec::ir::{EntityId, System, View};
@@ -147,10 +146,7 @@ impl<const IS_FAULTY: bool> Schema for Rentals<IS_FAULTY> {
 fn the_checker_compares_these_pages_with_the_interpreter() {
     fn verdict<S: Store + 'static>() -> Verdict {
         let options = Options { engine: EngineChoice::Walk, threads: Some(1), ..Options::default() };
-        GeneratedSystem::new::<S>("test", "test", RENTALS, "Store")
-            .check(&declare(RENTALS), &options, CheckPlan::new())
-            .unwrap()
-            .verdict
+        crate::support::check_store::<S>(RENTALS, options).verdict
     }
 
     assert_eq!(verdict::<InSqlite<Rentals<false>>>(), Verdict::Holds);

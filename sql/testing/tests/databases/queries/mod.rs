@@ -11,8 +11,7 @@ use crate::support::{declare, dialect, fails, on_both, schema};
 use desk::{AnyNote, AnyTicket, Caller, Command, DeskStore, MineQuery, Tenant, TicketId};
 use selvedge::query::{Page, PageRequest, Query, RequestError};
 use selvedge::{Store, serve, wire};
-use selvedge_engine::CheckPlan;
-use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::check::{InSqlite, Schema};
 use selvedge_sql::{Backend, Database};
@@ -279,9 +278,7 @@ impl<const DEFECT: usize> Schema for Desk<DEFECT> {
 /// The names of the violated rules.
 fn violated<S: Store + 'static>() -> Vec<String> {
     let options = Options { threads: Some(1), ..Options::default() };
-    let report = GeneratedSystem::new::<S>("test", "test", TEXT, "Store")
-        .check(&declare(TEXT), &options, CheckPlan::new())
-        .unwrap();
+    let report = crate::support::check_store::<S>(TEXT, options);
     let rules: Vec<_> =
         report.rules.iter().filter(|it| it.verdict == Verdict::Violated).map(|it| it.name.clone()).collect();
     assert_eq!(report.verdict == Verdict::Holds, rules.is_empty(), "{:?}", report.verdict);

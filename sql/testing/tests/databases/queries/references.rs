@@ -3,8 +3,7 @@
 use crate::support::{declare, in_memory, on_both, open, schema, sql};
 use selvedge::{Store, serve};
 use selvedge_engine::__private::check::EngineChoice;
-use selvedge_engine::CheckPlan;
-use selvedge_engine::{GeneratedSystem, Options};
+use selvedge_engine::Options;
 use selvedge_report::verdict::Verdict;
 use selvedge_sql::Backend;
 use selvedge_sql::check::{InSqlite, Schema};
@@ -100,10 +99,7 @@ fn the_checker_compares_these_pages_with_the_interpreter() {
     fn verdict<S: Store + 'static>() -> Verdict {
         // Only this engine reads the pages in every world.
         let options = Options { engine: EngineChoice::Walk, threads: Some(1), ..Options::default() };
-        GeneratedSystem::new::<S>("test", "test", SOURCE, "Store")
-            .check(&declare(SOURCE), &options, CheckPlan::new())
-            .unwrap()
-            .verdict
+        crate::support::check_store::<S>(SOURCE, options).verdict
     }
 
     assert_eq!(verdict::<ForumStore>(), Verdict::Holds);

@@ -13,7 +13,7 @@ const STUB: f64 = 7.0;
 
 /// The direction in which the ranks follow each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Flow {
+pub(super) enum Direction {
     Rightward,
     Downward,
 }
@@ -25,7 +25,7 @@ pub(super) struct Footprint {
     pub(super) down: f64,
 }
 
-impl Flow {
+impl Direction {
     /// Converts a point or a size of the layout to one of the picture.
     pub(super) fn orient(self, (x, y): (f64, f64)) -> (f64, f64) {
         match self {
