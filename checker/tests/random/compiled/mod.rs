@@ -22,7 +22,7 @@ bincode = '1'
 ciborium = '0.2'
 rmp-serde = '1'
 serde = { version = '1', default-features = false }
-postcard = { version = '1', default-features = false, features = ['alloc'] }
+postcard = { version = '2', default-features = false, features = ['alloc'] }
 serde_json = { version = '1', default-features = false, features = ['std'] }
 selvedge-spec = { path = 'WORKSPACE/spec', default-features = false }
 ";

@@ -1,6 +1,6 @@
 //! The checker finds the same worlds and steps in the SQL store as in memory.
 
-use crate::support::{STOCK, declare, schema};
+use crate::support::{STOCK, schema};
 use selvedge::Store;
 use selvedge_engine::__private::check::EngineChoice;
 use selvedge_engine::Options;
