@@ -65,7 +65,7 @@ pub(crate) enum FaultKind {
 
 /// A seeded fault.
 pub struct Mutant {
-    /// Its operator, one of [`OPERATORS`].
+    /// Its operator, one of `OPERATORS`.
     pub operator: &'static str,
     /// Its name, `operator:place`. It is unique in its system and stable between runs.
     pub id: String,
