@@ -145,7 +145,7 @@ fn states(entity: &Entity) -> Vec<Pair> {
         let targets: Vec<_> = entity.state_ids().filter(|to| entity.may_become(from, *to)).collect();
         let refusal = format!("`{}` may not become `{}`", name(from), name(to));
         // The compiler lists where it may go.
-        let legal = targets.iter().map(|to| format!("`MayBecome<{}>`", name(*to)));
+        let legal = targets.iter().map(|to| format!("MayBecome<{}>", name(*to)));
         pairs.push(Pair {
             refused: line(from, to),
             twin: line(from, *targets.first().expect("a way out")),
