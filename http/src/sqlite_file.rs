@@ -18,7 +18,7 @@ pub(crate) fn connect_options(url: &str, if_missing: IfMissing) -> Result<Sqlite
 
     let options: SqliteConnectOptions = url.parse().map_err(|error| StartError::new(ACTION, error))?;
     if is_in_memory(url) {
-        tracing::info!("the database is SQLite in memory");
+        tracing::warn!("the database is SQLite in memory, so all rows are lost when the program ends");
         return Ok(options);
     }
 

@@ -1,9 +1,9 @@
 //! The report as workflow commands of GitHub Actions: one annotation for each rule that does not hold and each hazard.
 
 use crate::repository::path_in_repository;
-use selvedge_report::report::phrases::{on_one_line, reason, short_step, sizes};
+use selvedge_report::report::phrases::{on_one_line, reason, sizes};
 use selvedge_report::report::source_line::SourceLine;
-use selvedge_report::report::{Report, RuleReport};
+use selvedge_report::report::{Report, RuleReport, Wording};
 use selvedge_report::verdict::Verdict;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -126,7 +126,7 @@ fn message(report: &Report, rule: &RuleReport) -> String {
     let mut lines = vec![on_one_line(&rule.says), reason(report, rule)];
     if let Some(path) = rule.path.as_ref().filter(|path| !path.is_empty()) {
         let title = if rule.loop_from.is_some() { "Run" } else { report.path_title(&rule.name) };
-        lines.push(format!("{title}: {}", path.iter().map(short_step).collect::<Vec<_>>().join(" → ")));
+        lines.push(format!("{title}: {}", Wording::new(report, path).in_short(path)));
     }
     lines.retain(|line| !line.is_empty());
     lines.join("\n")

@@ -162,7 +162,7 @@ impl CaseFailure {
             Finding::Refuted { example } => (Verdict::Violated, example),
         };
         let place = report.deciding_line(rule);
-        let path = rule.path.as_ref().map_or_else(String::new, |path| numbered_steps(path));
+        let path = rule.path.as_ref().map_or_else(String::new, |path| numbered_steps(report, path));
         let body = format!("{}\n{}:{}\n{path}", on_one_line(&rule.says), place.path, place.line);
         Some(Self { verdict, message, body })
     }

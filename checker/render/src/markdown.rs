@@ -3,10 +3,10 @@
 use selvedge_report::numbers::{grouped, plural};
 use selvedge_report::report::NextStep;
 use selvedge_report::report::grounds::NumberedGrounds;
-use selvedge_report::report::phrases::{
-    field_change, on_one_line, reason, short_step, sizes, step_result, undecided_reason,
+use selvedge_report::report::phrases::{field_change, on_one_line, reason, sizes, undecided_reason};
+use selvedge_report::report::{
+    INVARIANTS, PathPart, Report, RuleReport, Share, StepReport, Wording, abridged, code_spans,
 };
-use selvedge_report::report::{INVARIANTS, PathPart, Report, RuleReport, Share, StepReport, abridged, code_spans};
 use selvedge_report::rules::Kind;
 use selvedge_report::verdict::Verdict;
 use selvedge_spec::docgen::escape::xml;
@@ -109,7 +109,7 @@ fn failures(out: &mut String, report: &Report) {
             }
         }
         if let Some(path) = &rule.path {
-            steps(out, path);
+            steps(out, report, path);
         }
     }
     let undecided = report.undecided();
@@ -134,7 +134,8 @@ fn escaped(character: char) -> String {
     }
 }
 
-fn steps(out: &mut String, path: &[StepReport]) {
+fn steps(out: &mut String, report: &Report, path: &[StepReport]) {
+    let wording = Wording::new(report, path);
     for part in abridged(path) {
         let (number, step) = match part {
             PathPart::Step(number, step) => (number, step),
@@ -143,7 +144,7 @@ fn steps(out: &mut String, path: &[StepReport]) {
                 continue;
             }
         };
-        let _ = writeln!(out, "{number}. {} → {}", code(&step.command), prose(&step_result(step)));
+        let _ = writeln!(out, "{number}. {} → {}", code(&wording.call(step)), prose(&wording.result(step)));
         for change in &step.all_changes() {
             let _ = writeln!(out, "   - {}", code(&field_change(change)));
         }
@@ -208,15 +209,15 @@ fn hazards(out: &mut String, report: &Report) {
     }
     let _ = writeln!(out, "#### Hazards: dangers that the declaration permits\n");
     for finding in &report.findings {
-        let short: Vec<String> = finding.path.iter().map(short_step).collect();
+        let short = Wording::new(report, &finding.path).in_short(&finding.path);
         let _ = writeln!(out, "- {}: {}  ", code(&finding.name), prose(&on_one_line(&finding.says)));
-        let _ = writeln!(out, "  {}", prose(&short.join(" → ")));
+        let _ = writeln!(out, "  {}", prose(&short));
     }
     out.push('\n');
     folded(out, "The paths to the hazards, step by step", |out| {
         for finding in &report.findings {
             let _ = writeln!(out, "{}\n", code(&finding.name));
-            steps(out, &finding.path);
+            steps(out, report, &finding.path);
         }
     });
 }

@@ -4,9 +4,9 @@
 use crate::repository::path_in_repository;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use selvedge_report::checklist::Finding;
-use selvedge_report::report::phrases::{field_change, on_one_line, reason, sizes, step_result};
+use selvedge_report::report::phrases::{field_change, on_one_line, reason, sizes};
 use selvedge_report::report::source_line::SourceLine;
-use selvedge_report::report::{Report, RuleReport, StepReport};
+use selvedge_report::report::{Report, RuleReport, StepReport, Wording};
 use selvedge_report::rules::Kind;
 use selvedge_report::verdict::Verdict;
 use serde_json::{Value, json};
@@ -200,10 +200,12 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
 }
 
 fn flow(report: &Report, path: &[StepReport]) -> Vec<Value> {
+    let wording = Wording::new(report, path);
     let steps = path.iter().enumerate().map(|(index, step)| {
         let changes: Vec<String> = step.all_changes().iter().map(field_change).collect();
         let after = if changes.is_empty() { String::new() } else { format!("; {}", changes.join("; ")) };
-        let mut location = json!({ "message": { "text": format!("{} → {}{after}", step.command, step_result(step)) } });
+        let text = format!("{} → {}{after}", wording.call(step), wording.result(step));
+        let mut location = json!({ "message": { "text": text } });
         if let Some(place) = report.step_line(step) {
             location["physicalLocation"] = physical(report, &place);
         }

@@ -41,6 +41,18 @@ fn equal_declarations_have_no_differences() {
 }
 
 #[test]
+fn only_an_old_version_may_have_a_removed_attribute() {
+    let machine = "machine Lamp { states initial Off, final On; press: Off -> On; }";
+    let scratch = Scratch::new("removed_attribute");
+    scratch.file("old.life", format!("#[no_bare_moves] {machine}"));
+    scratch.file("new.life", machine);
+
+    assert_eq!(run_in(scratch.directory(), &["diff", "old.life", "new.life"]).exit, 0);
+    let refused = run_in(scratch.directory(), &["lint", "old.life"]);
+    assert!(refused.exit == 3 && refused.text().contains("`allow`, `derive`, `sealed` or"), "{}", refused.text());
+}
+
+#[test]
 fn wire_changes_are_reported_with_an_example() {
     need!(Z3);
     let hang = "command Hang(number: Int, width: Int)";

@@ -112,3 +112,21 @@ fn an_undecided_rule_is_reported_once_in_each_format_for_ci() {
         }
     }
 }
+
+#[test]
+fn the_paths_of_a_machine_have_the_words_of_its_author() {
+    let scratch = Scratch::new("written_names");
+    scratch.file(
+        "kettle.life",
+        "machine Kettle { is_full: Bool = false; states initial final Cold;
+            top_up: Cold => set { is_full = true };
+            bound one { Kettle: 1; }
+            never full within one: self.is_full; }",
+    );
+
+    for format in ["text", "junit", "sarif", "github", "markdown"] {
+        let ran = run_in(scratch.directory(), &["check", "kettle.life", "--bound", "one", "--format", format]);
+        assert_eq!(ran.exit, 1, "{}", ran.text());
+        assert!(ran.out.contains("top_up") && !ran.out.contains("TopUp"), "{}", ran.out);
+    }
+}

@@ -67,12 +67,8 @@ pub(super) fn with_rust(cursor: &mut Cursor<'_>) -> Parsed<(Attributes, RustAttr
         } else if inside.take_word("allow").is_some() {
             let list = inside.group(Delimiter::Parenthesis, "`(code, reason = \"...\")`")?;
             attributes.allows.push(allow(&mut Cursor::inside(cursor.parser(), &list))?);
-        } else if let Some(at) = inside.take_word("no_bare_moves") {
-            // The old version of a migration may have it.
-            if !cursor.parser().sink.ignores_lints() {
-                let problem = Diagnostic::new(Code::Syntax, at, "there are no bare moves any more");
-                cursor.parser().sink.add(problem.help("remove the attribute"));
-            }
+        } else if cursor.parser().sink.ignores_lints() && inside.take_word("no_bare_moves").is_some() {
+            // The old version of a migration may have it, and nobody can edit that. It has no effect.
         } else if let Some(at) = inside.take_word("sealed") {
             rust.sealed = Some((at, seal(&mut inside)?));
         } else if inside.take_word("derive").is_some() {

@@ -23,6 +23,7 @@ mod setting;
 pub mod source_line;
 mod text;
 mod time;
+mod wording;
 pub mod wrapping;
 
 pub use advice::{Gap, NextStep};
@@ -45,6 +46,7 @@ pub use text::claims::written_part;
 pub use text::outline::{Outline, OutlinedPath, OutlinedRule, OutlinedStep};
 pub use text::{Blame, Caption, Cause, Style, captioned_overview, hazard_text, overview, text, violation_text};
 pub use time::{instant_text, skew_text};
+pub use wording::Wording;
 pub use wrapping::wrap_words;
 
 use crate::EngineChoice;

@@ -1,8 +1,8 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::numbers::plural;
-use crate::report::ReportBound;
 use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
+use crate::report::{ReportBound, Wording};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
 
@@ -50,12 +50,13 @@ pub fn short_step(step: &StepReport) -> String {
 
 /// A path as numbered lines of plain text.
 #[must_use]
-pub fn numbered_steps(path: &[StepReport]) -> String {
+pub fn numbered_steps(report: &Report, path: &[StepReport]) -> String {
+    let wording = Wording::new(report, path);
     let steps = path.iter().enumerate().map(|(index, step)| {
         let changes = step.all_changes().into_iter().map(|change| field_change(&change));
         let line = format!("{}  {}", step.line, step.source);
-        let below: Vec<String> = std::iter::once(step_result(step)).chain(changes).chain([line]).collect();
-        format!("{}. {}\n   {}\n", index + 1, step.command, below.join("\n   "))
+        let below: Vec<String> = std::iter::once(wording.result(step)).chain(changes).chain([line]).collect();
+        format!("{}. {}\n   {}\n", index + 1, wording.call(step), below.join("\n   "))
     });
     steps.collect()
 }

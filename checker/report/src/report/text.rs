@@ -13,7 +13,6 @@ pub(super) mod outline;
 mod paths;
 mod remarks;
 mod rules;
-mod wording;
 
 pub use brief::{Caption, captioned_overview};
 pub use causes::{Blame, Cause};

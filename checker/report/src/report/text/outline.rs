@@ -1,11 +1,10 @@
 //! The sentences of a text report as data, for the playground, which lays them out itself.
 
 use super::claims::claim_and_detail;
-use super::wording::Wording;
 use super::{Page, Style, kind_and_name};
 use crate::report::phrases::{complete, describe_run, describe_start, field_change};
 use crate::report::repeats::{PathPart, abridged};
-use crate::report::{Report, RuleReport, StepReport};
+use crate::report::{Report, RuleReport, StepReport, Wording};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
 use serde::Serialize;
@@ -139,7 +138,7 @@ fn outline_rule(report: &Report, rule: &RuleReport) -> OutlinedRule {
 
 fn outline_path(report: &Report, rule: &RuleReport) -> Option<OutlinedPath> {
     let path = steps_of(rule)?;
-    let wording = Wording::new(&report.declaration.lowered, path);
+    let wording = Wording::new(report, path);
     let mut steps: Vec<OutlinedStep> = Vec::new();
     for part in abridged(path) {
         match part {

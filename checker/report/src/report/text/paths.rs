@@ -1,15 +1,14 @@
 //! The paths of a text report, step by step, and its hazards.
 
-use super::wording::Wording;
 use super::{INDENT, Ink, Page};
 use crate::numbers::plural;
 use crate::report::phrases::{describe_start, field_change};
 use crate::report::repeats::{PathPart, abridged, unfolded};
-use crate::report::{FoundHazard, Report, StepReport};
+use crate::report::{FoundHazard, Report, StepReport, Wording};
 
 impl Page {
     pub(super) fn path(&mut self, indent: usize, report: &Report, path: &[StepReport]) {
-        let wording = Wording::new(&report.declaration.lowered, path);
+        let wording = Wording::new(report, path);
         for part in if self.style.verbose { unfolded(path) } else { abridged(path) } {
             match part {
                 PathPart::Step(number, step) => self.step(indent, number, step, &wording),
@@ -52,9 +51,7 @@ impl Page {
             if self.style.verbose {
                 self.path_to_hazard(INDENT + 4, report, finding);
             } else {
-                let wording = Wording::new(&report.declaration.lowered, &finding.path);
-                let short: Vec<String> = finding.path.iter().map(|step| wording.short(step)).collect();
-                self.line(INDENT + 4, &short.join(" → "));
+                self.line(INDENT + 4, &Wording::new(report, &finding.path).in_short(&finding.path));
             }
         }
     }

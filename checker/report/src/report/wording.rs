@@ -5,21 +5,24 @@
 //! | `Pay(instance: 1, cents: 5)` | `pay(cents: 5)` |
 //! | `paid: Placed → Paid by the move pay` | `Placed → Paid` |
 
-use crate::report::StepReport;
 use crate::report::flow::Invocation;
 use crate::report::path::call_text;
 use crate::report::phrases::{short_step, step_result};
+use crate::report::{Report, StepReport};
 use selvedge_spec::ir::System;
 
 /// The words for the steps of one path.
-pub(super) struct Wording<'a> {
+pub struct Wording<'a> {
     system: &'a System,
     /// True if the translation has added the key, and the whole path is about one row.
     hides_key: bool,
 }
 
 impl<'a> Wording<'a> {
-    pub(super) fn new(system: &'a System, path: &[StepReport]) -> Self {
+    /// Chooses the words for a path of this report.
+    #[must_use]
+    pub fn new(report: &'a Report, path: &[StepReport]) -> Self {
+        let system = &report.declaration.lowered;
         let mut keys = path.iter().map(|step| &step.row).filter(|key| !key.is_empty());
         let first = keys.next();
         let has_first_rows = system.bounds.iter().any(|bound| !bound.start.is_empty());
@@ -31,7 +34,9 @@ impl<'a> Wording<'a> {
         if self.system.is_machine() { step.flow.invocation.as_ref() } else { None }
     }
 
-    pub(super) fn call(&self, step: &StepReport) -> String {
+    /// The command or the transition, with its inputs.
+    #[must_use]
+    pub fn call(&self, step: &StepReport) -> String {
         let Some(call) = self.transition(step) else { return step.command.clone() };
         let command = self.system.command(call.command);
         let mut values = call.input.0.clone();
@@ -41,13 +46,21 @@ impl<'a> Wording<'a> {
         call_text(self.system, command.written.as_str(), &command.inputs, &values)
     }
 
+    /// The whole path on one line.
+    #[must_use]
+    pub fn in_short(&self, path: &[StepReport]) -> String {
+        path.iter().map(|step| self.short(step)).collect::<Vec<_>>().join(" → ")
+    }
+
     /// The step in a word or two.
-    pub(super) fn short(&self, step: &StepReport) -> String {
+    fn short(&self, step: &StepReport) -> String {
         let Some(call) = self.transition(step) else { return short_step(step) };
         self.system.command(call.command).written.text.clone()
     }
 
-    pub(super) fn result(&self, step: &StepReport) -> String {
+    /// What the step does to the addressed row, and what it emits.
+    #[must_use]
+    pub fn result(&self, step: &StepReport) -> String {
         self.result_of_transition(step).unwrap_or_else(|| step_result(step))
     }
 
