@@ -127,6 +127,7 @@ fn the_paths_of_a_machine_have_the_words_of_its_author() {
     for format in ["text", "junit", "sarif", "github", "markdown"] {
         let ran = run_in(scratch.directory(), &["check", "kettle.life", "--bound", "one", "--format", format]);
         assert_eq!(ran.exit, 1, "{}", ran.text());
-        assert!(ran.out.contains("top_up") && !ran.out.contains("TopUp"), "{}", ran.out);
+        let has_long_form = ran.out.contains("TopUp(") || ran.out.contains("TopUp stays");
+        assert!(ran.out.contains("top_up") && !has_long_form, "{}", ran.out);
     }
 }

@@ -28,13 +28,18 @@ impl<'r> Header<'r> {
     /// A header needs several names, except in the log of one machine.
     pub(crate) fn split(reading: Reading<'r>, line: &str, separator: char) -> Option<Self> {
         let line = line.trim_end_matches(['\r', '\n']);
-        let mut columns = Vec::new();
-        let ignoring_spaces = Dialect { separator: separator.try_into().ok()?, is_padded: true };
-        let add = |_, cell: Member| columns.push(cell.text().trim().to_owned());
-        let count = CellSplitter::new(ignoring_spaces).visit(line, |_| true, add).ok()?;
-
         let is_one_name = !line.is_empty()
             && line.chars().all(|character| character.is_alphabetic() || matches!(character, '_' | '"'));
+        // Each separator is tried on each of the first lines, and a splitter takes long to build.
+        if !is_one_name && !line.contains(separator) {
+            return None;
+        }
+
+        let mut splitter = CellSplitter::new(Dialect { separator: separator.try_into().ok()?, is_padded: true });
+        let mut columns = Vec::new();
+        let add = |_, cell: Member| columns.push(cell.text().trim().to_owned());
+        let count = splitter.visit(line, |_| true, add).ok()?;
+
         let has_enough_names = count > 1 || (is_one_name && may_lack_keys(reading));
         let is_json = columns.iter().any(|name| name.contains("\":"));
         if !has_enough_names || is_json {
@@ -42,8 +47,7 @@ impl<'r> Header<'r> {
         }
 
         // If the names have spaces around them, the cells have them too.
-        let is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
-        let splitter = CellSplitter::new(Dialect { is_padded, ..ignoring_spaces });
+        splitter.dialect.is_padded = line.split(separator).skip(1).all(|name| name.starts_with(' '));
         Some(Self { reading, splitter, columns, is_read: vec![true; count], has_commands: false })
     }
 
