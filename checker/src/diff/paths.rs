@@ -9,7 +9,7 @@ use selvedge_engine::__private::unbounded::{TimedRun, runs_to_outcomes};
 use selvedge_engine::Options;
 use selvedge_engine::declaration::Declaration;
 use selvedge_report::declaration::with_system;
-use selvedge_spec::ir::{CommandId, ExemptPart, Expr, LoweredSystem, System};
+use selvedge_spec::ir::{CommandId, ExemptPart, Expr, LoweredSystem};
 use std::cell::OnceCell;
 
 /// The paths of one version, which are sought when they are first needed.
@@ -21,7 +21,8 @@ pub(crate) struct KnownPaths {
 
 impl KnownPaths {
     pub(crate) fn new(declaration: &Declaration) -> Self {
-        let as_written = LoweredSystem::without_messages(System { whole: None, ..System::clone(&declaration.system) });
+        // A migration passes only the service, and the paths go through its outside systems too.
+        let as_written = LoweredSystem::without_messages(declaration.system.as_declared().clone());
         Self { declaration: with_system(declaration, as_written), to_outcomes: OnceCell::new() }
     }
 

@@ -43,6 +43,16 @@ fn each_assumption_is_made_only_where_it_is_true() {
 }
 
 #[test]
+fn known_paths_lead_through_outside_systems() {
+    need!(Z3);
+    let text = read_pairs();
+    let (_, [broken, _]) =
+        pairs(&text).find(|pair| pair.0 == "an outside system that answers otherwise").expect("the pair exists");
+    let (_, printed) = migrate(&broken);
+    assert!(printed.contains("violated in this run"), "{printed}");
+}
+
+#[test]
 fn a_premise_that_no_step_can_test_is_printed() {
     need!(Z3);
     let expected = [
