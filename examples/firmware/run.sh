@@ -10,7 +10,8 @@ rust=$CARGO_TARGET_DIR/rust
 [[ -x $rust/bin/cargo ]] || micromamba create --yes --quiet --prefix "$rust" --channel conda-forge rust=1.96.0 rust-src=1.96.0
 PATH=$rust/bin:$PATH
 
+# This toolchain is older than the project's, so Cargo needs `--ignore-rust-version`.
 cp ../../Cargo.lock .
 cargo fmt --check
-cargo run --quiet -Zbuild-std=core </dev/null
-cargo clippy --quiet -Zbuild-std=core -- -D warnings
+cargo run --quiet --ignore-rust-version -Zbuild-std=core </dev/null
+cargo clippy --quiet --ignore-rust-version -Zbuild-std=core -- -D warnings
