@@ -58,7 +58,7 @@ impl<'a> Wording<'a> {
         self.system.command(call.command).written.text.clone()
     }
 
-    /// What the step does to the addressed row, and what it emits.
+    /// The effect of the step on the addressed row, with its events.
     #[must_use]
     pub fn result(&self, step: &StepReport) -> String {
         self.result_of_transition(step).unwrap_or_else(|| step_result(step))
