@@ -13,7 +13,8 @@ use super::invariant::{define_invariant, invariant_at, only_key};
 use super::plan::SearchPlan;
 use super::search::ReachedArrangement;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
-use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::signature::RowFunction;
 use selvedge_smt::encoding::{and, has_value, question};
 use selvedge_spec::ir::{CommandId, EntityId, OutcomeId, Rule, RuleBody, RuleKind};
 
@@ -45,19 +46,19 @@ impl Cutoffs<'_, '_> {
         rules: &[&Rule],
     ) -> Option<String> {
         let mut script = SmtScript::new(self.setting.places, Some(&plan.rows));
-        if script.unsupported.is_some() || script.has_lists {
+        if script.gaps.unsupported.is_some() || script.worlds.signature.has_lists {
             return None;
         }
         let entity = self.certifiable_entity(plan, classes)?;
 
         define_invariant(&mut script, entity, classes, reached);
         ask_about_worlds(&mut script, entity, rules, plan.builtin);
-        if script.unsupported.is_some() {
+        if script.gaps.unsupported.is_some() {
             return None;
         }
 
         // Each step continues from a copy of the script, which knows all declarations but must not repeat their text.
-        let mut text = std::mem::take(&mut script.text);
+        let mut text = script.text.take();
         for (id, command) in self.setting.system_with_logs.commands_on(entity) {
             for outcome in command.outcome_ids() {
                 let questions = self.questions_about_step(script.clone(), id, outcome, rules)?;
@@ -113,8 +114,8 @@ impl Cutoffs<'_, '_> {
             }
         }
 
-        let is_exact = script.unsupported.is_none() && script.approximated.is_none();
-        is_exact.then_some(script.text)
+        let is_exact = script.gaps.unsupported.is_none() && script.gaps.approximated.is_none();
+        is_exact.then_some(script.text.take())
     }
 }
 

@@ -15,7 +15,8 @@ use super::usage::ValueUse;
 use super::value_class::ValueClass;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::records::components_of;
-use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::signature::RowFunction;
 use selvedge_smt::encoding::{and, has_value, integer};
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::EntityId;
@@ -23,18 +24,18 @@ use selvedge_spec::places::{PlaceId, ValueSort};
 
 /// Returns the term for the key of the only row of a script.
 pub(super) fn only_key(script: &SmtScript<'_>, entity: EntityId) -> String {
-    script.named[entity.0][0].clone()
+    script.worlds.domain.named[entity.0][0].clone()
 }
 
 /// Lists the parameters of the invariant.
 fn parameters(script: &SmtScript<'_>, entity: EntityId) -> Vec<RowFunction> {
-    [components_of(script.places, script.places.key(entity)), script.functions(entity)].concat()
+    [components_of(script.places, script.places.key(entity)), script.worlds.signature.functions(entity)].concat()
 }
 
 /// Names a parameter like its function, with `row` in place of the entity.
 fn parameter(script: &SmtScript<'_>, entity: EntityId, function: RowFunction) -> String {
     let entity_name = &script.places.system.entity(entity).name.text;
-    format!("|row{}|", &script.name(entity, function)[entity_name.len()..])
+    format!("|row{}|", &script.worlds.name(entity, function)[entity_name.len()..])
 }
 
 /// Applies the invariant to the only row.
@@ -109,7 +110,7 @@ fn arrangement_terms(script: &mut SmtScript<'_>, classes: &ValueClasses<'_>, row
             parts.extend(same_class.map(|other| relation_between(class, &symbolic, other)));
             earlier.push(symbolic);
         } else {
-            parts.push(format!("(= {term} {})", script.literal(value)));
+            parts.push(format!("(= {term} {})", script.text.literal(value)));
         }
     }
 
@@ -134,7 +135,7 @@ fn relations_to_constants(script: &mut SmtScript<'_>, class: &ValueClass, symbol
         let ValueGap { low, high } = class.gap(symbolic.value);
         vec![format!("(< {} {term} {})", integer(low), integer(high))]
     } else {
-        class.constants.iter().map(|constant| format!("(distinct {term} {})", script.literal(constant))).collect()
+        class.constants.iter().map(|constant| format!("(distinct {term} {})", script.text.literal(constant))).collect()
     }
 }
 

@@ -42,7 +42,7 @@ pub(super) fn assume_if<'c, 'a: 'c>(
 }
 
 fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, '_>>) -> RestDomains {
-    let moments: &[_] = if script.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
+    let moments: &[_] = if script.worlds.has_basis { &[Moment::Before, Moment::Issued] } else { &[Moment::Before] };
 
     // An assumption can read further entities, so the claims that were passed over are tested again.
     while let Some(next) = waiting.iter().position(|hypothesis| can_help(hypothesis.claim, script)) {
@@ -67,7 +67,7 @@ fn write_hypotheses(script: &mut SmtScript<'_>, mut waiting: Vec<Hypothesis<'_, 
 /// rows. But a script in which just a few named keys can have rows (`is_finite`) gets every claim.
 fn can_help(claim: &InductiveClaim<'_>, script: &SmtScript<'_>) -> bool {
     let Some(quantified_entity) = claim.subject() else { return true };
-    script.is_finite || script.is_read[quantified_entity.0]
+    script.worlds.domain.is_finite || script.worlds.is_read[quantified_entity.0]
 }
 
 /// Asserts a formula under a new switch.

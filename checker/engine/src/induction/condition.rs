@@ -7,7 +7,8 @@ use super::solver::{SmtSolver, SolverAnswer};
 use crate::options::Options;
 use crate::support::Instant;
 use selvedge_smt::encoding::formula::Moment;
-use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::signature::RowFunction;
 use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::build::not;
 use selvedge_spec::ir::{Command, CommandId, EntityId, Expr, Field, OutcomeId, Path, Root, Step, System, Type};
@@ -56,16 +57,16 @@ impl<'a> ConditionSolver<'a> {
         let places = ValuePlaces::new(&system).ok_or(format!("Z3 is not asked about more than {MAX_PLACES} fields"))?;
 
         let any_rows = encode(&places, None);
-        if let Some(construct) = any_rows.unsupported {
+        if let Some(construct) = any_rows.gaps.unsupported {
             return Err(format!("the encoding for Z3 does not cover {construct}"));
         }
-        let answer = self.0.is_satisfiable(&any_rows.text).map_err(|error| error.to_string())?;
+        let answer = self.0.is_satisfiable(any_rows.text.as_str()).map_err(|error| error.to_string())?;
         if answer == SolverAnswer::Unsat {
             return Ok(Satisfiability::Never);
         }
 
         let mut small = encode(&places, Some(&vec![MAX_ROWS; system.entities.len()]));
-        if self.0.is_satisfiable(&small.text).map_err(|error| error.to_string())? == SolverAnswer::Sat {
+        if self.0.is_satisfiable(small.text.as_str()).map_err(|error| error.to_string())? == SolverAnswer::Sat {
             return Ok(Satisfiability::Possible(self.values(&mut small)));
         }
         if answer == SolverAnswer::Sat {
@@ -79,7 +80,7 @@ impl<'a> ConditionSolver<'a> {
     fn terms_of_values(&mut self, script: &mut SmtScript<'_>) -> Vec<(PlaceId, String)> {
         let places = script.places;
         let mut terms = Vec::new();
-        let keys_by_entity = script.named.clone();
+        let keys_by_entity = script.worlds.domain.named.clone();
         for (index, keys) in keys_by_entity.iter().enumerate() {
             for key in keys {
                 let mut read = |function| script.read(EntityId(index), function, key, Moment::Before);
@@ -90,7 +91,7 @@ impl<'a> ConditionSolver<'a> {
         }
 
         for place in places.commands[ONLY_COMMAND.0].iter() {
-            let (_, value) = script.input(place);
+            let (_, value) = script.worlds.input(place);
             terms.push((place, value));
         }
         terms

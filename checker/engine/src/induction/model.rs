@@ -10,7 +10,8 @@ use crate::runs::constants_of;
 use selvedge_smt::encoding::formula::Moment;
 use selvedge_smt::encoding::integer;
 use selvedge_smt::encoding::lists::ListTerm;
-use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::signature::RowFunction;
 use selvedge_spec::interpret::{Input, Row, Value, World, admits};
 use selvedge_spec::ir::{CommandId, EntityId, RustType, StateId, System, Type};
 use selvedge_spec::places::{FlatValues, PRESENT, PlaceId, PlaceRange, ValueSort, number, sort_of};
@@ -46,7 +47,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
 
     /// Evaluates a time in milliseconds; `None` if the script encodes no time.
     pub(super) fn instant(&mut self, term: &str) -> Option<i64> {
-        if !self.script.has_clock {
+        if !self.script.worlds.signature.has_clock {
             return None;
         }
         self.solver.evaluate(term)?.try_into().ok()
@@ -64,7 +65,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     pub(super) fn world(&mut self, moment: Moment) -> Option<World> {
         let places = self.script.places;
         let mut world = World::empty(places.system);
-        for (index, keys) in self.script.named.clone().iter().enumerate() {
+        for (index, keys) in self.script.worlds.domain.named.clone().iter().enumerate() {
             let entity = EntityId(index);
             for key in keys {
                 let exists = self.script.read(entity, RowFunction::Exists, key, moment);
@@ -135,7 +136,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
 
         let mut front = Vec::new();
         let mut others = Vec::new();
-        for element in self.script.elements.clone() {
+        for element in self.script.worlds.domain.elements.clone() {
             let count = self.occurrences(list, &element)?;
             if count > 0 {
                 let number = self.solver.evaluate(&element)?;
@@ -177,7 +178,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     /// Returns the string constant of the script that has a code, if it is a value of the type.
     fn constant_with_code(&self, ty: &Type, code: i128) -> Option<Value> {
         let system = self.system();
-        let constant = self.script.strings.get(usize::try_from(code).ok()?)?;
+        let constant = self.script.text.strings().get(usize::try_from(code).ok()?)?;
         let are_strings = matches!((constant, system.underlying_type(ty)), (Value::Text(_), Type::String));
         // The code can be that of a constant of another type, which has other lengths.
         let fits = are_strings && admits(system, ty, constant) && RustType::of(system, ty).is_none();
@@ -188,7 +189,7 @@ impl<'m, 's, 'p> SolverModel<'m, 's, 'p> {
     /// the second code the second, and so on. Equal codes get equal values. Examples that are constants are skipped.
     fn example_for_code(&mut self, ty: &Type, code: i128) -> Option<Value> {
         let system = self.system();
-        let strings = &self.script.strings;
+        let strings = self.script.text.strings();
         if !self.other_codes.contains(&code) {
             self.other_codes.push(code);
         }
@@ -231,13 +232,20 @@ impl Holder<'_> {
             Self::Row { entity, key, moment } => {
                 let has = script.read(entity, RowFunction::Has(place), key, moment);
                 let value = script.read(entity, RowFunction::At(place), key, moment);
-                let list =
-                    if script.is_list(place) { Some(script.stored_list(entity, place, key, moment)) } else { None };
+                let list = if script.worlds.signature.is_list(place) {
+                    Some(script.worlds.stored_list(entity, place, key, moment))
+                } else {
+                    None
+                };
                 PlaceTerms { has, value, list }
             }
             Self::Input { step } => {
-                let (has, value) = script.input_at(place, step);
-                let list = if script.is_list(place) { Some(script.input_list_at(place, step)) } else { None };
+                let (has, value) = script.worlds.input_at(place, step);
+                let list = if script.worlds.signature.is_list(place) {
+                    Some(script.worlds.input_list_at(place, step))
+                } else {
+                    None
+                };
                 PlaceTerms { has, value, list }
             }
         }

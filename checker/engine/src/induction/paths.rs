@@ -112,7 +112,7 @@ impl<'a> Prover<'_, 'a> {
         let mut open = Vec::new();
         for goal in wanted(self.evidence) {
             if let Some(formula) = path.script.attempt(|script| reaches(script, goal, &last)) {
-                open.push(OpenGoal { goal, constant: path.script.implying(&formula) });
+                open.push(OpenGoal { goal, constant: path.script.text.implying(&formula) });
             }
         }
         path.add_last_step(last);
@@ -138,7 +138,7 @@ impl<'a> Prover<'_, 'a> {
         let must_hold = true;
         let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
         path.script.assert(&formula);
-        if path.script.unsupported.is_some() {
+        if path.script.gaps.unsupported.is_some() {
             return Ok(None);
         }
 

@@ -14,6 +14,7 @@ use super::session::SmtSession;
 use crate::evidence::Setting;
 use crate::simulation::{Run, RunStep};
 use selvedge_smt::encoding::apply;
+use selvedge_smt::encoding::clock::time_of_step;
 use selvedge_smt::encoding::loops::RoundStep;
 use selvedge_smt::encoding::paths::SymbolicStep;
 use selvedge_smt::encoding::script::SmtScript;
@@ -71,13 +72,13 @@ impl<'a> SymbolicPath<'a> {
     /// for each key, or for each list element of the script if those are more.
     pub(super) fn cost_of_pass(&self, pattern: &[StepId]) -> usize {
         let key_counts = pattern.iter().map(|(command, _)| self.keys_for(*command).len());
-        key_counts.map(|keys| keys * keys.max(self.script.elements.len())).sum()
+        key_counts.map(|keys| keys * keys.max(self.script.worlds.domain.elements.len())).sum()
     }
 
     /// Returns the terms for the keys of the rows that a command can address in this path.
     fn keys_for(&self, command: CommandId) -> &[String] {
         let entity = self.script.places.system.command(command).entity;
-        &self.script.named[entity.0]
+        &self.script.worlds.domain.named[entity.0]
     }
 
     /// Returns true if a pattern has such loops, or none are wanted.
@@ -200,7 +201,7 @@ impl RunReader<'_, '_, '_> {
 
     /// Appends a wait if the step with an index has a later instant.
     fn wait_until_step(&mut self, index: usize) {
-        if let Some(instant) = self.model.instant(&SmtScript::time_of_step(index))
+        if let Some(instant) = self.model.instant(&time_of_step(index))
             && instant > self.now
         {
             self.steps.push(RunStep::Wait(instant - self.now));

@@ -244,7 +244,7 @@ impl<'a> Prover<'_, 'a> {
             Inductive::No(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() }))
         };
         for (transition, broken) in ways_to_break(claim, &world) {
-            if let Some(construct) = broken.unsupported {
+            if let Some(construct) = broken.gaps.unsupported {
                 return Ok(failure(format!("induction does not cover {construct}"), None));
             }
 
@@ -261,7 +261,7 @@ impl<'a> Prover<'_, 'a> {
             return Ok(match transition {
                 WorldChange::Step(step) => {
                     // The scripts that infer invariants and show a step have no basis.
-                    let shown_step = if broken.has_basis { None } else { Some(step) };
+                    let shown_step = if broken.worlds.has_basis { None } else { Some(step) };
                     failure(format!("Z3 could not prove that `{name}` keeps the rule"), shown_step)
                 }
                 WorldChange::Waiting => {

@@ -7,6 +7,7 @@
 use super::assumptions::assume;
 use super::claims::{InductiveClaim, assume_invariants_after};
 use super::solver::{SmtSolver, SolverError, Tactic};
+use selvedge_smt::encoding::products::{drop_laws_of_products, has_products};
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_smt::encoding::sums::{RowLimits, limit_rows};
@@ -106,11 +107,11 @@ pub(super) fn refute(
 
     // So far, Z3 has instantiated quantifiers only with terms that occur. Now it may use the values of its models too,
     // and its own arithmetic for products.
-    with_all_claims.drop_laws_of_products();
+    drop_laws_of_products(&mut with_all_claims.text);
     if let Some(refutation) = tries.ask(&with_all_claims, Tactic::Models)? {
         return Ok(Some(refutation));
     }
-    if !with_cheap_claims.has_products {
+    if !has_products(&with_cheap_claims.text) {
         return Ok(None);
     }
 
@@ -128,7 +129,7 @@ pub(super) fn refute(
 /// sums only if none of these claims has been dropped.
 fn has_all_claims_about_types(script: &SmtScript<'_>, all: &[InductiveClaim<'_>]) -> bool {
     // `named` has one list of keys for each entity.
-    let entity_count = script.named.len();
+    let entity_count = script.worlds.domain.named.len();
     all.iter().filter(|claim| claim.is_about_types()).count() == entity_count
 }
 
@@ -141,11 +142,11 @@ struct Tries<'s, 'a> {
 
 impl Tries<'_, '_> {
     fn ask(&mut self, script: &SmtScript<'_>, tactic: Tactic) -> Result<Option<Refutation>, SolverError> {
-        let question = (tactic, script.text.clone());
+        let question = (tactic, script.text.as_str().to_owned());
         if self.asked.contains(&question) {
             return Ok(None);
         }
-        if !self.solver.refutes(&script.text, tactic)? {
+        if !self.solver.refutes(script.text.as_str(), tactic)? {
             self.asked.push(question);
             return Ok(None);
         }

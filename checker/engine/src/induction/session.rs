@@ -53,7 +53,7 @@ impl<'a> SmtSession<'a> {
 
     /// Sends what a script has gained since the last time.
     pub(super) fn add(&mut self, script: &mut SmtScript<'_>) -> Result<(), SolverError> {
-        let text = std::mem::take(&mut script.text);
+        let text = script.text.take();
         self.execute(without_logic(&text))
     }
 
@@ -76,7 +76,7 @@ impl<'a> SmtSession<'a> {
         mut script: SmtScript<'s>,
         work: impl FnOnce(&mut Self, SmtScript<'s>) -> Result<T, SolverError>,
     ) -> Result<T, SolverError> {
-        let text = std::mem::take(&mut script.text);
+        let text = script.text.take();
         self.with(&text, |session| work(session, script))
     }
 

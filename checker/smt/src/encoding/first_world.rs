@@ -1,20 +1,18 @@
 //! Declares the world at the start of a path, which has only a few rows.
 //!
-//! The script has a term for each key that can have a row, and for each value that a list can contain. These keys and
-//! elements are *named*, and they are all that the whole path can use. [`SmtScript::small`] names them, and
-//! [`SmtScript::start_in`] fixes the values of the rows. The engine executes each path that the solver finds, so a
-//! restriction here cannot cause a false verdict.
-//!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states" something
-//! returns a formula as SMT-LIB text.
+//! The script is finite, and its named keys and elements are all that the whole path can use.
+//! [`FirstWorld::name_domain`] names them, and [`FirstWorld::start_in`] fixes the values of the rows. The engine
+//! executes each path that the solver finds, so a restriction here cannot cause a false verdict.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
 use super::formula::Moment;
-use super::instants::Months;
-use super::lists::FIRST;
+use super::lists::{FIRST, ListTerm};
 use super::records::{Component, components};
-use super::script::{RowFunction, SmtScript};
+use super::signature::RowFunction;
+use super::text::SmtText;
+use super::tuples::{key_from, key_literal};
+use super::world::Worlds;
 use super::{and, has_value, integer, or};
 use selvedge_spec::interpret::{Row, Value, World};
 use selvedge_spec::ir::EntityId;
@@ -24,42 +22,37 @@ use selvedge_spec::places::{PlaceId, ValuePlaces, ValueSort};
 const FIRST_KEY: usize = 1_000_000;
 
 /// Tells if nothing depends on the integers at a place but whether they are equal.
-type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
+pub(super) type IsOpaque<'f> = &'f dyn Fn(PlaceId) -> bool;
 
-impl<'a> SmtScript<'a> {
-    /// Declares a world with the keys of the `first` worlds, and the number of `further_keys` for each entity. The caller
-    /// constrains the values of the rows, for example with [`Self::start_in`].
-    pub fn small(
-        places: &'a ValuePlaces<'a>,
-        further_keys: &[usize],
-        first: &[World],
-        is_opaque: IsOpaque<'_>,
-    ) -> Self {
-        let mut script = Self::blank_finite(places).with_declarations();
-        // After months of 31 days, a timer is due in the real calendar too.
-        script.months = Months::Longest;
+/// Describes the world before the first step of a path.
+pub(super) struct FirstWorld<'s, 'a> {
+    pub(super) text: &'s mut SmtText,
+    pub(super) worlds: &'s mut Worlds<'a>,
+}
+
+impl FirstWorld<'_, '_> {
+    /// Names the keys and the elements of the `first` worlds, and the number of `further_keys` for each entity.
+    pub(super) fn name_domain(&mut self, further_keys: &[usize], first: &[World], is_opaque: IsOpaque<'_>) {
+        let signature = self.worlds.signature;
         // Lists can contain one value of the solver's choice, even if there are no further keys.
-        let free_element = if script.has_lists { Some(script.name_new_element()) } else { None };
+        let free_element =
+            if signature.has_lists { Some(self.worlds.domain.name_new_element(self.text)) } else { None };
 
-        script.name_keys_of(first);
-        script.name_further_keys(further_keys, first, is_opaque);
+        self.name_keys_of(first);
+        self.name_further_keys(further_keys, first, is_opaque);
 
         if let Some(free_element) = free_element {
-            script.name_elements_of(first, &free_element);
+            self.name_elements_of(first, &free_element);
         }
         // Allow a further value in lists for each new key of the largest entity.
-        script.name_new_elements(*further_keys.iter().max().unwrap_or(&0));
-
-        // These axioms relate the lengths of lists to their elements. They cover only the keys and elements named so far.
-        script.assert_list_laws();
-        script
+        self.worlds.domain.name_new_elements(self.text, signature, *further_keys.iter().max().unwrap_or(&0));
     }
 
     fn name_keys_of(&mut self, worlds: &[World]) {
         for (entity, row) in worlds.iter().flat_map(World::all_rows) {
-            let key = self.key_literal(entity, &row.key);
-            if !self.named[entity.0].contains(&key) {
-                self.named[entity.0].push(key);
+            let key = key_literal(self.text, self.worlds.signature.places, entity, &row.key);
+            if !self.worlds.domain.named[entity.0].contains(&key) {
+                self.worlds.domain.named[entity.0].push(key);
             }
         }
     }
@@ -67,12 +60,15 @@ impl<'a> SmtScript<'a> {
     /// Names this many further keys for each entity. Each is a fixed key if there is one that is not named yet, and
     /// otherwise the solver chooses it.
     fn name_further_keys(&mut self, counts: &[usize], first: &[World], is_opaque: IsOpaque<'_>) {
+        let places = self.worlds.signature.places;
         let tenant = self.only_tenant(first);
-        for entity in (0..self.places.entities.len()).map(EntityId) {
+        for entity in (0..places.entities.len()).map(EntityId) {
             for index in 0..counts[entity.0] {
                 match self.fixed_key(entity, index, &tenant, is_opaque) {
-                    Some(key) if !self.named[entity.0].contains(&key) => self.named[entity.0].push(key),
-                    Some(_) | None => self.name_new_key(entity),
+                    Some(key) if !self.worlds.domain.named[entity.0].contains(&key) => {
+                        self.worlds.domain.named[entity.0].push(key);
+                    }
+                    Some(_) | None => self.worlds.domain.name_new_key(self.text, places, entity),
                 }
             }
         }
@@ -80,11 +76,11 @@ impl<'a> SmtScript<'a> {
 
     /// Returns the tenant of the fixed keys: that of a first row, or else a new one.
     fn only_tenant(&mut self, first: &[World]) -> String {
-        let places = self.places;
+        let places = self.worlds.signature.places;
         let mut values =
             first.iter().flat_map(World::all_rows).flat_map(|(entity, row)| values_of(places, entity, row));
         match values.find(|(place, _)| places.system.is_tenant(&places.all[*place].ty)) {
-            Some((_, Some(tenant))) => self.literal(&tenant),
+            Some((_, Some(tenant))) => self.text.literal(&tenant),
             Some((_, None)) | None => FIRST_KEY.to_string(),
         }
     }
@@ -94,7 +90,7 @@ impl<'a> SmtScript<'a> {
     ///
     /// For the key `{ tenant, id: String }` and the tenant 1000000, the index 2 gives the pair of 1000000 and 1000002.
     fn fixed_key(&self, entity: EntityId, index: usize, tenant: &str, is_opaque: IsOpaque<'_>) -> Option<String> {
-        let places = self.places;
+        let places = self.worlds.signature.places;
         let key = places.key(entity);
         let mut parts = Vec::new();
         for component in components(places, key) {
@@ -115,15 +111,16 @@ impl<'a> SmtScript<'a> {
 
         let own_value = self.fixed_part_of_key(own_part, index, is_opaque)?;
         let value_of = |place: &PlaceId| if *place == own_part { own_value.clone() } else { tenant.to_owned() };
-        Some(self.key_from(entity, &parts.iter().map(value_of).collect::<Vec<_>>()))
+        Some(key_from(places, entity, &parts.iter().map(value_of).collect::<Vec<_>>()))
     }
 
     /// Returns the value with an index for a string or an opaque integer; `None` for any other place, or if the range of
     /// the integer has too few values.
     fn fixed_part_of_key(&self, place: PlaceId, index: usize, is_opaque: IsOpaque<'_>) -> Option<String> {
-        let (low, high) = self.places.all[place].range;
+        let places = self.worlds.signature.places;
+        let (low, high) = places.all[place].range;
         let number = low.max(0) + index as i128;
-        match self.places.all[place].sort {
+        match places.all[place].sort {
             // This is the sort of strings.
             ValueSort::Unordered => Some((FIRST_KEY + index).to_string()),
             ValueSort::Int if is_opaque(place) && number <= high => Some(integer(number)),
@@ -139,34 +136,34 @@ impl<'a> SmtScript<'a> {
         for value in worlds.iter().flat_map(World::all_rows).flat_map(|(_, row)| row.fields.iter().flatten()) {
             let Value::List(items) = value else { continue };
             for item in items.iter() {
-                let element = self.literal(item);
-                if !self.elements.contains(&element) {
-                    self.assert(&format!("(distinct {free_element} {element})"));
-                    self.elements.push(element);
+                let element = self.text.literal(item);
+                if !self.worlds.domain.elements.contains(&element) {
+                    self.text.assert(&format!("(distinct {free_element} {element})"));
+                    self.worlds.domain.elements.push(element);
                 }
             }
         }
     }
 
     /// Asserts that the world is one of some worlds. Returns the term for its index.
-    pub fn start_in(&mut self, worlds: &[World]) -> String {
-        let start = self.constant();
+    pub(super) fn start_in(&mut self, worlds: &[World]) -> String {
+        let start = self.text.constant();
         let mut cases = Vec::new();
         for (index, world) in worlds.iter().enumerate() {
             cases.push(and(&[format!("(= {start} {index})"), self.world_equals(world)]));
         }
-        self.assert(&or(&cases));
+        self.text.assert(&or(&cases));
         start
     }
 
     /// States that the world before the step is exactly this one.
     fn world_equals(&mut self, world: &World) -> String {
-        let places = self.places;
+        let places = self.worlds.signature.places;
         let mut parts = Vec::new();
         for entity in (0..places.entities.len()).map(EntityId) {
-            let keys: Vec<_> = world.rows(entity).map(|row| self.key_literal(entity, &row.key)).collect();
-            for key in self.named[entity.0].clone() {
-                let exists = self.read(entity, RowFunction::Exists, &key, Moment::Before);
+            let keys: Vec<_> = world.rows(entity).map(|row| key_literal(self.text, places, entity, &row.key)).collect();
+            for key in self.worlds.domain.named[entity.0].clone() {
+                let exists = self.worlds.read(entity, RowFunction::Exists, &key, Moment::Before);
                 parts.push(has_value(exists, keys.contains(&key)));
             }
 
@@ -179,13 +176,13 @@ impl<'a> SmtScript<'a> {
 
     /// Lists the equations which say that a key has exactly this row.
     fn row_equals(&mut self, entity: EntityId, key: &str, row: &Row) -> Vec<String> {
-        let places = self.places;
-        let state = self.read(entity, RowFunction::State, key, Moment::Before);
+        let places = self.worlds.signature.places;
+        let state = self.worlds.read(entity, RowFunction::State, key, Moment::Before);
         let mut equations = vec![format!("(= {state} {})", row.state.0)];
 
         for (place, value) in values_of(places, entity, row) {
             if places.all[place].optional {
-                let has = self.read(entity, RowFunction::Has(place), key, Moment::Before);
+                let has = self.worlds.read(entity, RowFunction::Has(place), key, Moment::Before);
                 equations.push(has_value(has, value.is_some()));
             }
             // The fields of a record have places of their own.
@@ -200,20 +197,20 @@ impl<'a> SmtScript<'a> {
 
     /// Lists the equations which say that a row has a value at a place.
     fn stores(&mut self, entity: EntityId, key: &str, place: PlaceId, value: &Value) -> Vec<String> {
-        let stored = self.read(entity, RowFunction::At(place), key, Moment::Before);
-        let mut equations = vec![format!("(= {stored} {})", self.literal(value))];
+        let stored = self.worlds.read(entity, RowFunction::At(place), key, Moment::Before);
+        let mut equations = vec![format!("(= {stored} {})", self.text.literal(value))];
         let Value::List(items) = value else { return equations };
-        if !self.is_list(place) {
+        if !self.worlds.signature.is_list(place) {
             return equations;
         }
 
         if let Some(first) = items.first() {
-            equations.push(format!("(= ({FIRST} {stored}) {})", self.literal(first)));
+            equations.push(format!("(= ({FIRST} {stored}) {})", self.text.literal(first)));
         }
-        let stored_list = self.stored_list(entity, place, key, Moment::Before);
-        let given = self.constant_list(value);
+        let stored_list = self.worlds.stored_list(entity, place, key, Moment::Before);
+        let given = ListTerm::constant(self.text, value);
         equations.push(format!("(= {} {})", stored_list.length, given.length));
-        for element in &self.elements {
+        for element in &self.worlds.domain.elements {
             equations.push(format!("(= {} {})", stored_list.count(element), given.count(element)));
         }
         equations

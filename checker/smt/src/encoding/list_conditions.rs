@@ -1,27 +1,29 @@
 //! Encodes the conditions on the elements of a list, and the counts and sums over them.
 //!
-//! A list is encoded by its length and by the number of *occurrences* of each value. That decides `v in list`, `len`,
-//! `all` and `some`. The order, nested fields of elements and most sums do not follow from these. Such a part gets an
-//! *unknown result*, which the solver is free to choose, and so the real result is one of its choices.
-//!
-//! The value that a row stores for a list is its *identifier*, an integer that copies of the list share. If a part reads
-//! nothing but the elements, its unknown result is a function of that identifier, so the copies share it too.
-//!
-//! A function that "states" something returns a formula as SMT-LIB text. In a *finite* script, lists hold only the few
-//! values in [`SmtScript::elements`], so a quantifier over elements becomes a conjunction or a disjunction.
+//! The contents of a list decide `v in list`, `len`, `all` and `some`. The order, nested fields of elements and most
+//! sums do not follow from these. Such a part gets an *unknown result*, which the solver is free to choose, and so the
+//! real result is one of its choices. If the part reads nothing but the elements, that result is a list function, so
+//! the copies of a list share it.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
-use super::element_exprs::{reads_inside_elements, reads_only_elements, sought_value};
+use super::built_lists::{assert_laws_for_built_lists, first_element};
+use super::element_exprs::{
+    limit_of_elements, reads_inside_elements, reads_only_elements, sought_value, whole_element,
+};
 use super::formula::{Moment, TermScope};
+use super::list_functions::{FunctionLaws, ListFunction, ListFunctionId};
+use super::list_sums::sum_keeps_limit;
 use super::lists::ListTerm;
 use super::quantifiers::Quantifier;
-use super::script::SmtScript;
+use super::record_elements::FlatRecord;
+use super::translator::{TermSite, Translator};
+use super::world::Worlds;
 use super::{and, has_value, or};
 use selvedge_spec::ir::{Elements, Expr, IntRange, Lengths, ListQuery};
 use selvedge_spec::places::PlaceId;
 
-/// The names of what the encoding leaves out, for [`SmtScript::approximated`].
+/// The names of what the encoding leaves out, for `Gaps::approximated`.
 const FIELDS: &str = "the fields of elements of a list";
 const ORDER: &str = "the order of a list";
 
@@ -40,34 +42,41 @@ enum ElementsEncoding {
     Unknown,
 }
 
-impl SmtScript<'_> {
-    /// States that `all`, `some` or `first` has a truth value. Like [`SmtScript::condition`], the result may be weaker.
-    pub(crate) fn over_elements(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
-        match self.encoding_of(elements, scope) {
+/// An `all`, `some`, `first`, count or sum over the elements of a list, in the scope that it stands in.
+#[derive(Clone, Copy)]
+pub(super) struct ListCondition<'e> {
+    pub(super) elements: &'e Elements,
+    pub(super) scope: &'e TermScope,
+}
+
+impl ListCondition<'_> {
+    /// States that `all`, `some` or `first` has a truth value. Like [`Translator::condition`], the result may be weaker.
+    pub(super) fn has_value(self, translator: &mut Translator<'_, '_>, value: bool) -> String {
+        match self.encoding(translator.worlds) {
             ElementsEncoding::WholeElements => {
-                let mut parts = vec![self.over_occurrences(elements, value, scope)];
-                parts.extend(self.limit_of_sum(elements, value, scope));
+                let mut parts = vec![self.over_occurrences(translator, value)];
+                parts.extend(self.limit_of_sum(translator, value));
                 and(&parts)
             }
             ElementsEncoding::OnlyFlatFields => {
-                let unknown = self.unknown_truth(elements, value, scope);
-                self.mark_approximated(FIELDS);
-                and(&[unknown, self.over_occurrences(elements, value, scope)])
+                let unknown = self.unknown_truth(translator, value);
+                translator.gaps.mark_approximated(FIELDS);
+                and(&[unknown, self.over_occurrences(translator, value)])
             }
             ElementsEncoding::FlatFieldsAndMore => {
-                self.mark_approximated(FIELDS);
-                self.over_occurrences(elements, value, scope)
+                translator.gaps.mark_approximated(FIELDS);
+                self.over_occurrences(translator, value)
             }
-            ElementsEncoding::Unknown => self.unknown_truth(elements, value, scope),
+            ElementsEncoding::Unknown => self.unknown_truth(translator, value),
         }
     }
 
-    fn encoding_of(&self, elements: &Elements, scope: &TermScope) -> ElementsEncoding {
-        if !reads_inside_elements(elements) {
+    fn encoding(self, worlds: &Worlds<'_>) -> ElementsEncoding {
+        if !reads_inside_elements(self.elements) {
             ElementsEncoding::WholeElements
-        } else if self.flat_record_of(elements, scope).is_none() {
+        } else if FlatRecord::in_condition(worlds, self.elements, self.scope).is_none() {
             ElementsEncoding::Unknown
-        } else if is_function_of_list(elements, scope) {
+        } else if self.is_function_of_list() {
             ElementsEncoding::OnlyFlatFields
         } else {
             ElementsEncoding::FlatFieldsAndMore
@@ -75,50 +84,35 @@ impl SmtScript<'_> {
     }
 
     /// States that `all`, `some` or `first` has a value, in terms of the values that occur in the list.
-    fn over_occurrences(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
-        let list = self.list_at(&elements.list, scope);
+    fn over_occurrences(self, translator: &mut Translator<'_, '_>, value: bool) -> String {
+        let list = translator.list_at(&self.elements.list, self.scope);
         // `some e: e == sought` is `sought in list`, and needs no quantifier.
-        if let Some(sought) = sought_value(elements, scope)
-            && elements.query == ListQuery::Some
+        if let Some(sought) = sought_value(self.elements, self.scope)
+            && self.elements.query == ListQuery::Some
         {
-            return has_value(list.contains(&self.operand(sought, scope)), value);
+            return has_value(list.contains(&translator.operand(sought, self.scope)), value);
         }
-        if elements.query == ListQuery::First {
-            return self.of_first_element(elements, &list, value, scope);
+        if self.elements.query == ListQuery::First {
+            return self.of_first_element(translator, &list, value);
         }
 
         // A true `all` and a false `some` speak of every element. The other cases need only a witness.
-        let speaks_of_every_element = (elements.query == ListQuery::All) == value;
+        let speaks_of_every_element = (self.elements.query == ListQuery::All) == value;
         if speaks_of_every_element {
-            self.quantify_values(Quantifier::All, &|script, element| {
-                format!("(=> {} {})", list.contains(element), script.for_element(elements, element, value, scope))
+            Quantifier::All.over_values(translator, &|translator, element| {
+                format!("(=> {} {})", list.contains(element), self.for_element(translator, element, value))
             })
         } else {
-            self.quantify_values(Quantifier::Some, &|script, element| {
-                script.is_witness(elements, &list, element, value, scope)
-            })
-        }
-    }
-
-    /// States that all values that a list could contain, or some value, satisfy a formula.
-    fn quantify_values(&mut self, quantifier: Quantifier, instance: &dyn Fn(&mut Self, &str) -> String) -> String {
-        if self.is_finite {
-            let instances: Vec<_> = self.elements.clone().iter().map(|element| instance(self, element)).collect();
-            quantifier.over_instances(&instances)
-        } else if self.can_name_witness(quantifier) {
-            // The witness of a `some` outside all variables depends on nothing, so a new constant can stand for it.
-            let witness = self.constant();
-            instance(self, &witness)
-        } else {
-            self.with_variable(quantifier, "Int", instance)
+            Quantifier::Some
+                .over_values(translator, &|translator, element| self.is_witness(translator, &list, element, value))
         }
     }
 
     /// States that the condition on elements has a value for `element`.
-    fn for_element(&mut self, elements: &Elements, element: &str, value: bool, scope: &TermScope) -> String {
-        let mut inner = scope.clone();
+    fn for_element(self, translator: &mut Translator<'_, '_>, element: &str, value: bool) -> String {
+        let mut inner = self.scope.clone();
         inner.elements.push(element.to_owned());
-        self.condition(&elements.condition, value, &inner)
+        translator.condition(&self.elements.condition, value, &inner)
     }
 
     /// States that the list has an element, and that the condition on elements has a value for that element.
@@ -126,89 +120,142 @@ impl SmtScript<'_> {
     /// For a flat record, it adds the axiom that the element is the only record with its fields:
     /// `e == Job { size: e.size }`. An edit that removes a record with these fields then removes this very element. The
     /// axiom is true of every real element, so stating it only for witnesses can at worst lose a proof.
-    fn is_witness(
-        &mut self,
-        elements: &Elements,
-        list: &ListTerm,
-        element: &str,
-        value: bool,
-        scope: &TermScope,
-    ) -> String {
-        let mut parts = vec![list.contains(element), self.for_element(elements, element, value, scope)];
-        parts.extend(self.flat_record_of(elements, scope).map(|record| record.is_determined(element)));
+    fn is_witness(self, translator: &mut Translator<'_, '_>, list: &ListTerm, element: &str, value: bool) -> String {
+        let mut parts = vec![list.contains(element), self.for_element(translator, element, value)];
+        let record = FlatRecord::in_condition(translator.worlds, self.elements, self.scope);
+        parts.extend(record.map(|record| record.is_determined(element)));
         and(&parts)
     }
 
     /// States that `first` has a value. The first element is a function of the identifier of the list, and the solver can
     /// choose any function whose result is in the list.
-    fn of_first_element(&mut self, elements: &Elements, list: &ListTerm, value: bool, scope: &TermScope) -> String {
-        self.mark_approximated(ORDER);
-        let identifier = self.value_at(&elements.list, scope);
-        let first = self.first_element(&identifier);
-        let of_element = self.is_witness(elements, list, &first, value, scope);
+    fn of_first_element(self, translator: &mut Translator<'_, '_>, list: &ListTerm, value: bool) -> String {
+        translator.gaps.mark_approximated(ORDER);
+        let identifier = translator.value_at(&self.elements.list, self.scope);
+        let first = first_element(translator, &identifier);
+        let of_element = self.is_witness(translator, list, &first, value);
         // `first` is also false for an empty list.
         if value { of_element } else { or(&[format!("(= {} 0)", list.length), of_element]) }
     }
 
     /// Encodes a count or a sum over elements.
-    pub(crate) fn count_or_sum_of_elements(&mut self, elements: &Elements, scope: &TermScope) -> String {
-        if elements.query == ListQuery::Count && !reads_inside_elements(elements) {
-            let place = self.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
+    pub(super) fn count_or_sum(self, translator: &mut Translator<'_, '_>) -> String {
+        if self.elements.query == ListQuery::Count && !reads_inside_elements(self.elements) {
+            let place = translator.places.of_path(&self.elements.list, &self.scope.roots).expect("a list is no state");
             // The length of a text is a count too, but a text has no type of elements.
-            let is_text = self.places.element_type(place).is_none();
+            let is_text = translator.places.element_type(place).is_none();
             if is_text {
-                return self.length_of_text(elements, place, scope);
+                return self.length_of_text(translator, place);
             }
 
-            let list = self.list_at(&elements.list, scope);
-            let counts_every_element = elements.condition == Expr::ALWAYS;
+            let list = translator.list_at(&self.elements.list, self.scope);
+            let counts_every_element = self.elements.condition == Expr::ALWAYS;
             if counts_every_element {
                 return list.length;
             }
             // With the condition `e == sought`, the count is the number of occurrences of that value.
-            if let Some(sought) = sought_value(elements, scope) {
-                return list.count(&self.operand(sought, scope));
+            if let Some(sought) = sought_value(self.elements, self.scope) {
+                return list.count(&translator.operand(sought, self.scope));
             }
         }
-        self.any_value(elements, "sums and counts over the elements of a list", scope)
+        self.any_value(translator, "sums and counts over the elements of a list")
     }
 
     /// Encodes the length of a text as any function of the text, within the limits of its type. The real length is one
     /// of these functions, because only a decoder or a checked constant makes a text of that type.
-    fn length_of_text(&mut self, elements: &Elements, place: PlaceId, scope: &TermScope) -> String {
+    fn length_of_text(self, translator: &mut Translator<'_, '_>, place: PlaceId) -> String {
         let IntRange { low, high } =
-            self.places.system.text_length(&self.places.all[place].ty).unwrap_or(IntRange::ANY_LENGTH);
-        let any = self.any_value(elements, "the lengths of texts", scope);
+            translator.places.system.text_length(&translator.places.all[place].ty).unwrap_or(IntRange::ANY_LENGTH);
+        let any = self.any_value(translator, "the lengths of texts");
         format!("(ite (<= {low} {any} {high}) {any} {low})")
     }
 
     /// States that the unknown result of `all`, `some` or `first` is a truth value. The result 1 means true.
-    fn unknown_truth(&mut self, elements: &Elements, value: bool, scope: &TermScope) -> String {
-        has_value(format!("(= 1 {})", self.any_value(elements, FIELDS, scope)), value)
+    fn unknown_truth(self, translator: &mut Translator<'_, '_>, value: bool) -> String {
+        has_value(format!("(= 1 {})", self.any_value(translator, FIELDS)), value)
     }
 
     /// Returns the unknown result of a part that has no encoding, and notes `construct` as approximated. The term is a
     /// function of the identifier of the list if possible, like `(query0 list)`, and otherwise a new constant.
-    fn any_value(&mut self, elements: &Elements, construct: &'static str, scope: &TermScope) -> String {
-        self.mark_approximated(construct);
-        if is_function_of_list(elements, scope) {
-            return self.apply_list_function(elements, scope);
+    fn any_value(self, translator: &mut Translator<'_, '_>, construct: &'static str) -> String {
+        translator.gaps.mark_approximated(construct);
+        if self.is_function_of_list() {
+            return self.apply_list_function(translator);
         }
 
         // A constant cannot stand for a part that depends on a variable.
-        if self.has_bound_variable() {
-            self.mark_unsupported(construct);
+        if translator.has_bound_variable() {
+            translator.gaps.mark_unsupported(construct);
         }
         // The prover skips a claim that reads nothing which the step changes. A function of the list notes such a reading
         // when it reads the identifier. A constant reads nothing, so assume that its part reads a change.
-        if scope.moment == Moment::After {
-            self.note_read_of_change();
+        if self.scope.moment == Moment::After {
+            translator.worlds.note_read_of_change();
         }
-        self.constant()
+        translator.text.constant()
+    }
+
+    /// States what `all e in list: e >= 32` implies for the sum of the list: `sum >= 32 * length`. It also handles upper
+    /// limits, and a false `some`.
+    ///
+    /// A script can meet the sum and the condition in either order. If the sum comes first, this returns the formula. If
+    /// the condition does, this only notes `>= 32`, and `ListSums` states the law with the sum.
+    fn limit_of_sum(self, translator: &mut Translator<'_, '_>, is_true: bool) -> Option<String> {
+        let is_nested = !self.scope.elements.is_empty();
+        if is_nested || translator.worlds.domain.is_finite {
+            return None;
+        }
+
+        let of_elements = limit_of_elements(self.elements, is_true)?;
+        let element =
+            translator.places.element_type(translator.places.of_path(&self.elements.list, &self.scope.roots)?).cloned();
+        let plain_sum = ListFunction { element, query: ListQuery::Sum(whole_element()), condition: Expr::ALWAYS };
+        let Some(function) = translator.aggregates.list_functions.find(&plain_sum) else {
+            translator.aggregates.list_functions.element_limits.insert(of_elements);
+            return None;
+        };
+
+        let list = translator.list_at(&self.elements.list, self.scope);
+        let sum = function.applied_to(&translator.value_at(&self.elements.list, self.scope));
+        Some(sum_keeps_limit(of_elements, &list, &sum))
+    }
+
+    /// Returns the term for a count, a sum or a test that reads only the elements of its list.
+    fn apply_list_function(self, translator: &mut Translator<'_, '_>) -> String {
+        let Self { elements, scope } = self;
+        let place = translator.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
+        let function = self.list_function(translator, place);
+        let result = function.applied_to(&translator.value_at(&elements.list, scope));
+
+        if translator.term_site() == TermSite::UnboundedScript && translator.worlds.signature.is_list(place) {
+            let list = translator.list_at(&elements.list, scope);
+            laws_of(translator, function).assert_for_read_list(&list, &result);
+        }
+        result
+    }
+
+    /// Returns its function of the list at a place. If that is new, this declares it and asserts its laws.
+    fn list_function(self, translator: &mut Translator<'_, '_>, place: PlaceId) -> ListFunctionId {
+        let element = translator.places.element_type(place).cloned();
+        let wanted =
+            ListFunction { element, query: self.elements.query.clone(), condition: self.elements.condition.clone() };
+        if let Some(known) = translator.aggregates.list_functions.find(&wanted) {
+            return known;
+        }
+
+        let function = translator.aggregates.list_functions.declare(translator.text, wanted);
+        laws_of(translator, function).assert_for_new_function();
+        assert_laws_for_built_lists(translator, function);
+        function
+    }
+
+    /// Returns true if it reads only the elements of its own list, and is not nested in a condition on another list.
+    fn is_function_of_list(self) -> bool {
+        self.scope.elements.is_empty() && reads_only_elements(self.elements)
     }
 }
 
-/// Returns true if a part reads only the elements of its own list, and is not nested in a condition on another list.
-fn is_function_of_list(elements: &Elements, scope: &TermScope) -> bool {
-    scope.elements.is_empty() && reads_only_elements(elements)
+fn laws_of<'s, 'a>(translator: &'s mut Translator<'_, 'a>, function: ListFunctionId) -> FunctionLaws<'s, 'a> {
+    let Translator { text, worlds, aggregates, .. } = translator;
+    FunctionLaws { text, worlds, list_functions: &aggregates.list_functions, function }
 }

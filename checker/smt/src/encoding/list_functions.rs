@@ -1,23 +1,20 @@
-//! Declares an uninterpreted function for each count, sum or test that reads only the elements of a list.
+//! Declares a list function for each count, sum or test that reads only the elements of a list. A test has the result 1
+//! if it is true.
 //!
-//! The value that a row stores for a list is its *identifier*, an integer of the solver's choice. A *list function* maps
-//! that identifier to a result: the sum of the elements may be `(query0 list)`. A test has the result 1 if it is true.
-//!
-//! A *law* is an axiom that is true of the real function, such as "a list of the length 0 has the sum 0". A missing law
-//! leaves the solver more choices, and can only lose a proof. This file asserts the laws for the lists that a script
-//! reads, and `built_lists.rs` those for the lists that a step makes by edits.
-//!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. In a *finite* script only a few
-//! named keys have rows, so a law is asserted for each of these instead of being quantified.
+//! This file asserts the laws for the lists that a script reads, and `built_lists.rs` those for the lists that a step
+//! makes by edits. A finite script gets a law for each named key, instead of a quantified one.
 
-use super::and;
 use super::element_exprs::LimitOfElements;
-use super::formula::{Moment, TermScope};
+use super::formula::Moment;
+use super::list_sums::ListSums;
 use super::lists::ListTerm;
-use super::script::{KEY, RowFunction, SmtScript, TermSite};
+use super::signature::RowFunction;
+use super::text::SmtText;
 use super::tuples::key_sort;
+use super::world::Worlds;
+use super::{KEY, and};
 use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{Elements, EntityId, Expr, ListQuery, Type};
+use selvedge_spec::ir::{EntityId, Expr, ListQuery, Type};
 use selvedge_spec::places::PlaceId;
 use std::collections::BTreeSet;
 
@@ -63,9 +60,12 @@ impl ListFunctions {
         (0..self.declared.len()).map(ListFunctionId)
     }
 
-    fn add(&mut self, function: ListFunction) -> ListFunctionId {
+    /// Declares a new function, without its laws.
+    pub(super) fn declare(&mut self, text: &mut SmtText, function: ListFunction) -> ListFunctionId {
+        let index = self.declared.len();
+        *text += &format!("(declare-fun query{index} (Int) Int)\n");
         self.declared.push(function);
-        ListFunctionId(self.declared.len() - 1)
+        ListFunctionId(index)
     }
 }
 
@@ -76,99 +76,79 @@ struct LawOfResult {
     law: String,
 }
 
-impl SmtScript<'_> {
-    /// Returns the term for a count, a sum or a test that reads only the elements of its list.
-    pub(super) fn apply_list_function(&mut self, elements: &Elements, scope: &TermScope) -> String {
-        let function = self.list_function(elements, scope);
-        let result = function.applied_to(&self.value_at(&elements.list, scope));
+/// Asserts the laws of one list function.
+pub(super) struct FunctionLaws<'s, 'a> {
+    pub(super) text: &'s mut SmtText,
+    pub(super) worlds: &'s mut Worlds<'a>,
+    pub(super) list_functions: &'s ListFunctions,
+    pub(super) function: ListFunctionId,
+}
 
-        match self.term_site() {
-            TermSite::UnboundedScript => self.assert_law_of_read_list(function, elements, &result, scope),
-            TermSite::FiniteScript | TermSite::UnderVariable => {}
-        }
-        result
+impl<'a> FunctionLaws<'_, 'a> {
+    /// Asserts the laws of a new function for the empty list and for the stored ones.
+    pub(super) fn assert_for_new_function(&mut self) {
+        self.assert_result_for_empty_list();
+        self.assert_laws_for_stored_lists();
     }
 
-    /// Asserts the law of a function for the list that a condition reads, if the script encodes its contents. The law is
-    /// true of every real list. Those before the step have it already, but this may be an input or the result of the step.
-    fn assert_law_of_read_list(
-        &mut self,
-        function: ListFunctionId,
-        elements: &Elements,
-        result: &str,
-        scope: &TermScope,
-    ) {
-        let place = self.places.of_path(&elements.list, &scope.roots);
-        if place.is_some_and(|place| self.is_list(place)) {
-            let list = self.list_at(&elements.list, scope);
-            let law = self.law_of_contents(function, &list, result);
-            self.assert(&law);
-        }
-    }
-
-    /// Returns the function for a count, a sum or a test. If it is new, this declares it and asserts its laws.
-    fn list_function(&mut self, elements: &Elements, scope: &TermScope) -> ListFunctionId {
-        let place = self.places.of_path(&elements.list, &scope.roots).expect("a list is no state");
-        let element = self.places.element_type(place).cloned();
-        let wanted = ListFunction { element, query: elements.query.clone(), condition: elements.condition.clone() };
-        if let Some(known) = self.list_functions.find(&wanted) {
-            return known;
-        }
-
-        let function = self.list_functions.add(wanted);
-        self.text += &format!("(declare-fun query{} (Int) Int)\n", function.0);
-        self.assert_result_for_empty_list(function, &elements.query);
-        self.assert_laws_for_stored_lists(function);
-        self.assert_laws_for_built_lists(function);
-        function
+    /// Asserts the law for a list that a condition reads, which is true of every real list. Those before the step have it
+    /// already, but this may be an input or the result of the step.
+    pub(super) fn assert_for_read_list(&mut self, list: &ListTerm, result: &str) {
+        let law = self.law_of_contents(list, result);
+        self.text.assert(&law);
     }
 
     /// Asserts the result for the empty list, as in the interpreter: `all` is true, which is 1, and any other is false or 0.
-    fn assert_result_for_empty_list(&mut self, function: ListFunctionId, query: &ListQuery) {
-        let of_empty = self.result_for_empty_list(function);
-        self.assert(&format!("(= {of_empty} {})", u8::from(*query == ListQuery::All)));
+    fn assert_result_for_empty_list(&mut self) {
+        let query = &self.list_functions.get(self.function).query;
+        let of_empty = self.result_for_empty_list();
+        self.text.assert(&format!("(= {of_empty} {})", u8::from(*query == ListQuery::All)));
     }
 
-    fn result_for_empty_list(&mut self, function: ListFunctionId) -> String {
-        function.applied_to(&self.literal(&Value::List([].into())))
+    fn result_for_empty_list(&mut self) -> String {
+        self.function.applied_to(&self.text.literal(&Value::List([].into())))
     }
 
-    /// Asserts the laws of a function for all lists with its type of elements that rows store before the step.
-    fn assert_laws_for_stored_lists(&mut self, function: ListFunctionId) {
-        let places = self.places;
-        let element = self.list_functions.get(function).element.clone();
+    /// Asserts the laws of the function for all lists with its type of elements that rows store before the step.
+    fn assert_laws_for_stored_lists(&mut self) {
+        let places = self.worlds.signature.places;
+        let element = self.list_functions.get(self.function).element.clone();
         for entity in (0..places.entities.len()).map(EntityId) {
             for place in places.entities[entity.0].iter() {
-                if !self.is_list(place) || places.element_type(place) != element.as_ref() {
+                if !self.worlds.signature.is_list(place) || places.element_type(place) != element.as_ref() {
                     continue;
                 }
 
-                if self.is_finite {
-                    for key in self.named[entity.0].clone() {
-                        let LawOfResult { law, .. } = self.law_in_row(function, entity, place, &key);
-                        self.assert(&law);
+                if self.worlds.domain.is_finite {
+                    for key in self.worlds.domain.named[entity.0].clone() {
+                        let LawOfResult { law, .. } = self.law_in_row(entity, place, &key);
+                        self.text.assert(&law);
                     }
                 } else {
-                    let LawOfResult { result, law } = self.law_in_row(function, entity, place, KEY);
+                    let LawOfResult { result, law } = self.law_in_row(entity, place, KEY);
                     let sort = key_sort(places, entity);
-                    self.assert(&format!("(forall (({KEY} {sort})) (! {law} :pattern ({result})))"));
+                    self.text.assert(&format!("(forall (({KEY} {sort})) (! {law} :pattern ({result})))"));
                 }
             }
         }
     }
 
-    /// Returns the law of a function for the list that a row stores at a place.
-    fn law_in_row(&mut self, function: ListFunctionId, entity: EntityId, place: PlaceId, key: &str) -> LawOfResult {
-        let list = self.stored_list(entity, place, key, Moment::Before);
-        let result = function.applied_to(&self.read(entity, RowFunction::At(place), key, Moment::Before));
-        let mut laws = vec![self.law_of_contents(function, &list, &result)];
-        laws.extend(self.sign_of_sum(function, place, &result));
+    /// Returns the law of the function for the list that a row stores at a place.
+    fn law_in_row(&mut self, entity: EntityId, place: PlaceId, key: &str) -> LawOfResult {
+        let list = self.worlds.stored_list(entity, place, key, Moment::Before);
+        let result = self.function.applied_to(&self.worlds.read(entity, RowFunction::At(place), key, Moment::Before));
+        let mut laws = vec![self.law_of_contents(&list, &result)];
+        laws.extend(self.sums().sign_of_sum(self.function, place, &result));
         LawOfResult { result, law: and(&laws) }
     }
 
-    /// Returns the law that relates the result of a function to the length and the elements of its list.
-    fn law_of_contents(&mut self, function: ListFunctionId, list: &ListTerm, result: &str) -> String {
-        let if_empty = format!("(=> (= {} 0) (= {result} {}))", list.length, self.result_for_empty_list(function));
-        and(&[if_empty, self.law_of_sum(function, list, result)])
+    /// Returns the law that relates the result of the function to the length and the elements of its list.
+    fn law_of_contents(&mut self, list: &ListTerm, result: &str) -> String {
+        let if_empty = format!("(=> (= {} 0) (= {result} {}))", list.length, self.result_for_empty_list());
+        and(&[if_empty, self.sums().law_of_sum(self.function, list, result)])
+    }
+
+    fn sums(&self) -> ListSums<'_, 'a> {
+        ListSums { worlds: self.worlds, list_functions: self.list_functions }
     }
 }

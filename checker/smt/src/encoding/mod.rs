@@ -1,10 +1,54 @@
 //! Encodes worlds, steps and conditions in SMT-LIB.
 //!
-//! A world is a set of functions from keys to integers, one for each place. The encoding shares no code with the
-//! interpreter, so a solver that confirms a certificate confirms the search independently.
+//! The encoding shares no code with the interpreter, so a solver that confirms a certificate confirms the search
+//! independently.
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. A function that "states"
-//! something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the script.
+//! # An example
+//!
+//! Can `Pay`, which has `set { paid = true }`, break the rule `all o in Order: o.paid || o.total > 0`? A
+//! [`script::SmtScript`] asks that in about these words, and the answer `unsat` proves that it cannot:
+//!
+//! ```text
+//! (declare-fun |Order exists| (Int) Bool)                      ; the world before the step
+//! (declare-fun |Order.paid value| (Int) Int)
+//! (declare-fun |Order.total value| (Int) Int)
+//! (declare-const |input Pay.id| Int)                           ; the input
+//! (define-fun |Order.paid value after| ((key Int)) Int         ; the world after the step
+//!   (ite (= key |input Pay.id|) 1 (|Order.paid value| key)))
+//! (declare-const c1 Int)                                       ; some order breaks the rule after it
+//! (assert (and (|Order exists| c1) (not (= 1 (|Order.paid value after| c1))) (not (> (|Order.total value| c1) 0))))
+//! (assert (forall ((k0 Int)) (=> (|Order exists| k0) ...)))    ; all orders kept it before
+//! ```
+//!
+//! # Terms
+//!
+//! A function that *states* something returns a formula as SMT-LIB text, and one that *asserts* it adds it to the
+//! script. As in SMT-LIB, a *constant* is an unknown that the solver chooses.
+//!
+//! A *place* is a key, a field or an input, with records taken apart into their fields. `Order.paid` is one. Its value
+//! is always one integer. A *world* is a set of functions from keys: whether there is a row, its state, and a few for
+//! each place. A *change* is what a step writes to these functions, with a formula that selects the keys. If the solver
+//! has a choice among several outcomes, the guards and the changes of one apply only if it is *taken*.
+//!
+//! A key is *named* if the script has a term for it, as for `|input Pay.id|` and `c1` above. There are two kinds of
+//! script:
+//!
+//! - An *unbounded* script, like the one above, speaks of worlds of all sizes. It must admit every real world and step,
+//!   so that `unsat` is a proof. It may admit more, so a model need not be real.
+//! - In a *finite* script only a few named keys have rows, and lists hold only a few named elements. It needs no
+//!   quantifiers. It serves to find examples and paths, and may exclude real worlds, which can only lose an example.
+//!
+//! A count or a sum over any number of rows is the terms of the named keys, plus an unknown *rest* for all other keys.
+//!
+//! The value at the place of a list is its *identifier*, an integer of the solver's choice that copies of the list
+//! share. Its *contents* are its length and the number of *occurrences* of each value; the order is no part of them. If
+//! no command and no rule looks into a list, the script has only identifiers. A count, a sum or a test that the contents
+//! do not decide is a *list function*: an uninterpreted function of the identifier, like `(query0 list)`.
+//!
+//! A *law* is an axiom about such unknowns, for example that a list of the length 0 has the sum 0. It must be true of
+//! every real world: a false law gives false proofs, while a missing one can only lose a proof.
+//!
+//! # Names
 //!
 //! Terms are text, so a binder could capture a name in a term that is pasted into its body. The local variables `a`, `b`,
 //! `n` and `any` capture nothing, because such a term has only these free names:
@@ -16,27 +60,38 @@
 //! | `now`, `gone`, and functions such as `times` | fixed declarations |
 //! | `key`, `element` | parameters, which a binder captures on purpose |
 //!
-//! Most modules add methods to [`script::SmtScript`].
+//! # Parts
 //!
-//! | subject | modules |
-//! |---|---|
-//! | a script and its world | `script`, `constructors`, `world`, `rows`, `records`, `tuples`, `basis` |
-//! | conditions | `formula`, `quantifiers`, `operands`, `products`, `wrapping` |
-//! | counts and sums over rows | `sums`, `sum_laws` |
-//! | lists | `lists`, `list_laws`, `list_conditions`, `element_exprs`, `record_elements` |
-//! | counts, sums and tests as functions of a list | `list_functions`, `list_sums`, `list_edits`, `built_lists` |
-//! | time | `clock`, `instants` |
-//! | one step | `step`, `changes`, `step_rules`, `row_step` |
-//! | paths of several steps | `paths`, `first_world`, `next_world`, `position`, `loops`, `recurrences` |
+//! A script owns its state in separate parts, and lends each job the parts that it needs. The translation of
+//! expressions needs them all, because any construct can occur inside any other. So does each job that contains one.
+//!
+//! | state | type | modules |
+//! |---|---|---|
+//! | the commands so far, and fresh names | `SmtText` | `text` |
+//! | the worlds of a step, and their named keys | `Worlds` | `world`, `signature`, `domain`, `changes`, `position` |
+//! | what has no exact encoding | `Gaps` | `gaps` |
+//! | the declared sums and list functions | `EncodedSums`, `ListFunctions`, `BuiltLists` | `sums`, `list_functions`, `built_lists` |
+//!
+//! | job | borrows | modules |
+//! |---|---|---|
+//! | terms for keys, rows, lists and time | the text or the worlds | `tuples`, `records`, `rows`, `basis`, `lists`, `clock` |
+//! | laws, which translate no expression | the text, the worlds, their own subject | `sum_laws`, `list_laws`, `list_sums`, `products` |
+//! | the worlds along a path | the text and the worlds | `first_world`, `next_world` |
+//! | expressions | all, as a `Translator` | `translator`, `operands`, `formula`, `quantifiers`, `instants`, `wrapping`, `list_conditions`, `element_exprs`, `record_elements` |
+//! | one step | a `Translator` | `step`, `effects`, `list_edits`, `step_rules`, `row_step` |
+//! | several steps | a `Translator` | `paths`, `loops`, `recurrences` |
 
-pub mod basis;
+mod basis;
 mod built_lists;
 mod changes;
 pub mod clock;
 mod constructors;
+pub mod domain;
+mod effects;
 pub(crate) mod element_exprs;
 mod first_world;
 pub mod formula;
+pub mod gaps;
 mod instants;
 mod list_conditions;
 mod list_edits;
@@ -49,27 +104,48 @@ mod next_world;
 mod operands;
 pub mod paths;
 mod position;
-mod products;
+pub mod products;
 mod quantifiers;
 mod record_elements;
 pub mod records;
 mod recurrences;
 pub mod row_step;
-pub mod rows;
+mod rows;
 pub mod script;
-pub mod step;
+pub mod signature;
+mod step;
 mod step_rules;
 pub mod sum_laws;
 pub mod sums;
+pub mod text;
+mod translator;
 mod tuples;
-mod world;
+pub mod world;
 mod wrapping;
 
 /// The first line of every script. Z3 accepts it once after each reset.
 pub const LOGIC: &str = "(set-logic ALL)\n";
 
 pub(crate) const TRUE: &str = "true";
+
 pub(crate) const FALSE: &str = "false";
+
+/// The variable for the key in definitions of functions.
+const KEY: &str = "key";
+
+/// Evaluates a term over [`KEY`] for one key.
+fn for_key(key: &str, term: &str) -> String {
+    format!("(let (({KEY} {key})) {term})")
+}
+
+/// States that a key is one of some keys.
+fn is_among(key: &str, keys: &[String]) -> String {
+    // This case would be much of the text of a script with finitely many rows, and Z3 reads slowly.
+    if keys.iter().any(|other| other == key) {
+        return TRUE.to_owned();
+    }
+    or(&keys.iter().map(|other| format!("(= {key} {other})")).collect::<Vec<_>>())
+}
 
 pub fn and(parts: &[String]) -> String {
     apply("and", TRUE, parts)

@@ -1,8 +1,7 @@
 //! Defines the world after a step of a path.
 //!
-//! A world is a set of functions from keys, such as `|Order state|`. A path has only a few keys, which are called *named*.
-//! So each function that the step changes is defined anew as a *table*, with one constant for each key. If the first step
-//! may move the order 7 to the state 2, and the other key is 8, this writes:
+//! The script of a path is finite, so each function that the step changes is defined anew as a *table*, with one
+//! constant for each key. If the first step may move the order 7 to the state 2, and the other key is 8, this writes:
 //!
 //! ```text
 //! (declare-const c5 Int)
@@ -17,9 +16,13 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+use super::changes::Changes;
+use super::list_laws::ListLaws;
 use super::lists::ELEMENT;
-use super::script::{KEY, RowFunction, SmtScript, for_key};
-use super::{FALSE, integer};
+use super::signature::RowFunction;
+use super::text::SmtText;
+use super::world::Worlds;
+use super::{FALSE, KEY, for_key, integer};
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::places::ValueSort;
 
@@ -31,38 +34,44 @@ struct TableEntry {
     value: String,
 }
 
-impl SmtScript<'_> {
+/// Turns the changes of a step into tables.
+pub(super) struct NextWorld<'s, 'a> {
+    pub(super) text: &'s mut SmtText,
+    pub(super) worlds: &'s mut Worlds<'a>,
+}
+
+impl NextWorld<'_, '_> {
     /// Makes the world after the step the one before the next. From then on, the name of each changed function is a new
     /// one, like `|Order state 1|`.
     pub(super) fn advance(&mut self) {
         // Each table reads the old names, so all are made before the position moves.
-        let changed = self.written_functions();
+        let changed = self.worlds.written_functions();
         let tables: Vec<_> = changed.iter().map(|(entity, function)| self.table_after(*entity, *function)).collect();
 
-        self.position.advance(changed.iter().copied());
-        self.changes.clear();
+        self.worlds.position.advance(changed.iter().copied());
+        self.worlds.changes = Changes::default();
         for ((entity, function), table) in changed.iter().copied().zip(tables) {
-            self.define_function(&self.name(entity, function), entity, function, &table);
+            self.worlds.define_function(self.text, &self.worlds.name(entity, function), entity, function, &table);
         }
 
         // The axioms of lists, such as that a length is the number of all occurrences, still hold after an edit. A list
         // of records is the exception: the solver chooses the integer that encodes the element, so they must constrain it.
         if changed.iter().any(|(_, function)| self.is_length_of_records(*function)) {
-            self.assert_list_laws();
+            ListLaws { text: self.text, worlds: self.worlds }.assert_for_stored_lists();
         }
     }
 
     /// Defines the world after the last step, with names like `|Order state after|`. The script stays at that step, so
     /// the plain names still mean the world before it.
     pub(super) fn define_last_world(&mut self) {
-        for (entity, function) in self.written_functions() {
+        for (entity, function) in self.worlds.written_functions() {
             let table = self.table_after(entity, function);
-            self.define_function(&self.name_after(entity, function), entity, function, &table);
+            self.worlds.define_function(self.text, &self.worlds.name_after(entity, function), entity, function, &table);
         }
     }
 
     fn is_length_of_records(&self, function: RowFunction) -> bool {
-        matches!(function, RowFunction::Length(place) if self.element_sort(place) == ValueSort::Record)
+        matches!(function, RowFunction::Length(place) if self.worlds.signature.element_sort(place) == ValueSort::Record)
     }
 
     /// Declares the values of a function after the step, and returns the term that selects among them.
@@ -85,12 +94,12 @@ impl SmtScript<'_> {
     /// Lists the entries of a table. The occurrences of values in a list have an entry for each pair of a key and an
     /// element, and any other function has one for each key.
     fn declare_entries(&mut self, entity: EntityId, function: RowFunction) -> Vec<TableEntry> {
-        let after = self.term_after(entity, function);
+        let after = self.worlds.term_after(entity, function);
         let mut entries = Vec::new();
-        for key in self.named[entity.0].clone() {
+        for key in self.worlds.domain.named[entity.0].clone() {
             let of_key = for_key(&key, &after);
             if matches!(function, RowFunction::Occurrences(_)) {
-                for element in self.elements.clone() {
+                for element in self.worlds.domain.elements.clone() {
                     let value = self.named_value(function, &format!("(let (({ELEMENT} {element})) {of_key})"));
                     entries.push(TableEntry { test: format!("(and (= {KEY} {key}) (= {ELEMENT} {element}))"), value });
                 }
@@ -103,8 +112,8 @@ impl SmtScript<'_> {
     }
 
     fn named_value(&mut self, function: RowFunction, term: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(declare-const {name} {})\n(assert (= {name} {term}))\n", function.sort());
+        let name = self.text.new_name();
+        *self.text += &format!("(declare-const {name} {})\n(assert (= {name} {term}))\n", function.sort());
         name
     }
 }

@@ -1,25 +1,26 @@
 //! Encodes paths of a few steps in a world with few rows.
 //!
-//! A path is encoded in order: `small` declares the keys that can have rows, `start_in` fixes the first world, each
-//! `optional_step` adds a step, and `last_step` ends the path. The engine executes each path that the solver finds, so
-//! a restriction or an approximation here cannot cause a false verdict.
+//! A path is encoded in order: `SmtScript::small` declares the keys that can have rows, `start_in` fixes the first
+//! world, each `optional_step` adds a step, and `last_step` ends the path. The engine executes each path that the
+//! solver finds, so a restriction or an approximation here cannot cause a false verdict.
 //!
 //! For example, the path `Place?, Pay?, (any)` has two optional steps and a last one. The solver chooses which of the
 //! first two are taken, all inputs, and the outcome of the last. Each step goes through three stages:
 //!
-//! 1. `declare_inputs_in_path` declares its inputs.
+//! 1. `declare_inputs` declares its inputs.
 //! 2. `step_with` asserts its guards, and collects its changes.
 //! 3. `advance` turns these changes into the world before the next step. The last step has `define_last_world` instead,
 //!    so that a rule can read the worlds on both sides of it.
-//!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. All terms are SMT-LIB text. As in
-//! SMT-LIB, a *constant* is an unknown that the solver chooses.
 
 use super::changes::EncodedChange;
+use super::clock::{time_of_step, wait_after_step};
+use super::effects::IgnoredFields;
 use super::formula::TermScope;
-use super::script::SmtScript;
+use super::next_world::NextWorld;
+use super::step::StepEncoder;
+use super::translator::Translator;
 use selvedge_spec::ir::{CommandId, OutcomeId};
-use selvedge_spec::places::PlaceId;
+use selvedge_spec::places::{PlaceId, ValuePlaces};
 
 /// A term of the sort `Bool`.
 type BoolTerm = String;
@@ -38,7 +39,7 @@ pub struct SymbolicStep {
 }
 
 impl SymbolicStep {
-    /// Returns the single outcome of a step from [`SmtScript::optional_step`].
+    /// Returns the single outcome of a step from [`PathEncoder::optional_step`].
     pub(super) fn only_answer(&self) -> &PossibleAnswer {
         &self.answers[0]
     }
@@ -53,48 +54,55 @@ pub struct PossibleAnswer {
     pub scope: TermScope,
 }
 
-impl SmtScript<'_> {
+/// Adds steps to the end of a path. `loops.rs` has its methods for rounds of steps.
+pub(super) struct PathEncoder<'s, 'a> {
+    pub(super) translator: Translator<'s, 'a>,
+    pub(super) ignored: &'s IgnoredFields,
+}
+
+impl<'a> PathEncoder<'_, 'a> {
     /// Lets a path take a step of one outcome for one key, or leave it out. The world after it becomes the one before the next.
-    pub fn optional_step(&mut self, command: CommandId, outcome: OutcomeId, key: &str) -> SymbolicStep {
-        let mut scope = self.declare_inputs_in_path(command);
+    pub(super) fn optional_step(&mut self, command: CommandId, outcome: OutcomeId, key: &str) -> SymbolicStep {
+        let mut scope = self.declare_inputs(command);
         // The solver chooses this Boolean. If it is true, the input has to address `key`.
-        let is_taken = self.implying(&format!("(= {} {key})", scope.key));
+        let is_taken = self.translator.text.implying(&format!("(= {} {key})", scope.key));
         key.clone_into(&mut scope.key);
 
         let step = self.step_with(vec![PossibleAnswer { is_taken, command, outcome, scope }]);
-        self.advance();
+        self.next_world().advance();
         step
     }
 
     /// Adds a step that has no command, and consists only of a change.
     pub(super) fn push_step(&mut self, change: EncodedChange) {
-        self.changes.push(change);
+        self.translator.worlds.changes.add([change]);
         // Each step of a path reads a time of its own, so that of the next one has to be declared.
         self.wait_after_step();
-        self.advance();
+        self.next_world().advance();
     }
 
     /// Defines the world after the last step of a path, which any outcome can answer.
-    pub fn last_step(&mut self) -> SymbolicStep {
-        let choice = self.constant();
+    pub(super) fn last_step(&mut self) -> SymbolicStep {
+        let choice = self.translator.text.constant();
         let mut answers = Vec::new();
-        for command in (0..self.places.system.commands.len()).map(CommandId) {
-            let scope = self.declare_inputs_in_path(command);
-            for outcome in self.places.system.command(command).outcome_ids() {
+        for command in (0..self.translator.places.system.commands.len()).map(CommandId) {
+            let scope = self.declare_inputs(command);
+            for outcome in self.translator.places.system.command(command).outcome_ids() {
                 let is_taken = format!("(= {choice} {})", answers.len());
                 answers.push(PossibleAnswer { is_taken, command, outcome, scope: scope.clone() });
             }
         }
         // The solver has to choose one of the answers.
-        self.assert(&format!("(< (- 1) {choice} {})", answers.len()));
+        self.translator.text.assert(&format!("(< (- 1) {choice} {})", answers.len()));
         let step = self.step_with(answers);
-        self.define_last_world();
+        self.next_world().define_last_world();
         step
     }
 
-    fn declare_inputs_in_path(&mut self, command: CommandId) -> TermScope {
+    fn declare_inputs(&mut self, command: CommandId) -> TermScope {
         // In a path, each command reads the true time.
-        let scope = TermScope { clock: Self::time_of_step(self.position.step()), ..self.declare_inputs(command) };
+        let clock = time_of_step(self.translator.worlds.position.step());
+        let scope = TermScope { clock, ..self.steps().declare_inputs(command) };
         self.assert_one_tenant(command);
         scope
     }
@@ -102,35 +110,39 @@ impl SmtScript<'_> {
     /// Encodes the guards and effects of each answer, and lets time pass. The caller defines the world after the step.
     fn step_with(&mut self, answers: Vec<PossibleAnswer>) -> SymbolicStep {
         for answer in &answers {
-            self.under_condition(&answer.is_taken, |script| {
-                script.add_changes(answer.outcome, &answer.scope);
-                script.assert_answers(answer.outcome, &answer.scope);
-            });
+            self.steps().offer(answer.outcome, &answer.scope, &answer.is_taken);
         }
-        SymbolicStep { index: self.position.step(), answers, until: self.wait_after_step() }
+        SymbolicStep { index: self.translator.worlds.position.step(), answers, until: self.wait_after_step() }
     }
 
     /// Asserts that the inputs of a command have one tenant, as those from the server do.
     fn assert_one_tenant(&mut self, command: CommandId) {
-        if let Some(equation) = self.same_tenants(&self.input_values(command)) {
-            self.assert(&equation);
+        let Translator { text, worlds, places, .. } = &mut self.translator;
+        if let Some(equation) = same_tenants(places, &worlds.input_values(command)) {
+            text.assert(&equation);
         }
     }
 
-    /// Lists the places in the input of a command, each with the term for its value.
-    pub fn input_values(&self, command: CommandId) -> Vec<(PlaceId, IntTerm)> {
-        self.places.commands[command.0].iter().map(|place| (place, self.input(place).1)).collect()
+    fn wait_after_step(&mut self) -> IntTerm {
+        wait_after_step(self.translator.text, self.translator.worlds)
     }
 
-    /// States that the tenants among some values are equal; `None` if there are fewer than two.
-    pub fn same_tenants(&self, values: &[(PlaceId, IntTerm)]) -> Option<BoolTerm> {
-        let places = self.places;
-        let mut tenants = Vec::new();
-        for (place, term) in values {
-            if !places.is_record(*place) && places.system.is_tenant(&places.all[*place].ty) {
-                tenants.push(term.as_str());
-            }
-        }
-        if tenants.len() > 1 { Some(format!("(= {})", tenants.join(" "))) } else { None }
+    fn steps(&mut self) -> StepEncoder<'_, 'a> {
+        StepEncoder { translator: self.translator.reborrow(), ignored: self.ignored }
     }
+
+    fn next_world(&mut self) -> NextWorld<'_, 'a> {
+        NextWorld { text: self.translator.text, worlds: self.translator.worlds }
+    }
+}
+
+/// States that the tenants among some values are equal; `None` if there are fewer than two.
+pub fn same_tenants(places: &ValuePlaces<'_>, values: &[(PlaceId, IntTerm)]) -> Option<BoolTerm> {
+    let mut tenants = Vec::new();
+    for (place, term) in values {
+        if !places.is_record(*place) && places.system.is_tenant(&places.all[*place].ty) {
+            tenants.push(term.as_str());
+        }
+    }
+    if tenants.len() > 1 { Some(format!("(= {})", tenants.join(" "))) } else { None }
 }

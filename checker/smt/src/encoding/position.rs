@@ -11,13 +11,13 @@
 //! This is static single assignment: inputs get new names in each step, and a function of the rows only when a step
 //! changes it. A script for a single step stays at step 0.
 
-use super::script::{RowFunction, SmtScript};
+use super::signature::RowFunction;
 use selvedge_spec::ir::EntityId;
 use std::collections::BTreeMap;
 
 /// The step that is being encoded, and the world before it.
 #[derive(Clone, Default)]
-pub(crate) struct PathPosition {
+pub(super) struct PathPosition {
     step: usize,
     /// Each function that an earlier step has changed, with the step that follows its last change.
     versions: BTreeMap<(EntityId, RowFunction), usize>,
@@ -25,17 +25,22 @@ pub(crate) struct PathPosition {
 
 impl PathPosition {
     /// Returns the number of steps before this one.
-    pub(crate) fn step(&self) -> usize {
+    pub(super) fn step(&self) -> usize {
         self.step
     }
 
     /// Returns the step whose number is in the name of a function here.
-    pub(crate) fn version(&self, entity: EntityId, function: RowFunction) -> usize {
+    pub(super) fn version(&self, entity: EntityId, function: RowFunction) -> usize {
         self.versions.get(&(entity, function)).copied().unwrap_or(0)
     }
 
+    /// Returns the position that has the present rows, and the inputs of an earlier step.
+    pub(super) fn with_inputs_of(&self, step: usize) -> Self {
+        Self { step, versions: self.versions.clone() }
+    }
+
     /// Moves past a step that has changed these functions.
-    pub(crate) fn advance(&mut self, changed: impl Iterator<Item = (EntityId, RowFunction)>) {
+    pub(super) fn advance(&mut self, changed: impl Iterator<Item = (EntityId, RowFunction)>) {
         self.step += 1;
         for function in changed {
             self.versions.insert(function, self.step);
@@ -43,22 +48,7 @@ impl PathPosition {
     }
 }
 
-impl SmtScript<'_> {
-    /// Encodes something at another position of the path, and returns to the present one.
-    pub(crate) fn at_position<T>(&mut self, position: PathPosition, encode: impl FnOnce(&mut Self) -> T) -> T {
-        let present = std::mem::replace(&mut self.position, position);
-        let result = encode(self);
-        self.position = present;
-        result
-    }
-
-    /// Encodes something that reads the present rows, and the inputs of an earlier step.
-    pub(crate) fn with_inputs_of<T>(&mut self, step: usize, encode: impl FnOnce(&mut Self) -> T) -> T {
-        self.at_position(PathPosition { step, versions: self.position.versions.clone() }, encode)
-    }
-}
-
 /// Returns the name that something has in a step.
-pub(crate) fn name_in_step(name: String, step: usize) -> String {
+pub(super) fn name_in_step(name: String, step: usize) -> String {
     if step == 0 { name } else { format!("{name} {step}") }
 }

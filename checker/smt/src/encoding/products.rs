@@ -4,9 +4,8 @@
 //! a function of its own, with laws that reduce such a question to linear arithmetic. The difference of the first two products
 //! is `more * limit`, and a product of natural numbers grows with both.
 
-use super::formula::TermScope;
-use super::script::SmtScript;
-use selvedge_spec::ir::Expr;
+use super::domain::Domain;
+use super::text::SmtText;
 
 /// Plain multiplication, without laws. A question about finitely many rows gets this, because it asks for a model,
 /// which Z3 does not find with quantifiers.
@@ -37,17 +36,21 @@ const LAWS: &str = concat!(
     "(=> (and (<= 0 c a) (<= 0 d b)) (>= (times a b) (product c d)))) :pattern ((times a b) (product c d)))))\n",
 );
 
-impl SmtScript<'_> {
-    pub(super) fn product(&mut self, left: &Expr, right: &Expr, scope: &TermScope) -> String {
-        if !self.has_products {
-            self.has_products = true;
-            self.text += if self.is_finite { DEFINITION } else { LAWS };
-        }
-        format!("(times {} {})", self.operand(left, scope), self.operand(right, scope))
-    }
+/// Declares the function of [`product`], unless the script has it already.
+pub(super) fn declare_products(text: &mut SmtText, domain: &Domain) {
+    text.include(if domain.is_finite { DEFINITION } else { LAWS });
+}
 
-    /// Leaves the products to Z3's own arithmetic. Many products have more instances of the laws than it can handle.
-    pub fn drop_laws_of_products(&mut self) {
-        self.text = self.text.replacen(LAWS, DEFINITION, 1);
-    }
+pub(super) fn product(left: &str, right: &str) -> String {
+    format!("(times {left} {right})")
+}
+
+/// Returns true if a script has declared the product.
+pub fn has_products(text: &SmtText) -> bool {
+    text.includes(LAWS) || text.includes(DEFINITION)
+}
+
+/// Leaves the products to Z3's own arithmetic. Many products have more instances of the laws than it can handle.
+pub fn drop_laws_of_products(text: &mut SmtText) {
+    text.replace(LAWS, DEFINITION);
 }

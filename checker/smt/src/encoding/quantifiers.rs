@@ -1,7 +1,6 @@
-//! Encodes quantifiers over rows and keys.
+//! Encodes quantifiers over rows, keys and the elements of lists.
 //!
-//! A key is *named* if the script has a term for it. In a *finite* script, only named keys have rows. A formula `p` about
-//! a key is quantified in one of three ways:
+//! A formula `p` about a key is quantified in one of three ways:
 //!
 //! | case | result |
 //! |---|---|
@@ -9,19 +8,22 @@
 //! | some key, outside all variables | `(p c1)` for a new constant |
 //! | any other | `(forall ((k0 Int)) (p k0))`, or the same with `exists` |
 //!
-//! A function that "states" something returns a formula as SMT-LIB text. The new constant is sound only if the result is
-//! not negated.
+//! The new constant is sound only if the result is not negated.
 
-use super::basis::ISSUED;
+use super::domain::Domain;
 use super::formula::Moment;
-use super::script::{RowFunction, SmtScript};
-use super::tuples::key_sort;
+use super::signature::RowFunction;
+use super::translator::Translator;
+use super::tuples::{key_sort, new_key};
 use super::{and, or};
 use selvedge_spec::ir::EntityId;
 
+/// Writes the formula for one key or element.
+type Instance<'f> = &'f dyn Fn(&mut Translator<'_, '_>, &str) -> String;
+
 /// The rows of which a formula is claimed.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Quantifier {
+pub(super) enum Quantifier {
     All,
     /// All rows whose keys the script has named so far. That follows from [`Quantifier::All`], and needs no variable.
     AllNamed,
@@ -30,11 +32,11 @@ pub(crate) enum Quantifier {
 
 impl Quantifier {
     /// Returns the quantifier with which to state that a claim about all rows has a value.
-    pub(crate) fn of_universal(value: bool) -> Self {
+    pub(super) fn of_universal(value: bool) -> Self {
         if value { Self::All } else { Self::Some }
     }
 
-    pub(super) fn is_universal(self) -> bool {
+    fn is_universal(self) -> bool {
         match self {
             Self::All | Self::AllNamed => true,
             Self::Some => false,
@@ -42,84 +44,82 @@ impl Quantifier {
     }
 
     /// Writes the quantifier out, given its formula for each of finitely many values.
-    pub(super) fn over_instances(self, instances: &[String]) -> String {
+    fn over_instances(self, instances: &[String]) -> String {
         if self.is_universal() { and(instances) } else { or(instances) }
     }
-}
 
-impl SmtScript<'_> {
     /// States that all rows of an entity, or some row, satisfy a formula about their key.
-    pub(crate) fn quantify(
-        &mut self,
+    pub(super) fn over_rows(
+        self,
+        translator: &mut Translator<'_, '_>,
         entity: EntityId,
-        quantifier: Quantifier,
         moment: Moment,
-        body: &dyn Fn(&mut Self, &str) -> String,
+        body: Instance<'_>,
     ) -> String {
-        let connective = if quantifier.is_universal() { "=>" } else { "and" };
-        let instance = |script: &mut Self, key: &str| {
-            let exists = script.read(entity, RowFunction::Exists, key, moment);
-            format!("({connective} {exists} {})", body(script, key))
-        };
-        if self.ranges_over_named_keys(quantifier) && moment == Moment::After {
+        if self.ranges_over_named_keys(&translator.worlds.domain) && moment == Moment::After {
             // If no key is named, there is no instance whose `read` could note a change.
-            self.note_read_of_change();
+            translator.worlds.note_read_of_change();
         }
-        self.quantify_keys(entity, quantifier, &instance)
+
+        let connective = if self.is_universal() { "=>" } else { "and" };
+        self.over_keys(translator, entity, &|translator, key| {
+            let exists = translator.worlds.read(entity, RowFunction::Exists, key, moment);
+            format!("({connective} {exists} {})", body(translator, key))
+        })
     }
 
     /// States that all keys of an entity, or some key, satisfy a formula, whether they have a row or not.
-    pub(crate) fn quantify_keys(
-        &mut self,
+    pub(super) fn over_keys(
+        self,
+        translator: &mut Translator<'_, '_>,
         entity: EntityId,
-        quantifier: Quantifier,
-        instance: &dyn Fn(&mut Self, &str) -> String,
+        instance: Instance<'_>,
     ) -> String {
-        if self.ranges_over_named_keys(quantifier) {
-            let instances: Vec<_> = self.named[entity.0].clone().iter().map(|key| instance(self, key)).collect();
-            return quantifier.over_instances(&instances);
+        let places = translator.places;
+        if self.ranges_over_named_keys(&translator.worlds.domain) {
+            let keys = translator.worlds.domain.named[entity.0].clone();
+            return self.over_instances(&keys.iter().map(|key| instance(translator, key)).collect::<Vec<_>>());
         }
-        if self.can_name_witness(quantifier) {
-            let key = self.new_key(entity);
-            self.name_key(entity, &key);
-            return instance(self, &key);
+        if self.can_name_witness(translator) {
+            let key = new_key(translator.text, places, entity);
+            translator.name_key(entity, &key);
+            return instance(translator, &key);
         }
 
-        self.with_variable(quantifier, &key_sort(self.places, entity), &|script, key| {
-            let formula = instance(script, key);
-            if quantifier.is_universal() { script.with_trigger(&formula, entity, key) } else { formula }
+        self.with_variable(translator, &key_sort(places, entity), &|translator, key| {
+            let formula = instance(translator, key);
+            if self.is_universal() { translator.worlds.with_trigger(&formula, entity, key) } else { formula }
         })
+    }
+
+    /// States that all values that a list could contain, or some value, satisfy a formula.
+    pub(super) fn over_values(self, translator: &mut Translator<'_, '_>, instance: Instance<'_>) -> String {
+        if translator.worlds.domain.is_finite {
+            let elements = translator.worlds.domain.elements.clone();
+            self.over_instances(&elements.iter().map(|element| instance(translator, element)).collect::<Vec<_>>())
+        } else if self.can_name_witness(translator) {
+            let witness = translator.text.constant();
+            instance(translator, &witness)
+        } else {
+            self.with_variable(translator, "Int", instance)
+        }
     }
 
     /// Returns true for `some` outside all variables. Its witness depends on nothing, so a new constant can name it
     /// (Skolemisation).
-    pub(super) fn can_name_witness(&self, quantifier: Quantifier) -> bool {
-        quantifier == Quantifier::Some && !self.has_bound_variable()
+    fn can_name_witness(self, translator: &Translator<'_, '_>) -> bool {
+        self == Self::Some && !translator.has_bound_variable()
     }
 
-    fn ranges_over_named_keys(&self, quantifier: Quantifier) -> bool {
-        self.is_finite || quantifier == Quantifier::AllNamed
-    }
-
-    /// Lets the solver instantiate a formula with each key whose existence the script tests. That changes no meaning.
-    /// Left to itself, Z3 picks triggers that miss a needed row, or that fire without end.
-    pub(crate) fn with_trigger(&self, formula: &str, entity: EntityId, key: &str) -> String {
-        let name = self.name(entity, RowFunction::Exists);
-        // `basis` reads a second world, in which the command was issued. A test of existence there is a trigger too.
-        let issued = if self.has_basis { format!(" :pattern ((|{name}{ISSUED}| {key}))") } else { String::new() };
-        format!("(! {formula} :pattern ((|{name}| {key})){issued})")
+    fn ranges_over_named_keys(self, domain: &Domain) -> bool {
+        domain.is_finite || self == Self::AllNamed
     }
 
     /// States that all values of a sort, or some value, satisfy a formula.
-    pub(crate) fn with_variable(
-        &mut self,
-        quantifier: Quantifier,
-        sort: &str,
-        body: &dyn Fn(&mut Self, &str) -> String,
-    ) -> String {
-        let variable = self.next_variable();
-        let formula = self.under_variable(|script| body(script, &variable));
-        let binder = if quantifier.is_universal() { "forall" } else { "exists" };
+    fn with_variable(self, translator: &mut Translator<'_, '_>, sort: &str, body: Instance<'_>) -> String {
+        let variable = translator.next_variable();
+        let formula = translator.under_variable(|translator| body(translator, &variable));
+        let binder = if self.is_universal() { "forall" } else { "exists" };
         format!("({binder} (({variable} {sort})) {formula})")
     }
 }

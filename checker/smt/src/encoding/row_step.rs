@@ -2,13 +2,16 @@
 //!
 //! The script has one world, and a choice among the outcomes that concern the row. It can also choose none, so a question
 //! about the world alone needs no second script.
-//!
-//! A function that "states" something returns a formula as SMT-LIB text.
 
 use super::formula::{Moment, TermScope};
-use super::script::{RowFunction, SmtScript, for_key};
-use super::{and, between, or};
-use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, Expr, OutcomeId, PathRoots, System, sends_message};
+use super::signature::RowFunction;
+use super::step::StepEncoder;
+use super::text::SmtText;
+use super::translator::Translator;
+use super::tuples::new_key;
+use super::world::Worlds;
+use super::{and, between, for_key, or};
+use selvedge_spec::ir::{Command, CommandId, Effect, EntityId, OutcomeId, PathRoots, System, sends_message};
 
 /// A time so late that no stored instant or duration can change the result of a comparison with it.
 const END_OF_TIME: &str = "1000000000000000000000000000000000000000000000000000000000000";
@@ -89,110 +92,100 @@ impl RowStep {
     }
 }
 
-impl SmtScript<'_> {
-    /// Declares a row, and defines the world after any step that concerns its entity.
-    pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
-        let key = self.new_key(entity);
-        // Quantifiers and sums then treat this row on its own.
-        self.name_key(entity, &key);
-        let mut choice = OutcomeChoice { index: self.constant(), outcomes: Vec::new(), clocks: Vec::new() };
-        self.assert_lengths_are_not_negative(entity, &key);
+/// Declares a row, and defines the world after any step that concerns its entity.
+pub(super) fn step_on_row(steps: &mut StepEncoder<'_, '_>, entity: EntityId) -> RowStep {
+    let Translator { text, worlds, places, .. } = &mut steps.translator;
+    let key = new_key(text, places, entity);
+    // Quantifiers and sums then treat this row on its own.
+    worlds.domain.name_key(entity, &key);
+    let mut choice = OutcomeChoice { index: text.constant(), outcomes: Vec::new(), clocks: Vec::new() };
+    assert_lengths_are_not_negative(text, worlds, entity, &key);
 
-        self.offer_outcomes(entity, &key, &mut choice);
-        self.assert(&choice.is_in_range());
-        self.define_world_after();
+    offer_outcomes(steps, entity, &key, &mut choice);
 
-        let has_effect = self.has_effect(entity, &key, &choice);
-        RowStep { entity, key, choice, has_effect: self.named_formula(&has_effect) }
+    let Translator { text, worlds, .. } = &mut steps.translator;
+    text.assert(&choice.is_in_range());
+    worlds.define_world_after(text);
+
+    let has_effect = has_effect(worlds, entity, &key, &choice);
+    RowStep { entity, key, choice, has_effect: text.named_formula(&has_effect) }
+}
+
+/// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
+/// where a formula asks for an element.
+fn assert_lengths_are_not_negative(text: &mut SmtText, worlds: &mut Worlds<'_>, entity: EntityId, key: &str) {
+    for function in worlds.signature.functions(entity).into_iter().filter(|it| matches!(it, RowFunction::Length(_))) {
+        let length = worlds.read(entity, function, key, Moment::Before);
+        text.assert(&format!("(<= 0 {length})"));
     }
+}
 
-    /// Asserts `0 <= length` for each list of a row. The axioms of lists imply that, but the solver instantiates them only
-    /// where a formula asks for an element.
-    fn assert_lengths_are_not_negative(&mut self, entity: EntityId, key: &str) {
-        for function in self.functions(entity).into_iter().filter(|it| matches!(it, RowFunction::Length(_))) {
-            let length = self.read(entity, function, key, Moment::Before);
-            self.assert(&format!("(<= 0 {length})"));
+/// Encodes the outcomes that concern an entity, and adds them to the choice.
+fn offer_outcomes(steps: &mut StepEncoder<'_, '_>, entity: EntityId, key: &str, choice: &mut OutcomeChoice) {
+    let system = steps.translator.places.system;
+    for (index, command) in system.commands.iter().enumerate() {
+        let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
+        if outcomes.is_empty() {
+            continue;
         }
-    }
 
-    /// Encodes the outcomes that concern an entity, and adds them to the choice.
-    fn offer_outcomes(&mut self, entity: EntityId, key: &str, choice: &mut OutcomeChoice) {
-        let system = self.places.system;
-        for (index, command) in system.commands.iter().enumerate() {
-            let outcomes: Vec<_> = command.outcome_ids().filter(|id| concerns(system, command, *id, entity)).collect();
-            if outcomes.is_empty() {
-                continue;
+        // The command may read any time. That covers each skew, and runs that never end.
+        let scope = steps.declare_inputs(CommandId(index));
+        let scope = TermScope { clock: steps.translator.text.constant(), ..scope };
+        choice.clocks.push(scope.clock.clone());
+        for outcome in outcomes {
+            let is_chosen = choice.offer(CommandId(index), outcome);
+
+            // Without an `also`, a step on another row is no step for this one.
+            if command.entity == entity && command.outcome(outcome).also.is_empty() {
+                steps.translator.text.assert_if_taken(&is_chosen, &format!("(= {} {key})", scope.key));
             }
-
-            // The command may read any time. That covers each skew, and runs that never end.
-            let scope = self.declare_inputs(CommandId(index));
-            let scope = TermScope { clock: self.constant(), ..scope };
-            choice.clocks.push(scope.clock.clone());
-            for outcome in outcomes {
-                let is_chosen = choice.offer(CommandId(index), outcome);
-                self.under_condition(&is_chosen, |script| {
-                    // Without an `also`, a step on another row is no step for this one.
-                    if command.entity == entity && command.outcome(outcome).also.is_empty() {
-                        script.assert_if_taken(&format!("(= {} {key})", scope.key));
-                    }
-                    script.add_changes(outcome, &scope);
-                    script.assert_answers(outcome, &scope);
-                });
-            }
+            steps.offer(outcome, &scope, &is_chosen);
         }
     }
+}
 
-    /// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true
-    /// of the outcome or some value of the row differs afterwards.
-    ///
-    /// That misses no change of the row. The world after the step differs only at the keys that a change selects, and
-    /// `functions` lists all that a row has besides its key.
-    fn has_effect(&mut self, entity: EntityId, key: &str, choice: &OutcomeChoice) -> String {
-        let system = self.places.system;
-        let mut effects =
-            vec![choice.is_one_of(|id, outcome| counts_without_change(system, system.command(id), outcome))];
-        for function in self.functions(entity) {
-            effects.extend(self.differs_after_step(entity, key, function));
-        }
-
-        // Each `selects` is a formula over a variable for the key, which `for_key` binds to the key of this row.
-        let selections: Vec<_> = self.changes_of(entity).map(|change| change.selects.clone()).collect();
-        let is_selected = for_key(key, &or(&selections));
-        and(&[is_selected, or(&effects)])
+/// States [`RowStep::has_effect`]: a change of the step selects the row, and either `counts_without_change` is true
+/// of the outcome or some value of the row differs afterwards.
+///
+/// That misses no change of the row. The world after the step differs only at the keys that a change selects, and
+/// `functions` lists all that a row has besides its key.
+fn has_effect(worlds: &mut Worlds<'_>, entity: EntityId, key: &str, choice: &OutcomeChoice) -> String {
+    let system = worlds.signature.places.system;
+    let mut effects = vec![choice.is_one_of(|id, outcome| counts_without_change(system, system.command(id), outcome))];
+    for function in worlds.signature.functions(entity) {
+        effects.extend(differs_after_step(worlds, entity, key, function));
     }
 
-    /// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.
-    ///
-    /// A list has three functions: an integer that identifies it (`At`), its length, and the occurrences of each value.
-    /// An edit may give the list a new identifier even if it changes nothing.
-    ///
-    /// | before | after | the change shows in |
-    /// |---|---|---|
-    /// | `[1]` | any other list | the identifier |
-    /// | `[]` | `[1]` | the length |
-    /// | `[]` | `[]` | nothing, since the identifier of an empty list is ignored |
-    fn differs_after_step(&mut self, entity: EntityId, key: &str, function: RowFunction) -> Option<String> {
-        let [before, after] = [Moment::Before, Moment::After].map(|moment| self.read(entity, function, key, moment));
-        match function {
-            RowFunction::Occurrences(_) => None,
-            RowFunction::At(place) if self.is_list(place) => {
-                let length_before = self.read(entity, RowFunction::Length(place), key, Moment::Before);
-                Some(format!("(and (distinct {before} {after}) (> {length_before} 0))"))
-            }
-            RowFunction::Exists
-            | RowFunction::State
-            | RowFunction::Has(_)
-            | RowFunction::At(_)
-            | RowFunction::Length(_) => Some(format!("(distinct {before} {after})")),
-        }
-    }
+    // Each `selects` is a formula over a variable for the key, which `for_key` binds to the key of this row.
+    let selections: Vec<_> = worlds.changes.of(entity).map(|change| change.selects.clone()).collect();
+    let is_selected = for_key(key, &or(&selections));
+    and(&[is_selected, or(&effects)])
+}
 
-    /// Returns the term for a number. A condition without quantifiers counts as 0 or 1.
-    pub fn number(&mut self, number: &Expr, scope: &TermScope) -> String {
-        match number {
-            Expr::Is(..) | Expr::Compare(..) => format!("(ite {} 1 0)", self.condition(number, true, scope)),
-            _ => self.operand(number, scope),
+/// States that one of the functions that describe the row shows a change; `None` if the others show all its changes.
+///
+/// A list has three functions: an integer that identifies it (`At`), its length, and the occurrences of each value.
+/// An edit may give the list a new identifier even if it changes nothing.
+///
+/// | before | after | the change shows in |
+/// |---|---|---|
+/// | `[1]` | any other list | the identifier |
+/// | `[]` | `[1]` | the length |
+/// | `[]` | `[]` | nothing, since the identifier of an empty list is ignored |
+fn differs_after_step(worlds: &mut Worlds<'_>, entity: EntityId, key: &str, function: RowFunction) -> Option<String> {
+    let [before, after] = [Moment::Before, Moment::After].map(|moment| worlds.read(entity, function, key, moment));
+    match function {
+        RowFunction::Occurrences(_) => None,
+        RowFunction::At(place) if worlds.signature.is_list(place) => {
+            let length_before = worlds.read(entity, RowFunction::Length(place), key, Moment::Before);
+            Some(format!("(and (distinct {before} {after}) (> {length_before} 0))"))
         }
+        RowFunction::Exists
+        | RowFunction::State
+        | RowFunction::Has(_)
+        | RowFunction::At(_)
+        | RowFunction::Length(_) => Some(format!("(distinct {before} {after})")),
     }
 }
 

@@ -1,352 +1,266 @@
-//! An SMT-LIB script under construction: its text, and what the encoding has declared and found so far.
+//! An SMT-LIB script under construction, as its callers see it.
 //!
-//! This file has the state of a script and the operations that write to it. `constructors.rs` starts a script, and each
-//! other module adds the methods for one part of the language.
-//!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. A world is a set of functions
-//! from keys: `(|Order exists| k)`, `(|Order state| k)`, and some for each place. A key is *named* if the script has a
-//! term for it, such as the key in the input of the command. In a *finite* script, only named keys have rows.
-//!
-//! A function that "states" something returns a formula as SMT-LIB text, and one that "asserts" it adds it to the
-//! script.
+//! The script only owns the parts of the state. Each method hands those that a job needs to the module for that job.
+//! `constructors.rs` starts a script.
 
-use super::built_lists::BuiltLists;
-use super::changes::EncodedChange;
-use super::clock::NOW;
-use super::instants::Months;
-use super::list_functions::ListFunctions;
-use super::position::PathPosition;
-use super::sums::EncodedSums;
-use super::{TRUE, integer, or};
-use selvedge_spec::interpret::Value;
-use selvedge_spec::ir::{EntityId, FieldId};
-use selvedge_spec::places::{PlaceId, ValuePlaces, number};
-use selvedge_spec::proof_scope::has_list_operations;
-use std::collections::BTreeSet;
-
-/// A function from the keys of an entity.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum RowFunction {
-    Exists,
-    State,
-    /// The presence of the value at a place.
-    Has(PlaceId),
-    /// The value at a place. It is arbitrary if the value is absent.
-    At(PlaceId),
-    /// The length of the list at a place.
-    Length(PlaceId),
-    /// The number of times that a value occurs in that list. This function has the value as a second argument.
-    Occurrences(PlaceId),
-}
-
-impl RowFunction {
-    pub fn sort(self) -> &'static str {
-        if matches!(self, Self::Exists | Self::Has(_)) { "Bool" } else { "Int" }
-    }
-}
-
-/// The variable for the key in definitions of functions.
-pub(crate) const KEY: &str = "key";
-
-/// Evaluates a term over [`KEY`] for one key.
-pub(super) fn for_key(key: &str, term: &str) -> String {
-    format!("(let (({KEY} {key})) {term})")
-}
+use super::clock::{NOW, wait};
+use super::domain::Domain;
+use super::effects::IgnoredFields;
+use super::first_world::FirstWorld;
+use super::formula::{Moment, TermScope};
+use super::gaps::Gaps;
+use super::loops::{EncodedLoop, RoundStep, advances_counter};
+use super::paths::{PathEncoder, SymbolicStep};
+use super::quantifiers::Quantifier;
+use super::row_step::{RowStep, step_on_row};
+use super::rows::RowTerm;
+use super::signature::{RowFunction, Signature};
+use super::step::StepEncoder;
+use super::step_rules::{breaks, in_changed_row, stays_due};
+use super::sum_laws::{RestDomains, SumLaws};
+use super::sums::RowLimits;
+use super::text::SmtText;
+use super::translator::{Aggregates, Translator};
+use super::world::Worlds;
+use super::{TRUE, has_value};
+use selvedge_spec::interpret::World;
+use selvedge_spec::ir::{CommandId, EntityId, Expr, OutcomeId, Rule};
+use selvedge_spec::places::ValuePlaces;
 
 /// An SMT-LIB script under construction.
 #[derive(Clone)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about the encoding")]
 pub struct SmtScript<'a> {
-    /// The commands so far. A caller that sends them in parts takes this text, and the script goes on with an empty
-    /// one.
-    pub text: String,
-
-    // The kind of script. These fields are set before any step or condition is encoded.
     pub places: &'a ValuePlaces<'a>,
-    /// True if only the `named` keys can have rows. Formulas then need no quantifiers, but can still be `approximated`.
-    pub is_finite: bool,
-    /// True if the script encodes the contents of lists.
-    pub has_lists: bool,
-    /// True if it encodes time.
-    pub has_clock: bool,
-    /// True if it encodes the world in which the command was issued.
-    pub has_basis: bool,
-    /// An unknown that is added to each count and sum, to stand for rows that a finite script does not name. Only
-    /// [`Self::with_crowd`] declares one.
-    pub(super) crowd: Option<String>,
+    pub text: SmtText,
+    pub worlds: Worlds<'a>,
+    pub gaps: Gaps,
+    aggregates: Aggregates,
     /// The fields whose assignments a path leaves out, since nothing that it asks for depends on them.
-    pub ignored: BTreeSet<(EntityId, FieldId)>,
-
-    // The terms with which a caller reads a model.
-    /// For each entity, the terms for keys that the script speaks about.
-    pub named: Vec<Vec<String>>,
-    /// In a finite script, the only values that lists can contain.
-    pub elements: Vec<String>,
-    /// The strings that occur. Each is encoded as its index, so no text of a user enters the script.
-    pub strings: Vec<Value>,
-    /// The term for the time that the command of the step reads.
+    pub ignored: IgnoredFields,
+    /// The term for the time that the command of [`Self::step`] reads, for showing a counterexample.
     pub clock_reading: String,
-
-    // Findings for the caller. Encoding a formula can set them.
-    /// For each entity, true if a condition or an effect reads its rows.
-    pub is_read: Vec<bool>,
-    /// A construct that the script cannot express. The script is then meaningless.
-    pub unsupported: Option<&'static str>,
-    /// A construct for which the script admits too many values. Only `unsat` has a meaning then.
-    pub approximated: Option<&'static str>,
-
-    // Declarations that are made on first use. Each is managed by the module for its construct.
-    pub(super) sums: EncodedSums,
-    pub(super) list_functions: ListFunctions,
-    pub(super) built_lists: BuiltLists,
-    pub(super) months: Months,
-    /// True if the script has declared the product of two numbers of which neither is a constant.
-    pub has_products: bool,
-    /// True if it has defined the remainder of a counter that wraps around.
-    pub(super) has_wrapping: bool,
-
-    // The step that is being encoded.
-    /// Its position in a path of several steps.
-    pub(super) position: PathPosition,
-    /// Its changes of rows.
-    pub(super) changes: Vec<EncodedChange>,
-
-    enclosing: Enclosing,
-    /// True if the formula inside [`Self::if_affected`] may depend on the changes of the step.
-    reads_changes: bool,
-    /// The number of names that [`Self::new_name`] has made.
-    name_count: usize,
-}
-
-/// The constructs around the formula that is being encoded.
-#[derive(Clone)]
-struct Enclosing {
-    /// The formula of [`SmtScript::under_condition`], or else `true`.
-    taken: String,
-    /// The number of calls of [`SmtScript::under_variable`].
-    variables: usize,
-}
-
-/// The position of a term, which decides what may be asserted about it.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum TermSite {
-    /// Inside a quantifier, a sum or an `also each`. The term may depend on the variable, so nothing may be asserted.
-    UnderVariable,
-    /// Outside these, in a finite script. An assertion may exclude the worlds that need more keys or elements.
-    FiniteScript,
-    /// Outside these, in a script for any number of rows. An assertion must be true of every real world.
-    UnboundedScript,
 }
 
 impl<'a> SmtScript<'a> {
-    /// Creates a finite script that has declared nothing.
-    pub(super) fn blank_finite(places: &'a ValuePlaces<'a>) -> Self {
-        Self { is_finite: true, ..Self::blank(places) }
-    }
-
-    /// Creates a script for any number of rows that has declared nothing.
-    pub(super) fn blank(places: &'a ValuePlaces<'a>) -> Self {
+    /// Starts a script that has declared a world, and assumes nothing about its rows.
+    pub(super) fn declare(signature: Signature<'a>, domain: Domain) -> Self {
+        let mut text = SmtText::new();
+        let worlds = Worlds::declare(&mut text, signature, domain);
         Self {
-            text: super::LOGIC.to_owned(),
-            places,
-            is_finite: false,
-            has_lists: has_list_operations(places.system),
-            has_clock: places.system.uses_time(),
-            has_basis: false,
-            crowd: None,
-            ignored: BTreeSet::new(),
-            named: vec![Vec::new(); places.entities.len()],
-            elements: Vec::new(),
-            strings: Vec::new(),
+            places: signature.places,
+            text,
+            worlds,
+            gaps: Gaps::default(),
+            aggregates: Aggregates::default(),
+            ignored: IgnoredFields::new(),
             clock_reading: NOW.to_owned(),
-            is_read: vec![false; places.entities.len()],
-            unsupported: None,
-            approximated: None,
-            sums: EncodedSums::default(),
-            list_functions: ListFunctions::default(),
-            built_lists: BuiltLists::default(),
-            months: Months::Undeclared,
-            has_products: false,
-            has_wrapping: false,
-            position: PathPosition::default(),
-            changes: Vec::new(),
-            enclosing: Enclosing { taken: TRUE.to_owned(), variables: 0 },
-            reads_changes: false,
-            name_count: 0,
         }
     }
 
-    pub fn assert(&mut self, formula: &str) {
-        self.text += &format!("(assert {formula})\n");
+    fn translator(&mut self) -> Translator<'_, 'a> {
+        self.steps().translator
     }
 
-    pub(crate) fn new_name(&mut self) -> String {
-        self.name_count += 1;
-        format!("c{}", self.name_count)
+    fn steps(&mut self) -> StepEncoder<'_, 'a> {
+        let Self { text, worlds, gaps, aggregates, ignored, .. } = self;
+        StepEncoder { translator: Translator::new(text, worlds, gaps, aggregates), ignored }
     }
 
-    /// Declares a new integer.
-    pub fn constant(&mut self) -> String {
-        let name = self.new_name();
-        self.text += &format!("(declare-const {name} Int)\n");
-        name
+    fn path(&mut self) -> PathEncoder<'_, 'a> {
+        let StepEncoder { translator, ignored } = self.steps();
+        PathEncoder { translator, ignored }
     }
 
-    /// Declares a new Boolean that implies a formula.
-    pub fn implying(&mut self, formula: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(declare-const {name} Bool)\n(assert (=> {name} {formula}))\n");
-        name
+    fn sum_laws(&mut self) -> SumLaws<'_, 'a> {
+        SumLaws { text: &mut self.text, worlds: &mut self.worlds, sums: &self.aggregates.sums }
     }
 
-    /// Defines a short name for a formula.
-    pub fn named_formula(&mut self, formula: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(define-fun {name} () Bool {formula})\n");
-        name
-    }
+    /// Adds to the script what `encode` does, unless that needs a construct without an encoding.
+    pub fn attempt<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> Option<T> {
+        // The commands can be long, so they are left out of the copy.
+        let commands = self.text.take();
+        let earlier = self.clone();
+        let result = encode(self);
 
-    /// Defines a short name for a term.
-    pub fn named_number(&mut self, term: &str) -> String {
-        let name = self.new_name();
-        self.text += &format!("(define-fun {name} () Int {term})\n");
-        name
-    }
-
-    /// Returns the integer that encodes a value.
-    pub fn literal(&mut self, value: &Value) -> String {
-        if let Some(number) = number(value) {
-            return integer(number);
+        let is_supported = self.gaps.unsupported.is_none();
+        if !is_supported {
+            *self = earlier;
         }
-        let index = self.strings.iter().position(|known| known == value).unwrap_or_else(|| {
-            self.strings.push(value.clone());
-            self.strings.len() - 1
-        });
-        index.to_string()
-    }
-
-    /// Marks the script as meaningless. Encoding goes on, and the caller finds the mark in [`Self::unsupported`].
-    pub(super) fn mark_unsupported(&mut self, construct: &'static str) {
-        self.unsupported = Some(construct);
-    }
-
-    /// Marks the script as meaningless, and returns a placeholder with which encoding goes on.
-    pub(crate) fn unsupported_term(&mut self, construct: &'static str) -> String {
-        self.mark_unsupported(construct);
-        String::new()
-    }
-
-    /// Marks the script as admitting too many values for a construct. Encoding goes on, and `unsat` is still a proof.
-    pub(super) fn mark_approximated(&mut self, construct: &'static str) {
-        self.approximated = Some(construct);
+        self.text.put_back(commands);
+        is_supported.then_some(result)
     }
 
     /// Returns the formula that `encode` writes about the world after the step; `None` if it reads nothing that the
     /// step writes, and so has the same value as before the step.
     pub fn if_affected(&mut self, encode: impl FnOnce(&mut Self) -> String) -> Option<String> {
-        self.reads_changes = false;
+        self.worlds.reads_changes = false;
         let formula = encode(self);
 
         // A construct without an encoding may read anything.
-        if self.reads_changes || self.unsupported.is_some() { Some(formula) } else { None }
-    }
-
-    /// Makes [`Self::if_affected`] keep the formula that is being encoded. A missing call could hide a broken claim.
-    pub(super) fn note_read_of_change(&mut self) {
-        self.reads_changes = true;
-    }
-
-    /// Adds to the script what `encode` does, unless that needs a construct without an encoding.
-    pub fn attempt<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> Option<T> {
-        self.try_encoding(encode).ok()
-    }
-
-    /// Runs `encode` on a copy of the script, and keeps the copy if it is supported. Otherwise the script stays as it is,
-    /// and the error is the construct without an encoding.
-    pub(super) fn try_encoding<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> Result<T, &'static str> {
-        // The text can be long, so the copy starts with an empty one.
-        let earlier_text = std::mem::take(&mut self.text);
-        let mut copy = self.clone();
-        let result = encode(&mut copy);
-
-        if let Some(construct) = copy.unsupported {
-            self.text = earlier_text;
-            return Err(construct);
-        }
-        copy.text = earlier_text + &copy.text;
-        *self = copy;
-        Ok(result)
-    }
-
-    /// Encodes one of several outcomes among which the solver chooses. Its guards and effects apply only if the formula
-    /// `is_taken` holds, which replaces any enclosing condition.
-    pub(super) fn under_condition(&mut self, is_taken: &str, encode: impl FnOnce(&mut Self)) {
-        let outer = std::mem::replace(&mut self.enclosing.taken, is_taken.to_owned());
-        encode(self);
-        self.enclosing.taken = outer;
-    }
-
-    /// Returns the condition under which the outcome that is being encoded is taken.
-    pub(super) fn taken(&self) -> &str {
-        &self.enclosing.taken
-    }
-
-    /// Asserts a formula under that condition.
-    pub(crate) fn assert_if_taken(&mut self, formula: &str) {
-        if self.taken() == TRUE {
-            self.assert(formula);
-        } else {
-            self.assert(&format!("(=> {} {formula})", self.taken()));
-        }
-    }
-
-    /// Encodes the body of a quantifier, a sum or an `also each`, in which one more variable is bound.
-    pub(super) fn under_variable<T>(&mut self, encode: impl FnOnce(&mut Self) -> T) -> T {
-        self.enclosing.variables += 1;
-        let result = encode(self);
-        self.enclosing.variables -= 1;
-        result
-    }
-
-    /// Returns true inside [`Self::under_variable`]. A term can then depend on a variable, so it can neither be replaced
-    /// by a constant nor occur in an assertion of its own.
-    pub(crate) fn has_bound_variable(&self) -> bool {
-        self.enclosing.variables > 0
-    }
-
-    /// Returns the position of the term that is being encoded.
-    pub(super) fn term_site(&self) -> TermSite {
-        if self.has_bound_variable() {
-            TermSite::UnderVariable
-        } else if self.is_finite {
-            TermSite::FiniteScript
-        } else {
-            TermSite::UnboundedScript
-        }
-    }
-
-    /// Returns a name that no enclosing variable has: `k0` for the outermost one, then `k1`, and so on.
-    pub(super) fn next_variable(&self) -> String {
-        format!("k{}", self.enclosing.variables)
-    }
-
-    /// Remembers a key, so that quantifiers and sums treat its row on its own.
-    pub(crate) fn name_key(&mut self, entity: EntityId, key: &str) {
-        // The keys of a finite script are fixed, and a key under a variable may depend on it.
-        if self.term_site() != TermSite::UnboundedScript {
-            return;
-        }
-        if !self.named[entity.0].iter().any(|known| known == key) {
-            self.named[entity.0].push(key.to_owned());
-        }
+        if self.worlds.reads_changes || self.gaps.unsupported.is_some() { Some(formula) } else { None }
     }
 }
 
-/// States that a key is one of some keys.
-pub fn is_among(key: &str, keys: &[String]) -> String {
-    // This case would be much of the text of a script with finitely many rows, and Z3 reads slowly.
-    if keys.iter().any(|other| other == key) {
-        return TRUE.to_owned();
+/// Text and formulas.
+impl SmtScript<'_> {
+    pub fn assert(&mut self, formula: &str) {
+        self.text.assert(formula);
     }
-    or(&keys.iter().map(|other| format!("(= {key} {other})")).collect::<Vec<_>>())
+
+    /// Applies a function to a key in one of the worlds of the step.
+    pub fn read(&mut self, entity: EntityId, function: RowFunction, key: &str, moment: Moment) -> String {
+        self.worlds.read(entity, function, key, moment)
+    }
+
+    /// States that a condition has a truth value. The formula may be weaker than the condition, and must not be negated.
+    pub fn condition(&mut self, condition: &Expr, value: bool, scope: &TermScope) -> String {
+        self.translator().condition(condition, value, scope)
+    }
+
+    /// Returns the term for a number. A condition without quantifiers counts as 0 or 1.
+    pub fn number(&mut self, number: &Expr, scope: &TermScope) -> String {
+        self.translator().number(number, scope)
+    }
+
+    /// States that all rows of an entity have their types.
+    pub fn types(&mut self, entity: EntityId, moment: Moment) -> String {
+        Quantifier::All.over_rows(&mut self.translator(), entity, moment, &|translator, key| {
+            RowTerm { entity, key, moment }.types(translator.worlds)
+        })
+    }
+
+    /// States that one row has its types.
+    pub fn types_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
+        RowTerm { entity, key, moment }.types(&mut self.worlds)
+    }
+
+    /// States that after the step some row has a key or a value outside its type.
+    pub fn breaks_types(&mut self, entity: EntityId) -> String {
+        let moment = Moment::After;
+        Quantifier::Some.over_rows(&mut self.translator(), entity, moment, &|translator, key| {
+            RowTerm { entity, key, moment }.breaks_types(translator.worlds)
+        })
+    }
+
+    /// States that all rows of an entity satisfy the facts of their states, or that one does not.
+    pub fn facts(&mut self, entity: EntityId, value: bool, moment: Moment) -> String {
+        Quantifier::of_universal(value).over_rows(&mut self.translator(), entity, moment, &|translator, key| {
+            has_value(RowTerm { entity, key, moment }.facts(translator.worlds), value)
+        })
+    }
+
+    /// States that one row satisfies the facts of its state.
+    pub fn facts_of_row(&mut self, entity: EntityId, key: &str, moment: Moment) -> String {
+        RowTerm { entity, key, moment }.facts(&mut self.worlds)
+    }
+
+    /// Returns the term for the first element of the list with an identifier, unless the script has said nothing about
+    /// first elements.
+    pub fn known_first_element(&self, id: &str) -> Option<String> {
+        self.aggregates.built_lists.known_first_element(id)
+    }
+}
+
+/// Counts and sums over rows.
+impl SmtScript<'_> {
+    /// Returns true if the script has a count or a sum over an entity.
+    pub fn sums_over(&self, entity: EntityId) -> bool {
+        self.aggregates.sums.has_any_over(entity)
+    }
+
+    /// Returns true if the script has a sum that is no count.
+    pub fn adds_values(&self) -> bool {
+        self.aggregates.sums.adds_values()
+    }
+
+    /// Fixes the keys that the rests cover, and asserts the laws of single sums and of pairs. Call it after all formulas
+    /// are encoded: a key that is named later would change what the rests stand for.
+    pub fn relate_sums(&mut self) -> RestDomains {
+        self.sum_laws().relate_sums()
+    }
+
+    /// Asserts the laws that few proofs need.
+    pub fn relate_sums_further(&mut self, domains: &RestDomains) {
+        self.sum_laws().relate_sums_further(domains);
+    }
+
+    /// Asserts that the sums so far fit into 64 bits, if their terms are small. Returns the limits on rows that this
+    /// assumes.
+    pub fn assume_exact_sums(&mut self) -> RowLimits {
+        self.aggregates.sums.assume_exact_sums(&mut self.text)
+    }
+}
+
+/// A single step.
+impl SmtScript<'_> {
+    /// Declares the world in which the command was issued. Without it, `basis` marks a script as unsupported.
+    pub fn declare_basis(&mut self) {
+        self.worlds.declare_basis(&mut self.text);
+    }
+
+    /// Declares the inputs of a command and defines the world after an outcome. Returns the scope of the guards.
+    pub fn step(&mut self, step: (CommandId, OutcomeId)) -> TermScope {
+        let (command, outcome) = step;
+        let scope = self.steps().step(command, outcome);
+        self.clock_reading.clone_from(&scope.clock);
+        scope
+    }
+
+    /// Asserts that an outcome answers the command.
+    pub fn assert_answers(&mut self, outcome: OutcomeId, scope: &TermScope) {
+        self.steps().assert_answers(outcome, scope, TRUE);
+    }
+
+    /// Declares a row, and defines the world after any step that concerns its entity.
+    pub fn step_on_row(&mut self, entity: EntityId) -> RowStep {
+        step_on_row(&mut self.steps(), entity)
+    }
+
+    /// Lets time pass. Returns the scope of the same rows at the later instant.
+    pub fn wait(&mut self) -> TermScope {
+        wait(&mut self.text)
+    }
+
+    /// States that an outcome breaks a rule over steps; `None` if the rule does not apply to it.
+    pub fn breaks(&mut self, rule: &Rule, outcome: OutcomeId, scope: &TermScope) -> Option<String> {
+        breaks(&mut self.translator(), rule, outcome, scope)
+    }
+
+    /// States that a condition has a value for some row that the step changes; `None` if it can change any number.
+    pub fn in_changed_row(&mut self, entity: EntityId, condition: &Expr, value: bool) -> Option<String> {
+        in_changed_row(&mut self.translator(), entity, condition, value)
+    }
+
+    /// States that a timer is still due after an outcome; `None` if that does not fire a timer.
+    pub fn stays_due(&mut self, outcome: OutcomeId, before: &TermScope) -> Option<String> {
+        stays_due(&mut self.translator(), outcome, before)
+    }
+}
+
+/// A path of several steps.
+impl SmtScript<'_> {
+    /// Asserts that the world is one of some worlds. Returns the term for its index.
+    pub fn start_in(&mut self, worlds: &[World]) -> String {
+        FirstWorld { text: &mut self.text, worlds: &mut self.worlds }.start_in(worlds)
+    }
+
+    /// Returns true if rounds of an outcome can be skipped, and it has an assignment with a stride.
+    pub fn advances_counter(&self, command: CommandId, outcome: OutcomeId) -> bool {
+        advances_counter(self.places.system, &self.ignored, command, outcome)
+    }
+
+    /// Adds one round of optional steps to the path.
+    pub fn add_round(&mut self, round: &[RoundStep]) -> Vec<SymbolicStep> {
+        self.path().add_round(round)
+    }
+
+    /// Adds any number of such rounds to the path.
+    pub fn add_loop(&mut self, round: &[RoundStep]) -> EncodedLoop {
+        self.path().add_loop(round)
+    }
+
+    /// Defines the world after the last step of a path, which any outcome can answer.
+    pub fn last_step(&mut self) -> SymbolicStep {
+        self.path().last_step()
+    }
 }

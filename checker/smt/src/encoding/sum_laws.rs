@@ -1,8 +1,7 @@
-//! Asserts the *laws* of counts and sums over rows: axioms that are true of any world with finitely many rows.
+//! Asserts the laws of counts and sums over rows, which are true of any world with finitely many rows.
 //!
-//! A key is *named* if the script has a term for it, such as the key in the input of the command. A sum is the terms of
-//! the named keys, plus an unknown *rest* for all other keys. In the examples, `term0(k)` is what the key `k`
-//! adds to `sum0`, and `other0(k)` is what it adds to `rest0` if it is not named.
+//! In the examples, `term0(k)` is what the key `k` adds to `sum0`, and `other0(k)` is what it adds to `rest0` if it is
+//! not named.
 //!
 //! Several sums can share a rest. If a step confirms the booking `k`, the counts of confirmed bookings before and after it
 //! are `sum0 = rest0 + term0(k)` and `sum1 = rest0 + term1(k)`, and there is no `rest1`.
@@ -12,10 +11,13 @@
 //!
 //! The laws exclude no real world. They do not determine a sum, so a model may be no real world.
 
-use super::script::{RowFunction, SmtScript, is_among};
-use super::sums::{EncodedSum, RestId, SUMMED};
-use super::tuples::key_sort;
-use super::{and, apply};
+use super::list_laws::ListLaws;
+use super::signature::RowFunction;
+use super::sums::{EncodedSum, EncodedSums, RestId, SUMMED};
+use super::text::SmtText;
+use super::tuples::{key_sort, new_key};
+use super::world::Worlds;
+use super::{and, apply, is_among};
 use selvedge_spec::ir::EntityId;
 
 /// The maximum number of rests of one entity that are compared in threes, as two parts and their whole. These
@@ -26,7 +28,7 @@ const MAX_PARTS: usize = 6;
 /// which some condition compares a count, such as 6 in "there are at most 6 bills".
 const MAX_COUNT_LIMITS: usize = 3;
 
-/// The keys that the rests of each entity cover, as [`SmtScript::relate_sums`] has fixed them.
+/// The keys that the rests of each entity cover, as `SmtScript::relate_sums` has fixed them.
 pub struct RestDomains(Vec<RestDomain>);
 
 /// The keys that the rests of one entity cover: all but the `named` ones.
@@ -42,17 +44,23 @@ impl RestDomain {
     }
 }
 
-impl SmtScript<'_> {
-    /// Fixes the keys that the rests cover, and asserts the laws of single sums and of pairs. Call it after all formulas
-    /// are encoded: a key that is named later would change what the rests stand for.
-    pub fn relate_sums(&mut self) -> RestDomains {
+/// Asserts the laws of the sums that a script has declared.
+pub(super) struct SumLaws<'s, 'a> {
+    pub(super) text: &'s mut SmtText,
+    pub(super) worlds: &'s mut Worlds<'a>,
+    pub(super) sums: &'s EncodedSums,
+}
+
+impl SumLaws<'_, '_> {
+    /// Fixes the keys that the rests cover, and asserts the laws of single sums and of pairs.
+    pub(super) fn relate_sums(&mut self) -> RestDomains {
         self.name_shared_keys();
         let domain_of = |(entity, named)| RestDomain { entity: EntityId(entity), named };
-        let domains: Vec<_> = self.named.iter().cloned().enumerate().map(domain_of).collect();
+        let domains: Vec<_> = self.worlds.domain.named.iter().cloned().enumerate().map(domain_of).collect();
 
-        for sum in self.sums.all().to_vec() {
-            self.define_sum(&sum);
-            self.limit_lengths(&sum);
+        for sum in self.sums.all() {
+            self.define_sum(sum);
+            ListLaws { text: self.text, worlds: self.worlds }.limit_lengths(sum);
             // A shared rest gets its laws only once, with the first sum that has it.
             if sum.has_new_rest() {
                 self.assert_laws_of_rest(&domains[sum.entity.0], sum.rest);
@@ -64,13 +72,13 @@ impl SmtScript<'_> {
     /// Shares named keys between entities with the same type of key. If a sum over orders tests whether an invoice
     /// exists, then each named key of an invoice becomes a named key of an order too.
     fn name_shared_keys(&mut self) {
-        let system = self.places.system;
-        for (entity, keys) in self.named.clone().iter().enumerate() {
+        let system = self.worlds.signature.places.system;
+        for (entity, keys) in self.worlds.domain.named.clone().iter().enumerate() {
             let identity = system.identity(EntityId(entity));
-            let exists = self.name(EntityId(entity), RowFunction::Exists);
-            for sum in self.sums.all().to_vec() {
+            let exists = self.worlds.name(EntityId(entity), RowFunction::Exists);
+            for sum in self.sums.all() {
                 if system.identity(sum.entity) == identity && sum.applies(&exists) {
-                    keys.iter().for_each(|key| self.name_key(sum.entity, key));
+                    keys.iter().for_each(|key| self.worlds.domain.name_key(sum.entity, key));
                 }
             }
         }
@@ -78,14 +86,14 @@ impl SmtScript<'_> {
 
     /// Asserts `sum = rest + term(k1) + term(k2) + ...` for the named keys.
     fn define_sum(&mut self, sum: &EncodedSum) {
-        let named = &self.named[sum.entity.0];
+        let named = &self.worlds.domain.named[sum.entity.0];
         let mut terms = vec![sum.rest.total()];
         for (position, key) in named.iter().enumerate() {
             // Two terms can name the same key, whose row counts once.
             let is_repeat = is_among(key, &named[..position]);
             terms.push(format!("(ite {is_repeat} 0 {})", sum.term_of(key)));
         }
-        self.assert(&format!("(= {} {})", sum.total(), apply("+", "0", &terms)));
+        self.text.assert(&format!("(= {} {})", sum.total(), apply("+", "0", &terms)));
     }
 
     fn assert_laws_of_rest(&mut self, domain: &RestDomain, rest: RestId) {
@@ -103,17 +111,17 @@ impl SmtScript<'_> {
         // `SUMMED` is the name of the solver's variable for `k`.
         let is_named = is_among(SUMMED, &domain.named);
         let is_within = format!("(or {is_named} (<= {} {total}))", rest.term_of(SUMMED));
-        let sort = key_sort(self.places, domain.entity);
+        let sort = key_sort(self.worlds.signature.places, domain.entity);
         let each_is_within =
-            format!("(forall (({SUMMED} {sort})) {})", self.with_trigger(&is_within, domain.entity, SUMMED));
+            format!("(forall (({SUMMED} {sort})) {})", self.worlds.with_trigger(&is_within, domain.entity, SUMMED));
 
         let witness = self.new_key(domain.entity);
         let has_negative_term = format!("(and {} (> 0 {}))", domain.covers(&witness), rest.term_of(&witness));
-        self.assert(&format!("(or (and (>= {total} 0) {each_is_within}) {has_negative_term})"));
+        self.text.assert(&format!("(or (and (>= {total} 0) {each_is_within}) {has_negative_term})"));
     }
 
     /// Asserts the laws that few proofs need.
-    pub fn relate_sums_further(&mut self, domains: &RestDomains) {
+    pub(super) fn relate_sums_further(&mut self, domains: &RestDomains) {
         for domain in &domains.0 {
             let mut rests = self.sums.rests_of(domain.entity);
             rests.truncate(MAX_PARTS);
@@ -138,14 +146,14 @@ impl SmtScript<'_> {
     /// Asserts that a sum exceeds one over another entity with the same type of key only if the term of some key does.
     /// A key without a row adds nothing, so both sums range over all values of that type.
     fn compare_sums_across_entities(&mut self) {
-        let system = self.places.system;
-        let sums = self.sums.all().to_vec();
-        for one in &sums {
-            for other in &sums {
+        let system = self.worlds.signature.places.system;
+        let sums = self.sums.all();
+        for one in sums {
+            for other in sums {
                 if one.entity != other.entity && system.identity(one.entity) == system.identity(other.entity) {
                     let witness = self.new_key(one.entity);
                     let has_greater_term = format!("(> {} {})", one.term_of(&witness), other.term_of(&witness));
-                    self.assert(&format!("(or (<= {} {}) {has_greater_term})", one.total(), other.total()));
+                    self.text.assert(&format!("(or (<= {} {}) {has_greater_term})", one.total(), other.total()));
                 }
             }
         }
@@ -202,7 +210,7 @@ impl SmtScript<'_> {
         let uncounted_is_unnamed = domain.covers(&uncounted);
         let adds_to_sum = format!("(> {} 0)", sum_rest.term_of(&uncounted));
         let is_not_counted = format!("(= {} 0)", count_rest.term_of(&uncounted));
-        self.assert(&format!("(or {laws} (and {uncounted_is_unnamed} {adds_to_sum} {is_not_counted}))"));
+        self.text.assert(&format!("(or {laws} (and {uncounted_is_unnamed} {adds_to_sum} {is_not_counted}))"));
     }
 
     /// Asserts that the rests `low` together are at most the rests `high`, unless the terms of some key are not. An empty
@@ -212,7 +220,12 @@ impl SmtScript<'_> {
 
         let witness = self.new_key(domain.entity);
         let terms_are_not = format!("(> {} {})", added_terms(low, &witness), added_terms(high, &witness));
-        self.assert(&format!("(or {totals_are_ordered} (and {} {terms_are_not}))", domain.covers(&witness)));
+        self.text.assert(&format!("(or {totals_are_ordered} (and {} {terms_are_not}))", domain.covers(&witness)));
+    }
+
+    /// Declares a key without naming it.
+    fn new_key(&mut self, entity: EntityId) -> String {
+        new_key(self.text, self.worlds.signature.places, entity)
     }
 }
 

@@ -8,51 +8,52 @@
 //! types only decide whether this encoding is worth using. It stays sound if a script does not assume these ranges.
 
 use super::formula::TermScope;
-use super::script::SmtScript;
+use super::text::SmtText;
 use selvedge_spec::ir::{Arithmetic, Expr, Root};
-use selvedge_spec::places::number;
+use selvedge_spec::places::{ValuePlaces, number};
 
-impl SmtScript<'_> {
-    /// Returns true if the types keep a dividend within one modulus of its remainder.
-    pub(crate) fn wraps_at_most_once(&self, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> bool {
-        let Expr::Literal(modulus) = modulus else { return false };
-        match (self.range_of(dividend, scope), number(&modulus.into())) {
-            (Some((low, high)), Some(modulus)) => -modulus <= low && high < 2 * modulus,
-            _ => false,
-        }
+/// Returns true if the types keep a dividend within one modulus of its remainder.
+pub(super) fn wraps_at_most_once(places: &ValuePlaces<'_>, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> bool {
+    let Expr::Literal(modulus) = modulus else { return false };
+    match (range_of(places, dividend, scope), number(&modulus.into())) {
+        (Some((low, high)), Some(modulus)) => -modulus <= low && high < 2 * modulus,
+        _ => false,
     }
+}
 
-    /// Returns the range of a sum or a difference of stored numbers, inputs and constants.
-    fn range_of(&self, operand: &Expr, scope: &TermScope) -> Option<(i128, i128)> {
-        match operand {
-            Expr::Literal(literal) => number(&literal.into()).map(|constant| (constant, constant)),
-            // An element of a list and a computed key, as in `Node[self.node + 1]`, are no fields or inputs.
-            Expr::Path(path) if !matches!(path.root, Root::Element(_) | Root::Key(..)) => {
-                Some(self.places.all[self.places.of_path(path, &scope.roots)?].range)
-            }
-            Expr::Convert(_, inner) => self.range_of(inner, scope),
-            Expr::Arithmetic(operation @ (Arithmetic::Add | Arithmetic::Sub), left, right) => {
-                let (left_low, left_high) = self.range_of(left, scope)?;
-                let (right_low, right_high) = self.range_of(right, scope)?;
-                Some(if *operation == Arithmetic::Add {
-                    (left_low + right_low, left_high + right_high)
-                } else {
-                    (left_low - right_high, left_high - right_low)
-                })
-            }
-            _ => None,
+/// Returns the range of a sum or a difference of stored numbers, inputs and constants.
+fn range_of(places: &ValuePlaces<'_>, operand: &Expr, scope: &TermScope) -> Option<(i128, i128)> {
+    match operand {
+        Expr::Literal(literal) => number(&literal.into()).map(|constant| (constant, constant)),
+        // An element of a list and a computed key, as in `Node[self.node + 1]`, are no fields or inputs.
+        Expr::Path(path) if !matches!(path.root, Root::Element(_) | Root::Key(..)) => {
+            Some(places.all[places.of_path(path, &scope.roots)?].range)
         }
+        Expr::Convert(_, inner) => range_of(places, inner, scope),
+        Expr::Arithmetic(operation @ (Arithmetic::Add | Arithmetic::Sub), left, right) => {
+            let (left_low, left_high) = range_of(places, left, scope)?;
+            let (right_low, right_high) = range_of(places, right, scope)?;
+            Some(if *operation == Arithmetic::Add {
+                (left_low + right_low, left_high + right_high)
+            } else {
+                (left_low - right_high, left_high - right_low)
+            })
+        }
+        _ => None,
     }
+}
 
-    /// Returns the term for such a remainder.
-    pub(crate) fn wrapped(&mut self, dividend: &Expr, modulus: &Expr, scope: &TermScope) -> String {
-        if !self.has_wrapping {
-            self.has_wrapping = true;
-            self.text += "(declare-fun remainder (Int Int) Int)\n\
-                          (define-fun wrapped ((a Int) (m Int)) Int (ite (< a 0) \
-                          (ite (<= (- m) a) (+ a m) (remainder a m)) \
-                          (ite (< a m) a (ite (< a (+ m m)) (- a m) (remainder a m)))))\n";
-        }
-        format!("(wrapped {} {})", self.operand(dividend, scope), self.operand(modulus, scope))
-    }
+/// Defines the function of [`wrapped`], unless the script has it already.
+pub(super) fn declare_wrapping(text: &mut SmtText) {
+    text.include(
+        "(declare-fun remainder (Int Int) Int)\n\
+         (define-fun wrapped ((a Int) (m Int)) Int (ite (< a 0) \
+         (ite (<= (- m) a) (+ a m) (remainder a m)) \
+         (ite (< a m) a (ite (< a (+ m m)) (- a m) (remainder a m)))))\n",
+    );
+}
+
+/// Returns the term for such a remainder.
+pub(super) fn wrapped(dividend: &str, modulus: &str) -> String {
+    format!("(wrapped {dividend} {modulus})")
 }

@@ -36,9 +36,9 @@ impl InductiveClaim<'_> {
 
         // The step may write a value that has no encoding. That matters only if the claim reads what the step writes,
         // so the script is marked as unsupported again only after the step has turned out to concern the claim.
-        let unsupported_in_step = script.unsupported.take();
+        let unsupported_in_step = script.gaps.unsupported.take();
         let broken = self.violation(&mut script, outcome, &scope)?;
-        script.unsupported = script.unsupported.or(unsupported_in_step);
+        script.gaps.unsupported = script.gaps.unsupported.or(unsupported_in_step);
 
         script.assert(&broken);
         script.assert_answers(outcome, &scope);
@@ -71,7 +71,7 @@ impl InductiveClaim<'_> {
         let mut script = SmtScript::untyped(places, None);
         let scope = script.step(step);
         self.violation(&mut script, outcome, &scope);
-        script.approximated.is_some()
+        script.gaps.approximated.is_some()
     }
 
     /// Asks for a time after which the claim breaks without a command; `None` if the claim does not read the clock.

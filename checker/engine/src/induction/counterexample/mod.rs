@@ -119,7 +119,7 @@ impl<'a> Prover<'_, 'a> {
         let rows = rows_for_step(&unbounded, claim, spare);
 
         let small = claim.broken_by(SmtScript::for_example(places, &rows), step);
-        let Some(mut small) = small.filter(|script| script.unsupported.is_none()) else {
+        let Some(mut small) = small.filter(|script| script.gaps.unsupported.is_none()) else {
             return Ok(WorldSearch::NotFound);
         };
         assume(&mut small, background.proved.iter().copied().chain([claim]));
@@ -130,7 +130,7 @@ impl<'a> Prover<'_, 'a> {
             SolverAnswer::Sat => {
                 wishes::simplify(session, &mut small, step, &background.likely)?;
                 let model = SolverModel::new(&mut session.solver, &mut small);
-                let shown = self.describe_model(model, claim, step, unbounded.approximated);
+                let shown = self.describe_model(model, claim, step, unbounded.gaps.approximated);
                 Ok(shown.map_or(WorldSearch::NotFound, WorldSearch::Found))
             }
         })
@@ -145,8 +145,9 @@ impl<'a> Prover<'_, 'a> {
         gave_up: bool,
     ) -> Result<String, SolverError> {
         let unbounded = claim.broken_by(SmtScript::untyped(self.setting.places, None), step);
-        let has_sums =
-            unbounded.is_some_and(|script| (0..script.named.len()).any(|entity| script.sums_over(EntityId(entity))));
+        let has_sums = unbounded.is_some_and(|script| {
+            (0..script.worlds.domain.named.len()).any(|entity| script.sums_over(EntityId(entity)))
+        });
 
         let none_found = format!("and found no world with up to {ROWS_TRIED} rows of each entity in which it breaks");
         let outcome = match (gave_up, has_sums) {

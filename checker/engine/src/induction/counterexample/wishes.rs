@@ -11,7 +11,9 @@ use crate::induction::session::SmtSession;
 use crate::induction::solver::{SolverAnswer, SolverError};
 use selvedge_smt::encoding::clock::NOW;
 use selvedge_smt::encoding::formula::Moment;
-use selvedge_smt::encoding::script::{RowFunction, SmtScript};
+use selvedge_smt::encoding::paths::same_tenants;
+use selvedge_smt::encoding::script::SmtScript;
+use selvedge_smt::encoding::signature::RowFunction;
 use selvedge_smt::encoding::{between, has_value};
 use selvedge_spec::ir::EntityId;
 use selvedge_spec::places::{PlaceId, ValueSort};
@@ -97,10 +99,10 @@ impl SimpleValues {
         let (command, _) = step;
         let mut wishes = Self::default();
 
-        let mut values = script.input_values(command);
-        wishes.unmixed_tenants.extend(script.same_tenants(&values));
+        let mut values = script.worlds.input_values(command);
+        wishes.unmixed_tenants.extend(same_tenants(script.places, &values));
         // `named` has the keys that the script mentions.
-        for (entity, keys) in script.named.clone().iter().enumerate() {
+        for (entity, keys) in script.worlds.domain.named.clone().iter().enumerate() {
             for key in keys {
                 values.extend(wishes.add_row(script, EntityId(entity), key));
             }
@@ -123,12 +125,12 @@ impl SimpleValues {
         let mut values = Vec::new();
         for place in script.places.entities[entity.0].iter() {
             values.push((place, script.read(entity, RowFunction::At(place), key, Moment::Before)));
-            if script.is_list(place) {
+            if script.worlds.signature.is_list(place) {
                 let length = script.read(entity, RowFunction::Length(place), key, Moment::Before);
                 self.empty_lists.push(between(&length, (0, 0)));
             }
         }
-        self.unmixed_tenants.extend(script.same_tenants(&values));
+        self.unmixed_tenants.extend(same_tenants(script.places, &values));
         values
     }
 
@@ -137,11 +139,11 @@ impl SimpleValues {
         let places = script.places;
         let start = i128::from(places.system.clock_start);
         let start_in_nanos = start * NANOS_PER_MILLI;
-        if script.has_clock {
+        if script.worlds.signature.has_clock {
             self.small.push(between(NOW, (start, start)));
         }
 
-        let tenant = script.constant();
+        let tenant = script.text.constant();
         for (place, term) in values {
             let place = &places.all[*place];
             match place.sort {

@@ -21,7 +21,7 @@ pub(in crate::induction) fn rows_for_step(
 
     let mut counts = Vec::new();
     for entity in (0..system.entities.len()).map(EntityId) {
-        let mut rows = script.named[entity.0].len().min(MAX_NAMED);
+        let mut rows = script.worlds.domain.named[entity.0].len().min(MAX_NAMED);
         // A count or a sum also depends on rows that no key names.
         if script.sums_over(entity) {
             rows += 1;
@@ -42,7 +42,7 @@ fn involved_entities(script: &SmtScript<'_>, claim: &InductiveClaim<'_>) -> BTre
     let entities = || (0..script.places.system.entities.len()).map(EntityId);
     // A claim about steps has no entities of its own (`None`), because they depend on the step.
     let mut involved = claim.entities().unwrap_or_default();
-    involved.extend(entities().filter(|entity| script.is_read[entity.0]));
+    involved.extend(entities().filter(|entity| script.worlds.is_read[entity.0]));
 
     let mut waiting: Vec<_> = involved.iter().copied().collect();
     while let Some(from) = waiting.pop() {

@@ -70,7 +70,7 @@ impl<'a> Selection<'_, 'a> {
     /// Makes claims of the guesses about each entity of which a script names a row.
     fn add_row_guesses(&mut self, script: &SmtScript<'_>) -> RowGuesses {
         let mut guesses = RowGuesses::default();
-        for (index, named_keys) in script.named.iter().enumerate() {
+        for (index, named_keys) in script.worlds.domain.named.iter().enumerate() {
             if named_keys.is_empty() {
                 continue;
             }

@@ -91,7 +91,7 @@ impl<'a> Selection<'_, 'a> {
         let ranking = ClauseRanking {
             flow: self.candidates.flow,
             places: &question.read,
-            is_read: &question.script.is_read,
+            is_read: &question.script.worlds.is_read,
             needs_witness: self.claims[question.claim].needs_witness(),
             failed_equations: &self.failed_equations,
         };

@@ -19,7 +19,6 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::encoding::sum_laws::RestDomains;
 use selvedge_spec::places::PlaceId;
 use std::collections::BTreeSet;
-use std::mem::take;
 
 /// The work that Z3 may spend on one question, in its own units.
 pub(super) const WORK: u64 = 300_000;
@@ -106,9 +105,9 @@ impl Selection<'_, '_> {
 
         // A script appends to its text. So once that is taken, the text has only the further laws, which `session.add`
         // sends if they are needed.
-        let with_basic_laws = take(&mut script.text);
+        let with_basic_laws = script.text.take();
         script.relate_sums_further(&domains);
-        let has_further_laws = laws == SumLaws::All && !script.text.is_empty();
+        let has_further_laws = laws == SumLaws::All && !script.text.as_str().is_empty();
 
         session.with(&with_basic_laws, |session| {
             let core = best_core(session, always_assumed, guesses)?;

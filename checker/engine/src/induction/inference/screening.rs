@@ -16,7 +16,6 @@ use selvedge_smt::encoding::script::SmtScript;
 use selvedge_smt::guesses::candidates::Candidate;
 use selvedge_smt::guesses::merging::merge;
 use std::collections::VecDeque;
-use std::mem::take;
 
 /// The rows of each entity.
 const ROWS: usize = 2;
@@ -134,7 +133,7 @@ impl<'s, 'a> Screening<'s, 'a> {
             }
         }
 
-        let text = take(&mut world.text);
+        let text = world.text.take();
         (Self { claims, is_alive, world }, text)
     }
 
@@ -161,7 +160,7 @@ impl<'s, 'a> Screening<'s, 'a> {
             }
             let violation = claim.violation(&mut script, outcome, &scope);
             // With finitely many rows, a failed encoding leaves nothing behind that the solver cannot read.
-            if script.unsupported.take().is_some() {
+            if script.gaps.unsupported.take().is_some() {
                 self.is_alive[index] = false;
             } else if let Some(formula) = violation {
                 let name = broken_name(index);
@@ -176,7 +175,7 @@ impl<'s, 'a> Screening<'s, 'a> {
         let is_assumed_and_broken = |index: &usize| format!(" (and {} {})", switch_name(*index), broken_name(*index));
         let cases: String = concerned.iter().map(is_assumed_and_broken).collect();
         script.assert(&format!("(or false{cases})"));
-        Some(StepQuestion { text: script.text, concerned })
+        Some(StepQuestion { text: script.text.take(), concerned })
     }
 
     /// Asks a question again and again, and drops the claims that each model breaks.

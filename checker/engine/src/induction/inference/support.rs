@@ -67,7 +67,7 @@ impl<'a> Selection<'_, 'a> {
             // The step does not concern the claim, so it keeps it without help.
             return Ok(Support::Proved(ClaimSet::new()));
         };
-        if script.unsupported.is_some() {
+        if script.gaps.unsupported.is_some() {
             return Ok(self.no_support(session));
         }
 

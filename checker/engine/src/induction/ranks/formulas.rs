@@ -40,7 +40,7 @@ impl<'a> RowFormulas<'a> {
     pub(super) fn new(places: &'a ValuePlaces<'a>, entity: EntityId, proved: &[InductiveClaim<'a>]) -> Option<Self> {
         let mut script = SmtScript::untyped(places, None);
         let step = script.step_on_row(entity);
-        if script.unsupported.is_some() {
+        if script.gaps.unsupported.is_some() {
             return None;
         }
 
@@ -61,7 +61,7 @@ impl<'a> RowFormulas<'a> {
 
     /// Returns true if some formula has needed a construct without an encoding. No answer can be trusted then.
     pub(super) fn is_unsupported(&self) -> bool {
-        self.script.unsupported.is_some()
+        self.script.gaps.unsupported.is_some()
     }
 
     /// Returns true if a condition on the row has an encoding.
@@ -72,7 +72,7 @@ impl<'a> RowFormulas<'a> {
 
     /// Returns the text that was written since the last call.
     pub(super) fn take_definitions(&mut self) -> String {
-        std::mem::take(&mut self.script.text)
+        self.script.text.take()
     }
 
     /// States that a condition on the row is true.
@@ -93,7 +93,7 @@ impl<'a> RowFormulas<'a> {
         }
 
         let formula = self.script.condition(condition, value, &self.step.scope(moment));
-        let name = self.script.named_formula(&formula);
+        let name = self.script.text.named_formula(&formula);
         self.conditions.insert(key, name.clone());
         name
     }
@@ -116,7 +116,7 @@ impl<'a> RowFormulas<'a> {
         }
 
         let term = self.script.number(number, &self.step.scope(moment));
-        let name = self.script.named_number(&term);
+        let name = self.script.text.named_number(&term);
         self.numbers.insert(key, name.clone());
         name
     }
@@ -128,6 +128,6 @@ impl<'a> RowFormulas<'a> {
 
     /// Returns a name for a formula.
     pub(super) fn abbreviated(&mut self, formula: String) -> String {
-        self.abbreviations.entry(formula).or_insert_with_key(|formula| self.script.named_formula(formula)).clone()
+        self.abbreviations.entry(formula).or_insert_with_key(|formula| self.script.text.named_formula(formula)).clone()
     }
 }
