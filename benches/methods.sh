@@ -10,9 +10,7 @@ cd "$(dirname "$0")/.."
 command -v z3 >/dev/null || { echo "error: \`z3\` is not installed (Debian: z3)" >&2; exit 2; }
 
 methods=(
-    'arrangements' 'arrangements, without Z3' 'postponed arrangements' 'random runs' 'guided search' 'swarm' 'longer guided search'
-    'derived bound' 'exhaustive derived bound' 'ranks and hangs' 'search within a bound' 'paths from Z3'
-    'induction' 'plain inference' 'polyhedral inference' 'wide inference'
+    'arrangements' 'arrangements, without Z3' 'induction' 'runs' 'paths' 'inference' 'ranks' 'hangs' 'derived bounds'
 )
 count=${1:-1000000}
 program=${SELVEDGE_PROGRAM:-${CARGO_TARGET_DIR:-target}/release/selvedge}
@@ -56,14 +54,14 @@ designs() { (cd checker/tests/corpus && printf '%s\n' {right,faulty}/*.life | se
 # has_added METHOD TRACE: succeeds if the number of results has changed during a method, or the check has ended with it
 has_added() {
     awk -F '\t' -v method="method: $1" '
-        /^method: / { has_added += is_running && $2 != results; is_running = $1 == method; results = $2 }
+        /^method: / { has_added += is_running && $2 != results; is_running = index($1, method ":") == 1; results = $2 }
         END { exit !(has_added || is_running) }' "$2"
 }
 
 # uses METHOD TRACE: a design counts for "METHOD, without Z3" if its check ends with that method, and so before it needs Z3
 uses() {
     case $1 in
-    *', without Z3') [[ $(tail -n 1 "$2" | cut -f1) == "method: ${1%,*}" ]] ;;
+    *', without Z3') [[ $(tail -n 1 "$2" | cut -f1) == "method: ${1%,*}:"* ]] ;;
     *) has_added "$1" "$2" ;;
     esac
 }

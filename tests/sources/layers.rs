@@ -25,7 +25,7 @@ const ENGINE: Layers = Layers {
         // Tools that know no step.
         "support", "memory", "progress", "limits", "options", "random_values", "entity_reads",
         // Steps, and what follows from them.
-        "subject", "state_graph", "task", "rules", "step", "liveness", "explored", "report",
+        "subject", "state_graph", "task", "rules", "step", "liveness", "explored", "ledger", "report",
         // The methods within a bound.
         "search", "zones", "engines", "bounded",
         // The methods without a bound.

@@ -67,15 +67,15 @@ pub mod task {
 pub mod unbounded {
     pub use crate::derived_bounds::with_derived_bound;
     pub use crate::evidence::{interpreter, is_about_coverage, proof_file_problems, with_kept_paths_only};
-    #[cfg(feature = "solver")]
-    pub use crate::induction::alone::{
-        Induction, Inference, ProofTask, Proofs, all_invariants, prove_by_induction, prove_with_invariants,
-    };
     #[cfg(all(target_family = "wasm", feature = "solver"))]
     pub use crate::induction::solver::hosted::{EvaluateSmt, supply_solver};
     #[cfg(feature = "solver")]
     pub use crate::induction::{ConditionSolver, Satisfiability};
     pub use crate::options::UnboundedOptions;
+    #[cfg(feature = "solver")]
+    pub use crate::plan::proofs::{
+        Induction, Inference, ProofTask, Proofs, all_invariants, prove_by_induction, prove_with_invariants,
+    };
     pub use crate::runs::alone::{ChangedCommands, RunEffort, example_steps, seek_violation, seek_violations_together};
     pub use crate::runs::exchange::{TimedCommand, TimedRun, runs_to_outcomes, seek_violation_from};
 }

@@ -1,6 +1,6 @@
 //! Single searches of one bound, outside the plan, for mutants and for tests.
 
-use crate::bounded::{check_with_engine, check_within_bound};
+use crate::bounded::{report_on, search_bound, search_with_engine};
 use crate::declaration::{CommandError, Declaration};
 use crate::explored::Explored;
 use crate::options::Options;
@@ -25,7 +25,9 @@ pub fn check_subject<S: Subject>(
     if options.unbounded.enabled {
         return Err(CommandError::usage("`check_subject` needs a bound"));
     }
-    check_within_bound(declaration, options, Box::new(|system, commands| make(system, commands).map(Opaque::new)))
+    let result =
+        search_bound(declaration, options, Box::new(|system, commands| make(system, commands).map(Opaque::new)))?;
+    Ok(report_on(declaration, options, result))
 }
 
 /// Checks a declaration with time by the method for large systems, however small it is: a search that ignores clocks,
@@ -50,5 +52,6 @@ pub fn check_with_clocks_last(
     let make = |_: &Arc<LoweredSystem>, commands: &[_]| {
         Ok(Opaque::new(Interpreted::new(Arc::clone(executed), commands.into())))
     };
-    check_with_engine(&ClocksLast, declaration, options, Box::new(make))
+    let result = search_with_engine(&ClocksLast, declaration, options, Box::new(make))?;
+    Ok(report_on(declaration, options, result))
 }

@@ -1,7 +1,6 @@
 //! The result of a search, in the same form for each engine.
 //!
-//! A *world* is one state of the whole system. An *identity* is an entity with a key, such as `Order[1]`, whether that
-//! row exists or not. A *cell* is a command, the state of its row, and the outcome that has answered there.
+//! An *identity* is an entity with a key, such as `Order[1]`, whether that row exists or not.
 
 use crate::limits::Stop;
 use crate::liveness;
@@ -94,6 +93,8 @@ pub(crate) struct ZoneSummary {
     pub declined: Option<String>,
     /// The rules that are neither proved nor refuted, each with the reason.
     pub open: BTreeMap<RuleId, String>,
+    /// Those of them for which zones allow a deciding run.
+    pub suspected: BTreeSet<RuleId>,
     /// The reason why an outcome, a move or a state that was not reached may be reachable, if one may be.
     pub open_coverage: Option<String>,
     /// The method of a search without clocks, if the counts are those of that search.
@@ -118,6 +119,19 @@ impl ZoneSummary {
 }
 
 impl Method {
+    /// Returns the details of the search with clocks, if there was one.
+    pub(crate) fn zones(&self) -> Option<&ZoneSummary> {
+        if let Self::Zones(zones) | Self::Groups { zones, .. } = self { Some(zones) } else { None }
+    }
+
+    /// Returns the number of representatives that symmetry reduction has explored, if it was used.
+    pub(crate) fn orbits(&self) -> Option<u64> {
+        match *self.of_counts() {
+            Self::Symmetry { orbits, .. } | Self::Classes { classes: orbits, .. } => Some(orbits),
+            _ => None,
+        }
+    }
+
     /// Returns the method of the search whose worlds a report counts.
     pub(crate) fn of_counts(&self) -> &Self {
         if let Self::Zones(zones) = self { zones.method_without_clocks.as_ref().unwrap_or(self) } else { self }
@@ -125,6 +139,24 @@ impl Method {
 }
 
 impl Explored {
+    /// The result of a search that has not begun.
+    pub(crate) fn nothing(rules: usize) -> Self {
+        Self {
+            worlds: 0,
+            steps: 0,
+            depth: 0,
+            cells: BTreeSet::new(),
+            moves: BTreeSet::new(),
+            states: BTreeSet::new(),
+            event_faults: BTreeSet::new(),
+            rule_results: vec![RuleResult::default(); rules],
+            stop: None,
+            method: Method::WorldByWorld,
+            contents: Vec::new(),
+            symmetry_obstacles: Vec::new(),
+        }
+    }
+
     /// Derives the result from a state graph that contains all worlds, and checks the liveness rules on it.
     ///
     /// # Errors

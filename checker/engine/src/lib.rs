@@ -49,6 +49,7 @@ mod generated_system;
 #[cfg(feature = "solver")]
 mod induction;
 mod interactive;
+mod ledger;
 mod limits;
 mod liveness;
 mod memory;

@@ -1,5 +1,7 @@
 //! Limits that end a search before it is complete.
 
+pub use selvedge_report::stop::Stop;
+
 use crate::memory::addressable_bytes;
 use crate::progress::Watch;
 use crate::support::Instant;
@@ -60,43 +62,5 @@ impl Limits {
     #[must_use]
     pub fn max_bytes(self) -> u64 {
         self.bytes.unwrap_or(DEFAULT_BYTES).min(*ADDRESSABLE_BYTES)
-    }
-}
-
-/// The reason why a search ended before it was complete.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stop {
-    /// The search reached [`Limits::depth`].
-    Depth,
-    /// The search found [`Limits::worlds`].
-    Worlds,
-    /// [`Limits::time`] is over.
-    Time,
-    /// The worlds need more than [`Limits::bytes`].
-    Memory,
-    /// No search ends for this reason: see [`Report::has_saturated_counts`](crate::report::Report::has_saturated_counts).
-    Numbers,
-    /// [`Watch::interrupt`](crate::progress::Watch::interrupt), Ctrl-C or SIGTERM asked the search to end.
-    Interrupted,
-    /// Zones left something undecided: see `ZoneSummary`.
-    Undecided,
-    /// A rule is violated, and [`Limits::fail_fast`] is set.
-    Violation,
-}
-
-impl Stop {
-    /// Returns the reason as the report prints it.
-    #[must_use]
-    pub fn reason(self) -> &'static str {
-        match self {
-            Self::Depth => "the depth limit was reached",
-            Self::Worlds => "the limit of worlds was reached",
-            Self::Time => "the time limit was reached",
-            Self::Memory => "the worlds do not fit into the memory allowed",
-            Self::Numbers => "there are more worlds than 64 bits can count",
-            Self::Interrupted => "interrupted",
-            Self::Undecided => "zones left something undecided",
-            Self::Violation => "the search stopped at the first violation",
-        }
     }
 }

@@ -4,6 +4,7 @@ pub use selvedge_report::EngineChoice;
 
 use crate::limits::Limits;
 use crate::progress::Watch;
+use crate::support::Instant;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -27,6 +28,15 @@ pub struct Options {
     pub watch: Arc<Watch>,
     /// Options of a check without a bound.
     pub unbounded: UnboundedOptions,
+}
+
+impl Options {
+    /// Returns the options for a bound, with the time that is left of a limit that began at `started`.
+    pub(crate) fn remaining_since(&self, started: Instant, bound: Option<&str>) -> Self {
+        let mut options = Self { bound: bound.map(str::to_owned), ..self.clone() };
+        options.limits.time = options.limits.time.map(|time| time.saturating_sub(started.elapsed()));
+        options
+    }
 }
 
 /// Options of a check without a bound.

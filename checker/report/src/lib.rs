@@ -12,6 +12,7 @@ pub mod numbers;
 pub mod report;
 pub mod rules;
 pub mod steps;
+pub mod stop;
 pub mod verdict;
 
 pub use engine_choice::EngineChoice;

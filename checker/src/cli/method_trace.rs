@@ -5,7 +5,8 @@ use selvedge_report::report::{Extent, Report};
 use selvedge_report::verdict::Verdict;
 
 pub(super) fn line_for(state: &PlanProgress<'_>) -> String {
-    format!("method: {}\tresults so far: {}", state.method, state.report.map_or(0, results_in))
+    let round = state.round.map_or_else(String::new, |round| format!(":{round}"));
+    format!("method: {}{round}\tresults so far: {}", state.method, state.report.map_or(0, results_in))
 }
 
 /// Counts the verdicts, proofs and reached cells of a report.

@@ -60,8 +60,7 @@ fn right_designs_pass_and_faulty_ones_fail() {
 #[ignore = "slow: takes several seconds"]
 fn faults_that_need_several_things_at_once_are_found() {
     need!(Z3);
-    let others =
-        ["arrangements", "derived bound", "ranks and hangs", "search within a bound", "inference"].map(String::from);
+    let others = ["arrangements", "derived bounds", "ranks", "hangs", "inference"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     for (name, rule) in [
         ("write_back", "dirty_is_cached"),
@@ -85,7 +84,7 @@ fn faults_that_need_several_things_at_once_are_found() {
 #[test]
 #[ignore = "slow: takes several seconds"]
 fn far_outcomes_are_reached_without_a_solver() {
-    let others = ["arrangements", "induction", "paths from Z3"].map(String::from);
+    let others = ["arrangements", "induction", "paths"].map(String::from);
     let rules = ["every_outcome_reached".to_owned()];
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist").only_rules(&rules);
     for name in ["indent_lexer", "smt_tape_feeder", "daycare_ratios"] {
@@ -110,7 +109,7 @@ fn the_billing_example_passes_without_its_proof_file() {
 fn a_long_induction_that_fails_lets_the_runs_go_first_unless_time_is_limited() {
     need!(Z3);
     let declaration = declared(&decided_text("faulty", "rentals", &[]).expect("it is there"));
-    let others = ["inference", "paths from Z3", "derived bound", "search within a bound"].map(String::from);
+    let others = ["inference", "paths", "derived bounds"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     for (time, has_proofs) in [(None, false), (Some(Duration::from_hours(1)), true)] {
         let mut options = Options::default();

@@ -180,10 +180,7 @@ fn an_observer_sees_a_violation_before_the_later_methods_and_fail_fast_skips_the
             assert_eq!(report.expect("it can be checked").verdict, Violated);
 
             let later = later.into_inner();
-            assert!(
-                if fail_fast { later.is_empty() } else { later.contains(&"plain inference: few".to_owned()) },
-                "{later:?}"
-            );
+            assert!(if fail_fast { later.is_empty() } else { later.contains(&"runs: few".to_owned()) }, "{later:?}");
         }
     }
 }

@@ -9,7 +9,7 @@ use selvedge_report::verdict::Verdict;
 
 /// Checks a text by runs alone. A search of arrangements would count too, for seconds.
 pub(super) fn searched(text: &str) -> Report {
-    let others = ["arrangements", "derived bound"].map(String::from);
+    let others = ["arrangements", "derived bounds:3", "derived bounds:4"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     plan.check_interpreted(&declared(text), &without_solver()).expect("it can be checked")
 }

@@ -66,7 +66,7 @@ fn a_bound_with_fewer_commands_does_not_hide_a_suspected_cycle() {
                 eventually ends: self in Lapsed; }}"
         );
         let report = planned(&text, &without_solver());
-        let has_held = report.rules.iter().any(|rule| rule.held_in_derived_bound.is_some());
+        let has_held = report.next_step.as_ref().is_some_and(|step| !step.edits.is_empty());
         assert!(report.verdict != Holds && !has_held, "{}", shown(&report));
     }
 }

@@ -105,7 +105,7 @@ const GATE: &str = "entity Gate { key id: Int; is_armed: Bool; n: Int; states in
 #[test]
 fn a_proof_in_place_of_a_search_must_cover_the_first_rows_of_every_bound() {
     need!(Z3);
-    let slow = ["paths from Z3", "guided search", "swarm", "wide inference"].map(String::from);
+    let slow = ["paths", "runs:2", "runs:4", "runs:5", "runs:6", "inference:5"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist");
 
     for is_armed in [true, false] {

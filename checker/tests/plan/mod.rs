@@ -75,10 +75,10 @@ pub(crate) fn assert_holds_only_within_bound(text: &str, name: &str) -> String {
     let (text, bound) = if let Some(bound) = report.declaration.lowered.bounds.first() {
         (text.to_owned(), bound.name.as_str())
     } else {
-        let entries =
-            report.rules.iter().find(|rule| rule.name == name).and_then(|rule| rule.held_in_derived_bound.as_ref());
-        let entries = entries.unwrap_or_else(|| panic!("there is no derived bound: {}", shown(&report)));
-        (with_rules(text, &[format!("bound small {{ {entries} }}")]), "small")
+        let edits = report.next_step.iter().flat_map(|step| &step.edits);
+        let bounds: Vec<_> = edits.filter(|edit| edit.starts_with("bound small {")).cloned().collect();
+        assert!(!bounds.is_empty(), "there is no derived bound: {}", shown(&report));
+        (with_rules(text, &bounds), "small")
     };
 
     let limited = text.replace(&format!("eventually {name}"), &format!("eventually {name} within {bound}"));

@@ -168,7 +168,7 @@ fn a_proof_must_cover_the_first_rows_of_every_bound() {
     let mut options = Options::default();
     options.unbounded.enabled = true;
     options.limits.worlds = Some(100);
-    let slow = ["paths from Z3", "guided search", "swarm", "wide inference"].map(String::from);
+    let slow = ["paths", "runs:2", "runs:4", "runs:5", "runs:6", "inference:5"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &slow).expect("the methods exist");
 
     for is_armed in [true, false] {

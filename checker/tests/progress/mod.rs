@@ -137,7 +137,7 @@ fn a_premise_is_sought_even_if_no_outcome_needs_it() {
 #[test]
 fn no_number_that_grows_with_the_clock_is_a_rank() {
     need!(Z3);
-    let others = ["derived bound", "search within a bound", "guided search", "swarm"].map(String::from);
+    let others = ["derived bounds", "runs:2", "runs:4", "runs:5", "runs:6"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     for (values, is_rank) in [
         ("longest = max(self.longest, min(self.longest + 1s, 1h))", true),

@@ -295,8 +295,7 @@ fn valid_declarations() -> impl Iterator<Item = [String; 2]> {
 #[test]
 fn no_rank_and_no_hang_contradicts_the_complete_search() {
     need!(Z3);
-    let others = ["arrangements", "derived bound", "search within a bound", "paths from Z3", "guided search", "swarm"]
-        .map(String::from);
+    let others = ["arrangements", "derived bounds", "paths", "runs:2", "runs:4", "runs:5", "runs:6"].map(String::from);
     let rules = ["ends".to_owned()];
     let plan = without_methods(CheckPlan::new().only_rules(&rules), &others).expect("the methods exist");
 

@@ -178,7 +178,7 @@ fn a_path_waits_as_long_as_the_delays_allow() {
 fn the_solver_and_the_guided_search_each_find_an_instant_that_no_run_tries() {
     need!(Z3);
     let declaration = declared(&edited(OFFERS, &[("now > o.ends + 5s", "(now - o.ends) * 3 == 9021ms")]));
-    let others = ["guided search", "derived bound"].map(str::to_owned);
+    let others = ["runs:2", "runs:5", "derived bounds:3", "derived bounds:4"].map(str::to_owned);
     for (omitted, finder) in [(&others[..], "Z3 found"), (&[], "a random run found")] {
         let plan = without_methods(CheckPlan::new(), omitted).expect("there is such a method");
         let report = plan.check_interpreted(&declaration, &Options::default()).expect("it can be checked");

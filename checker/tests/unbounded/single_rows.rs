@@ -14,7 +14,7 @@ pub(super) fn assert_inferred(text: &str, words: &str) {
     let (report, proof_file) = with_kept_proofs(text, &options);
     assert!(is_proved(&report, "r") && proof_file.contains(words), "{proof_file}\n{}", shown(&report));
 
-    let others = ["inference", "guided search", "swarm"].map(String::from);
+    let others = ["inference", "runs:2", "runs:4", "runs:5", "runs:6"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     let report = plan.check_interpreted(&with_proof_text(declared(text), &proof_file), &options);
     let report = report.expect("it can be checked");

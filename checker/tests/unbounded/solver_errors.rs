@@ -70,7 +70,7 @@ fn checked(text: &str, failing: usize) -> (Report, usize) {
     let mut options = Options { threads: Some(1), ..Options::default() };
     options.unbounded.solver = Some(solver.into());
     // These methods ask no solver, and take long on a rule that stays open.
-    let others = ["arrangements", "derived bound", "search within a bound", "guided search", "swarm"].map(String::from);
+    let others = ["arrangements", "derived bounds", "runs:2", "runs:4", "runs:5", "runs:6"].map(String::from);
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist");
     let report = plan.check_interpreted(&declared(text), &options).expect("it can be checked");
     (report, std::fs::read_to_string(count).expect("it is there").trim().parse().expect("a number"))

@@ -8,8 +8,7 @@ use selvedge_report::verdict::Verdict;
 use selvedge_tests::need;
 
 fn checked_by_solver(text: &str) -> Report {
-    let others =
-        ["arrangements", "random runs", "guided search", "swarm", "derived bound", "inference"].map(String::from);
+    let others = ["arrangements", "runs", "derived bounds:3", "derived bounds:4", "inference"].map(String::from);
     let rules = ["r".to_owned()];
     let plan = without_methods(CheckPlan::new(), &others).expect("the methods exist").only_rules(&rules);
     let report = plan.check_interpreted(&declared(text), &Options::default()).expect("it can be checked");

@@ -40,7 +40,7 @@ impl ValueClasses<'_> {
             parts.push("1 command in flight".to_owned());
         }
         let rows = if parts.is_empty() { "0 rows".to_owned() } else { parts.join(" and ") };
-        let enough = if plan.has_cutoff { ", which is enough for any number" } else { "" };
+        let enough = if plan.has_cutoff() { ", which is enough for any number" } else { "" };
 
         let computed = self.names(&|place| {
             // Booleans and variants are `Exact` too, but are not worth naming.
@@ -51,16 +51,14 @@ impl ValueClasses<'_> {
         format!("searched {} with up to {rows}{enough}{each}{computed}", plural(arrangements, "arrangement"))
     }
 
-    /// Names the fields that take the most values, as a clause that begins with a semicolon. It is empty if no field takes
-    /// several.
-    pub(super) fn causes_of_size(&self, reached: &[ReachedArrangement]) -> String {
+    /// Names the fields that take the most values. The text is empty if no field takes several.
+    pub(super) fn most_varied(&self, reached: &[ReachedArrangement]) -> String {
         let mut values = self.index.with_each(|_| Vec::new());
         for arrangement in &reached[reached.len().saturating_sub(ARRANGEMENTS_FOR_CAUSES)..] {
             self.visit(&arrangement.rows, &mut |place, value| insert_sorted(&mut values[place], value.clone()));
         }
         let most = values.values().map(Vec::len).max().unwrap_or(0);
         // A field counts if it takes more than a quarter as many values as the most varied one.
-        let names = self.names(&|place| values[place].len() > (most / 4).max(1));
-        if names.is_empty() { names } else { format!("; the arrangements differ most in {names}") }
+        self.names(&|place| values[place].len() > (most / 4).max(1))
     }
 }

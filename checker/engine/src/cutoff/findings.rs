@@ -16,6 +16,7 @@
 use super::concrete::ConcretePath;
 use super::plan::PlannedRule;
 use super::search::{ArrangementSearch, ReachedBy, SearchBreak, SearchStop};
+use crate::ledger::Origin;
 use crate::rules::{RuleId, RuleRef};
 use crate::state_graph::{Delivery, StateGraph};
 use selvedge_spec::ir::CommandId;
@@ -55,28 +56,28 @@ impl<'s> ArrangementSearch<'s, '_> {
     }
 
     fn has_new_coverage(&self, graph: &StateGraph) -> bool {
-        let found = &self.evidence.found;
+        let found = &self.evidence.ledger.attempt().reached;
         !graph.cells.is_subset(&found.cells)
             || !graph.moves.is_subset(&found.moves)
             || !graph.states.is_subset(&found.states)
-            || (self.plan.builtin && !graph.event_faults.is_subset(&found.event_faults))
+            || (self.plan.builtin && !graph.event_faults.is_subset(&self.evidence.ledger.event_faults))
     }
 
     fn add_coverage(&mut self, graph: &StateGraph) {
-        let found = &mut self.evidence.found;
+        let found = &mut self.evidence.ledger.attempt_mut().reached;
         found.cells.extend(&graph.cells);
         found.moves.extend(&graph.moves);
         found.states.extend(&graph.states);
         // Faults of events concern a built-in rule, and not every search decides those.
         if self.plan.builtin {
-            found.event_faults.extend(graph.event_faults.iter().cloned());
+            self.evidence.ledger.event_faults.extend(graph.event_faults.iter().cloned());
         }
     }
 
     fn exercises_new_rule(&self, graph: &StateGraph, rules: &[PlannedRule]) -> bool {
         rules.iter().any(|rule| {
             let is_exercised = graph.record(rule.in_search).exercised > 0;
-            let was_exercised = self.evidence.found.rule_results[rule.in_check.0].exercised > 0;
+            let was_exercised = self.evidence.ledger[rule.in_check].exercised > 0;
             is_exercised && !was_exercised
         })
     }
@@ -90,7 +91,7 @@ impl<'s> ArrangementSearch<'s, '_> {
         rule: PlannedRule,
     ) -> Result<(), SearchBreak> {
         let record = graph.record(rule.in_search);
-        self.evidence.found.rule_results[rule.in_check.0].exercised += record.exercised.min(1);
+        self.evidence.ledger[rule.in_check].exercised += record.exercised.min(1);
 
         // A world or a step in which the rule cannot be evaluated counts as a violation, and goes first.
         let Some(witness) = record.unevaluable.or(record.decided) else { return Ok(()) };
@@ -105,7 +106,7 @@ impl<'s> ArrangementSearch<'s, '_> {
             }
         };
 
-        if !self.evidence.has_path_within(rule.in_check, length) {
+        if !self.has_path_within(rule.in_check, length) {
             self.replay(index, decider, rule.in_check)?;
         }
         Ok(())
@@ -124,17 +125,19 @@ impl<'s> ArrangementSearch<'s, '_> {
         let uses_flight = matches!(decider, Decider::Step { was_in_flight: true, .. });
         let issued_after = if uses_flight { issued_after } else { None };
         let first = &self.evidence.setting.first[first_world];
-        if self.evidence.replay(rule, first, &path.finish(), issued_after) {
+        if self.evidence.replay(rule, first, &path.finish(), issued_after, Origin::Arrangements) {
             return Ok(());
         }
 
         // Faulty code can depend on the very numbers of the representative. So for a built-in rule, try
         // again from the rows of the representative, with only the deciding step.
         let world = self.classes.world(&self.reached[index].rows);
-        if matches!(rule.rule(), RuleRef::Builtin(_)) && self.evidence.replay(rule, &world, &deciding_step, None) {
+        if matches!(rule.rule(), RuleRef::Builtin(_))
+            && self.evidence.replay(rule, &world, &deciding_step, None, Origin::Arrangements)
+        {
             return Ok(());
         }
-        Err(SearchStop::Failed("a path of the search could not be replayed".to_owned()).into())
+        Err(SearchStop::ReplayFailed.into())
     }
 
     fn ensure_path_is_real(&self, index: usize) -> Result<(), SearchBreak> {

@@ -46,56 +46,49 @@ mod too_few_values;
 mod usage;
 mod value_class;
 
-pub(crate) use records::SearchRecords;
-
-use crate::evidence::{Evidence, Setting};
+use crate::evidence::Evidence;
 use crate::rules::RuleId;
 use plan::SearchPlan;
+use proof::Searcher;
+use records::{SearchRecord, publish};
 
-/// The searches of arrangements, at work on the evidence of a check.
-pub(crate) struct Cutoffs<'e, 'a> {
-    setting: &'a Setting<'a>,
-    evidence: &'e mut Evidence<'a>,
-    records: &'e mut SearchRecords,
+/// The searches of arrangements in one attempt.
+#[derive(Default)]
+pub(crate) struct Arrangements {
+    /// Each rule has one record, or one for each entity if it is built in.
+    records: Vec<SearchRecord>,
 }
 
-impl<'e, 'a> Cutoffs<'e, 'a> {
-    pub(crate) fn new(evidence: &'e mut Evidence<'a>, records: &'e mut SearchRecords) -> Self {
-        Self { setting: evidence.setting, evidence, records }
-    }
-
-    /// Searches for all rules. If `may_be_postponed`, a search that is unlikely to finish is put off.
-    pub(crate) fn search_arrangements(&mut self, may_be_postponed: bool) {
-        for plan in self.plan() {
-            self.search_and_record(SearchPlan { may_be_postponed, ..plan });
+impl Arrangements {
+    /// Searches for all rules. With `may_pause`, a search that is unlikely to finish gives up early.
+    pub(crate) fn search(&mut self, evidence: &mut Evidence<'_>, may_pause: bool) {
+        for plan in plan::plans(evidence) {
+            self.records.push(Searcher::new(evidence).carry_out(SearchPlan { may_be_postponed: may_pause, ..plan }));
         }
+        publish(&self.records, evidence);
     }
 
-    /// Repeats the searches that were put off with their whole budget, for the rules that have neither proof nor path.
-    pub(crate) fn search_postponed(&mut self) {
-        while let Some((postponed, mut plan)) = self.records.next_postponed() {
-            plan.may_be_postponed = false;
+    pub(crate) fn has_paused(&self) -> bool {
+        self.records.iter().any(|record| record.is_postponed)
+    }
 
-            // `plan.builtin` stands for all built-in rules, and `plan.rules` has the declared ones. The built-in rules
-            // were tested with samples. That is enough unless the user asks for proofs, or some coverage is missing.
-            let demands_proofs = self.setting.options.unbounded.enabled;
-            let lacks_coverage = || !self.evidence.coverage_goals().is_empty();
-            plan.builtin &= demands_proofs || lacks_coverage();
-            plan.rules.retain(|index| {
-                let rule = RuleId::declared(*index);
-                self.evidence.accepts_path(rule) && !self.evidence.rules[rule.0].is_proof()
-            });
+    /// Repeats with their whole budget the searches that gave up early, for the rules that have neither proof nor path.
+    pub(crate) fn search_again(&mut self, evidence: &mut Evidence<'_>) {
+        while let Some(paused) = self.records.iter_mut().find(|record| record.is_postponed) {
+            paused.is_postponed = false;
+            let mut plan = SearchPlan { may_be_postponed: false, ..paused.plan.clone() };
+
+            // The built-in rules were tested with samples. That is enough unless the user asks for proofs, or some
+            // coverage is missing.
+            plan.builtin &= evidence.setting.options.unbounded.enabled || !evidence.goals().of_coverage().is_empty();
+            plan.rules.retain(|index| evidence.open().is_undecided(RuleId::declared(*index)));
 
             if plan.builtin || !plan.rules.is_empty() {
-                // The new results for these rules replace those of the postponed search.
-                self.records.withdraw(postponed, &plan, &mut self.evidence.rules);
-                self.search_and_record(plan);
+                paused.plan.builtin &= !plan.builtin;
+                paused.plan.rules.retain(|rule| !plan.rules.contains(rule));
+                self.records.push(Searcher::new(evidence).carry_out(plan));
             }
         }
-    }
-
-    fn search_and_record(&mut self, plan: SearchPlan) {
-        let record = self.carry_out(plan);
-        self.records.add(record, &mut self.evidence.rules);
+        publish(&self.records, evidence);
     }
 }

@@ -2,16 +2,15 @@
 //! their own, so that they do not burden the others.
 //!
 //! A *cutoff* is a number of rows that is enough to decide a rule for any number. A rule without one is still searched
-//! for counterexamples, but `obstruct` records that this is no proof.
+//! for counterexamples, but that is no proof.
 //!
 //! For example, two bookings are enough to break "no two bookings have the same seat", so its search needs only two.
 //! A rule that reads the *basis*, the row as the sender of a command saw it, also needs a command *in flight*: one that
 //! is sent but not yet executed.
 
-use super::Cutoffs;
 use super::lists::depends_on_lists;
 use super::rows::RowCutoffs;
-use crate::evidence::ANY_LENGTH;
+use crate::evidence::{Evidence, Setting};
 use crate::rules::{Builtin, RuleId};
 use selvedge_spec::ir::{Aggregate, EntityId, Expr, RuleBody};
 use selvedge_spec::proof_scope::searched_condition;
@@ -26,6 +25,17 @@ pub(super) enum ComputedInputs {
     Samples,
 }
 
+/// Whether the rows of a search are enough for any number.
+#[derive(Clone, Default, PartialEq)]
+pub(super) enum Cutoff {
+    Known,
+    /// Each of these rules has none, for this reason. Its index is `None` if it is built in.
+    Unknown(Vec<(Option<usize>, String)>),
+    /// The rules depend on lists, which can have any length. Nothing is searched.
+    #[default]
+    Lists,
+}
+
 /// The two IDs of a rule. A search gets a system with only the rules of its plan, so they have other numbers there.
 #[derive(Clone, Copy)]
 pub(super) struct PlannedRule {
@@ -35,7 +45,6 @@ pub(super) struct PlannedRule {
 
 /// The task of one search.
 #[derive(Clone, Default)]
-#[allow(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct SearchPlan {
     /// True if other methods go first when the search is unlikely to finish.
     pub(super) may_be_postponed: bool,
@@ -46,8 +55,7 @@ pub(super) struct SearchPlan {
     pub(super) rules: Vec<usize>,
     /// The maximum number of rows of each entity.
     pub(super) rows: Vec<usize>,
-    /// True if these rows are enough for any number.
-    pub(super) has_cutoff: bool,
+    pub(super) cutoff: Cutoff,
     /// The entity whose basis the rules read. One command can be in flight to it.
     pub(super) basis: Option<EntityId>,
     /// True if the rules compute numbers.
@@ -57,6 +65,10 @@ pub(super) struct SearchPlan {
 }
 
 impl SearchPlan {
+    pub(super) fn has_cutoff(&self) -> bool {
+        self.cutoff == Cutoff::Known
+    }
+
     /// Returns the same plan with samples in place of all values of the computed inputs.
     pub(super) fn with_samples(&self) -> Self {
         Self { inputs: ComputedInputs::Samples, ..self.clone() }
@@ -84,11 +96,11 @@ impl SearchPlan {
     /// A rule needs its rows, its command in flight, and the values that it distinguishes. The first two are compared
     /// here. The values are chosen later, for all rules of the search together.
     fn covers(&self, other: &Self) -> bool {
-        if self.has_cutoff != other.has_cutoff || self.basis != other.basis {
+        if std::mem::discriminant(&self.cutoff) != std::mem::discriminant(&other.cutoff) || self.basis != other.basis {
             return false;
         }
         // Searches without a cutoff all try the same numbers of rows.
-        if !self.has_cutoff {
+        if !self.has_cutoff() {
             return true;
         }
         // A number with which one rule computes may need samples, and then no rule of the search would be proved.
@@ -100,32 +112,40 @@ impl SearchPlan {
         // Only a search for the built-in rules takes on a rule that needs fewer rows than it has.
         self.rows == other.rows || (self.builtin && has_enough_rows)
     }
+
+    /// Adds the rules of a plan that this one covers.
+    fn absorb(&mut self, other: Self) {
+        self.rules.extend(other.rules);
+        if let (Cutoff::Unknown(reasons), Cutoff::Unknown(further)) = (&mut self.cutoff, other.cutoff) {
+            reasons.extend(further);
+        }
+    }
+
+    fn with_cutoff(self, cutoff: Result<Vec<usize>, String>) -> Self {
+        match cutoff {
+            Ok(rows) => Self { rows, cutoff: Cutoff::Known, ..self },
+            Err(reason) => Self { cutoff: Cutoff::Unknown(vec![(self.rules.first().copied(), reason)]), ..self },
+        }
+    }
 }
 
-impl Cutoffs<'_, '_> {
-    /// Plans the searches, and records the reason for each rule without a cutoff.
-    pub(super) fn plan(&mut self) -> Vec<SearchPlan> {
-        // Proofs are about this system, in which further entities log the messages.
-        let system = self.setting.system_with_logs;
-        let first_row_counts = self.setting.first_row_counts();
-        let cutoffs = RowCutoffs::new(self.setting.places, &first_row_counts);
-        let cutoffs_or_reason = || cutoffs.as_ref().map_err(String::clone);
+/// Plans the searches for the built-in rules, and for the declared ones that are undecided.
+pub(super) fn plans(evidence: &Evidence<'_>) -> Vec<SearchPlan> {
+    let setting = evidence.setting;
+    let first_row_counts = setting.first_row_counts();
+    let cutoffs = RowCutoffs::new(setting.places, &first_row_counts);
+    let cutoffs_or_reason = || cutoffs.as_ref().map_err(String::clone);
 
-        let mut plans = self.plan_builtin_rules(&|entity| cutoffs_or_reason()?.of_entity(entity));
-        for (index, rule) in system.rules.iter().enumerate() {
-            // This leaves out liveness, coverage, and safety rules that name their bounds.
-            let Some(condition) = searched_condition(rule) else { continue };
-            if self.evidence.ignores(RuleId::declared(index)) {
-                continue;
-            }
+    let mut plans = plans_for_builtin_rules(setting, &|entity| cutoffs_or_reason()?.of_entity(entity));
+    for (index, rule) in setting.system_with_logs.rules.iter().enumerate() {
+        // This leaves out liveness, coverage, and safety rules that name their bounds.
+        let Some(condition) = searched_condition(rule) else { continue };
+        if !evidence.open().is_undecided(RuleId::declared(index)) {
+            continue;
+        }
 
-            let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
-            // With sets or operations on lists, no search covers a rule about them, because they can have any length.
-            if self.setting.uses_elements && depends_on_lists(self.setting.places, rule) {
-                self.obstruct(&plan, ANY_LENGTH);
-                continue;
-            }
-
+        let mut plan = SearchPlan { rules: vec![index], ..SearchPlan::default() };
+        if !(setting.uses_elements && depends_on_lists(setting.places, rule)) {
             condition.visit(&mut |part| {
                 plan.computes |= matches!(part, Expr::Arithmetic(..)) || Aggregate::is_number(part);
             });
@@ -134,49 +154,34 @@ impl Cutoffs<'_, '_> {
             {
                 plan.basis = Some(body.entity);
             }
-
-            let plan = self.with_cutoff(plan, cutoffs_or_reason().and_then(|cutoffs| cutoffs.of_rule(rule)));
-            match plans.iter_mut().find(|earlier| earlier.covers(&plan)) {
-                Some(earlier) => earlier.rules.push(index),
-                None => plans.push(plan),
-            }
+            plan = plan.with_cutoff(cutoffs_or_reason().and_then(|cutoffs| cutoffs.of_rule(rule)));
         }
 
-        plans
-    }
-
-    /// Plans one search for each entity. If some entity has no cutoff, a single search tests them all.
-    fn plan_builtin_rules(&mut self, cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>) -> Vec<SearchPlan> {
-        let mut plans = Vec::new();
-        for entity in (0..self.setting.system_with_logs.entities.len()).map(EntityId) {
-            let plan = SearchPlan { builtin: true, ..SearchPlan::default() };
-            // No search covers lists of any length, so random runs test the built-in rules.
-            if self.setting.uses_elements {
-                self.obstruct(&plan, ANY_LENGTH);
-                return Vec::new();
-            }
-
-            let plan = self.with_cutoff(plan, cutoff_of(entity));
-            if !plan.has_cutoff {
-                return vec![plan];
-            }
-            plans.push(plan);
-        }
-        plans
-    }
-
-    /// Records a reason why no search can prove the rules of a plan.
-    fn obstruct(&mut self, plan: &SearchPlan, reason: &str) {
-        plan.rules_in_check().for_each(|rule| self.evidence.rules[rule.0].add_obstacle(reason));
-    }
-
-    fn with_cutoff(&mut self, plan: SearchPlan, cutoff: Result<Vec<usize>, String>) -> SearchPlan {
-        match cutoff {
-            Ok(rows) => SearchPlan { rows, has_cutoff: true, ..plan },
-            Err(reason) => {
-                self.obstruct(&plan, &format!("no number of rows is known to be enough, because {reason}"));
-                plan
-            }
+        match plans.iter_mut().find(|earlier| earlier.covers(&plan)) {
+            Some(earlier) => earlier.absorb(plan),
+            None => plans.push(plan),
         }
     }
+    plans
+}
+
+/// Plans one search for each entity. If some entity has no cutoff, a single search tests them all.
+fn plans_for_builtin_rules(
+    setting: &Setting<'_>,
+    cutoff_of: &dyn Fn(EntityId) -> Result<Vec<usize>, String>,
+) -> Vec<SearchPlan> {
+    let builtin = SearchPlan { builtin: true, ..SearchPlan::default() };
+    if setting.uses_elements {
+        return vec![builtin];
+    }
+
+    let mut plans = Vec::new();
+    for entity in (0..setting.system_with_logs.entities.len()).map(EntityId) {
+        let plan = builtin.clone().with_cutoff(cutoff_of(entity));
+        if !plan.has_cutoff() {
+            return vec![plan];
+        }
+        plans.push(plan);
+    }
+    plans
 }

@@ -1,33 +1,27 @@
-//! Runs the planned searches, and records what each of them proves.
-//!
-//! A search visits *arrangements*: one world for each order of the stored values. Its description becomes the *grounds*
-//! of its rules, even if it gave up. A rule with grounds counts as proved unless a reason against that is recorded too,
-//! mostly as an *obstacle*. A search can miss a violation only if it lacks rows, lacks values, or ends early. So each
-//! of the following has to be recorded, or a false rule could pass:
+//! Carries out one plan, and records everything that keeps its search from being a proof:
 //!
 //! | the search is no proof, because | recorded by |
 //! |---|---|
-//! | it has no *cutoff*, a number of rows that is enough for any number | `plan.rs` |
-//! | it tries only *samples* of a number with which the declaration computes | `obstruct_for_samples` |
+//! | it has no cutoff | `carry_out` |
+//! | it tries only samples of a number with which the declaration computes | `obstruct_for_samples` |
 //! | it has too few different values of a type | `too_few_values.rs` |
-//! | it gave up for its number of steps or inputs | `conclude` |
-//! | it reached a limit of the whole check, or a step or a replay failed | `records.rs`, from `SearchEnd::Stopped` |
+//! | it gave up for its number of steps or inputs, it reached a limit of the check, or a step failed | `conclude` |
 //!
 //! The two other early ends need no record. After a path for which too few integers exist, `explore` starts again. And
 //! once each rule of a search has its path, none is left to prove.
 
-use super::Cutoffs;
 use super::classes::ValueClasses;
-use super::plan::SearchPlan;
+use super::plan::{Cutoff, SearchPlan};
 use super::records::SearchRecord;
 use super::search::{ArrangementSearch, ReachedArrangement, SearchBreak, SearchStop};
 use super::step_limits::{PROOF_STEPS, Postponement, StepLimits, TRIAL_STEPS};
+use super::too_few_values::lacking_values;
+use crate::evidence::{Evidence, Setting};
+use crate::ledger::{ArrangementGaps, EarlyEnd, Obstacle};
+use crate::rules::{Builtin, RuleId};
 use crate::support::numbers::plural;
 use selvedge_spec::ir::{LoweredSystem, System};
 use std::sync::Arc;
-
-/// The reason why random runs test the built-in rules in place of a search.
-const TOO_MANY_INPUTS: &str = "a command has too many combinations of inputs for a search";
 
 /// The maximum number of rows of each entity that a search without a cutoff adds to those of the first worlds.
 const MAX_FURTHER_ROWS: usize = 3;
@@ -44,7 +38,9 @@ struct Exploration {
 #[derive(Default)]
 struct Reservations {
     /// The reasons why the searches are no proof.
-    obstacles: Vec<String>,
+    obstacles: Vec<Obstacle>,
+    /// Those that concern only one rule.
+    own_obstacles: Vec<(RuleId, Obstacle)>,
     /// True if a search has been put off until the other methods have had their turn.
     is_postponed: bool,
 }
@@ -64,24 +60,48 @@ enum SearchEnd {
     /// It gave up for its number of steps or inputs, and so was only a test.
     GaveUp(String),
     /// It reached a limit of the whole check, or something failed.
-    Stopped(String),
+    Stopped(EarlyEnd),
 }
 
-impl<'a> Cutoffs<'_, 'a> {
-    /// Runs the searches of a plan.
-    pub(super) fn carry_out(&mut self, plan: SearchPlan) -> SearchRecord {
+/// The searches for one plan.
+pub(super) struct Searcher<'e, 'a> {
+    setting: &'a Setting<'a>,
+    evidence: &'e mut Evidence<'a>,
+}
+
+impl<'e, 'a> Searcher<'e, 'a> {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>) -> Self {
+        Self { setting: evidence.setting, evidence }
+    }
+
+    pub(super) fn carry_out(mut self, plan: SearchPlan) -> SearchRecord {
         let mut reservations = Reservations::default();
-        let end = if plan.has_cutoff {
-            self.search(&plan, &mut reservations)
-        } else {
-            self.search_growing_rows(&plan, &mut reservations)
+        let end = match &plan.cutoff {
+            Cutoff::Known => Some(self.search(&plan, &mut reservations)),
+            Cutoff::Unknown(reasons) => {
+                for (index, reason) in reasons {
+                    let builtin = Builtin::ALL.iter().map(|rule| RuleId::from(*rule));
+                    let rules = index.map_or_else(|| builtin.collect(), |index| vec![RuleId::declared(index)]);
+                    reservations
+                        .own_obstacles
+                        .extend(rules.into_iter().map(|it| (it, Obstacle::NoCutoff(reason.clone()))));
+                }
+                Some(self.search_growing_rows(&plan, &mut reservations))
+            }
+            Cutoff::Lists => {
+                reservations.obstacles.push(Obstacle::AnyLength);
+                None
+            }
         };
 
-        let end = match end {
-            SearchEnd::Complete(grounds) | SearchEnd::GaveUp(grounds) => Ok(grounds),
-            SearchEnd::Stopped(reason) => Err(reason),
-        };
-        SearchRecord { plan, end, obstacles: reservations.obstacles, is_postponed: reservations.is_postponed }
+        let Reservations { obstacles, own_obstacles, is_postponed } = reservations;
+        let mut gaps = ArrangementGaps { obstacles, ..ArrangementGaps::default() };
+        match end {
+            Some(SearchEnd::Complete(text) | SearchEnd::GaveUp(text)) => gaps.searched.push(text),
+            Some(SearchEnd::Stopped(end)) => gaps.early_end = Some(end),
+            None => {}
+        }
+        SearchRecord { plan, gaps, own_obstacles, is_postponed }
     }
 
     /// Searches with more and more rows, and describes the largest complete search. If not even the first is complete,
@@ -111,9 +131,9 @@ impl<'a> Cutoffs<'_, 'a> {
         let system = self.system_with_rules_of(plan);
         let mut classes = ValueClasses::new(self.setting.places, plan, &system.rules, self.setting.first);
         let has_samples = obstruct_for_samples(plan, &classes, reservations);
-        self.obstruct_for_too_few_values(plan, &classes);
+        reservations.own_obstacles.extend(lacking_values(self.setting, plan, &classes));
 
-        let purpose = if plan.has_cutoff && !has_samples { SearchAim::Proof } else { SearchAim::Trial };
+        let purpose = if plan.has_cutoff() && !has_samples { SearchAim::Proof } else { SearchAim::Trial };
         let limits = StepLimits {
             max_steps: self.max_steps(purpose),
             postponement: self.postponement(plan, &classes, &system, purpose),
@@ -129,11 +149,12 @@ impl<'a> Cutoffs<'_, 'a> {
             return self.search(&plan.with_samples(), reservations);
         }
 
-        self.evidence.found.worlds += reached.len() as u64;
-        self.evidence.found.depth = self.evidence.found.depth.max(reached.last().map_or(0, |last| last.depth));
+        let attempt = self.evidence.ledger.attempt_mut();
+        attempt.worlds += reached.len() as u64;
+        attempt.depth = attempt.depth.max(reached.last().map_or(0, |last| last.depth));
         #[cfg(feature = "solver")]
         if purpose == SearchAim::Proof && stop.is_none() && self.setting.options.unbounded.certificate {
-            self.certify(plan, &classes, reached);
+            super::certificate::certify(self.evidence, plan, &classes, reached);
         }
         self.conclude(plan, &classes, exploration, purpose, reservations)
     }
@@ -145,16 +166,16 @@ impl<'a> Cutoffs<'_, 'a> {
         Arc::new(system)
     }
 
-    /// Returns the steps after which a search gives up. A proof has no such limit if the user has set one of their own.
+    /// Returns the steps after which a search gives up. A proof has no such limit if the user limits its worlds or its time.
     fn max_steps(&self, purpose: SearchAim) -> u128 {
         if purpose == SearchAim::Trial {
             return TRIAL_STEPS;
         }
 
         let limits = self.setting.options.limits;
-        let has_limit = limits.worlds.is_some() || limits.time.is_some() || limits.bytes.is_some();
+        let has_limit = limits.worlds.is_some() || limits.time.is_some();
         // If declared bounds have been searched before, the user's limit was meant for those.
-        if has_limit && !self.evidence.adds_to_bounds() { u128::MAX } else { PROOF_STEPS }
+        if has_limit && self.evidence.ledger.searches.is_empty() { u128::MAX } else { PROOF_STEPS }
     }
 
     /// Decides whether a search may be put off until the other methods have had their turn. That pays if a counter makes
@@ -220,25 +241,22 @@ impl<'a> Cutoffs<'_, 'a> {
             None => SearchEnd::Complete(classes.describe(plan, reached.len())),
             // The search has still tested the built-in rules, and other methods may decide the declared ones.
             Some(SearchStop::TooManySteps(limit)) => {
-                // A trial has an obstacle already. A postponed proof gets one here too, which `search_postponed`
-                // removes before it repeats the search.
+                // A trial has an obstacle already.
                 if purpose == SearchAim::Proof {
-                    reservations
-                        .obstacles
-                        .push(format!("the search is not complete{}", classes.causes_of_size(&reached)));
+                    reservations.obstacles.push(Obstacle::TooManySteps(classes.most_varied(&reached)));
                 }
                 SearchEnd::GaveUp(format!("searched {} until {limit}", plural(reached.len(), "arrangement")))
             }
-            Some(SearchStop::TooManyInputs(reason)) => {
-                reservations.obstacles.push(reason);
-                let decides_builtin_rules = plan.builtin;
-                if decides_builtin_rules {
-                    self.evidence.reason_for_runs.get_or_insert(TOO_MANY_INPUTS);
-                }
+            Some(SearchStop::TooManyInputs(inputs)) => {
+                reservations.obstacles.push(Obstacle::TooManyInputs(inputs));
+                self.evidence.ledger.attempt_mut().tests_by_runs |= plan.builtin;
                 SearchEnd::GaveUp("the search could not begin".to_owned())
             }
-            Some(SearchStop::LimitOfCheck(limit)) => SearchEnd::Stopped(limit + &classes.causes_of_size(&reached)),
-            Some(SearchStop::Failed(reason)) => SearchEnd::Stopped(reason),
+            Some(SearchStop::LimitOfCheck(stop)) => {
+                SearchEnd::Stopped(EarlyEnd::Limit { stop, varied: classes.most_varied(&reached) })
+            }
+            Some(SearchStop::StepFailed(fault)) => SearchEnd::Stopped(EarlyEnd::StepFailed(fault)),
+            Some(SearchStop::ReplayFailed) => SearchEnd::Stopped(EarlyEnd::ReplayFailed),
         }
     }
 }
@@ -250,6 +268,6 @@ fn obstruct_for_samples(plan: &SearchPlan, classes: &ValueClasses<'_>, reservati
         return false;
     }
 
-    reservations.obstacles.push(format!("the declaration computes with {sampled}, so only samples of them were tried"));
+    reservations.obstacles.push(Obstacle::Sampled(sampled));
     true
 }

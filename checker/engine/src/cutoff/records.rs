@@ -1,93 +1,64 @@
-//! Keeps the results of each search apart, so that those of a postponed search can be withdrawn.
+//! Turns the ends of the searches into proofs and gaps. This is the only place where arrangements prove a rule.
 //!
-//! A search adds to the evidence of each of its rules: its description as `grounds`, or else why it has ended early as
-//! `stop`, and the reasons why it is no proof as `obstacles`. A long search is *postponed*: it is repeated after the
-//! other methods, and the results of the repetition replace the first ones.
-//!
-//! The built-in rules have one search for each entity, and are proved only if none of these has an obstacle. For
-//! example, the search for `A` is postponed, and that for `B` tries only samples. Repeating the first withdraws "the
-//! search is not complete", but the obstacle of the second has to stay.
+//! A search can miss a violation only if it lacks rows, lacks values, or ends early. Its record has an obstacle or an
+//! early end for each of these. A rule is proved if some search is about it, and none of its searches has either. The
+//! built-in rules have one search for each entity.
 
 use super::plan::SearchPlan;
-use crate::evidence::RuleEvidence;
-use crate::rules::Builtin;
+use crate::evidence::Evidence;
+use crate::ledger::{ArrangementGaps, Obstacle, Proof};
+use crate::rules::{Builtin, RuleId};
 
-/// The results of the search for one plan. If a smaller search that tries only some values (*samples*) has run in its
-/// place, they include the results of that one.
+/// The result for one plan. If a search with samples has run in the place of the planned one, it includes that.
 pub(super) struct SearchRecord {
     pub(super) plan: SearchPlan,
-    /// The reasons why the search is no proof.
-    pub(super) obstacles: Vec<String>,
-    /// The description of the search, or else the reason why it has stopped.
-    pub(super) end: Result<String, String>,
-    /// True if the search was put off, and waits to be repeated.
+    /// What holds for all its rules.
+    pub(super) gaps: ArrangementGaps,
+    /// The obstacles that concern only one rule.
+    pub(super) own_obstacles: Vec<(RuleId, Obstacle)>,
+    /// True if the search has given up early, and waits to be repeated.
     pub(super) is_postponed: bool,
 }
 
-impl SearchRecord {
-    /// Adds all that keeps this search from proving a rule: its obstacles, and the reason for an early end.
-    fn add_gaps_to(&self, rule: &mut RuleEvidence) {
-        self.obstacles.iter().for_each(|reason| rule.add_obstacle(reason));
-        if let Err(stop) = &self.end {
-            rule.stop = Some(stop.clone());
-        }
-    }
+/// Gives each rule the proof or the gaps that follow from all searches so far.
+pub(super) fn publish(records: &[SearchRecord], evidence: &mut Evidence<'_>) {
+    let general = general_obstacles(evidence);
+    for rule in (0..evidence.ledger.entries().len()).map(RuleId) {
+        // The searches for the built-in rules have all the coverage, which a `reach` can ask for too.
+        let is_coverage = evidence.ledger[rule].asks.is_coverage() && evidence.ledger[rule].within.is_empty();
+        let searched_as = if is_coverage { Builtin::EveryOutcomeReached.into() } else { rule };
 
-    fn withdraw_from(&self, rule: &mut RuleEvidence) {
-        rule.obstacles.retain(|reason| !self.obstacles.contains(reason));
-        match &self.end {
-            Ok(text) => {
-                if let Some(position) = rule.grounds.iter().position(|grounds| grounds == text) {
-                    rule.grounds.remove(position);
-                }
-            }
-            Err(stop) => _ = rule.stop.take_if(|known| known == stop),
+        let mut gaps = ArrangementGaps::default();
+        for record in records.iter().filter(|record| record.plan.rules_in_check().any(|it| it == searched_as)) {
+            gaps.searched.extend(record.gaps.searched.iter().cloned());
+            gaps.early_end = record.gaps.early_end.clone().or(gaps.early_end);
+
+            let own = record.own_obstacles.iter().chain(&general).filter(|(it, _)| *it == searched_as);
+            record.gaps.obstacles.iter().chain(own.map(|(_, it)| it)).for_each(|it| gaps.add_obstacle(it.clone()));
+        }
+
+        // A search ends once its rules have paths. And no arrangement shows whether a row can come back.
+        let is_provable = evidence.open().is_undecided(rule) && rule != Builtin::RowsComeBack.into();
+        if is_provable && gaps.is_tested() && gaps.obstacles.is_empty() {
+            evidence.prove(rule, Proof::Arrangements(gaps.searched));
+        } else {
+            evidence.ledger[rule].gaps_mut().arrangements = gaps;
         }
     }
 }
 
-/// The searches so far.
-#[derive(Default)]
-pub(crate) struct SearchRecords(Vec<SearchRecord>);
-
-impl SearchRecords {
-    pub(crate) fn has_postponed(&self) -> bool {
-        self.0.iter().any(|record| record.is_postponed)
+/// Lists the built-in rules that no search can prove for the system under check, each with the reason.
+fn general_obstacles(evidence: &Evidence<'_>) -> Vec<(RuleId, Obstacle)> {
+    let mut obstacles = Vec::new();
+    if evidence.setting.subject().is_ok_and(|subject| subject.lags()) {
+        obstacles.extend(
+            [Builtin::EventualViewsConverge, Builtin::DeletedRowsGone].map(|it| (it.into(), Obstacle::ShortLag)),
+        );
     }
-
-    /// Adds the results of a search to the evidence of its rules.
-    pub(super) fn add(&mut self, record: SearchRecord, evidence: &mut [RuleEvidence]) {
-        for rule in record.plan.rules_in_check() {
-            if let Ok(description) = &record.end {
-                evidence[rule.0].grounds.push(description.clone());
-            }
-            record.add_gaps_to(&mut evidence[rule.0]);
-        }
-        self.0.push(record);
+    if evidence.setting.declared_system.has_more_events() {
+        obstacles.extend(
+            [Builtin::EventsAsDeclared, Builtin::EventsRebuildRows].map(|it| (it.into(), Obstacle::MoreEvents)),
+        );
     }
-
-    /// Returns the index and the plan of the first postponed search, which then no longer counts as postponed.
-    pub(super) fn next_postponed(&mut self) -> Option<(usize, SearchPlan)> {
-        let index = self.0.iter().position(|record| record.is_postponed)?;
-        self.0[index].is_postponed = false;
-        Some((index, self.0[index].plan.clone()))
-    }
-
-    /// Removes the results of the search with this index from the evidence of the rules for which it is repeated.
-    pub(super) fn withdraw(&mut self, index: usize, repetition: &SearchPlan, evidence: &mut [RuleEvidence]) {
-        let withdrawn = &mut self.0[index];
-        // The record keeps only the rules that are not searched again. `builtin` stands for all built-in rules.
-        withdrawn.plan.builtin &= !repetition.builtin;
-        withdrawn.plan.rules.retain(|rule| !repetition.rules.contains(rule));
-        for rule in repetition.rules_in_check() {
-            withdrawn.withdraw_from(&mut evidence[rule.0]);
-        }
-
-        // Another search may have had an obstacle with the same text.
-        if repetition.builtin {
-            for record in self.0.iter().filter(|record| record.plan.builtin) {
-                Builtin::ALL.iter().for_each(|rule| record.add_gaps_to(&mut evidence[rule.index()]));
-            }
-        }
-    }
+    obstacles
 }

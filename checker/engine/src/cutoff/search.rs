@@ -61,16 +61,17 @@ pub(super) enum SearchBreak {
     Stopped(SearchStop),
 }
 
-/// The reason why a search ends for good, with its text for the report.
+/// The reason why a search ends for good.
 pub(super) enum SearchStop {
     /// The search reached a limit of the whole check, such as that of time or memory.
-    LimitOfCheck(String),
+    LimitOfCheck(Stop),
     /// The search reached its own limit of steps, or was postponed.
     TooManySteps(String),
-    /// One command has too many inputs.
+    /// One command has too many combinations of these inputs.
     TooManyInputs(String),
-    /// A step failed, or a path could not be replayed.
-    Failed(String),
+    /// A step could not be executed, for this reason.
+    StepFailed(String),
+    ReplayFailed,
 }
 
 impl From<SearchStop> for SearchBreak {
@@ -148,17 +149,17 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
     /// Expands the queue in order. The `in_check` of a rule is its ID in the evidence, which has all rules of the
     /// check.
     fn expand_all(&mut self, rules: &[PlannedRule], limits: StepLimits) -> Result<(), SearchBreak> {
-        let steps_before = self.evidence.found.steps;
+        let steps_before = self.evidence.ledger.attempt().steps;
         while let Some(&ReachedArrangement { depth, .. }) = self.reached.get(self.expanded) {
             // Deeper arrangements cannot give a shorter path. A rule without a path has an infinite length here.
-            if rules.iter().all(|rule| self.evidence.has_path_within(rule.in_check, depth as usize)) {
+            if rules.iter().all(|rule| self.has_path_within(rule.in_check, depth as usize)) {
                 break;
             }
             if let Some(stop) = self.reached_limit(depth) {
-                return Err(SearchStop::LimitOfCheck(stop.reason().to_owned()).into());
+                return Err(SearchStop::LimitOfCheck(stop).into());
             }
 
-            let steps = self.evidence.found.steps - steps_before;
+            let steps = self.evidence.ledger.attempt().steps - steps_before;
             let progress = CutoffProgress { steps, expanded: self.expanded, reached: self.reached.len() };
             if let Some(cause) = limits.cause_to_give_up(progress, || self.declared_rules_have_paths()) {
                 self.is_postponed = cause == CauseOfGivingUp::Postponed;
@@ -172,8 +173,12 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         Ok(())
     }
 
+    pub(super) fn has_path_within(&self, rule: RuleId, steps: usize) -> bool {
+        self.evidence.ledger[rule].path_length().is_some_and(|length| length <= steps)
+    }
+
     fn declared_rules_have_paths(&self) -> bool {
-        self.plan.rules.iter().all(|rule| self.evidence.has_path(RuleId::declared(*rule)))
+        self.plan.rules.iter().all(|rule| self.evidence.ledger[RuleId::declared(*rule)].has_path())
     }
 
     /// Evaluates the rules in the first worlds that a stopped search has not expanded. Every other world is evaluated by
@@ -183,12 +188,12 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let starts = self.reached.partition_point(|arrangement| arrangement.depth == 0);
         for index in self.expanded..starts {
             // Only first worlds have been expanded, so the paths of this search have at most one step.
-            let may_get_shorter = rules.iter().any(|rule| self.evidence.path_length(rule.in_check) == Some(1));
+            let may_get_shorter = rules.iter().any(|rule| self.evidence.ledger[rule.in_check].path_length() == Some(1));
             if !may_get_shorter {
                 break;
             }
             let rows = self.reached[index].rows.clone();
-            let (graph, _) = self.execute(&rows, None, &[]).map_err(SearchStop::Failed)?;
+            let (graph, _) = self.execute(&rows, None, &[]).map_err(SearchStop::StepFailed)?;
             self.record(index, &graph, &[], rules)?;
         }
         Ok(())
@@ -196,7 +201,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
 
     /// Returns the limit of the check that forbids expanding an arrangement at this depth.
     fn reached_limit(&self, depth: u32) -> Option<Stop> {
-        if self.evidence.fails_fast_within(depth as usize) {
+        if self.evidence.ledger.has_failed_fast_within(depth as usize) {
             return Some(Stop::Violation);
         }
 
@@ -240,11 +245,11 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         let inputs = self.inputs(&rows)?;
         let commands: Vec<_> = inputs.iter().map(|(command, input)| self.classes.nested(*command, input)).collect();
         let basis = Basis::among(self.classes.places, &rows);
-        let (graph, results) = self.execute(&rows, basis.as_ref(), &commands).map_err(SearchStop::Failed)?;
-        self.evidence.found.steps += u128::from(graph.steps);
+        let (graph, results) = self.execute(&rows, basis.as_ref(), &commands).map_err(SearchStop::StepFailed)?;
+        self.evidence.ledger.attempt_mut().steps += u128::from(graph.steps);
         self.record(index, &graph, &inputs, rules)?;
 
-        let failure = || SearchStop::Failed("a step failed".to_owned());
+        let failure = || SearchStop::StepFailed("a step failed".to_owned());
         for result in results {
             let StepResult::NewWorld { command, world } = result else { return Err(failure().into()) };
             let world = graph.rows(world).ok_or_else(failure)?;
@@ -287,7 +292,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
             let Some(inputs) = self.classes.inputs(CommandId(index), rows) else {
                 let places = self.classes.places.commands[index];
                 let names = self.classes.names(&|place| places.contains(place) && !self.classes.of(place).is_unread);
-                return Err(SearchStop::TooManyInputs(format!("there are too many combinations of {names}")));
+                return Err(SearchStop::TooManyInputs(names));
             };
             for input in inputs {
                 all.push((CommandId(index), input));
@@ -304,7 +309,7 @@ impl<'s, 'a> ArrangementSearch<'s, 'a> {
         commands: &[(CommandId, Input)],
     ) -> Result<(StateGraph, Vec<StepResult>), String> {
         let world = self.classes.world(rows);
-        let (lockstep, before) = self.evidence.start(self.system, self.plan.builtin, commands, &world)?;
+        let (lockstep, before) = self.evidence.executor().start(self.system, self.plan.builtin, commands, &world)?;
 
         let mut results = Vec::new();
         for (index, (id, input)) in commands.iter().enumerate() {

@@ -63,7 +63,7 @@ impl ValueSupply {
 
 fn inputs_with_too_many_values(class: &ValueClass, places: &ValuePlaces<'_>, plan: &SearchPlan) -> Vec<PlaceId> {
     // With a cutoff, the rows of the search are enough for any number of rows.
-    let aims_at_proof = plan.has_cutoff && plan.inputs == ComputedInputs::All;
+    let aims_at_proof = plan.has_cutoff() && plan.inputs == ComputedInputs::All;
     let max_values = if aims_at_proof { PROOF_RANGE } else { TRIAL_RANGE };
     let mut inputs = Vec::new();
     for &member in &class.members {

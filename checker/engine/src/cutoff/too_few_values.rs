@@ -6,45 +6,48 @@
 //! A *place* is a key, a field or an input. Places form a *class* if the declaration compares them or copies between
 //! them. A class *has run out* if it got fewer different values than the search needs, although its type may have more.
 
-use super::Cutoffs;
 use super::classes::ValueClasses;
 use super::plan::SearchPlan;
 use super::usage::{PlaceUsage, ValueUse};
 use super::value_class::ValueClass;
+use crate::evidence::Setting;
+use crate::ledger::Obstacle;
 use crate::rules::{Builtin, RuleId};
 
-impl Cutoffs<'_, '_> {
-    /// Marks each rule of a search as unproved if it depends on a comparison within a class that has run out.
-    pub(super) fn obstruct_for_too_few_values(&mut self, plan: &SearchPlan, classes: &ValueClasses<'_>) {
-        if !classes.all.iter().any(|class| class.supply.has_run_out()) {
-            return;
-        }
-
-        // `classes` was made for all rules of the search together, so the usage is analysed again for each alone. If
-        // neither that rule nor a command or view compares the values, one is as good as many, and the proof stands.
-        for rule in plan.rules_in_check() {
-            let usage = self.usage_for(rule);
-            let names = classes.names(&|place| {
-                let class = classes.of(place);
-                let entity_has_rows = classes.takes_part(plan, place);
-                class.supply.has_run_out() && is_compared(class, &usage) && entity_has_rows
-            });
-            if !names.is_empty() {
-                let reason = format!("the search has too few different values for {names}; add examples after `like`");
-                self.evidence.rules[rule.0].add_obstacle(&reason);
-                self.evidence.rules[rule.0].lacks_examples = true;
-            }
-        }
+/// Returns an obstacle for each rule of a search that depends on a comparison within a class that has run out.
+pub(super) fn lacking_values(
+    setting: &Setting<'_>,
+    plan: &SearchPlan,
+    classes: &ValueClasses<'_>,
+) -> Vec<(RuleId, Obstacle)> {
+    if !classes.all.iter().any(|class| class.supply.has_run_out()) {
+        return Vec::new();
     }
 
-    /// Analyses what the commands, the views and one rule do with values.
-    fn usage_for(&self, rule: RuleId) -> PlaceUsage<'_> {
-        let declared = self.setting.declared_rule(rule).map_or(&[][..], std::slice::from_ref);
-        // `builtin` adds the comparisons of the built-in rules. Of these, only `events_rebuild_rows` compares two
-        // values of a world.
-        let plan = SearchPlan { builtin: rule == Builtin::EventsRebuildRows.into(), ..SearchPlan::default() };
-        PlaceUsage::new(self.setting.places, declared, &plan)
+    // `classes` was made for all rules of the search together, so the usage is analysed again for each alone. If
+    // neither that rule nor a command or view compares the values, one is as good as many, and the proof stands.
+    let mut obstacles = Vec::new();
+    for rule in plan.rules_in_check() {
+        let usage = usage_for(setting, rule);
+        let names = classes.names(&|place| {
+            let class = classes.of(place);
+            let entity_has_rows = classes.takes_part(plan, place);
+            class.supply.has_run_out() && is_compared(class, &usage) && entity_has_rows
+        });
+        if !names.is_empty() {
+            obstacles.push((rule, Obstacle::TooFewValues(names)));
+        }
     }
+    obstacles
+}
+
+/// Analyses what the commands, the views and one rule do with values.
+fn usage_for<'a>(setting: &Setting<'a>, rule: RuleId) -> PlaceUsage<'a> {
+    let declared = setting.declared_rule(rule).map_or(&[][..], std::slice::from_ref);
+    // `builtin` adds the comparisons of the built-in rules. Of these, only `events_rebuild_rows` compares two values of
+    // a world.
+    let plan = SearchPlan { builtin: rule == Builtin::EventsRebuildRows.into(), ..SearchPlan::default() };
+    PlaceUsage::new(setting.places, declared, &plan)
 }
 
 fn is_compared(class: &ValueClass, usage: &PlaceUsage<'_>) -> bool {

@@ -23,15 +23,14 @@ mod value_text;
 
 pub(crate) use counters::endless_counters;
 pub use default::with_derived_bound;
-pub(crate) use of_runs::{RuleBounds, bounds_of_rule, joint_bounds};
+pub(crate) use of_runs::{bounds_of_rule, joint_bounds};
 pub(crate) use results::{take_paths, take_proofs};
-pub(crate) use stuck_runs::may_be_due_to_bound;
+pub(crate) use stuck_runs::withdraw_stuck_runs;
 
 use crate::declaration::Declaration;
 use crate::entity_reads::EntityReads;
 use crate::evidence::{Evidence, Setting};
-use crate::report::Report;
-use crate::verdict::Verdict;
+use crate::ledger::SearchResult;
 use exhaustive::has_every_run;
 use selvedge_report::declaration::{with_bound, with_system};
 use selvedge_spec::ir::{Bound, EntityId, Expr, Name, Rule, RuleBody, RuleKind, RuleOrigin, System, Type};
@@ -91,17 +90,16 @@ impl DerivedBound {
         bound_text(self.bound().name.as_str(), &self.entries_with_until())
     }
 
-    /// Returns the entries with which a declared bound repeats the search of `report`; `None` if they would lack the
+    /// Returns the entries with which a declared bound repeats a search; `None` if they would lack the
     /// delays and skews that it has assumed.
-    pub(crate) fn entries_to_declare(&self, report: &Report) -> Option<String> {
+    pub(crate) fn entries_to_declare(&self, result: &SearchResult) -> Option<String> {
         let Bound { name, delay, skew, .. } = self.bound();
         if delay.iter().any(Option::is_some) || skew.iter().any(|skew| *skew != 0) {
             return None;
         }
 
         // A declared `until` must be reached.
-        let until = Rule::until_name(name);
-        let is_reached = report.rules.iter().any(|rule| rule.name == until && rule.verdict == Verdict::Holds);
+        let is_reached = result.answer(&Rule::until_name(name)).is_some_and(|answer| answer.path.is_some());
         Some(if is_reached { self.entries_with_until() } else { self.entries.clone() })
     }
 
@@ -175,16 +173,16 @@ fn read_by_undecided_rules(evidence: &Evidence<'_>) -> BTreeSet<EntityId> {
     let mut reads = EntityReads::default();
     for (index, rule) in system.rules.iter().enumerate() {
         match &rule.body {
-            RuleBody::Run(body) if evidence.is_open_liveness(index) => {
+            RuleBody::Run(body) if evidence.open().is_liveness(index) => {
                 reads.0.extend(body.entity);
                 body.conditions().for_each(|condition| reads.expr(condition));
             }
-            RuleBody::Step(body) if evidence.is_open(index) => {
+            RuleBody::Step(body) if evidence.open().is_safety(index) => {
                 reads.0.insert(body.entity);
             }
             _ => {}
         }
-        if evidence.is_open(index) {
+        if evidence.open().is_safety(index) {
             searched_condition(rule).into_iter().for_each(|condition| reads.expr(condition));
         }
     }

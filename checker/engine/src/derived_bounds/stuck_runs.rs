@@ -7,50 +7,58 @@
 //! A wrong "no" only leaves the rule undecided. A wrong "yes" would report a violation that is none.
 
 use super::exhaustive::has_every_value;
-use crate::report::{ChangedRow, RuleReport, StepReport};
-use crate::rules::{Builtin, Kind};
-use crate::verdict::Verdict;
-use selvedge_spec::interpret::{Value, wire};
+use crate::ledger::{FoundPath, SearchGap, SearchResult, declared_rule};
+use crate::rules::Builtin;
+use selvedge_spec::interpret::Value;
 use selvedge_spec::ir::{
-    Bound, Command, CommandId, EntityId, Expr, Fairness, LoweredSystem, Outcome, OutcomeId, RuleBody, RunBody, StateId,
-    System, ValueExpr,
+    Bound, Command, CommandId, EntityId, Expr, Fairness, Outcome, OutcomeId, RuleBody, RunBody, StateId, System,
+    ValueExpr,
 };
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-/// Returns true if a rule is violated within a bound, and further inputs or keys may mend that.
-pub(crate) fn may_be_due_to_bound(system: &LoweredSystem, bound: &Bound, rule: &RuleReport) -> bool {
-    let (Verdict::Violated, Some(path)) = (rule.verdict, &rule.path) else { return false };
-    let system = system.as_declared();
-    // The given bound may also have the hidden rows of messages.
-    let bound = system.bounds.iter().find(|declared| declared.name.text == bound.name.text).unwrap_or(bound);
-    let run = StuckRun { system, bound, path };
-    if rule.kind == Kind::Builtin {
-        return rule.name == Builtin::RowsComeBack.name() && !run.has_no_way_back();
+/// Withdraws each counterexample of a search that further inputs or keys may mend, if its rule is claimed for them too.
+pub(crate) fn withdraw_stuck_runs(result: &mut SearchResult, claims_all_worlds: impl Fn(&str) -> bool) {
+    for (name, answer) in &mut result.answers {
+        if answer.path.as_ref().is_some_and(|path| may_be_due_to_bound(path, result.search.bound))
+            && claims_all_worlds(name)
+        {
+            answer.path = None;
+            answer.gap = Some(SearchGap::MayLackInput);
+        }
+    }
+}
+
+fn may_be_due_to_bound(path: &FoundPath, bound: usize) -> bool {
+    // The lowered form of the bound may also have the hidden rows of messages.
+    let system = path.declaration.lowered.as_declared();
+    let run = StuckRun { system, bound: &system.bounds[bound], path };
+    if path.rule == Builtin::RowsComeBack.into() {
+        return !run.has_no_way_back();
     }
 
-    let declared = system.rules.iter().find(|declared| declared.name.text == rule.name);
-    matches!(declared.map(|it| &it.body), Some(RuleBody::Run(body)) if !run.stays_fair(body, rule.loop_from.unwrap_or(0)))
+    let name = declared_rule(&path.declaration.lowered, path.rule).map(|rule| &rule.name.text);
+    let declared = system.rules.iter().find(|declared| Some(&declared.name.text) == name);
+    matches!(declared.map(|it| &it.body), Some(RuleBody::Run(body)) if !run.stays_fair(body))
 }
 
 /// A path within a bound, after which a row makes no progress there.
 struct StuckRun<'a> {
     system: &'a System,
     bound: &'a Bound,
-    path: &'a [StepReport],
+    path: &'a FoundPath,
 }
 
-impl<'a> StuckRun<'a> {
+impl StuckRun<'_> {
     /// Returns true if the run stays fair when clients can send every input.
     ///
     /// The run repeats a *cycle* forever, and is fair within the bound. It becomes unfair only if an input that the
     /// bound lacks enables a fair command in that cycle. So for each fair command one of two things has to hold: no
     /// input lets it act in the states of the cycle, or the bound lacks neither a value nor a key that could.
-    fn stays_fair(&self, body: &RunBody, loop_from: usize) -> bool {
-        let states = self.states_from(loop_from);
+    fn stays_fair(&self, body: &RunBody) -> bool {
+        let cycle_start = self.path.cycle_start.unwrap_or(0);
         body.fair.iter().flat_map(Fairness::commands).all(|(id, fair_outcome)| {
             let command = self.system.command(id);
-            let is_there = |state: &StateId| states.contains(&NamedState::of(self.system, command.entity, *state));
-            let places = self.system.entity(command.entity).state_ids().filter(is_there).map(Some).chain([None]);
+            let places = self.states_from(command.entity, cycle_start).into_iter().map(Some).chain([None]);
             places.filter(|place| can_act(command, *place, fair_outcome)).all(|place| self.has_every_step(id, place))
         })
     }
@@ -58,11 +66,9 @@ impl<'a> StuckRun<'a> {
     /// Returns true if the bound has every step that the resettable rows can take after the path.
     fn has_no_way_back(&self) -> bool {
         let system = self.system;
-        let last_states = self.states_from(self.path.len());
         let resettable = (0..).map(EntityId).zip(&system.entities).filter(|(_, entity)| entity.is_resettable());
         resettable.into_iter().all(|(id, entity)| {
-            let is_last = |state: &StateId| last_states.contains(&NamedState::of(system, id, *state));
-            let mut states: BTreeSet<_> = entity.state_ids().filter(is_last).collect();
+            let mut states = self.states_from(id, self.path.steps.len());
             // A row that has come to an initial state is not the stuck one.
             states.retain(|state| !entity.is_initial(*state));
             for _ in entity.state_ids() {
@@ -99,52 +105,18 @@ impl<'a> StuckRun<'a> {
         has_every_value(self.system, &self.system.command(id).inputs[input], &self.bound.inputs[id.0][input])
     }
 
-    /// Returns true if each row of an entity on the path has a key of the bound. A command addresses only such keys, so
-    /// it is enough to look at the rows that an `also` changes.
+    /// Returns true if each row of an entity on the path has a key of the bound.
     fn has_all_keys(&self, id: EntityId) -> bool {
-        let entity = self.system.entity(id);
-        let text = |key| wire::encode_value(self.system, &entity.key.ty, &Value::from(key)).to_string();
-        let is_known = |row: &ChangedRow| self.bound.keys[id.0].iter().any(|key| text(key) == row.row);
-        let changed = self.path.iter().flat_map(|step| &step.others);
-        changed.filter(|row| row.entity == entity.name.text).all(is_known)
+        let known: BTreeSet<_> = self.bound.keys[id.0].iter().map(Value::from).collect();
+        self.path.worlds_from(0).flat_map(|world| world.rows(id)).all(|row| known.contains(&row.key))
     }
 
-    /// Lists the states that rows may have once the path has taken this many steps.
-    fn states_from(&self, first_step: usize) -> BTreeSet<NamedState<'a>> {
-        let mut last_before = BTreeMap::new();
-        let mut states = BTreeSet::new();
-        for (index, step) in self.path.iter().enumerate() {
-            let others = step.others.iter().map(|other| (&other.entity, &other.row, &other.to));
-            for (entity, key, state) in others.chain([(&step.entity, &step.row, &step.to)]) {
-                let entered = NamedState { entity, state };
-                if index < first_step {
-                    last_before.insert((entity, key), entered);
-                } else {
-                    states.insert(entered);
-                }
-            }
-        }
-        states.extend(last_before.into_values());
-
-        // The path need not name a first row.
-        for row in self.bound.start.iter().flat_map(|start| &start.rows) {
-            states.extend(row.states.iter().map(|state| NamedState::of(self.system, row.entity, *state)));
-        }
-        states
-    }
-}
-
-/// A state by the names that a report has for it, such as `Order` and `Paid`.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct NamedState<'p> {
-    entity: &'p str,
-    state: &'p str,
-}
-
-impl<'p> NamedState<'p> {
-    fn of(system: &'p System, entity: EntityId, state: StateId) -> Self {
-        let entity = system.entity(entity);
-        Self { entity: entity.name.as_str(), state: entity.state(state).name.as_str() }
+    /// Lists the states that rows of an entity may have once the path has taken this many steps.
+    fn states_from(&self, id: EntityId, steps: usize) -> BTreeSet<StateId> {
+        let on_path = self.path.worlds_from(steps).flat_map(|world| world.rows(id)).map(|row| row.state);
+        // A search of independent groups leaves the first rows of the other groups out of its worlds.
+        let first_rows = self.bound.start.iter().flat_map(|start| &start.rows).filter(|row| row.entity == id);
+        on_path.chain(first_rows.flat_map(|row| row.states.iter().copied())).collect()
     }
 }
 

@@ -1,117 +1,48 @@
-//! Executes the paths that searches, runs and the solver propose.
+//! Executes proposed steps in lock-step: the system under check and the interpreter take each step, and their results
+//! are compared. The execution begins with given rows, so it needs no declared bound.
 //!
-//! A path *decides* a rule if it is a counterexample, or the example that a `reach` asks for. It is recorded for the
-//! rule only after the system under check has executed it, and only if that execution decides the rule.
-//!
-//! A search proposes plain commands ([`Evidence::replay`]). The other methods propose a [`Run`] ([`Evidence::follow`]),
-//! whose steps can also wait or deliver a message. A run is first *simulated* on the interpreter, which skips its
-//! impossible steps and turns each delivery into commands.
+//! A run is first *simulated* on the interpreter, which skips its impossible steps and turns each delivery into commands.
 
-use super::Evidence;
+use super::Setting;
 use super::executed_path::{ExecutedPath, PlannedPath, Settled, SettledWorld};
-use crate::rules::{Builtin, RuleId, TimerRule};
+use crate::ledger::{FoundPath, Ledger, Origin};
+use crate::limits::Limits;
+use crate::rules::{Builtin, RuleResult};
 use crate::simulation::{Run, RunStep, Simulation};
-use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, SystemState};
+use crate::step::Lockstep;
+use crate::subject::{Interpreted, Opaque};
+use crate::task::Task;
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::CommandId;
-use selvedge_spec::proof_scope::searched_condition;
+use selvedge_spec::ir::{CommandId, LoweredSystem};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-impl Evidence<'_> {
-    /// Executes a path on the system under check. If it decides the rule, records it and returns true.
-    ///
-    /// With `issued_after`, the last command is late. For the commands `A, B, C` and `Some(1)`, the steps are: execute
-    /// `A`, issue `C`, execute `B`, execute `C`.
-    pub(crate) fn replay(
-        &mut self,
-        rule: RuleId,
-        first: &World,
-        commands: &[(CommandId, Input)],
-        issued_after: Option<usize>,
-    ) -> bool {
-        // The number is an index into the commands in flight, and only one is ever issued.
-        let late = Delivery::Late(0);
-        let mut actions = Vec::new();
-        for index in 0..commands.len() {
-            let last = commands.len() - 1;
-            if issued_after == Some(index) {
-                actions.push(Action::send(CommandIndex::new(last), Delivery::Issued));
-            }
-            let way = if issued_after.is_some() && index == last { late } else { Delivery::AtOnce };
-            actions.push(Action::send(CommandIndex::new(index), way));
-        }
+pub(crate) struct Executor<'e, 'a> {
+    setting: &'a Setting<'a>,
+    /// It gets the violation of `wire_as_declared` if the system under check refuses some commands.
+    ledger: &'e mut Ledger,
+}
 
-        let path = PlannedPath { commands: commands.to_vec(), actions, settled: Settled::All, cells: Vec::new() };
-        self.execute(first, path).is_some_and(|executed| self.record(rule, &executed))
-    }
-
-    /// Executes a run on the system under check, and records everything that it shows. For a rule that it decides, the
-    /// report prints `origin` as the source of the path.
-    pub(crate) fn follow(&mut self, mut run: Run, origin: &'static str) {
-        run.steps.truncate(self.setting.max_depth());
-        let Some(executed) = self.execute_run(&run) else { return };
-        self.add_coverage(&executed);
-        self.keep_if_new(&run, &executed);
-        if executed.is_complete() {
-            self.keep_runs_to_premises(&run);
-        }
-
-        for rule in self.rules_of_runs() {
-            if self.accepts_path(rule) && executed.decides(self.setting.declared_system, rule) {
-                self.record_shortened(rule, run.clone());
-                self.rules[rule.0].path_origin = Some(origin);
-            }
-        }
-    }
-
-    /// Executes some steps from a world that is known to be reachable, and adds them to the coverage. Returns the rules
-    /// that they newly decide, but records no path: for that, the caller has to [follow](Self::follow) the whole run.
-    pub(crate) fn follow_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Vec<RuleId> {
-        let Some(executed) = self.execute_after(start, steps) else { return Vec::new() };
-        self.add_coverage(&executed);
-
-        let mut rules = self.rules_of_runs();
-        rules.retain(|rule| self.accepts_path(*rule) && executed.decides(self.setting.declared_system, *rule));
-        rules
-    }
-
-    /// Loads some rows into the system under check, and executes one command at an instant. The rows need not be
-    /// reachable, so this says nothing about the design. It adds to the coverage, and can break the sought rules.
-    pub(crate) fn probe(&mut self, rows: &World, now: i64, command: (CommandId, Input)) {
-        let time = now - self.setting.declared_system.clock_start;
-        let mut actions = if time > 0 { vec![Action::wait(time)] } else { Vec::new() };
-        actions.push(Action::send(CommandIndex::new(0), Delivery::AtOnce));
-
-        let path = PlannedPath { commands: vec![command], actions, settled: Settled::All, cells: Vec::new() };
-        let Some(executed) = self.execute(rows, path) else { return };
-        self.found.cells.extend(&executed.graph.cells);
-        for rule in self.sought.clone() {
-            self.record(rule, &executed);
-        }
-    }
-
-    /// Lists the rules that a finite run can decide.
-    pub(super) fn rules_of_runs(&self) -> Vec<RuleId> {
-        let system = self.setting.declared_system;
-        let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
-        let declared = searched.map(|(index, _)| RuleId::declared(index));
-        let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
-        Builtin::ALL.iter().map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers).collect()
+impl<'e, 'a> Executor<'e, 'a> {
+    pub(super) fn new(setting: &'a Setting<'a>, ledger: &'e mut Ledger) -> Self {
+        Self { setting, ledger }
     }
 
     /// Executes those steps of a run that are possible.
-    pub(super) fn execute_run(&mut self, run: &Run) -> Option<ExecutedPath> {
-        self.execute_after(&self.setting.simulation(run.first), &run.steps)
+    pub(super) fn run(self, run: &Run) -> Option<ExecutedPath> {
+        let start = self.setting.simulation(run.first);
+        self.after(&start, &run.steps)
     }
 
     /// Loads the rows of a simulation, and executes those of some steps that are possible there.
-    fn execute_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Option<ExecutedPath> {
-        self.execute(&start.world, simulate(start, steps, self.setting.declared_system.clock_start))
+    pub(super) fn after(self, start: &Simulation<'_>, steps: &[RunStep]) -> Option<ExecutedPath> {
+        let path = simulate(start, steps, self.setting.declared_system.clock_start);
+        self.path(&start.world, path)
     }
 
     /// Executes a path up to the first step that fails; `None` if the system under check cannot be started.
-    fn execute(&mut self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
+    pub(super) fn path(self, first: &World, path: PlannedPath) -> Option<ExecutedPath> {
         let system = &self.setting.declaration.lowered;
         // `first` may end with further entities that log messages, which `system` lacks. The copy leaves them out.
         let first = World::merge(system, [first]);
@@ -128,6 +59,59 @@ impl Evidence<'_> {
         }
         let (graph, _stop) = lockstep.finish();
         Some(ExecutedPath { path, graph, worlds })
+    }
+
+    /// Prepares the execution of `commands` of `system`, and returns it with the world of `rows`, whose id is 0.
+    ///
+    /// Without `uses_subject`, an interpreter of `system` stands in for the system under check. That is enough for a
+    /// search that leaves out the built-in rules.
+    pub(crate) fn start(
+        mut self,
+        system: &Arc<LoweredSystem>,
+        uses_subject: bool,
+        commands: &[(CommandId, Input)],
+        rows: &World,
+    ) -> Result<(Lockstep, SystemState), String> {
+        let commands: Arc<[_]> = commands.into();
+        let subject = if uses_subject {
+            self.system_under_check(&commands)?
+        } else {
+            Opaque::new(Interpreted::new(Arc::clone(system), Arc::clone(&commands)))
+        };
+
+        let store = if rows.all_rows().next().is_none() { Some(subject.first()) } else { subject.restore(rows) };
+        let store = store.ok_or("the store cannot load the rows of an arrangement")?;
+
+        let lockstep = Lockstep::new(&Task {
+            system: Arc::clone(system),
+            commands,
+            subject,
+            first: [store.clone()].into(),
+            limits: Limits::default(),
+            bound: 0,
+            // No command is in flight.
+            late: vec![0; system.entities.len()].into(),
+            // Symmetry reduction is neither requested, nor may a large search turn it on by itself.
+            symmetry: false,
+            no_symmetry: true,
+            threads: 1,
+            started: self.setting.started,
+            // The caller reports its own progress, so this execution gets a watch that nobody reads.
+            watch: Arc::default(),
+        });
+
+        let world = SystemState::first(store, system);
+        lockstep.start_at(&world);
+        Ok((lockstep, world))
+    }
+
+    fn system_under_check(&mut self, commands: &Arc<[(CommandId, Input)]>) -> Result<Opaque, String> {
+        let declaration = self.setting.declaration;
+        (self.setting.make)(&declaration.lowered, commands).inspect_err(|fault| {
+            let rule = Builtin::WireAsDeclared.into();
+            let result = RuleResult::broken_at_once(fault.clone());
+            self.ledger[rule].path = FoundPath::new(declaration, rule, commands, result, Origin::Run);
+        })
     }
 }
 

@@ -1,6 +1,7 @@
-//! Records the paths of a liveness rule about one row: a run to its premise, and a *hang*, which is its counterexample.
+//! Records a *hang*: the counterexample to a liveness rule.
 
 use super::Evidence;
+use crate::ledger::Origin;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleResult};
 use crate::simulation::Run;
@@ -8,9 +9,6 @@ use crate::support::numbers::plural;
 use selvedge_spec::ir::{FieldId, StateId};
 use selvedge_spec::spelling::enumeration;
 use std::collections::BTreeSet;
-
-/// The origin that the report prints for a hang.
-const FOUND_BY_SEARCH: &str = "a search for hangs found the path, so a shorter one may exist";
 
 /// The beginning of a fair run in which a row waits forever.
 pub(crate) struct Hang {
@@ -32,47 +30,27 @@ pub(crate) enum HangEnd {
     Trap(BTreeSet<StateId>),
 }
 
-impl<'a> Evidence<'a> {
-    /// Lists the open rules whose premise no run has reached.
-    pub(super) fn liveness_without_premise(&self) -> Vec<RowLiveness<'a>> {
-        let mut rules = self.open_row_liveness();
-        rules.retain(|rule| !self.runs_to_premises.contains_key(&rule.index));
-        rules
-    }
+/// Executes a hang on the system under check, and records it for a rule if no step fails.
+pub(crate) fn record_hang(evidence: &mut Evidence<'_>, id: RuleId, hang: &Hang) {
+    // Like any run, it adds to the coverage and may decide other rules.
+    evidence.follow(hang.run.clone(), Origin::HangSearch);
 
-    /// Keeps the prefix of an executed run up to each premise that no earlier run has reached.
-    pub(super) fn keep_runs_to_premises(&mut self, run: &Run) {
-        for rule in self.liveness_without_premise() {
-            if let Some(beginning) = self.setting.up_to(run, &[rule.premise_of_some_row()]) {
-                self.found.rule_results[RuleId::declared(rule.index).0].exercised += 1;
-                self.runs_to_premises.insert(rule.index, beginning);
-            }
-        }
-    }
+    // `follow` may cut the run short and returns no steps, so the counterexample needs an execution of its own.
+    // Nothing is recorded if the system cannot be started, a step fails, or the rule is not about one row.
+    let Some(executed) = evidence.executor().run(&hang.run) else { return };
+    let Some(steps) = executed.all_steps() else { return };
+    let Some(rule) = evidence.setting.row_liveness(id) else { return };
 
-    /// Executes a hang on the system under check, and records it for a rule if no step fails.
-    pub(crate) fn record_hang(&mut self, id: RuleId, hang: &Hang) {
-        // Like any run, it adds to the coverage and may decide other rules.
-        self.follow(hang.run.clone(), FOUND_BY_SEARCH);
-
-        // `follow` may cut the run short and returns no steps, so the counterexample needs an execution of its own.
-        // Nothing is recorded if the system cannot be started, a step fails, or the rule is not about one row.
-        let Some(executed) = self.execute_run(&hang.run) else { return };
-        let Some(steps) = executed.all_steps() else { return };
-        let Some(rule) = self.setting.row_liveness(id) else { return };
-
-        let start_of_exact_cycle = if matches!(hang.end, HangEnd::Cycle) { Some(hang.stem) } else { None };
-        let rule_result = RuleResult {
-            exercised: 1,
-            decided: Some(steps),
-            first: executed.graph.rows(0),
-            again: start_of_exact_cycle,
-            unevaluable: None,
-            detail: describe(rule, hang),
-        };
-        self.set_result(id, rule_result, &executed.path.commands);
-        self.rules[id.0].path_origin = Some(FOUND_BY_SEARCH);
-    }
+    let start_of_exact_cycle = if matches!(hang.end, HangEnd::Cycle) { Some(hang.stem) } else { None };
+    let result = RuleResult {
+        exercised: 1,
+        decided: Some(steps),
+        first: executed.graph.rows(0),
+        again: start_of_exact_cycle,
+        unevaluable: None,
+        detail: describe(rule, hang),
+    };
+    evidence.set_path(id, result, &executed, Origin::HangSearch);
 }
 
 /// Says how a run goes on. Every format has its own words for an exact cycle.

@@ -2,9 +2,10 @@
 //!
 //! None of them fails a check. An example is "order.proof:7: the lemma `covered` is false in a world that a run reaches."
 
-use super::kept::KeptInvariant;
+use super::kept::{KeptInvariant, KeptProofs};
 use super::{Evidence, Purpose, interpreter, with_evidence};
 use crate::declaration::Declaration;
+use crate::ledger::Proof;
 use crate::options::Options;
 use crate::rules::RuleId;
 use selvedge_report::declaration::proof_path;
@@ -22,79 +23,82 @@ const REMEDY: &str = "`--keep-proofs` renews the file";
 #[must_use]
 pub fn proof_file_problems(declaration: &Declaration) -> Vec<String> {
     let read = |evidence: &mut Evidence<'_>| {
-        evidence.read_proof_file();
-        [evidence.report.notes.clone(), evidence.notes_on_proof_file()].concat()
+        evidence.kept = KeptProofs::read(evidence.setting);
+        notes_on_proof_file(evidence)
     };
     with_evidence(declaration, &Options::default(), &interpreter, Purpose::Inspection, read).unwrap_or_default()
 }
 
-impl Evidence<'_> {
-    pub(super) fn notes_on_proof_file(&self) -> Vec<String> {
-        let path = proof_path(self.setting.declaration).display().to_string();
-
-        let mut notes = self.notes_on_unreadable_lines(&path);
-        // Before the induction has tried the invariants, none of them is proved, and that says nothing about them.
-        if self.kept.is_examined {
-            notes.extend(self.notes_on_unproved_invariants(&path));
-        }
-        for (rule, (line, measures)) in &self.kept.ranks {
-            if self.has_rank_failed(RuleId::declared(*rule), measures) {
-                notes.push(format!("{path}:{line}: this rank does not prove its rule: {REMEDY}."));
-            }
-        }
-        notes
+pub(crate) fn notes_on_proof_file(evidence: &Evidence<'_>) -> Vec<String> {
+    if let Some(problem) = &evidence.kept.unreadable {
+        return vec![format!("The proof file is left out: {problem}.")];
     }
+    let path = proof_path(evidence.setting.declaration).display().to_string();
 
-    fn notes_on_unreadable_lines(&self, path: &str) -> Vec<String> {
-        let problems = &self.kept.problems;
-        let mut notes = Vec::new();
-        for (line, problem) in problems.iter().take(MAX_NOTES) {
-            notes.push(format!("{path}:{line} is left out: {problem}."));
-        }
-        if problems.len() > MAX_NOTES {
-            notes.push(format!("{path} has {} more such lines.", problems.len() - MAX_NOTES));
-        }
-        notes
+    let mut notes = notes_on_unreadable_lines(evidence, &path);
+    // Before the induction has tried the invariants, none of them is proved, and that says nothing about them.
+    if evidence.kept.is_examined {
+        notes.extend(notes_on_unproved_invariants(evidence, &path));
     }
-
-    /// Writes a note for each unproved lemma, and one for all unproved inferred invariants.
-    fn notes_on_unproved_invariants(&self, path: &str) -> Vec<String> {
-        let unproved = self.kept.invariants.iter().filter(|kept| !kept.is_proved);
-        let (lemmas, inferred): (Vec<_>, Vec<_>) = unproved.partition(|kept| kept.is_lemma);
-
-        let mut notes = Vec::new();
-        for lemma in lemmas {
-            notes.push(format!("{path}:{}: {} {}.", lemma.line, lemma.name, self.failure_of(lemma)));
-        }
-        if let Some(first) = inferred.first() {
-            notes.push(format!("{path}:{} is no longer proved: {REMEDY}.", first.line));
-        }
-        notes
-    }
-
-    fn failure_of(&self, lemma: &KeptInvariant) -> String {
-        if self.is_false_in_reached_world(&lemma.condition) {
-            return "is false in a world that a run reaches".to_owned();
-        }
-        match &lemma.obstacle {
-            Some(obstacle) => format!("is not proved: {obstacle}"),
-            None => "is not proved".to_owned(),
+    for (rule, (line, measures)) in &evidence.kept.ranks {
+        if has_rank_failed(evidence, RuleId::declared(*rule), measures) {
+            notes.push(format!("{path}:{line}: this rank does not prove its rule: {REMEDY}."));
         }
     }
+    notes
+}
 
-    /// Returns true if the proof of a liveness rule has failed, or has needed a measure that the file lacks.
-    ///
-    /// Such a proof is a *rank*: some numbers of a row, its *measures*, that fall while the row waits.
-    fn has_rank_failed(&self, rule: RuleId, kept_measures: &[String]) -> bool {
-        let evidence = &self.rules[rule.0];
-        let mut needed_measures = evidence.rank.iter().flatten();
-        evidence.failed_induction.is_some() || needed_measures.any(|measure| !kept_measures.contains(measure))
+fn notes_on_unreadable_lines(evidence: &Evidence<'_>, path: &str) -> Vec<String> {
+    let problems = &evidence.kept.problems;
+    let mut notes = Vec::new();
+    for (line, problem) in problems.iter().take(MAX_NOTES) {
+        notes.push(format!("{path}:{line} is left out: {problem}."));
     }
+    if problems.len() > MAX_NOTES {
+        notes.push(format!("{path} has {} more such lines.", problems.len() - MAX_NOTES));
+    }
+    notes
+}
 
-    fn is_false_in_reached_world(&self, condition: &Expr) -> bool {
-        let system = self.setting.system_with_logs;
-        let first = self.setting.first.iter().map(|world| (world, system.clock_start));
-        let mut worlds = first.chain(self.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
-        worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
+/// Writes a note for each unproved lemma, and one for all unproved inferred invariants.
+fn notes_on_unproved_invariants(evidence: &Evidence<'_>, path: &str) -> Vec<String> {
+    let unproved = evidence.kept.invariants.iter().filter(|kept| !kept.is_proved);
+    let (lemmas, inferred): (Vec<_>, Vec<_>) = unproved.partition(|kept| kept.is_lemma);
+
+    let mut notes = Vec::new();
+    for lemma in lemmas {
+        notes.push(format!("{path}:{}: {} {}.", lemma.line, lemma.name, failure_of(evidence, lemma)));
     }
+    if let Some(first) = inferred.first() {
+        notes.push(format!("{path}:{} is no longer proved: {REMEDY}.", first.line));
+    }
+    notes
+}
+
+fn failure_of(evidence: &Evidence<'_>, lemma: &KeptInvariant) -> String {
+    if is_false_in_reached_world(evidence, &lemma.condition) {
+        return "is false in a world that a run reaches".to_owned();
+    }
+    match &lemma.obstacle {
+        Some(obstacle) => format!("is not proved: {obstacle}"),
+        None => "is not proved".to_owned(),
+    }
+}
+
+/// Returns true if the proof of a liveness rule has failed, or has needed a measure that the file lacks.
+///
+/// Such a proof is a *rank*: some numbers of a row, its *measures*, that fall while the row waits.
+fn has_rank_failed(evidence: &Evidence<'_>, rule: RuleId, kept_measures: &[String]) -> bool {
+    match evidence.ledger.proof(rule) {
+        Some(Proof::Rank(needed)) => needed.iter().any(|measure| !kept_measures.contains(measure)),
+        Some(_) => false,
+        None => evidence.ledger[rule].gaps().rank.is_some(),
+    }
+}
+
+fn is_false_in_reached_world(evidence: &Evidence<'_>, condition: &Expr) -> bool {
+    let system = evidence.setting.system_with_logs;
+    let first = evidence.setting.first.iter().map(|world| (world, system.clock_start));
+    let mut worlds = first.chain(evidence.seen_worlds.iter().map(|(world, now)| (&**world, *now)));
+    worlds.any(|(world, now)| Scope::world(system, world).at(now).holds(condition).ok() == Some(false))
 }

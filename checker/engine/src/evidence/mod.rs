@@ -1,131 +1,104 @@
-//! The record that all methods without a bound share. They only add to it, and the report follows from it.
+//! What the methods of one attempt share: the ledger, the open questions, and the way to get a path executed.
 //!
-//! Take `always positive: all a in Account: a.balance >= 0`. At first the rule is *open*. Then either the induction adds
-//! a proof, or a random run proposes a path. The path counts once [`Evidence::follow`] has executed it.
+//! Take `always positive: all a in Account: a.balance >= 0`. At first the rule is open, and a counterexample is a goal.
+//! Then either the induction adds a proof ([`Evidence::prove`]), or a method proposes a run. That run counts once
+//! [`Evidence::follow`] has executed it on the system under check, so a wrong proposal does no harm.
+//!
+//! [`crate::ledger`] defines the terms of the whole engine. The methods without a bound also use these:
 //!
 //! | term | meaning |
 //! |---|---|
+//! | open rule | a selected rule that claims all worlds, and has neither a proof nor a counterexample |
+//! | goal | something that no path has reached yet, and that would add to the ledger |
+//! | run | steps from a first world that a method proposes: commands, waits, and deliveries of messages |
 //! | place | a key, a field or an input, or a field of a record in one of them |
-//! | first world | a world in which runs start: the empty one, or one with the first rows of the bound |
-//! | cell | a command, the state of the row that it addresses (or none), and the outcome that answers |
 //! | basis | the addressed row as it was when a command was issued that is executed only later |
-//! | open rule | a safety rule that needs a verdict, and has neither a proof nor a counterexample |
-//! | search | here a search of arrangements (`cutoff`): a few rows, with one world for each order of their values |
 //!
 //! | modules | job |
 //! |---|---|
-//! | `setting` | what is fixed for a check |
-//! | `order` | the methods that add to it, the cheapest first |
-//! | `purpose`, `supplement`, `goals` | the rules that are asked for, and the paths that are still missing |
-//! | `rule`, `form` | what is known about one rule, and the kind of evidence that decides it |
-//! | `execution`, `lockstep`, `executed_path` | execute a proposed path |
-//! | `shortening`, `recording`, `hang` | shorten an executed path, and record what it shows |
+//! | `setting`, `purpose` | what is fixed for an attempt |
+//! | `open_rules`, `goals` | what the ledger still lacks |
+//! | `execution`, `executed_path` | execute a proposed run |
+//! | `shortening`, `recording`, `hang` | shorten an executed run, and record what it shows |
 //! | `proof_file`, `kept`, `kept_notes`, `new_entries` | read and write the lemmas, invariants and paths that are kept between checks |
-//! | `verdicts` | the verdict of one rule with its scope |
-//! | `reporting`, `summary`, `notes` | the report |
-//!
-//! `docs/internals/soundness.md` lists the assumptions of the proofs.
 
 mod executed_path;
 mod execution;
-mod form;
 mod goals;
 mod hang;
 mod kept;
 mod kept_notes;
-mod lockstep;
 mod new_entries;
-mod notes;
-mod order;
+mod open_rules;
 mod proof_file;
 mod purpose;
 mod recording;
-mod reporting;
-mod rule;
 mod setting;
 mod shortening;
-mod summary;
-mod supplement;
-mod verdicts;
 
-pub(crate) use goals::PathGoal;
-pub(crate) use hang::{Hang, HangEnd};
+pub(crate) use goals::{Goals, PathGoal};
+pub(crate) use hang::{Hang, HangEnd, record_hang};
+pub(crate) use kept_notes::notes_on_proof_file;
 pub use kept_notes::proof_file_problems;
-pub(crate) use order::ProofMethod;
+pub(crate) use new_entries::entries_to_keep;
 pub(crate) use proof_file::ProofFile;
 pub use proof_file::with_kept_paths_only;
 pub(crate) use purpose::Purpose;
 pub use purpose::is_about_coverage;
-pub(crate) use rule::{DerivedResult, RuleEvidence};
-pub(crate) use setting::MakeSubject;
-pub(crate) use setting::Setting;
 pub use setting::interpreter;
+pub(crate) use setting::{MakeSubject, Setting};
 
 use crate::declaration::{CommandError, Declaration};
-use crate::explored::{Explored, Method};
+use crate::entity_reads::fixed_entity;
+use crate::ledger::{Attempt, Demand, Ledger, Proof, Start};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::UnboundedReport;
-use crate::rules::{Kind, RuleId, RuleResult, rules_of};
+use crate::report::{Reached, Report, SubjectKind, report};
+use crate::rules::RuleId;
 use crate::simulation::Run;
-use goals::EarlierBounds;
+use execution::Executor;
 use kept::KeptProofs;
-use selvedge_report::report::SubjectKind;
-use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CommandId, EntityId};
-use std::collections::{BTreeMap, BTreeSet};
+use new_entries::FirstRuns;
+use open_rules::OpenRules;
+use selvedge_spec::interpret::World;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The reason why no search decides a rule of a declaration with time or messages.
-const TIME_OR_MESSAGES: &str = "no search without a bound covers time, messages or `reads`";
-
-/// The reason why no search decides a rule about lists.
-pub(crate) const ANY_LENGTH: &str = "no search is complete, because lists, sets or the lengths of texts matter";
-
-/// All that the methods of one check have shown so far.
+/// An attempt in progress.
 pub(crate) struct Evidence<'a> {
     pub(crate) setting: &'a Setting<'a>,
-    /// The description of the system under check.
-    subject: SubjectKind,
-
-    /// The result of the declared bounds, if they were searched before.
-    earlier_bounds: EarlierBounds,
-    /// False if the caller has selected no rule about coverage.
-    is_coverage_selected: bool,
-    /// The rules whose violation ends the check.
+    pub(crate) purpose: Purpose<'a>,
+    pub(crate) ledger: &'a mut Ledger,
+    /// The rules whose violation ends the attempt.
     sought: Vec<RuleId>,
-    /// False if the caller takes only the results of the induction, as a migration does.
-    pub(crate) is_part_of_check: bool,
-    /// False with time, messages or `reads`, which arrangements do not cover, and if the caller asks only for runs.
-    pub(crate) searches_arrangements: bool,
-    /// The reason, in words for the report, why no search of arrangements is complete or runs at all. If there is one,
-    /// random runs test the built-in rules.
-    pub(crate) reason_for_runs: Option<&'static str>,
+    /// True if the check had a counterexample before this attempt. It then fails whatever else is reached.
+    follows_violation: bool,
 
-    /// The evidence for each rule, by [`RuleId`].
-    pub(crate) rules: Vec<RuleEvidence>,
-    /// The sizes, the coverage and the paths of all searches and runs.
-    pub(crate) found: Explored,
-    /// The commands of those paths.
-    commands: Vec<(CommandId, Input)>,
     /// Some of the worlds that executed runs have reached, each with an instant at which it existed.
     pub(crate) seen_worlds: Vec<(Arc<World>, i64)>,
-    /// The first run to the premise of each liveness rule about one row, by the index of the rule.
+    /// The first run to the premise of each liveness rule, by the index of the rule.
     pub(crate) runs_to_premises: BTreeMap<usize, Run>,
     /// The number of random runs.
     pub(crate) run_count: usize,
-    /// The limit that ended the first random runs early.
-    pub(crate) runs_stop: Option<Stop>,
-    /// The maximum number of rows that the proofs assume of some entities, so that sums over them are exact.
-    pub(crate) row_limits: BTreeMap<EntityId, u128>,
-    /// The remark that there is no solver, if a method has asked for it.
-    missing_solver: Option<String>,
     pub(crate) kept: KeptProofs,
-    /// The notes, the inferred invariants and the certificate.
-    pub(crate) report: UnboundedReport,
+    first_runs: FirstRuns,
 }
 
-/// Begins a check without any evidence, and hands it to `work`.
+/// Begins an attempt in a ledger, with the assumptions of the bound in the options, and hands it to `work`.
+pub(crate) fn with_attempt<T>(
+    ledger: &mut Ledger,
+    start: Start,
+    options: &Options,
+    make: MakeSubject<'_>,
+    purpose: Purpose<'_>,
+    work: impl FnOnce(&mut Evidence<'_>) -> T,
+) -> Result<T, CommandError> {
+    setting::with_setting(&ledger.declaration.clone(), options, make, |setting| {
+        Ok(work(&mut Evidence::begin(setting, ledger, start, purpose)?))
+    })?
+}
+
+/// Begins a check that consists of one attempt for the selected rules, and hands it to `work`.
 pub(crate) fn with_evidence<T>(
     declaration: &Declaration,
     options: &Options,
@@ -133,47 +106,80 @@ pub(crate) fn with_evidence<T>(
     purpose: Purpose<'_>,
     work: impl FnOnce(&mut Evidence<'_>) -> T,
 ) -> Result<T, CommandError> {
-    setting::with_setting(declaration, options, make, |setting| Ok(work(&mut Evidence::new(setting, purpose)?)))?
+    let mut ledger = Ledger::new(declaration, options, &|rule| purpose.selects(rule));
+    with_attempt(&mut ledger, Start::default(), options, make, purpose, work)
 }
 
 impl<'a> Evidence<'a> {
-    /// Returns a record without any evidence. [`Evidence::new`] then fills in the subject and what the caller asks for.
-    fn empty(setting: &'a Setting<'a>) -> Self {
-        let rules = rules_of(setting.declared_system).len();
-        let searches_arrangements = !setting.uses_time && setting.declared_system.command_with_sender().is_none();
-        let reason_for_runs = if !searches_arrangements {
-            Some(TIME_OR_MESSAGES)
-        } else if setting.uses_elements {
-            Some(ANY_LENGTH)
-        } else {
-            None
+    fn begin(
+        setting: &'a Setting<'a>,
+        ledger: &'a mut Ledger,
+        start: Start,
+        purpose: Purpose<'a>,
+    ) -> Result<Self, CommandError> {
+        let system = setting.declared_system;
+        let subject = match purpose {
+            Purpose::Check { .. } | Purpose::Comparison { .. } => setting.subject()?.kind(),
+            _ => SubjectKind::MutantInRuns,
         };
-        Self {
-            setting,
-            subject: SubjectKind::Nothing,
-            earlier_bounds: EarlierBounds::NotSearched,
-            is_coverage_selected: true,
-            sought: Vec::new(),
-            is_part_of_check: true,
+        let has_arrangements = !setting.uses_time && system.command_with_sender().is_none();
+        let searches_arrangements = has_arrangements && matches!(purpose, Purpose::Check { has_arrangements: true });
+        let follows_violation = ledger.has_counterexample_within(usize::MAX);
+
+        ledger.begin_attempt(Attempt {
+            start,
+            bound: setting.bound.and_then(|bound| system.bounds.iter().position(|it| it.name.text == bound.name.text)),
+            subject,
             searches_arrangements,
-            reason_for_runs,
-            rules: vec![RuleEvidence::default(); rules],
-            found: nothing_explored(rules),
-            commands: Vec::new(),
+            has_lists: setting.uses_elements,
+            tests_by_runs: purpose.tests_builtin_rules() && (!searches_arrangements || setting.uses_elements),
+            first_runs: None,
+            worlds: 0,
+            steps: 0,
+            depth: 0,
+            reached: Reached::default(),
+            invariants: Vec::new(),
+            proof_file_notes: Vec::new(),
+        });
+
+        let kept = if purpose.reads_proof_file() { KeptProofs::read(setting) } else { KeptProofs::default() };
+        Ok(Self {
+            sought: purpose.sought_rules(ledger),
+            setting,
+            purpose,
+            ledger,
+            follows_violation,
             seen_worlds: Vec::new(),
             runs_to_premises: BTreeMap::new(),
             run_count: 0,
-            runs_stop: None,
-            row_limits: BTreeMap::new(),
-            missing_solver: None,
-            kept: KeptProofs::default(),
-            report: UnboundedReport::default(),
-        }
+            kept,
+            first_runs: FirstRuns::default(),
+        })
+    }
+
+    pub(crate) fn open(&self) -> OpenRules<'_, 'a> {
+        OpenRules::new(self.setting, self.ledger, self.purpose)
+    }
+
+    pub(crate) fn goals(&self) -> Goals<'_, 'a> {
+        Goals::new(self)
+    }
+
+    pub(crate) fn executor(&mut self) -> Executor<'_, 'a> {
+        Executor::new(self.setting, self.ledger)
+    }
+
+    /// Adds a proof for the first worlds of this attempt. It is trusted.
+    pub(crate) fn prove(&mut self, rule: RuleId, proof: Proof) {
+        // The logs of messages show on which senders a rule depends.
+        let system = self.setting.system_with_logs;
+        let fixed = self.setting.bound.and_then(|_| fixed_entity(system, self.setting.declared_rule(rule)));
+        self.ledger[rule].prove(proof, fixed.map(|entity| system.entity(entity).name.text.clone()));
     }
 
     /// Returns the reason to start nothing more, if there is one.
     pub(crate) fn stop(&self) -> Option<Stop> {
-        if self.fails_fast() { Some(Stop::Violation) } else { self.stop_at_once() }
+        if self.ledger.has_failed_fast() { Some(Stop::Violation) } else { self.stop_at_once() }
     }
 
     /// Returns the reason not even to shorten a path, if there is one.
@@ -182,38 +188,11 @@ impl<'a> Evidence<'a> {
         if let Some(limit) = options.limits.over(self.setting.started, &options.watch) {
             return Some(limit);
         }
-        if self.sought.iter().any(|rule| self.has_path(*rule)) { Some(Stop::Violation) } else { None }
+        if self.sought.iter().any(|rule| self.ledger[*rule].has_path()) { Some(Stop::Violation) } else { None }
     }
 
-    /// Returns true if the check is to end at the first violation, and has one.
-    pub(crate) fn fails_fast(&self) -> bool {
-        self.fails_fast_within(usize::MAX)
-    }
-
-    /// Returns true if the check is to end at the first violation, and has one of at most this many steps.
-    pub(crate) fn fails_fast_within(&self, steps: usize) -> bool {
-        let is_broken = |id: RuleId| {
-            // The path of a `reach` or a `hazard` is an example, not a violation.
-            let seeks_example = self.setting.declared_rule(id).is_some_and(|rule| Kind::from(rule.kind).is_search());
-            !seeks_example && self.has_path_within(id, steps)
-        };
-        self.setting.options.limits.fail_fast && (0..self.rules.len()).map(RuleId).any(is_broken)
-    }
-}
-
-fn nothing_explored(rules: usize) -> Explored {
-    Explored {
-        worlds: 0,
-        steps: 0,
-        depth: 0,
-        cells: BTreeSet::new(),
-        moves: BTreeSet::new(),
-        states: BTreeSet::new(),
-        event_faults: BTreeSet::new(),
-        rule_results: vec![RuleResult::default(); rules],
-        stop: None,
-        method: Method::WorldByWorld,
-        contents: Vec::new(),
-        symmetry_obstacles: Vec::new(),
+    /// Reports on this attempt, for a caller that has made no other.
+    pub(crate) fn report(&self) -> Report {
+        report(self.ledger, &Demand::of_attempt(self.ledger.attempt().start))
     }
 }

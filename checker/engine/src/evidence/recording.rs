@@ -1,105 +1,185 @@
-//! Records what an executed path shows: the rule that it decides, its coverage, and some of its worlds.
-//!
-//! The [`RuleResult`] of a rule can hold two paths, and each of them *decides* the rule:
-//!
-//! - `decided` is a counterexample, or the example that a `reach` asks for.
-//! - `unevaluable` leads to a world or a step in which the rule cannot be evaluated, as when a sum overflows. The rule
-//!   then counts as violated whatever else was found, so the report shows this path in preference to the other.
+//! Has the proposals of the methods executed, and records what they show: the rules that they decide, their coverage,
+//! and some of their worlds.
 
 use super::Evidence;
-use super::executed_path::{ExecutedPath, SettledWorld};
-use crate::report::RuleReport;
-use crate::rules::{RuleId, RuleResult};
-use crate::state_graph::{Action, ActionExt, CommandIndex};
+use super::executed_path::{ExecutedPath, PlannedPath, Settled, SettledWorld};
+use super::shortening::shortened_run;
+use crate::ledger::{FoundPath, Origin};
+use crate::rules::{Builtin, RuleId, RuleResult, TimerRule};
+use crate::simulation::{Run, RunStep, Simulation};
+use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CLOCK_END, CommandId};
+use selvedge_spec::proof_scope::searched_condition;
 use std::sync::Arc;
 
 /// The maximum number of worlds that are kept of one run.
 const MAX_WORLDS_PER_RUN: usize = 64;
 
 impl Evidence<'_> {
-    /// Records a path as that of a rule, and returns true, if it decides the rule.
-    pub(super) fn record(&mut self, rule: RuleId, executed: &ExecutedPath) -> bool {
-        let witnesses = executed.graph.record(rule);
-        let steps_to = |witness| executed.steps_to(self.setting.declared_system, rule, witness);
-        let path_to_decision = witnesses.decided.and_then(steps_to);
-        let path_to_error = witnesses.unevaluable.and_then(steps_to);
-        if path_to_decision.is_none() && path_to_error.is_none() {
-            return false;
+    /// Executes a run, and records everything that it shows. A rule that it decides gets a shortened copy as its path.
+    pub(crate) fn follow(&mut self, mut run: Run, origin: Origin) {
+        let system = self.setting.declared_system;
+        run.steps.truncate(self.setting.max_depth());
+        let Some(executed) = self.executor().run(&run) else { return };
+        self.add_coverage(&executed);
+        self.first_runs.keep_if_new(system, &run, &executed);
+        if executed.is_complete() {
+            self.keep_runs_to_premises(&run);
         }
 
-        let first_world = executed.graph.rows(0);
-        let rule_result = RuleResult {
-            // A rule that a path decides counts as exercised.
-            exercised: self.found.rule_results[rule.0].exercised.max(1),
-            decided: path_to_decision,
-            unevaluable: path_to_error,
-            first: first_world,
-            // The path is finite, so it has no step at which a cycle starts.
+        for rule in self.newly_decided_by(&executed) {
+            let setting = self.setting;
+            let mut decides = |run: &Run| {
+                self.stop_at_once().is_none() && self.executor().run(run).is_some_and(|it| it.decides(system, rule))
+            };
+            let run = shortened_run(setting, rule, run.clone(), &mut decides);
+            if let Some(executed) = self.executor().run(&run) {
+                self.record(rule, &executed, origin);
+            }
+        }
+    }
+
+    /// Executes some steps from a world that is known to be reachable, and adds them to the coverage. Returns the rules
+    /// that they newly decide, but records no path: for that, the caller has to [follow](Self::follow) the whole run.
+    pub(crate) fn follow_after(&mut self, start: &Simulation<'_>, steps: &[RunStep]) -> Vec<RuleId> {
+        let Some(executed) = self.executor().after(start, steps) else { return Vec::new() };
+        self.add_coverage(&executed);
+        self.newly_decided_by(&executed)
+    }
+
+    /// Executes the commands of a path between arrangements. If they decide the rule, records them and returns true.
+    ///
+    /// With `issued_after`, the last command is late. For the commands `A, B, C` and `Some(1)`, the steps are: execute
+    /// `A`, issue `C`, execute `B`, execute `C`.
+    pub(crate) fn replay(
+        &mut self,
+        rule: RuleId,
+        first: &World,
+        commands: &[(CommandId, Input)],
+        issued_after: Option<usize>,
+        origin: Origin,
+    ) -> bool {
+        // The number is an index into the commands in flight, and only one is ever issued.
+        let late = Delivery::Late(0);
+        let mut actions = Vec::new();
+        for index in 0..commands.len() {
+            let last = commands.len() - 1;
+            if issued_after == Some(index) {
+                actions.push(Action::send(CommandIndex::new(last), Delivery::Issued));
+            }
+            let way = if issued_after.is_some() && index == last { late } else { Delivery::AtOnce };
+            actions.push(Action::send(CommandIndex::new(index), way));
+        }
+
+        let path = PlannedPath { commands: commands.to_vec(), actions, settled: Settled::All, cells: Vec::new() };
+        self.executor().path(first, path).is_some_and(|executed| self.record(rule, &executed, origin))
+    }
+
+    /// Loads some rows into the system under check, and executes one command at an instant. The rows need not be
+    /// reachable, so this says nothing about the design. It adds to the coverage, and can break the sought rules.
+    pub(crate) fn probe(&mut self, rows: &World, now: i64, command: (CommandId, Input)) {
+        let time = now - self.setting.declared_system.clock_start;
+        let mut actions = if time > 0 { vec![Action::wait(time)] } else { Vec::new() };
+        actions.push(Action::send(CommandIndex::new(0), Delivery::AtOnce));
+
+        let path = PlannedPath { commands: vec![command], actions, settled: Settled::All, cells: Vec::new() };
+        let Some(executed) = self.executor().path(rows, path) else { return };
+        self.ledger.attempt_mut().reached.cells.extend(&executed.graph.cells);
+        for rule in self.sought.clone() {
+            self.record(rule, &executed, Origin::Run);
+        }
+    }
+
+    /// Records that a run which is too long to be executed would decide some rules.
+    pub(crate) fn note_overlong_run(&mut self, decided: &[RuleId], length: u128) {
+        for rule in decided {
+            let known = &mut self.ledger[*rule].gaps_mut().overlong_run;
+            *known = Some(known.map_or(length, |known| known.min(length)));
+        }
+    }
+
+    fn newly_decided_by(&self, executed: &ExecutedPath) -> Vec<RuleId> {
+        let mut rules = self.rules_of_runs();
+        rules.retain(|rule| self.open().accepts_path(*rule) && executed.decides(self.setting.declared_system, *rule));
+        rules
+    }
+
+    /// Lists the rules that a finite run can decide.
+    fn rules_of_runs(&self) -> Vec<RuleId> {
+        let system = self.setting.declared_system;
+        let searched = system.rules.iter().enumerate().filter(|(_, rule)| searched_condition(rule).is_some());
+        let declared = searched.map(|(index, _)| RuleId::declared(index));
+        let of_timers = if system.has_timers() { Some(TimerRule::TimersAdvance.id(system)) } else { None };
+        let builtin = Builtin::ALL.iter().filter(|rule| **rule != Builtin::RowsComeBack);
+        builtin.map(|rule| RuleId::from(*rule)).chain(declared).chain(of_timers).collect()
+    }
+
+    /// Records a path as that of a rule, and returns true, if it decides the rule.
+    fn record(&mut self, rule: RuleId, executed: &ExecutedPath, origin: Origin) -> bool {
+        let witnesses = executed.graph.record(rule);
+        let steps_to = |witness| executed.steps_to(self.setting.declared_system, rule, witness);
+        let result = RuleResult {
+            exercised: 1,
+            decided: witnesses.decided.and_then(steps_to),
+            unevaluable: witnesses.unevaluable.and_then(steps_to),
+            first: executed.graph.rows(0),
             again: None,
             detail: witnesses.detail.clone(),
         };
-        self.set_result(rule, rule_result, &executed.path.commands);
+        self.set_path(rule, result, executed, origin)
+    }
+
+    /// Gives a rule the path of a result, whose steps are those of an execution. Returns false if there is none.
+    pub(super) fn set_path(
+        &mut self,
+        rule: RuleId,
+        result: RuleResult,
+        executed: &ExecutedPath,
+        origin: Origin,
+    ) -> bool {
+        let commands = executed.path.commands.as_slice().into();
+        let Some(path) = FoundPath::new(self.setting.declaration, rule, &commands, result, origin) else {
+            return false;
+        };
+
+        let entry = &mut self.ledger[rule];
+        entry.path = Some(path);
+        entry.exercised = entry.exercised.max(1);
         true
     }
 
-    /// Stores a result whose steps refer to `commands` by index.
-    ///
-    /// All stored results share the list `self.commands`, so the steps are renumbered. If that list has 10 commands,
-    /// the command 0 of the result becomes 10.
-    pub(super) fn set_result(&mut self, rule: RuleId, mut rule_result: RuleResult, commands: &[(CommandId, Input)]) {
-        let offset = self.commands.len();
-        self.commands.extend_from_slice(commands);
-
-        for step in rule_result.decided.iter_mut().chain(&mut rule_result.unevaluable).flatten() {
-            let command = CommandIndex::new(offset + step.action.command_index().get());
-            // `way` is the kind of the step, so a wait stays a wait. Its index is shifted too, but means nothing.
-            step.action = Action::send(command, step.action.way);
+    /// Keeps the prefix of an executed run up to each premise of liveness that no earlier run has reached.
+    fn keep_runs_to_premises(&mut self, run: &Run) {
+        for rule in self.goals().liveness_without_premise() {
+            if let Some(beginning) = self.setting.up_to(run, &[rule.premise_of_some_row()]) {
+                self.ledger[RuleId::declared(rule.index)].exercised += 1;
+                self.runs_to_premises.insert(rule.index, beginning);
+            }
         }
-        self.found.rule_results[rule.0] = rule_result;
-    }
-
-    pub(crate) fn has_path(&self, rule: RuleId) -> bool {
-        self.path_length(rule).is_some()
-    }
-
-    /// Returns true if a path of at most this many steps decides a rule.
-    pub(crate) fn has_path_within(&self, rule: RuleId, steps: usize) -> bool {
-        self.path_length(rule).is_some_and(|length| length <= steps)
-    }
-
-    /// Returns the length of the path that decides a rule, if there is one.
-    pub(crate) fn path_length(&self, rule: RuleId) -> Option<usize> {
-        if let Some(RuleReport { path: Some(path), .. }) = &self.rules[rule.0].from_derived_bound {
-            return Some(path.len());
-        }
-
-        self.found.rule_results[rule.0].path().map(<[_]>::len)
     }
 
     /// Records the size of an executed path, and the outcomes, moves, states and premises that it has reached.
-    pub(super) fn add_coverage(&mut self, executed: &ExecutedPath) {
+    fn add_coverage(&mut self, executed: &ExecutedPath) {
         let graph = &executed.graph;
-        self.found.steps += u128::from(graph.steps);
-
-        let runs_replace_searches = self.reason_for_runs.is_some();
-        if runs_replace_searches {
-            self.found.worlds += graph.worlds() as u64;
-            self.found.depth = self.found.depth.max(graph.depth());
+        let attempt = self.ledger.attempt_mut();
+        attempt.steps += u128::from(graph.steps);
+        if attempt.tests_by_runs {
+            attempt.worlds += graph.worlds() as u64;
+            attempt.depth = attempt.depth.max(graph.depth());
         }
 
-        self.found.cells.extend(&graph.cells);
+        attempt.reached.cells.extend(&graph.cells);
         if executed.is_complete() {
             // Only the planned path has the outcomes of transactions that were rolled back.
-            self.found.cells.extend(&executed.path.cells);
+            attempt.reached.cells.extend(&executed.path.cells);
         }
-        self.found.moves.extend(&graph.moves);
-        self.found.states.extend(&graph.states);
-        self.found.event_faults.extend(graph.event_faults.iter().cloned());
+        attempt.reached.moves.extend(&graph.moves);
+        attempt.reached.states.extend(&graph.states);
+
+        self.ledger.event_faults.extend(graph.event_faults.iter().cloned());
         for rule in self.rules_of_runs() {
-            self.found.rule_results[rule.0].exercised +=
-                u64::from(executed.exercises(self.setting.declared_system, rule));
+            self.ledger[rule].exercised += u64::from(executed.exercises(self.setting.declared_system, rule));
         }
         self.keep_worlds(executed);
     }

@@ -9,6 +9,7 @@
 //! | `with_message_rows` | hidden rows | searches within a bound, and the report |
 
 use crate::declaration::{CommandError, Declaration};
+use crate::ledger::declared_rule;
 use crate::options::Options;
 use crate::report::Demands;
 use crate::rules::row_liveness::RowLiveness;
@@ -40,7 +41,7 @@ pub fn interpreter(system: &Arc<LoweredSystem>, commands: &[(CommandId, Input)])
 
 /// The inputs of all methods. None of them changes it.
 pub(crate) struct Setting<'a> {
-    /// The declaration for a check within a bound, in which messages are rows.
+    /// The declaration for a search within a bound, in which messages are rows.
     pub(crate) with_message_rows: &'a Declaration,
     /// The declaration as written.
     pub(crate) declaration: &'a Declaration,
@@ -122,15 +123,12 @@ fn assumed_bound<'d>(declaration: &'d Declaration, name: Option<&str>) -> Result
 
 impl<'a> Setting<'a> {
     pub(crate) fn declared_rule(&self, id: RuleId) -> Option<&'a Rule> {
-        match id.rule() {
-            RuleRef::Builtin(_) => None,
-            RuleRef::Declared(index) => self.declared_system.rules.get(index),
-        }
+        declared_rule(self.declared_system, id)
     }
 
-    /// Returns true for a rule with `within`.
-    pub(crate) fn names_bounds(&self, id: RuleId) -> bool {
-        self.declared_rule(id).is_some_and(|rule| !rule.within.is_empty())
+    /// Creates the system under check without any command, to ask it about itself.
+    pub(crate) fn subject(&self) -> Result<Opaque, CommandError> {
+        (self.make)(&self.declaration.lowered, &[]).map_err(CommandError::usage)
     }
 
     /// Returns the shortest prefix of a run in which the conditions of `stages` hold one after another, each in a

@@ -1,84 +1,37 @@
-//! Records in the evidence why the induction fails for each open rule, and for each lemma of the proof file.
+//! Gives the failure of each open rule, and of each lemma of the proof file, a world from which its step breaks it.
 //!
-//! The best explanation is a step that breaks the rule, with the world in which it does so. If the solver is not
-//! available, the explanation is the plain reason of the failure, such as "Z3 could not prove that `Ship.shipped` keeps
-//! the rule".
+//! Until then, a rule has only the name of that step, as in "Z3 could not prove that `Ship.shipped` keeps the rule".
 
-use super::Prover;
-use super::claims::InductiveClaim;
+use super::counterexample::StepSearch;
 use super::session::SmtSession;
+use super::solver::SolverError;
 use super::stages::InductionState;
+use crate::evidence::Evidence;
 use crate::rules::RuleId;
 
-/// The integers in the world and the input of a step at which the induction fails for a rule.
-pub(super) struct FailingNumbers {
-    pub(super) rule: usize,
-    pub(super) numbers: Vec<i128>,
-}
-
-/// A statement of the user whose failure gets an explanation.
-#[derive(Clone, Copy)]
-enum Explained {
-    /// The rule with this index.
-    Rule(usize),
-    /// The lemma with this index among the invariants of the proof file.
-    Lemma(usize),
-}
-
-impl<'a> Prover<'_, 'a> {
-    /// Records why each rule and lemma that is still unproved fails. Returns these rules, with the integers of their steps.
-    pub(super) fn explain_failures(&mut self, state: &InductionState<'a>) -> Vec<FailingNumbers> {
-        let failures: Vec<_> =
-            state.failures.iter().filter_map(|failure| Some((failure, self.to_explain(&failure.claim)?))).collect();
-        if failures.is_empty() {
-            return Vec::new();
-        }
-
-        let claims = self.unbroken_claims(state);
-        // The budget begins at 0, because `counterexample` renews it for each failure. Without a session, each failure
-        // gets its plain reason below.
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, 0);
-        let mut numbers = Vec::new();
-        for (failure, explained) in failures {
-            let shown = match &mut session {
-                Ok(session) => self.counterexample(session, failure, &claims),
-                Err(error) => Err(error.clone()),
-            };
-            let shown = match shown {
-                Ok(shown) => shown,
-                Err(error) => {
-                    // If the solver has ended before, a note says so already.
-                    if !self.state.has_ended {
-                        self.evidence.note(format!("The search for a failing step ended early: {error}."));
-                    }
-                    // An explanation from an earlier call stays.
-                    self.explanation_of(explained).get_or_insert_with(|| failure.reason.clone());
-                    continue;
-                }
-            };
-
-            *self.explanation_of(explained) = Some(shown.text);
-            if let Explained::Rule(rule) = explained {
-                self.evidence.rules[RuleId::declared(rule).0].fails_with_mixed_tenants = shown.mixes_tenants;
-                numbers.push(FailingNumbers { rule, numbers: shown.numbers });
-            }
-        }
-        numbers
+pub(super) fn explain_failures<'a>(evidence: &mut Evidence<'a>, state: &InductionState<'a>) -> Result<(), SolverError> {
+    let mut failures: Vec<_> = state.failures.iter().collect();
+    failures.retain(|failure| match failure.claim.rule() {
+        // A migration wants the integers of the step even for a rule that a run has broken.
+        Some(rule) if !evidence.purpose.knows_history() => evidence.ledger[RuleId::declared(rule)].is_selected,
+        Some(rule) => evidence.open().is_safety(rule),
+        None => evidence.kept.lemma(&failure.claim.name).is_some(),
+    });
+    if failures.is_empty() {
+        return Ok(());
     }
 
-    /// Returns the rule or lemma that a failed claim stands for; `None` if the failure needs no explanation.
-    fn to_explain(&self, claim: &InductiveClaim<'_>) -> Option<Explained> {
-        let Some(rule) = claim.rule() else { return self.evidence.kept.lemma(&claim.name).map(Explained::Lemma) };
-
-        // A caller without a report, such as a migration, wants the integers even for a rule that a run has broken.
-        let is_wanted = !self.evidence.is_part_of_check || self.evidence.is_open(rule);
-        if is_wanted { Some(Explained::Rule(rule)) } else { None }
-    }
-
-    fn explanation_of(&mut self, explained: Explained) -> &mut Option<String> {
-        match explained {
-            Explained::Rule(rule) => &mut self.evidence.rules[RuleId::declared(rule).0].failed_induction,
-            Explained::Lemma(lemma) => &mut self.evidence.kept.invariants[lemma].obstacle,
+    let setting = evidence.setting;
+    let claims = state.unbroken_claims(evidence);
+    // The search renews the budget for each failure.
+    let mut session = SmtSession::start(setting.options, setting.started, 0)?;
+    for failure in failures {
+        let gap = StepSearch::new(setting, &mut session).failing_step(failure, &claims)?;
+        if let Some(rule) = failure.claim.rule() {
+            evidence.ledger[RuleId::declared(rule)].gaps_mut().induction = Some(gap);
+        } else if let Some(lemma) = evidence.kept.lemma(&failure.claim.name) {
+            evidence.kept.invariants[lemma].obstacle = Some(gap.description);
         }
     }
+    Ok(())
 }

@@ -3,15 +3,13 @@
 //!
 //! A path counts only by what its execution shows, so the encoding may leave out worlds or admit too many.
 //!
-//! A *goal* is something that the check still lacks a path to, such as an outcome or the violation of a rule. The
-//! *pattern* lists the outcomes in a likely order: `Open, Apply, Accept`. A path is a few *passes* through the pattern,
+//! The *pattern* lists the outcomes in a likely order: `Open, Apply, Accept`. A path is a few *passes* through the pattern,
 //! in which each step is optional. A *loop* repeats steps without encoding each repeat; those steps are *skipped*.
 //!
 //! A path is encoded for `setting.system_with_logs`, here called `with_logs`: the declared system, with further entities
 //! that log its messages. `setting.declared_system`, here called `declared`, lacks these. It serves where only the user's own
 //! entities and rules count.
 
-use super::Prover;
 use super::claims::{StepId, steps_of};
 use super::path_goals::{conditions_of, reaches};
 use super::path_sizes::{PathRows, SIZES};
@@ -19,7 +17,9 @@ use super::pattern::{Loops, SymbolicPath};
 use super::session::SmtSession;
 use super::solver::{SolverAnswer, SolverError};
 use crate::entity_reads::quantifier_depth;
-use crate::evidence::{Evidence, PathGoal};
+use crate::evidence::{PathGoal, Setting};
+use crate::ledger::Origin;
+use crate::runs::RandomRuns;
 use crate::simulation::Run;
 use selvedge_smt::encoding::formula::{Moment, TermScope};
 use selvedge_smt::encoding::or;
@@ -49,10 +49,13 @@ const MAX_COST: usize = 1_200;
 /// The maximum number of combinations of rows over which nested quantifiers range.
 const MAX_COMBINATIONS: usize = 64;
 
-const FOUND_BY_SOLVER: &str = "Z3 found the path; a shorter one may exist";
-
-/// Lists the goals that a check still lacks.
-type Wanted<'a> = fn(&Evidence<'a>) -> Vec<PathGoal>;
+/// The goals to which paths are sought.
+#[derive(Clone, Copy)]
+pub(crate) enum PathTarget {
+    Coverage,
+    /// Counterexamples, examples and premises.
+    Rules,
+}
 
 /// A goal for which a path is being sought.
 struct OpenGoal {
@@ -61,17 +64,36 @@ struct OpenGoal {
     constant: String,
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Looks for paths to the goals that `wanted` lists, and executes each.
-    pub(super) fn find_paths(&mut self, wanted: Wanted<'a>) -> Result<(), SolverError> {
+pub(super) struct PathFinder<'e, 'a> {
+    setting: &'a Setting<'a>,
+    /// They give the pattern, and go on from each path.
+    runs: RandomRuns<'e, 'a>,
+    target: PathTarget,
+}
+
+impl<'e, 'a> PathFinder<'e, 'a> {
+    pub(super) fn new(runs: RandomRuns<'e, 'a>, target: PathTarget) -> Self {
+        Self { setting: runs.setting, runs, target }
+    }
+
+    fn goals(&self) -> Vec<PathGoal> {
+        let goals = self.runs.evidence.goals();
+        match self.target {
+            PathTarget::Coverage => goals.of_coverage(),
+            PathTarget::Rules => goals.of_rules(),
+        }
+    }
+
+    /// Looks for paths to the goals, and has each executed.
+    pub(super) fn find_paths(&mut self) -> Result<(), SolverError> {
         let declared = self.setting.declared_system;
         let with_logs = self.setting.system_with_logs;
 
         let mut work = TOTAL_WORK;
-        let pattern = pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes());
+        let pattern = pattern_of(with_logs, &self.runs.shortest_runs_to_outcomes());
         for size in SIZES {
-            let goals = wanted(self.evidence);
-            if goals.is_empty() || work == 0 || self.evidence.fails_fast() {
+            let goals = self.goals();
+            if goals.is_empty() || work == 0 || self.runs.evidence.ledger.has_failed_fast() {
                 break;
             }
 
@@ -81,7 +103,7 @@ impl<'a> Prover<'_, 'a> {
             {
                 path.add_passes(&pattern, size.passes, size.loops);
                 let mut session = SmtSession::start(self.setting.options, self.setting.started, work)?;
-                self.reach_goals(&mut session, path, wanted)?;
+                self.reach_goals(&mut session, path)?;
                 work = work.saturating_sub(session.spent());
             }
         }
@@ -102,55 +124,51 @@ impl<'a> Prover<'_, 'a> {
     }
 
     /// Adds a free last step to a path, and lets the solver complete it for one goal after the other.
-    fn reach_goals(
-        &mut self,
-        session: &mut SmtSession<'_>,
-        mut path: SymbolicPath<'a>,
-        wanted: Wanted<'a>,
-    ) -> Result<(), SolverError> {
+    fn reach_goals(&mut self, session: &mut SmtSession<'_>, mut path: SymbolicPath<'a>) -> Result<(), SolverError> {
         let last = path.script.last_step();
         let mut open = Vec::new();
-        for goal in wanted(self.evidence) {
+        for goal in self.goals() {
             if let Some(formula) = path.script.attempt(|script| reaches(script, goal, &last)) {
                 open.push(OpenGoal { goal, constant: path.script.text.implying(&formula) });
             }
         }
         path.add_last_step(last);
 
-        while !open.is_empty() && !self.evidence.fails_fast() {
+        while !open.is_empty() && !self.runs.evidence.ledger.has_failed_fast() {
             let constants: Vec<_> = open.iter().map(|open| open.constant.clone()).collect();
             path.script.assert(&or(&constants));
             let Some(SolvedPath { run, claimed }) = short_run(session, &mut path, &constants)? else { break };
-            self.runs().follow_and_continue(&run, FOUND_BY_SOLVER);
+            self.runs.follow_and_continue(&run, Origin::Solver);
 
             // A goal that the solver claims for this path waits for the next size, even if the execution has missed it.
-            let still_wanted = wanted(self.evidence);
+            let still_wanted = self.goals();
             open.retain(|open| !claimed.contains(&open.constant) && still_wanted.contains(&open.goal));
         }
         Ok(())
     }
+}
 
-    /// Looks for a short path with one row of each entity to a world that satisfies a condition.
-    pub(super) fn path_of_one_row(&mut self, condition: &Expr) -> Result<Option<Run>, SolverError> {
-        let with_logs = self.setting.system_with_logs;
-        let mut path = SymbolicPath::new(self.setting, &vec![1; with_logs.entities.len()], &[condition]);
-        path.add_passes(&pattern_of(with_logs, &self.runs().shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
-        let must_hold = true;
-        let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
-        path.script.assert(&formula);
-        if path.script.gaps.unsupported.is_some() {
-            return Ok(None);
-        }
-
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, QUESTION_WORK)?;
-        session.add(&mut path.script)?;
-        if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
-            return Ok(None);
-        }
-        let run = path.run_in_model(&mut session);
-        session.solver.check()?;
-        Ok(run)
+/// Looks for a short path with one row of each entity to a world that satisfies a condition.
+pub(super) fn path_of_one_row(runs: &mut RandomRuns<'_, '_>, condition: &Expr) -> Result<Option<Run>, SolverError> {
+    let setting = runs.setting;
+    let with_logs = setting.system_with_logs;
+    let mut path = SymbolicPath::new(setting, &vec![1; with_logs.entities.len()], &[condition]);
+    path.add_passes(&pattern_of(with_logs, &runs.shortest_runs_to_outcomes()), PASSES_TO_ROW, Loops::None);
+    let must_hold = true;
+    let formula = path.script.condition(condition, must_hold, &TermScope::world(Moment::Before));
+    path.script.assert(&formula);
+    if path.script.gaps.unsupported.is_some() {
+        return Ok(None);
     }
+
+    let mut session = SmtSession::start(setting.options, setting.started, QUESTION_WORK)?;
+    session.add(&mut path.script)?;
+    if session.check_unrolled(QUESTION_WORK)? != SolverAnswer::Sat {
+        return Ok(None);
+    }
+    let run = path.run_in_model(&mut session);
+    session.solver.check()?;
+    Ok(run)
 }
 
 /// Lists the outcomes that change something, in the order of the shortest runs to them.

@@ -1,26 +1,23 @@
 //! Proves safety rules by induction: they hold in the first worlds, and no step from a world in which they all hold
 //! breaks one.
 //!
-//! A *claim* is a rule, or an auxiliary invariant that helps to prove rules.
 //! A claim that fails is dropped, and the others are proved again without it (the Houdini algorithm). Nothing is
 //! assumed of a world but the claims: even that rows have their types is one of them. So a gap in the static analysis
 //! can cost a proof, but cannot produce one.
 
-use super::Prover;
-use super::claims::{InductiveClaim, StepId};
+use super::claims::{InductiveClaim, StepId, step_name};
 use super::refutation::{Proof, refute};
 use super::solver::{SmtSolver, SolverError};
-use crate::evidence::RuleEvidence;
+use crate::evidence::{Evidence, Setting};
+use crate::ledger::{self, FailedInduction, InductionFailure};
 use crate::rules::RuleId;
 use selvedge_smt::encoding::script::SmtScript;
-use selvedge_smt::encoding::sums::limit_rows;
-use selvedge_spec::spelling::enumeration;
 
 /// A claim that induction does not prove.
 #[derive(Clone)]
 pub(super) struct FailedClaim<'a> {
     pub(super) claim: InductiveClaim<'a>,
-    pub(super) reason: String,
+    pub(super) gap: FailedInduction,
     /// The step that may break the claim; `None` if waiting may, if the encoding does not cover the claim or a step, or
     /// if the question had the earlier world in which the command was issued (`basis`).
     pub(super) step: Option<StepId>,
@@ -110,15 +107,24 @@ impl ProofCycle {
     }
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Drops claims until the rest are inductive together, and so proved. It records their proofs in the evidence, and
-    /// adds their conditions to `self.state.invariants`.
+/// An induction over some claims.
+pub(super) struct Houdini<'e, 'a> {
+    setting: &'a Setting<'a>,
+    evidence: &'e mut Evidence<'a>,
+    solver: &'e mut SmtSolver<'a>,
+}
+
+impl<'e, 'a> Houdini<'e, 'a> {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>, solver: &'e mut SmtSolver<'a>) -> Self {
+        Self { setting: evidence.setting, evidence, solver }
+    }
+
+    /// Drops claims until the rest are inductive together, and so proved. The ledger gets the proofs of the rules among them.
     pub(super) fn prove_all(
         &mut self,
-        solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
     ) -> Result<InductionResult<'a>, SolverError> {
-        let failures = self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::Never)?;
+        let failures = self.prove_until(&mut claims, ProofTarget::AllClaims, GiveUp::Never)?;
         Ok(InductionResult { proved: claims, failures })
     }
 
@@ -126,12 +132,10 @@ impl<'a> Prover<'_, 'a> {
     /// `questions` since its start. Returns `None` if that leaves some claims undecided.
     pub(super) fn prove_all_unless_rule_fails_after(
         &mut self,
-        solver: &mut SmtSolver<'_>,
         mut claims: Vec<InductiveClaim<'a>>,
         questions: usize,
     ) -> Result<Option<InductionResult<'a>>, SolverError> {
-        let failures =
-            self.prove_until(solver, &mut claims, ProofTarget::AllClaims, GiveUp::IfRuleFailsAfter(questions))?;
+        let failures = self.prove_until(&mut claims, ProofTarget::AllClaims, GiveUp::IfRuleFailsAfter(questions))?;
         let is_complete = claims.iter().all(|claim| claim.is_proved);
         Ok(is_complete.then_some(InductionResult { proved: claims, failures }))
     }
@@ -144,13 +148,12 @@ impl<'a> Prover<'_, 'a> {
     /// - the condition of `give_up` holds.
     pub(super) fn prove_until(
         &mut self,
-        solver: &mut SmtSolver<'_>,
         claims: &mut Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
         give_up: GiveUp,
     ) -> Result<Vec<FailedClaim<'a>>, SolverError> {
         claims.retain(|claim| claim.holds_at_first(self.setting));
-        claims.retain(|claim| !claim.condition().as_ref().is_some_and(self.is_forbidden));
+        claims.retain(|claim| !claim.condition().as_ref().is_some_and(|it| self.evidence.purpose.forbids(it)));
 
         let mut failures = Vec::new();
         let mut cycle = ProofCycle::default();
@@ -160,12 +163,14 @@ impl<'a> Prover<'_, 'a> {
                 break;
             }
 
-            match self.prove(solver, claims, cycle.current)? {
+            match self.prove(claims, cycle.current)? {
                 Inductive::Yes(proof) => cycle.accept_current(proof, claims),
                 Inductive::No(failure) => {
                     let gives_up = match give_up {
                         GiveUp::Never => false,
-                        GiveUp::IfRuleFailsAfter(questions) => failure.claim.is_rule() && solver.questions > questions,
+                        GiveUp::IfRuleFailsAfter(questions) => {
+                            failure.claim.is_rule() && self.solver.questions > questions
+                        }
                     };
                     cycle.drop_current(claims);
                     failures.push(*failure);
@@ -183,48 +188,28 @@ impl<'a> Prover<'_, 'a> {
             if !claim.is_proved
                 && let Some(rule) = claim.rule()
             {
-                let grounds =
-                    vec![format!("Z3 proved it by induction over the steps of the declaration{}", self.generality())];
-                self.evidence.rules[RuleId::declared(rule).0] =
-                    RuleEvidence { grounds, is_inductive: true, ..RuleEvidence::default() };
+                self.evidence
+                    .prove(RuleId::declared(rule), ledger::Proof::Induction { needs_inferred_invariants: false });
             }
             claim.is_proved = true;
-            if let Some(condition) = claim.condition().filter(|it| !self.state.invariants.contains(it)) {
-                self.state.invariants.push(condition);
-            }
         }
 
         for proof in proofs {
             for (entity, rows) in &proof.row_limits {
-                limit_rows(&mut self.evidence.row_limits, *entity, *rows);
+                self.evidence.ledger.limit_rows(
+                    *entity,
+                    self.setting.system_with_logs.entity(*entity).name.as_str(),
+                    *rows,
+                );
             }
             if self.setting.options.unbounded.certificate {
-                self.evidence.report.certificate += &proof.text;
+                self.evidence.ledger.certificate += &proof.text;
             }
         }
     }
 
-    /// Says which timing and which deliveries a proof covers.
-    fn generality(&self) -> String {
-        let system = self.setting.declared_system;
-        let has_skew = system.bounds.iter().flat_map(|bound| &bound.skew).any(|skew| *skew > 0);
-        let parts = [
-            (self.setting.uses_time, "every instant up to the year 4000"),
-            (system.has_timers(), "any delay of its timers"),
-            (self.setting.uses_time && has_skew, "the greatest skews of its bounds"),
-            (system.commands.iter().any(|it| it.from.is_some()), "messages in any order, with any delay and repeats"),
-        ];
-        let parts: Vec<_> = parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| *text).collect();
-        if parts.is_empty() { String::new() } else { format!(", for {}", enumeration(&parts, "and")) }
-    }
-
     /// Proves that every transition keeps the claim with an index, if `all` claims hold before it.
-    fn prove(
-        &self,
-        solver: &mut SmtSolver<'_>,
-        all: &[InductiveClaim<'a>],
-        index: usize,
-    ) -> Result<Inductive<'a>, SolverError> {
+    fn prove(&mut self, all: &[InductiveClaim<'a>], index: usize) -> Result<Inductive<'a>, SolverError> {
         let claim = &all[index];
         let mut proof = Proof::default();
         if claim.is_proved {
@@ -236,24 +221,29 @@ impl<'a> Prover<'_, 'a> {
         let mut world = SmtScript::untyped(self.setting.places, None);
         // `basis` is the row in the earlier world in which the command was issued. Only a check may assume such a
         // world: a migration starts from stored rows, and knows nothing of their past.
-        if self.evidence.is_part_of_check && claim.reads_basis() {
+        if self.evidence.purpose.knows_history() && claim.reads_basis() {
             world.declare_basis();
         }
 
-        let failure = |reason, step| {
-            Inductive::No(Box::new(FailedClaim { claim: claim.clone(), reason, step, guesses: Vec::new() }))
+        let failure = |cause, description, step| {
+            let gap = FailedInduction::without_world(cause, description);
+            Inductive::No(Box::new(FailedClaim { claim: claim.clone(), gap, step, guesses: Vec::new() }))
         };
         for (transition, broken) in ways_to_break(claim, &world) {
             if let Some(construct) = broken.gaps.unsupported {
-                return Ok(failure(format!("induction does not cover {construct}"), None));
+                return Ok(failure(
+                    InductionFailure::UnsupportedConstruct,
+                    format!("induction does not cover {construct}"),
+                    None,
+                ));
             }
 
             let name = match transition {
-                WorldChange::Step(step) => self.step_name(step),
+                WorldChange::Step(step) => step_name(self.setting.system_with_logs, step),
                 WorldChange::Waiting => "waiting".to_owned(),
             };
             // Refuting the script shows that the transition keeps the claim.
-            if let Some(refutation) = refute(solver, &broken, all, index)? {
+            if let Some(refutation) = refute(self.solver, &broken, all, index)? {
                 proof.add(refutation, &format!("{name} breaks {}", claim.name));
                 continue;
             }
@@ -262,21 +252,19 @@ impl<'a> Prover<'_, 'a> {
                 WorldChange::Step(step) => {
                     // The scripts that infer invariants and show a step have no basis.
                     let shown_step = if broken.worlds.has_basis { None } else { Some(step) };
-                    failure(format!("Z3 could not prove that `{name}` keeps the rule"), shown_step)
+                    failure(
+                        InductionFailure::Step,
+                        format!("Z3 could not prove that `{name}` keeps the rule"),
+                        shown_step,
+                    )
                 }
                 WorldChange::Waiting => {
                     let kept = "the rule stays true while time passes, however late the timers are";
-                    failure(format!("Z3 could not prove that {kept}"), None)
+                    failure(InductionFailure::Step, format!("Z3 could not prove that {kept}"), None)
                 }
             });
         }
         Ok(Inductive::Yes(proof))
-    }
-
-    pub(super) fn step_name(&self, step: StepId) -> String {
-        let (command, outcome) = step;
-        let command = self.setting.system_with_logs.command(command);
-        format!("{}.{}", command.name, command.outcome(outcome).name)
     }
 }
 

@@ -1,33 +1,35 @@
 //! Runs the induction over all claims of a declaration, in two parts.
 //!
-//! A *claim* is a statement to prove. The first part tries the auxiliary claims, such as the types and the references.
-//! The second adds the rules, and the lemmas and invariants of the proof file, which are in `evidence.kept`.
+//! The first part tries the auxiliary claims, such as the types and the references. They seldom need a rule, and once
+//! they are proved, a rule that fails does not make their proofs start again. The second part adds the rules, and the
+//! lemmas and invariants of the proof file.
 //!
 //! An induction for a service asks hundreds of questions. If a rule fails in such a long one, that rule may be false,
-//! which random runs find out sooner. So the second part can be *postponed* until they have tried.
+//! which random runs find out sooner. So the induction can pause before its second part.
 
-use super::Prover;
-use super::claims::InductiveClaim;
-use super::proof::{FailedClaim, InductionResult};
+use super::claims::{InductiveClaim, claims_of};
+use super::inference::report_kept;
+use super::proof::{FailedClaim, Houdini, InductionResult};
 use super::solver::{SmtSolver, SolverError};
+use crate::evidence::Evidence;
+use crate::rules::RuleId;
 use std::mem::take;
 
-/// The number of questions after which the failure of a rule postpones the induction. They take about a second.
+/// The number of questions after which the failure of a rule pauses the induction. They take about a second.
 const MANY_QUESTIONS: usize = 100;
 
-/// The progress of the induction of a check.
+/// The progress of the induction of an attempt.
 #[derive(Default)]
 pub(super) enum InductionStage<'a> {
     /// No induction has run, or the solver has failed during it.
     #[default]
     NotBegun,
-    /// The first part has run, and the second waits for the random runs.
-    Postponed(BegunInduction<'a>),
+    Paused(FirstPart<'a>),
     Done(InductionState<'a>),
 }
 
 /// An induction after its first part.
-pub(super) struct BegunInduction<'a> {
+pub(super) struct FirstPart<'a> {
     solver: SmtSolver<'a>,
     /// The proved auxiliary claims, and then the failed ones, whose proofs may succeed together with the rules.
     auxiliary: Vec<InductiveClaim<'a>>,
@@ -40,86 +42,82 @@ pub(super) struct InductionState<'a> {
     pub(super) failures: Vec<FailedClaim<'a>>,
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Runs the whole induction, however long it is.
-    pub(super) fn induce(&mut self) -> Result<InductionState<'a>, SolverError> {
-        let begun = self.begin_induction()?;
-        self.end_induction(begun)
-    }
+impl<'a> InductionStage<'a> {
+    /// Runs the induction. With `may_pause`, it pauses if a rule fails after many questions.
+    pub(super) fn begin(&mut self, evidence: &mut Evidence<'a>, may_pause: bool) -> Result<(), SolverError> {
+        let mut first = FirstPart::run(evidence)?;
+        let claims = first.claims_of_second_part(evidence);
+        let max_questions = if may_pause { MANY_QUESTIONS } else { usize::MAX };
 
-    /// Runs the induction, but postpones its second part if a rule fails after many questions.
-    pub(super) fn induce_or_postpone(&mut self) -> Result<InductionStage<'a>, SolverError> {
-        let mut begun = self.begin_induction()?;
-        let claims = self.with_rules_and_kept_claims(&begun.auxiliary);
-        Ok(match self.prove_all_unless_rule_fails_after(&mut begun.solver, claims, MANY_QUESTIONS)? {
-            Some(result) => InductionStage::Done(self.record_induction(begun.solver, result)),
-            None => InductionStage::Postponed(begun),
-        })
-    }
-
-    /// Runs the second part of the induction if it is postponed, and otherwise does nothing.
-    pub(super) fn end_postponed_induction(&mut self, stage: &mut InductionStage<'a>) -> Result<(), SolverError> {
-        *stage = match take(stage) {
-            InductionStage::Postponed(begun) => InductionStage::Done(self.end_induction(begun)?),
-            other => other,
-        };
+        *self =
+            match Houdini::new(evidence, &mut first.solver).prove_all_unless_rule_fails_after(claims, max_questions)? {
+                Some(result) => Self::Done(InductionState::record(evidence, first.solver, result)),
+                None => Self::Paused(first),
+            };
         Ok(())
     }
 
     /// Returns the induction, after running the parts that are still missing.
-    pub(super) fn finished_induction<'s>(
-        &mut self,
-        stage: &'s mut InductionStage<'a>,
-    ) -> Result<&'s InductionState<'a>, SolverError> {
-        *stage = InductionStage::Done(match take(stage) {
-            InductionStage::NotBegun => self.induce()?,
-            InductionStage::Postponed(begun) => self.end_induction(begun)?,
-            InductionStage::Done(state) => state,
+    pub(super) fn finished(&mut self, evidence: &mut Evidence<'a>) -> Result<&mut InductionState<'a>, SolverError> {
+        *self = Self::Done(match take(self) {
+            Self::NotBegun => FirstPart::run(evidence)?.finish(evidence)?,
+            Self::Paused(first) => first.finish(evidence)?,
+            Self::Done(state) => state,
         });
-        let InductionStage::Done(state) = stage else { unreachable!("the stage was just set") };
+        let Self::Done(state) = self else { unreachable!("the stage was just set") };
         Ok(state)
     }
+}
 
-    /// Runs the first part. The auxiliary claims seldom need a rule, and once they are proved, a rule that fails does
-    /// not make their proofs start again.
-    fn begin_induction(&mut self) -> Result<BegunInduction<'a>, SolverError> {
-        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
-        let mut claims = self.claims();
+impl<'a> FirstPart<'a> {
+    fn run(evidence: &mut Evidence<'a>) -> Result<Self, SolverError> {
+        let mut solver = SmtSolver::start(evidence.setting.options, evidence.setting.started)?;
+        let mut claims = claims_of(evidence);
         claims.retain(|claim| !claim.is_rule());
-        let result = self.prove_all(&mut solver, claims)?;
+        let result = Houdini::new(evidence, &mut solver).prove_all(claims)?;
 
         let mut auxiliary = result.proved;
         auxiliary.extend(result.failures.into_iter().map(|failure| failure.claim));
-        Ok(BegunInduction { solver, auxiliary })
+        Ok(Self { solver, auxiliary })
     }
 
-    /// Runs the second part, which also tries the auxiliary claims that have failed on their own.
-    fn end_induction(&mut self, mut begun: BegunInduction<'a>) -> Result<InductionState<'a>, SolverError> {
-        let claims = self.with_rules_and_kept_claims(&begun.auxiliary);
-        let result = self.prove_all(&mut begun.solver, claims)?;
-        Ok(self.record_induction(begun.solver, result))
+    fn finish(mut self, evidence: &mut Evidence<'a>) -> Result<InductionState<'a>, SolverError> {
+        let claims = self.claims_of_second_part(evidence);
+        let result = Houdini::new(evidence, &mut self.solver).prove_all(claims)?;
+        Ok(InductionState::record(evidence, self.solver, result))
     }
 
-    fn with_rules_and_kept_claims(&self, auxiliary: &[InductiveClaim<'a>]) -> Vec<InductiveClaim<'a>> {
-        let mut claims = auxiliary.to_vec();
-        claims.extend(self.claims().into_iter().filter(InductiveClaim::is_rule));
-        for kept in &self.evidence.kept.invariants {
+    fn claims_of_second_part(&self, evidence: &Evidence<'a>) -> Vec<InductiveClaim<'a>> {
+        let mut claims = self.auxiliary.clone();
+        claims.extend(claims_of(evidence).into_iter().filter(InductiveClaim::is_rule));
+        for kept in &evidence.kept.invariants {
             claims.push(InductiveClaim::invariant(kept.name.clone(), kept.condition.clone()));
         }
         claims
     }
+}
 
-    /// Notes which claims of the proof file a complete induction has proved, and returns that induction.
-    fn record_induction(&mut self, solver: SmtSolver<'a>, result: InductionResult<'a>) -> InductionState<'a> {
-        self.evidence.kept.is_examined = true;
-        self.report_kept(&result.proved);
-        InductionState { solver, proved: result.proved, failures: result.failures }
+impl<'a> InductionState<'a> {
+    /// Records which claims of the proof file a complete induction has proved, and at which step each rule fails.
+    fn record(evidence: &mut Evidence<'a>, solver: SmtSolver<'a>, result: InductionResult<'a>) -> Self {
+        evidence.kept.is_examined = true;
+        report_kept(evidence, &result.proved);
+        for failure in &result.failures {
+            if let Some(rule) = failure.claim.rule() {
+                evidence.ledger[RuleId::declared(rule)].gaps_mut().induction = Some(failure.gap.clone());
+            }
+        }
+        Self { solver, proved: result.proved, failures: result.failures }
+    }
+
+    pub(super) fn has_failed_open_rule(&self, evidence: &Evidence<'_>) -> bool {
+        self.failures.iter().filter_map(|failure| failure.claim.rule()).any(|rule| evidence.open().is_safety(rule))
     }
 
     /// Lists the proved claims, and then the failed ones, apart from the rules that a path breaks.
-    pub(super) fn unbroken_claims(&self, state: &InductionState<'a>) -> Vec<InductiveClaim<'a>> {
-        let failed = state.failures.iter().map(|failure| &failure.claim);
-        let unbroken = failed.filter(|claim| claim.rule().is_none_or(|rule| self.evidence.is_unbroken(rule)));
-        state.proved.iter().chain(unbroken).cloned().collect()
+    pub(super) fn unbroken_claims(&self, evidence: &Evidence<'_>) -> Vec<InductiveClaim<'a>> {
+        let failed = self.failures.iter().map(|failure| &failure.claim);
+        let unbroken = failed.filter(|claim| claim.rule().is_none_or(|rule| evidence.open().is_unbroken(rule)));
+        self.proved.iter().chain(unbroken).cloned().collect()
     }
 }

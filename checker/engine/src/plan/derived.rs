@@ -5,14 +5,11 @@
 //! amounts, a fair `Pay` would end that run, so the liveness rule is left undecided.
 
 use super::budget::{BoundBudget, FOR_PATHS, SHORT, caches_steps};
-use super::methods::Methods;
-use super::run::PlanRun;
-use crate::derived_bounds::{DerivedBound, MAX_SMALL_ROWS, may_be_due_to_bound, small_bound, take_paths, take_proofs};
+use crate::bounded::search_selected;
+use crate::derived_bounds::{DerivedBound, MAX_SMALL_ROWS, small_bound, take_paths, take_proofs, withdraw_stuck_runs};
 use crate::evidence::Evidence;
+use crate::ledger::SearchResult;
 use crate::options::{EngineChoice, Options};
-use crate::report::{Report, RuleReport};
-use crate::rules::Kind;
-use crate::verdict::Verdict;
 use selvedge_spec::ir::{Root, System, Target};
 
 /// A search that cannot afford this many worlds would not get beyond its first steps.
@@ -22,49 +19,55 @@ const MIN_WORLDS: usize = 50;
 /// step can add one.
 const GROWING_DEPTH: u32 = 24;
 
-/// The reason why a liveness rule that fails in a derived bound is not violated.
-pub(super) const MAY_LACK_INPUT: &str =
-    "it fails in the derived bound, which may lack an input that a fair command needs";
+pub(super) struct DerivedSearch<'e, 'a> {
+    evidence: &'e mut Evidence<'a>,
+}
 
-impl PlanRun<'_> {
-    /// Looks for paths with more and more rows, and with values on both sides of each constant.
-    pub(super) fn search_small_bounds(&self, methods: &mut Methods<'_, '_>) {
-        let evidence = &mut *methods.evidence;
+impl<'e, 'a> DerivedSearch<'e, 'a> {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>) -> Self {
+        Self { evidence }
+    }
+
+    /// Looks for paths with more and more rows, and with values on both sides of each constant. Returns true if the
+    /// search of one row is finished.
+    pub(super) fn search_small_bounds(&mut self) -> bool {
+        let mut is_one_row_visited = false;
         for rows in 1..=MAX_SMALL_ROWS {
             // Liveness needs a second row, which can starve the first. It gets no third, because a search for cycles
             // among three rows rarely ends within its budget.
-            let is_useful = evidence.lacks_path()
-                || rows < MAX_SMALL_ROWS && evidence.has_open_liveness()
-                || rows == 1 && evidence.has_open_reset();
-            if !is_useful || evidence.stop().is_some() {
-                return;
+            let open = self.evidence.open();
+            let is_useful = self.evidence.goals().exist()
+                || rows < MAX_SMALL_ROWS && open.has_liveness()
+                || rows == 1 && open.has_reset();
+            if !is_useful || self.evidence.stop().is_some() {
+                break;
             }
 
-            let Some(derived) = small_bound(evidence, rows) else { continue };
-            let is_complete = self.search_small_bound(evidence, &derived, SHORT);
-            methods.is_one_row_visited |= is_complete && rows == 1;
+            let Some(derived) = small_bound(self.evidence, rows) else { continue };
+            let is_finished = self.search_small_bound(&derived, SHORT);
+            is_one_row_visited |= is_finished && rows == 1;
             // Two rows are tried even if the search of one was cut off, since they may break a rule in a few steps.
             // After a cut with two rows, a third hardly helps.
-            if !is_complete && rows > 1 {
-                return;
+            if !is_finished && rows > 1 {
+                break;
             }
         }
+        is_one_row_visited
     }
 
     /// Tries to visit all that one row can reach, if the bound has every run of a row. That proves rules about one row.
-    pub(super) fn visit_one_row(&self, evidence: &mut Evidence<'_>) {
-        if let Some(derived) = small_bound(evidence, 1).filter(DerivedBound::has_every_run) {
-            self.search_small_bound(evidence, &derived, FOR_PATHS);
+    pub(super) fn visit_one_row(&mut self) {
+        if let Some(derived) = small_bound(self.evidence, 1).filter(DerivedBound::has_every_run) {
+            self.search_small_bound(&derived, FOR_PATHS);
         }
     }
 
-    /// Adds the paths and the proofs of a search. Returns true if it is complete.
-    fn search_small_bound(&self, evidence: &mut Evidence<'_>, derived: &DerivedBound, budget: BoundBudget) -> bool {
-        let Some(options) = self.options_for_paths(derived, budget) else { return false };
-        let Some(report) = self.search_derived(derived, options) else { return false };
-        take_paths(evidence, derived, &report);
-        take_proofs(evidence, derived, &report);
-        report.incomplete.is_none()
+    /// Adds the paths and the proofs of a search. Returns true if it is finished.
+    fn search_small_bound(&mut self, derived: &DerivedBound, budget: BoundBudget) -> bool {
+        let result = self.options_for_paths(derived, budget).and_then(|options| self.search(derived, &options));
+        let Some(result) = result else { return false };
+        take_proofs(self.evidence, derived, &result);
+        result.search.is_finished()
     }
 
     /// Returns the options of a search that only looks for paths; `None` if it is not worth beginning.
@@ -76,42 +79,36 @@ impl PlanRun<'_> {
         }
 
         // A limit that the user has raised for their own bound is not meant for this one.
-        let mut options = self.remaining_options(Some(derived.bound().name.as_str()));
-        options.limits.worlds = Some(options.limits.worlds.map_or(worlds, |limit| limit.min(worlds)));
+        let mut options = self.options(derived, budget);
+        options.limits.worlds = options.limits.worlds.map(|limit| limit.min(worlds));
         if creates_numbered_rows(system.as_declared()) {
             options.limits.depth = Some(options.limits.depth.map_or(GROWING_DEPTH, |limit| limit.min(GROWING_DEPTH)));
         }
-        options.engine = limited_engine(system);
         Some(options)
     }
 
-    /// Searches a derived bound, and withdraws the verdicts on liveness that may be due to its choice. Returns `None`
-    /// if the search fails with an error: the user has not asked for this bound, so it just adds no evidence.
-    pub(super) fn search_derived(&self, derived: &DerivedBound, mut options: Options) -> Option<Report> {
-        // With time, `fail_fast` would repeat the search at several depths, each with the whole budget.
-        options.limits.fail_fast = false;
-        let mut report = self.search(&derived.declaration, &options).ok()?;
+    /// Returns the options of a search with the user's limit of worlds, or else with a budget.
+    pub(super) fn options(&self, derived: &DerivedBound, budget: BoundBudget) -> Options {
+        let setting = self.evidence.setting;
+        let system = &derived.declaration.lowered;
+        let mut options = setting.options.remaining_since(setting.started, Some(derived.bound().name.as_str()));
+        options.limits.worlds.get_or_insert(budget.worlds_in(system, derived.bound()));
 
-        for rule in report.rules.iter_mut().filter(|rule| rule.kind == Kind::Eventually) {
-            let detail = match rule.verdict {
-                // The endless run counts only if it stays fair with the inputs that the bound lacks.
-                Verdict::Violated if may_be_due_to_bound(&derived.declaration.lowered, derived.bound(), rule) => {
-                    MAY_LACK_INPUT.to_owned()
-                }
-                Verdict::Vacuous => "the derived bound does not reach its premise".to_owned(),
-                Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
-                Verdict::Holds | Verdict::Violated | Verdict::Incomplete => continue,
-            };
-            *rule = RuleReport { verdict: Verdict::Incomplete, detail, path: None, loop_from: None, ..rule.clone() };
-        }
-        Some(report)
+        // `Exact` obeys a limit of worlds only with related rows or time. In any other system it tests that the rows are
+        // independent, and that test ignores the limit.
+        options.engine = if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk };
+        options
     }
-}
 
-/// Returns an engine that obeys a limit of worlds. `Exact` does so with related rows or time (`caches_steps`). In any
-/// other system it tests that the rows are independent, and that test ignores the limit.
-pub(super) fn limited_engine(system: &System) -> EngineChoice {
-    if caches_steps(system) { EngineChoice::Exact } else { EngineChoice::Walk }
+    /// Searches a derived bound, and adds its paths to the ledger. Returns `None` if the search fails with an error: the
+    /// user has not asked for this bound, so it just adds nothing.
+    pub(super) fn search(&mut self, derived: &DerivedBound, options: &Options) -> Option<SearchResult> {
+        let make = self.evidence.setting.make;
+        let mut result = search_selected(&derived.declaration, self.evidence.ledger, options, make).ok()?;
+        withdraw_stuck_runs(&mut result, |_| true);
+        take_paths(self.evidence, derived, &result);
+        Some(result)
+    }
 }
 
 /// Returns true if an `also` creates a row whose key is no input.

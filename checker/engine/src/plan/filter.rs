@@ -1,31 +1,52 @@
-//! The part of the methods without a bound that a check applies.
+//! The part of the methods that a check applies.
 
-use crate::evidence::ProofMethod;
+use super::methods::{Arrangements, DerivedBounds, METHODS};
+use super::rounds::{Method, Round};
+use crate::declaration::CommandError;
+
+/// The methods that [`MethodFilter::only_proves`] keeps.
+const PROVING: [&str; 3] = ["arrangements", "induction", "ranks"];
 
 /// Says which methods a check leaves out. By default it leaves out none.
 #[derive(Clone, Copy, Default)]
 pub(super) struct MethodFilter<'a> {
-    /// Leaves out the searches of small bounds that the user has not declared, as `--bound` does.
     pub(super) omits_derived_bounds: bool,
-    /// Leaves out all but the quick proofs. A check within one bound then tries these too, without demanding them.
-    pub(super) tries_quick_proofs: bool,
-    /// Leaves out the methods whose names end in one of these.
-    pub(super) omitted_names: &'a [String],
+    /// Leaves out all that guesses or seeks paths. A check within one bound then tries the rest, but demands no proof.
+    pub(super) only_proves: bool,
+    /// Each is the name of a method to leave out, or `NAME:ROUND` to leave out its work in the round with that number.
+    pub(super) omitted: &'a [String],
 }
 
 impl MethodFilter<'_> {
-    pub(super) fn omits(self, method: ProofMethod) -> bool {
-        let searches_derived_bound = matches!(method, ProofMethod::SmallBounds | ProofMethod::OneRow);
-        let is_quick_proof = matches!(method, ProofMethod::Cutoffs | ProofMethod::Induction | ProofMethod::Progress);
+    pub(super) fn omits(self, method: &dyn Method, round: Round) -> bool {
+        let name = method.name();
+        let mut omitted = self.omitted.iter().filter_map(|text| parse(text));
 
-        (self.omits_derived_bounds && searches_derived_bound)
-            || (self.tries_quick_proofs && !is_quick_proof)
-            || self.omitted_names.iter().any(|name| method.name().ends_with(name))
+        (self.omits_derived_bounds && name == DerivedBounds.name())
+            || (self.only_proves && (!PROVING.contains(&name) || round > Round::Wide))
+            || omitted.any(|(omitted, only)| omitted == name && only.is_none_or(|only| only == round as u8))
     }
 
-    /// Returns true if a method may put off its long work, in the hope that a later one makes it needless. Without the
-    /// derived bounds, that hope is too small.
-    pub(super) fn allows_postponing(self) -> bool {
-        !self.omits_derived_bounds
+    pub(super) fn has_arrangements(self) -> bool {
+        !self.omits(&Arrangements, Round::Quick)
+    }
+
+    /// Makes sure that each omitted method exists.
+    pub(super) fn check_names(self) -> Result<(), CommandError> {
+        let known: Vec<_> = METHODS.iter().map(|method| method.name()).collect();
+        match self.omitted.iter().find(|text| parse(text).is_none_or(|(name, _)| !known.contains(&name))) {
+            Some(text) => {
+                Err(CommandError::usage(format!("no method is called `{text}`; there are `{}`", known.join("`, `"))))
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+/// Splits `NAME` or `NAME:ROUND` into the name and the number of the round.
+fn parse(text: &str) -> Option<(&str, Option<u8>)> {
+    match text.split_once(':') {
+        Some((name, round)) => Some((name, Some(round.parse().ok()?))),
+        None => Some((text, None)),
     }
 }

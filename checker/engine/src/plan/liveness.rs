@@ -1,226 +1,156 @@
 //! Checks the liveness rules within *derived* bounds, which the checker makes up from the values of random runs.
 //!
 //! It first searches a *joint* bound for all rules. If that is too large, each rule gets a bound with only the commands
-//! that it needs, which grows while the budget lasts. Either kind is also tried with a second row, which can starve the
-//! first. These searches can refute a rule. If it holds in them, the report proposes their bound for its `within`.
+//! that it needs, and further commands while the budget lasts. If a rule holds there, the report proposes that bound for
+//! its `within`. These searches can also refute a rule, and alone find the cycles in which time passes across rows.
 
 use super::budget::{BoundBudget, FOR_PATHS, LARGE_FOR_LIVENESS, SMALL_FOR_LIVENESS};
-use super::derived::{MAY_LACK_INPUT, limited_engine};
-use super::run::PlanRun;
-use crate::derived_bounds::{
-    BoundSketch, DerivedBound, RuleBounds, bounds_of_rule, endless_counters, joint_bounds, take_paths,
-};
-use crate::evidence::{DerivedResult, Evidence};
+use super::derived::DerivedSearch;
+use crate::derived_bounds::{DerivedBound, bounds_of_rule, endless_counters, joint_bounds};
+use crate::evidence::Evidence;
+use crate::ledger::{Answer, InDerivedBound, SearchGap, SearchResult};
 use crate::limits::Stop;
-use crate::report::{Report, RuleReport};
-use crate::rules::{Kind, RuleId};
+use crate::report::why_unfinished;
+use crate::rules::RuleId;
 use crate::runs::RandomRuns;
-use crate::verdict::Verdict;
-use crate::zones::ENDLESS_RUN;
 use selvedge_report::declaration::with_rules;
-use selvedge_spec::ir::{Rule, RuleBody};
+use selvedge_spec::ir::{Rule, RuleBody, RuleKind};
 
 /// The factor by which second rows are assumed to multiply the worlds. They are tried only if the budget allows that.
 const WIDER_FACTOR: usize = 100;
 
-/// The words before the counters in the reason for an undecided rule.
-pub(super) const KEPT_GROWING: &str = ", since the fair commands keep changing ";
-
-/// A derived bound, and the report on it.
+/// A derived bound, and its search.
 struct SearchedBound {
     bound: DerivedBound,
-    report: Report,
-}
-
-/// The way in which the search of a bound for one rule has ended.
-enum Ending {
-    /// The search has found a counterexample.
-    Refuted,
-    /// The search has visited the whole bound without a counterexample. The rule need not hold there: the bound may lack
-    /// its premise, or an input that a fair command needs. A larger bound can have these.
-    Exhausted,
-    /// The search is incomplete, and has seen a run that may break the rule.
-    CutWithDoubt,
-    /// The search is incomplete, and has seen nothing against the rule.
-    Cut,
+    result: SearchResult,
 }
 
 impl SearchedBound {
-    fn results(&self) -> impl Iterator<Item = &RuleReport> {
-        self.report.rules.iter().filter(|rule| rule.kind == Kind::Eventually)
+    /// Lists the answers for the liveness rules.
+    fn answers(&self) -> impl Iterator<Item = &Answer> {
+        let rules = self.bound.declaration.system.rules.iter().filter(|rule| rule.kind == RuleKind::Eventually);
+        rules.filter_map(|rule| self.result.answer(rule.name.as_str()))
     }
 
-    fn count(&self, verdict: Verdict) -> usize {
-        self.results().filter(|rule| rule.verdict == verdict).count()
+    fn is_refuted(&self) -> bool {
+        self.answers().any(Answer::has_counterexample)
     }
 
-    fn is_complete(&self) -> bool {
-        self.report.incomplete.is_none()
+    fn is_finished(&self) -> bool {
+        self.result.search.is_finished()
     }
 
-    fn ending(&self) -> Ending {
-        if self.count(Verdict::Violated) > 0 {
-            Ending::Refuted
-        } else if self.is_complete() {
-            Ending::Exhausted
-        } else if self.results().any(is_in_doubt) {
-            Ending::CutWithDoubt
-        } else {
-            Ending::Cut
-        }
+    /// Counts the rules that hold in the bound, which has reached their premises.
+    fn holding(&self) -> usize {
+        self.answers().filter(|answer| answer.is_clear() && answer.exercised > 0).count()
     }
 
     /// Returns the result for a rule that is still open after the search; `None` if it has none to offer.
-    fn result_of(&self, rule: &Rule) -> Option<DerivedResult> {
-        let result = self.results().find(|result| result.name == rule.name.text)?;
-        let counters = endless_counters(&self.bound.declaration.system);
-        let reason = match result.verdict {
-            Verdict::Holds => return self.bound.entries_to_declare(&self.report).map(DerivedResult::Holds),
-            // The path was not taken, because it needs another start of the clock.
-            Verdict::Violated => "it fails in the derived bound".to_owned(),
-            _ if result.detail.contains(Stop::Worlds.reason()) && !counters.is_empty() => {
-                format!("{}{KEPT_GROWING}{}", result.detail, counters.join(" or "))
-            }
-            Verdict::Incomplete | Verdict::Vacuous => result.detail.clone(),
+    fn result_of(&self, rule: &Rule) -> Option<InDerivedBound> {
+        let answer = self.result.answer(rule.name.as_str())?;
+        let search = &self.result.search;
+        let reason = match &answer.gap {
+            _ if answer.has_counterexample() => return Some(InDerivedBound::FailsAtOtherTime),
+            None if answer.exercised == 0 => return Some(InDerivedBound::NoPremise),
+            None => return self.bound.entries_to_declare(&self.result).map(InDerivedBound::Holds),
+            Some(SearchGap::MayLackInput | SearchGap::MayLackWayBack(_)) => return Some(InDerivedBound::MayLackInput),
+            Some(SearchGap::Imprecise(reason) | SearchGap::UnconfirmedRun(reason)) => reason.clone(),
+            Some(SearchGap::Unfinished) => why_unfinished(&self.bound.declaration.lowered, search)?,
         };
-        Some(DerivedResult::Undecided(reason))
+
+        let has_too_many_worlds = search.stop == Some(Stop::Worlds);
+        let counters = if has_too_many_worlds { endless_counters(&self.bound.declaration.system) } else { Vec::new() };
+        Some(InDerivedBound::Unfinished { reason, stop: search.stop, counters })
     }
 }
 
-/// Returns true if a search has seen a run that may break a rule, but could not confirm it. A result has its cause only
-/// as text, and there are two such causes.
-fn is_in_doubt(rule: &RuleReport) -> bool {
-    // The run is fair within the derived bound, but a fair command might end it with an input that the bound lacks.
-    let may_be_unfair = rule.detail == MAY_LACK_INPUT;
-    // The search over ranges of instants allows the run, but no execution with real instants was found.
-    let may_be_unreal = rule.detail.contains(ENDLESS_RUN);
-    may_be_unfair || may_be_unreal
+/// Returns true if a search has seen a run that breaks a rule, or may do so.
+fn has_run_against(answer: &Answer) -> bool {
+    answer.has_counterexample() || matches!(answer.gap, Some(SearchGap::MayLackInput | SearchGap::UnconfirmedRun(_)))
 }
 
-impl PlanRun<'_> {
-    pub(super) fn check_liveness_in_derived_bounds(&self, runs: &mut RandomRuns<'_, '_>) {
-        let Some(joint) = self.search_joint_bounds(runs) else { return };
-        for (index, rule) in runs.setting.declared_system.rules.iter().enumerate() {
-            let Some(result) = joint.results().find(|it| it.name == rule.name.text) else { continue };
-            if !runs.evidence.is_open_liveness(index) {
-                continue;
-            }
-
-            // After a run that breaks the rule or may do so, a bound with fewer commands must not be proposed.
-            let is_final = joint.is_complete() || result.verdict == Verdict::Violated || is_in_doubt(result);
-            let own = if is_final { None } else { self.search_own_bounds(runs, rule) };
-            let searched = own.as_ref().unwrap_or(&joint);
-
-            let result = searched.result_of(rule);
-            let is_undecided = matches!(result, Some(DerivedResult::Undecided(_)));
-            if is_undecided && self.has_only_derived_bounds() && runs.evidence.is_open_liveness(index) {
-                runs.evidence.note(format!("The derived bound, ready to paste: `{}`", searched.bound.text()));
-            }
-            runs.evidence.rules[RuleId::declared(index).0].in_derived_bound = result;
-        }
-    }
-
-    /// Returns true if the user has declared no bound. The derived ones then get a larger budget.
-    fn has_only_derived_bounds(&self) -> bool {
-        self.declaration.lowered.bounds.is_empty()
-    }
-
-    /// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
-    fn search_joint_bounds(&self, runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
-        let mut bounds = joint_bounds(runs).into_iter();
-        let narrow_bound = bounds.next()?;
-        let with_second_rows = bounds.next();
-
-        // A small budget is enough, because the bounds of the single rules take over if it runs out.
-        let narrow = self.search_for_cycles(runs.evidence, narrow_bound, SMALL_FOR_LIVENESS)?;
-
-        let large_limit = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.lowered, narrow.bound.bound());
-        let can_afford_wider = narrow.report.worlds <= self.options.limits.worlds.unwrap_or(large_limit) / WIDER_FACTOR;
-        if narrow.count(Verdict::Violated) > 0 || !narrow.is_complete() || !can_afford_wider {
-            return Some(narrow);
+pub(super) fn search_liveness_bounds(runs: &mut RandomRuns<'_, '_>) {
+    let Some(joint) = search_joint_bounds(runs) else { return };
+    let system = runs.setting.declared_system;
+    for (index, rule) in system.rules.iter().enumerate() {
+        let Some(answer) = joint.result.answer(rule.name.as_str()) else { continue };
+        if !runs.evidence.open().is_liveness(index) {
+            continue;
         }
 
-        // This search is expected to end within the large budget.
-        let wider = with_second_rows.and_then(|bound| self.search_for_cycles(runs.evidence, bound, LARGE_FOR_LIVENESS));
-        let is_no_worse = |wider: &SearchedBound| {
-            wider.count(Verdict::Violated) > 0
-                || wider.is_complete() && wider.count(Verdict::Incomplete) <= narrow.count(Verdict::Incomplete)
-        };
-        Some(wider.filter(is_no_worse).unwrap_or(narrow))
-    }
+        // After a run against the rule, a bound with fewer commands must not be proposed.
+        let is_final = joint.is_finished() || has_run_against(answer);
+        let own = if is_final { None } else { search_own_bounds(runs, rule) };
+        let searched = own.as_ref().unwrap_or(&joint);
 
-    /// Searches the bounds of one rule, and returns the search that gives its result.
-    fn search_own_bounds<'a>(&self, runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
-        let RuleBody::Run(body) = &rule.body else { return None };
-        let RuleBounds { growing, with_second_row } = bounds_of_rule(runs, body);
-        let best = self.search_growing_bounds(runs.evidence, &growing, rule)?;
-
-        if best.count(Verdict::Holds) > 0
-            && let Some(sketch) = &with_second_row
-            && let Some(wider) = self.search_for_rule(runs.evidence, sketch, rule, SMALL_FOR_LIVENESS)
-            && wider.count(Verdict::Violated) > 0
-        {
-            return Some(wider);
+        let result = searched.result_of(rule);
+        let is_undecided = result.as_ref().is_some_and(|result| !matches!(result, InDerivedBound::Holds(_)));
+        if is_undecided && system.bounds.is_empty() && runs.evidence.open().is_liveness(index) {
+            runs.evidence.ledger.note(format!("The derived bound, ready to paste: `{}`", searched.bound.text()));
         }
-        Some(best)
+        runs.evidence.ledger[RuleId::declared(index)].gaps_mut().derived_bound = result;
+    }
+}
+
+/// Searches the bound for all rules. Returns the search with second rows in its place, if that decides as much.
+fn search_joint_bounds(runs: &mut RandomRuns<'_, '_>) -> Option<SearchedBound> {
+    let mut bounds = joint_bounds(runs).into_iter();
+    let narrow_bound = bounds.next()?;
+    let with_second_rows = bounds.next();
+
+    // A small budget is enough, because the bounds of the single rules take over if it runs out.
+    let narrow = search_for_cycles(runs.evidence, narrow_bound, SMALL_FOR_LIVENESS)?;
+
+    let large_limit = LARGE_FOR_LIVENESS.worlds_in(&narrow.bound.declaration.lowered, narrow.bound.bound());
+    let affordable = runs.setting.options.limits.worlds.unwrap_or(large_limit) / WIDER_FACTOR;
+    if narrow.is_refuted() || !narrow.is_finished() || narrow.result.search.worlds > affordable as u64 {
+        return Some(narrow);
     }
 
-    /// Searches ever larger bounds for one rule, until one refutes the rule or cannot be searched to its end.
-    fn search_growing_bounds(
-        &self,
-        evidence: &mut Evidence<'_>,
-        growing: &[BoundSketch],
-        rule: &Rule,
-    ) -> Option<SearchedBound> {
-        let mut largest_exhausted: Option<SearchedBound> = None;
-        for sketch in growing {
-            // Once the rule holds in some bound, a larger one is only a further test.
-            let has_held = largest_exhausted.as_ref().is_some_and(|it| it.count(Verdict::Holds) > 0);
-            let budget = if has_held { SMALL_FOR_LIVENESS } else { LARGE_FOR_LIVENESS };
-            let Some(searched) = self.search_for_rule(evidence, sketch, rule, budget) else { continue };
+    // This search is expected to end within the large budget.
+    let wider = with_second_rows.and_then(|bound| search_for_cycles(runs.evidence, bound, LARGE_FOR_LIVENESS));
+    let is_no_worse =
+        |wider: &SearchedBound| wider.is_refuted() || (wider.is_finished() && wider.holding() >= narrow.holding());
+    Some(wider.filter(is_no_worse).unwrap_or(narrow))
+}
 
-            match searched.ending() {
-                Ending::Exhausted => largest_exhausted = Some(searched),
-                Ending::Refuted | Ending::CutWithDoubt => return Some(searched),
-                Ending::Cut => return largest_exhausted.or(Some(searched)),
-            }
-        }
-        largest_exhausted
-    }
-
-    /// Searches a bound without the other rules, apart from the hidden rule that stands for its `until`.
-    fn search_for_rule(
-        &self,
-        evidence: &mut Evidence<'_>,
-        sketch: &BoundSketch,
-        rule: &Rule,
-        budget: BoundBudget,
-    ) -> Option<SearchedBound> {
-        let mut bound = sketch.bound(evidence.setting)?;
+/// Searches ever larger bounds for one rule, until one refutes the rule or cannot be searched to its end. Returns the
+/// search that gives its result.
+fn search_own_bounds<'a>(runs: &mut RandomRuns<'_, 'a>, rule: &'a Rule) -> Option<SearchedBound> {
+    let RuleBody::Run(body) = &rule.body else { return None };
+    let mut largest_finished: Option<SearchedBound> = None;
+    for sketch in &bounds_of_rule(runs, body).growing {
+        // The search needs no other rule, apart from the hidden one that stands for its `until`.
+        let Some(mut bound) = sketch.bound(runs.setting) else { continue };
         let is_kept = |other: &Rule| other.name.text == rule.name.text || other.end_of_runs().is_some();
         bound.declaration = with_rules(&bound.declaration, &is_kept);
-        self.search_for_cycles(evidence, bound, budget)
-    }
 
-    /// Searches a derived bound, and adds its paths to the evidence; `None` if the bound is too large.
-    fn search_for_cycles(
-        &self,
-        evidence: &mut Evidence<'_>,
-        bound: DerivedBound,
-        budget: BoundBudget,
-    ) -> Option<SearchedBound> {
-        let system = &bound.declaration.lowered;
-        let options = if self.has_only_derived_bounds() {
-            let mut options = self.remaining_options(Some(bound.bound().name.as_str()));
-            options.limits.worlds.get_or_insert(budget.worlds_in(system, bound.bound()));
-            options.engine = limited_engine(system);
-            options
+        // Once the rule holds in some bound, a larger one is only a further test.
+        let has_held = largest_finished.as_ref().is_some_and(|it| it.holding() > 0);
+        let budget = if has_held { SMALL_FOR_LIVENESS } else { LARGE_FOR_LIVENESS };
+        let Some(searched) = search_for_cycles(runs.evidence, bound, budget) else { continue };
+
+        // A larger bound can have the premise or the input that a finished one lacks.
+        if searched.is_finished() && !searched.is_refuted() {
+            largest_finished = Some(searched);
+        } else if searched.answers().any(has_run_against) {
+            return Some(searched);
         } else {
-            self.options_for_paths(&bound, budget.min(FOR_PATHS))?
-        };
-
-        let report = self.search_derived(&bound, options)?;
-        take_paths(evidence, &bound, &report);
-        Some(SearchedBound { bound, report })
+            return largest_finished.or(Some(searched));
+        }
     }
+    largest_finished
+}
+
+/// Searches a derived bound; `None` if it is too large. The budget is cut if the user has declared bounds too.
+fn search_for_cycles(evidence: &mut Evidence<'_>, bound: DerivedBound, budget: BoundBudget) -> Option<SearchedBound> {
+    let has_declared_bounds = !evidence.setting.declared_system.bounds.is_empty();
+    let mut search = DerivedSearch::new(evidence);
+    let options = if has_declared_bounds {
+        search.options_for_paths(&bound, budget.min(FOR_PATHS))?
+    } else {
+        search.options(&bound, budget)
+    };
+    let result = search.search(&bound, &options)?;
+    Some(SearchedBound { bound, result })
 }

@@ -1,176 +1,158 @@
-//! The methods without a bound as the plan sees them: when each is needed, and how it is applied.
-//!
-//! `evidence/order.rs` lists the methods. These terms occur here:
-//!
-//! - A rule is *open* until it is proved or refuted.
-//! - An *arrangement* stands for all worlds whose values have the same order. `Cutoffs` proves a rule by searching the
-//!   arrangements of a few rows.
-//! - A *rank* proves a liveness rule, by numbers that fall while a row waits. A *hang* refutes one: it is a run on
-//!   which a row waits forever.
-//! - A *cell* is an outcome of a command in one state of its row.
+//! The list of the methods, and those among them that need no solver. `rounds` has a table of their work.
 
-use super::ProofMethod;
-use crate::cutoff::{Cutoffs, SearchRecords};
-use crate::evidence::Evidence;
+use super::derived::DerivedSearch;
+use super::liveness::search_liveness_bounds;
+use super::rounds::{Method, Round, Work, Workspace};
 #[cfg(feature = "solver")]
-use crate::induction::{Prover, ProverState, SolverTask};
-use crate::progress::Stage;
+use super::solver_methods::{Induction, Inference, Paths, Ranks};
 use crate::rules::RuleId;
-use crate::runs::{RandomRuns, RunCorpus, SwarmEffort};
+use crate::runs::SwarmEffort;
 
-/// The evidence of one check, and the state of each method. Only the plan knows them all.
-pub(super) struct Methods<'e, 'a> {
-    pub(super) evidence: &'e mut Evidence<'a>,
-    /// True if a method may put off its long work.
-    may_postpone: bool,
-    /// True if the derived bound with one row has been searched to its end.
-    pub(super) is_one_row_visited: bool,
-    /// The number of cells that runs had reached when `decide_liveness` last ended; `None` before that.
-    cells_at_last_hang_search: Option<usize>,
-    /// The runs that earlier methods have found, on which later ones build.
-    corpus: RunCorpus,
-    searches: SearchRecords,
-    #[cfg(feature = "solver")]
-    prover: ProverState<'a>,
+/// All methods, in their order within a round.
+#[cfg(feature = "solver")]
+pub(super) const METHODS: &[&dyn Method] =
+    &[&Arrangements, &Induction, &Runs, &Paths, &Inference, &Ranks, &Hangs, &DerivedBounds];
+
+#[cfg(not(feature = "solver"))]
+pub(super) const METHODS: &[&dyn Method] = &[&Arrangements, &Induction, &Runs, &Hangs, &DerivedBounds];
+
+/// Visits one world for each order of the stored values. That proves a rule if it has a *cutoff*: a number of rows that
+/// is enough for any number.
+pub(super) struct Arrangements;
+
+impl Method for Arrangements {
+    fn name(&self) -> &'static str {
+        "arrangements"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        match round {
+            Round::Quick if attempt.evidence.ledger.attempt().searches_arrangements => Some(|attempt| {
+                attempt.arrangements.search(attempt.evidence, attempt.may_pause());
+                // No arrangement decides a rule that depends on a list or a set, so random runs test those.
+                if attempt.evidence.setting.uses_elements {
+                    attempt.runs().run_randomly();
+                }
+            }),
+            Round::Last if attempt.arrangements.has_paused() && attempt.evidence.stop().is_none() => {
+                Some(|attempt| attempt.arrangements.search_again(attempt.evidence))
+            }
+            _ => None,
+        }
+    }
 }
 
-impl<'e, 'a> Methods<'e, 'a> {
-    pub(super) fn new(evidence: &'e mut Evidence<'a>, may_postpone: bool) -> Self {
-        Self {
-            evidence,
-            may_postpone,
-            is_one_row_visited: false,
-            cells_at_last_hang_search: None,
-            corpus: RunCorpus::default(),
-            searches: SearchRecords::default(),
-            #[cfg(feature = "solver")]
-            prover: ProverState::default(),
-        }
+/// Follows the paths of the proof file, random runs, and runs that a distance guides to the goals. If rows are independent,
+/// it adds a *swarm*: long runs of single rows, each with random priorities among the commands.
+pub(super) struct Runs;
+
+impl Method for Runs {
+    fn name(&self) -> &'static str {
+        "runs"
     }
 
-    pub(super) fn runs(&mut self) -> RandomRuns<'_, 'a> {
-        RandomRuns::new(self.evidence, &mut self.corpus)
-    }
-
-    fn cutoffs(&mut self) -> Cutoffs<'_, 'a> {
-        Cutoffs::new(self.evidence, &mut self.searches)
-    }
-
-    /// Returns true if a method could decide something that is open.
-    pub(super) fn needs(&mut self, method: ProofMethod) -> bool {
-        let evidence = &mut *self.evidence;
-        if evidence.fails_fast() {
-            return false;
-        }
-
-        let lacks_path = evidence.lacks_path();
-        match method {
-            ProofMethod::Cutoffs => evidence.searches_arrangements,
-            ProofMethod::LongCutoffs => self.searches.has_postponed() && evidence.stop().is_none(),
-            ProofMethod::KeptPaths => !evidence.kept.paths.is_empty(),
-            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => lacks_path,
-            // The swarm is for declarations in which each command and each rule concerns only one row.
-            ProofMethod::Swarm => lacks_path && evidence.setting.needs_one_row(),
-            ProofMethod::RandomRuns => lacks_path || evidence.reason_for_runs.is_some(),
-            ProofMethod::Progress => !evidence.open_row_liveness().is_empty(),
-            ProofMethod::SmallBounds => lacks_path || evidence.has_open_liveness() || evidence.has_open_reset(),
-            ProofMethod::OneRow => {
-                let is_open = evidence.has_open_rule() || evidence.has_open_liveness() || evidence.has_open_reset();
-                is_open && !self.is_one_row_visited
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        let evidence = &*attempt.evidence;
+        let has_goal = || evidence.goals().exist();
+        match round {
+            Round::Quick
+                if evidence.ledger.attempt().tests_by_runs || !evidence.kept.paths.is_empty() || has_goal() =>
+            {
+                Some(|attempt| {
+                    attempt.runs().follow_kept_paths();
+                    attempt.runs().run_randomly();
+                })
             }
-            ProofMethod::Induction
-            | ProofMethod::FailingSteps
-            | ProofMethod::PlainInference
-            | ProofMethod::PolyhedralInference
-            | ProofMethod::WideInference => evidence.has_open_rule(),
-            ProofMethod::PathsToOutcomes => !evidence.coverage_goals().is_empty(),
-            ProofMethod::PathsForRules => !evidence.rule_goals().is_empty(),
-            ProofMethod::LivenessInBounds => evidence.has_open_liveness(),
-        }
-    }
-
-    /// Applies a method that searches no bound; `attempt.rs` applies the others.
-    pub(super) fn apply(&mut self, method: ProofMethod) {
-        self.evidence.setting.options.watch.begin(Stage::Worlds, None);
-        match method {
-            ProofMethod::Cutoffs => self.search_arrangements(),
-            ProofMethod::LongCutoffs => self.cutoffs().search_postponed(),
-            ProofMethod::KeptPaths => self.runs().follow_kept_paths(),
-            ProofMethod::Swarm => self.runs().search_by_swarm(SwarmEffort::Usual),
-            ProofMethod::LongerSearch if self.evidence.setting.needs_one_row() => {
-                self.runs().search_by_swarm(SwarmEffort::Last);
+            Round::Guided if has_goal() => Some(|attempt| attempt.runs().search_guided()),
+            Round::Numeric if attempt.needs_one_row() && has_goal() => {
+                Some(|attempt| attempt.runs().search_by_swarm(SwarmEffort::Usual))
             }
-            ProofMethod::GuidedSearch | ProofMethod::LongerSearch => self.runs().search_guided(),
-            ProofMethod::RandomRuns => self.runs().run_randomly(),
-            ProofMethod::Progress => self.decide_liveness(),
-            ProofMethod::Induction
-            | ProofMethod::FailingSteps
-            | ProofMethod::PlainInference
-            | ProofMethod::PolyhedralInference
-            | ProofMethod::WideInference
-            | ProofMethod::PathsToOutcomes
-            | ProofMethod::PathsForRules => self.use_solver(method),
-            ProofMethod::SmallBounds | ProofMethod::OneRow | ProofMethod::LivenessInBounds => {
-                unreachable!("this method searches a bound")
+            // It goes on from the solver's paths.
+            Round::Wide if !attempt.needs_one_row() && has_goal() => Some(|attempt| attempt.runs().search_guided()),
+            Round::Long if attempt.needs_one_row() && has_goal() => {
+                Some(|attempt| attempt.runs().search_by_swarm(SwarmEffort::Last))
             }
+            _ => None,
         }
     }
+}
 
-    /// Asks the solver for ranks, and then seeks hangs for the rules that have none.
-    fn decide_liveness(&mut self) {
-        self.use_solver(ProofMethod::Progress);
+/// Refutes a liveness rule by a *hang*: a fair run in which a row waits forever.
+pub(super) struct Hangs;
 
-        // The search for hangs finds most without the solver's help. It begins at the cells that runs have reached,
-        // so it is repeated only if there are new ones.
-        for rule in self.evidence.open_row_liveness() {
-            let evidence = &self.evidence.rules[RuleId::declared(rule.index).0];
-            let has_new_beginnings = match self.cells_at_last_hang_search {
-                Some(known) => known < self.corpus.cell_count(),
-                // If the solver has found no rank, it has sought hangs from these cells already, where possible.
-                None => evidence.failed_induction.is_none(),
-            };
-            if evidence.rank.is_none() && has_new_beginnings {
-                let solver = None;
-                let runs_to_try_first = &[];
-                self.runs().seek_hang(rule, solver, runs_to_try_first);
-            }
-        }
-        self.cells_at_last_hang_search = Some(self.corpus.cell_count());
+impl Method for Hangs {
+    fn name(&self) -> &'static str {
+        "hangs"
     }
 
-    fn search_arrangements(&mut self) {
-        let may_be_postponed = self.may_postpone;
-        self.cutoffs().search_arrangements(may_be_postponed);
-
-        // No search of arrangements decides a rule that depends on a list or a set, so random runs test those.
-        if self.evidence.setting.uses_elements {
-            self.runs().run_randomly();
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        match round {
+            Round::Plain | Round::Long if attempt.evidence.open().has_liveness() => Some(seek_hangs_of_one_row),
+            _ => None,
         }
     }
+}
 
-    #[cfg(feature = "solver")]
-    fn use_solver(&mut self, method: ProofMethod) {
-        // With a time limit, the induction is not put off: the runs before it could use up all the time.
-        let may_be_postponed = self.may_postpone && self.evidence.setting.options.limits.time.is_none();
-        let task = match method {
-            ProofMethod::Induction => SolverTask::Induction { may_be_postponed },
-            ProofMethod::FailingSteps => SolverTask::FailingSteps,
-            ProofMethod::PlainInference => SolverTask::PlainInference,
-            ProofMethod::PolyhedralInference => SolverTask::PolyhedralInference,
-            ProofMethod::WideInference => SolverTask::WideInference,
-            ProofMethod::PathsToOutcomes => SolverTask::PathsToOutcomes,
-            ProofMethod::PathsForRules => SolverTask::PathsForRules,
-            ProofMethod::Progress => SolverTask::Ranks,
-            _ => return,
+/// The search begins at the cells that runs have reached, so it is repeated only if there are new ones.
+fn seek_hangs_of_one_row(attempt: &mut Workspace<'_, '_>) {
+    for rule in attempt.evidence.open().row_liveness() {
+        let id = RuleId::declared(rule.index);
+        let has_new_beginnings = match attempt.cells_at_hang_search {
+            Some(known) => known < attempt.corpus.cell_count(),
+            // A search for a rank that has failed has sought hangs from these cells.
+            None => attempt.evidence.ledger[id].gaps().rank.is_none(),
         };
-        Prover::new(self.evidence, &mut self.corpus, &mut self.prover).carry_out(task);
+        if has_new_beginnings && attempt.evidence.ledger.proof(id).is_none() {
+            let solver = None;
+            let runs_to_try_first = &[];
+            attempt.runs().seek_hang(rule, solver, runs_to_try_first);
+        }
+    }
+    attempt.cells_at_hang_search = Some(attempt.corpus.cell_count());
+}
+
+/// Searches bounds that the checker makes up from the constants of the declaration, or from the values of runs.
+pub(super) struct DerivedBounds;
+
+impl Method for DerivedBounds {
+    fn name(&self) -> &'static str {
+        "derived bounds"
     }
 
-    #[cfg(not(feature = "solver"))]
-    fn use_solver(&mut self, method: ProofMethod) {
-        if matches!(method, ProofMethod::FailingSteps | ProofMethod::Progress) {
-            let text = "Z3 was not asked for proofs: enable the feature `solver` of `selvedge-engine`.";
-            self.evidence.note_missing_solver(text.to_owned());
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        let open = attempt.evidence.open();
+        let has_waiting_row = open.has_liveness() || open.has_reset();
+        match round {
+            Round::Plain if has_waiting_row || attempt.evidence.goals().exist() => Some(|attempt| {
+                attempt.is_one_row_visited = DerivedSearch::new(attempt.evidence).search_small_bounds();
+            }),
+            Round::Numeric if (has_waiting_row || open.has_safety()) && !attempt.is_one_row_visited => {
+                Some(|attempt| DerivedSearch::new(attempt.evidence).visit_one_row())
+            }
+            Round::Last if open.has_liveness() => Some(|attempt| search_liveness_bounds(&mut attempt.runs())),
+            _ => None,
+        }
+    }
+}
+
+/// Says that this build cannot prove the rules that are still open.
+#[cfg(not(feature = "solver"))]
+struct Induction;
+
+#[cfg(not(feature = "solver"))]
+impl Method for Induction {
+    fn name(&self) -> &'static str {
+        "induction"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        let open = attempt.evidence.open();
+        match round {
+            Round::Plain if open.has_safety() || !open.row_liveness().is_empty() => Some(|attempt| {
+                let text = "Z3 was not asked for proofs: enable the feature `solver` of `selvedge-engine`.";
+                attempt.evidence.ledger.note_missing_solver(text.to_owned());
+            }),
+            _ => None,
         }
     }
 }

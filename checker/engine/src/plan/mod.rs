@@ -1,50 +1,43 @@
-//! The plan of a check: which methods run, and what follows from their evidence.
+//! The plan of a check: which bounds are searched, and which methods run when. All of them add to one
+//! [ledger](crate::ledger), which alone gives the verdicts.
 //!
 //! | module | job |
 //! |---|---|
-//! | `methods` | says when each method without a bound is needed, and holds their state |
-//! | `filter` | says which of them a check leaves out |
-//! | `mode`, `run` | choose the steps of a check, and run them in order |
-//! | `declared_bounds`, `attempt` | the steps: search the declared bounds, and apply the methods without a bound |
-//! | `budget` | the share of work of each search that the user has not chosen |
+//! | `mode`, `run` | choose the steps of a check, and take them in order |
+//! | `declared_bounds`, `budget` | search the declared bounds, each with its share of work |
+//! | `rounds`, `filter` | apply the methods of an attempt, apart from those that the caller leaves out |
+//! | `methods`, `solver_methods` | say what each method does in each round |
 //! | `derived`, `liveness` | search bounds that the user has not declared |
-//! | `refutation` | applies the cheapest methods to many variants of a declaration |
-//! | `sources` | keeps the report of each method |
-//! | `claims` | says of each rule whether it needs a proof or the searches of some bounds |
-//! | `obligations`, `coverage` | find what these reports show for each rule, and what they have reached |
-//! | `verdict`, `answers` | write the one report that follows from it |
-//! | `next_step`, `within_edits`, `mixed_tenants` | add its advice |
+//! | `advice` | says what to do about a check that is incomplete or vacuous |
+//! | `proofs` | applies only the methods that lead to a proof by induction, for migrations |
+//! | `refutation` | applies only the cheapest searches, to many variants of a declaration |
 
-mod answers;
-mod attempt;
+mod advice;
 mod budget;
-mod claims;
-mod coverage;
 mod declared_bounds;
 mod derived;
 mod filter;
 mod liveness;
 mod methods;
-mod mixed_tenants;
 mod mode;
-mod next_step;
-mod obligations;
+#[cfg(feature = "solver")]
+pub(crate) mod proofs;
 mod refutation;
+mod rounds;
 mod run;
-mod sources;
-mod verdict;
-mod within_edits;
+#[cfg(feature = "solver")]
+mod solver_methods;
 
 pub use refutation::RefutationPlan;
 
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, ProofMethod, interpreter};
+use crate::evidence::{MakeSubject, interpreter};
 use crate::options::Options;
 use crate::report::{Report, open_rules};
 use crate::rules::rules_of;
 use filter::MethodFilter;
+use run::Check;
 use selvedge_spec::spelling::nearest;
-use std::collections::BTreeSet;
 use std::fmt;
 
 /// A check with every method, as `selvedge check` runs it: all declared bounds, random runs, derived bounds and proofs.
@@ -81,6 +74,8 @@ pub struct CheckPlan<'a> {
 pub struct PlanProgress<'a> {
     /// The name of the method, for people.
     pub method: &'a str,
+    /// The number of the round in which the method works, from 1; `None` for the search of a declared bound.
+    pub round: Option<u8>,
     /// The report on the methods so far; `None` before the first.
     pub report: Option<&'a Report>,
 }
@@ -138,7 +133,7 @@ impl<'a> CheckPlan<'a> {
             self.require_rules_to_apply_within(declaration, name)?;
         }
 
-        run::check(self, declaration, options, make)
+        Check::new(self, declaration, options, make)?.run()
     }
 
     /// Refuses a rule that is selected by name, if its `within` leaves out the bound of this name.
@@ -165,23 +160,21 @@ impl fmt::Debug for CheckPlan<'_> {
     }
 }
 
-/// Switches off the methods whose names end in one of these, to measure what they add.
+/// Switches off some methods, to measure what they add. Each is given as `NAME`, or as `NAME:ROUND` for its work in
+/// one round.
 ///
 /// # Errors
 /// If no method has one of the names.
-pub fn without_methods<'a>(plan: CheckPlan<'a>, names: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
-    let known: BTreeSet<_> = ProofMethod::ALL.into_iter().map(ProofMethod::name).collect();
-    if let Some(name) = names.iter().find(|name| !known.iter().any(|known| known.ends_with(*name))) {
-        let known = Vec::from_iter(known).join("`, `");
-        return Err(CommandError::usage(format!("no method is called `{name}`; there are `{known}`")));
-    }
-    Ok(CheckPlan { filter: MethodFilter { omitted_names: names, ..plan.filter }, ..plan })
+pub fn without_methods<'a>(plan: CheckPlan<'a>, omitted: &'a [String]) -> Result<CheckPlan<'a>, CommandError> {
+    let filter = MethodFilter { omitted, ..plan.filter };
+    filter.check_names()?;
+    Ok(CheckPlan { filter, ..plan })
 }
 
 /// Lets a check within one bound also try to prove its rules, with the lemmas that it is given. A missing proof does not fail it.
 #[must_use]
 pub fn trying_proofs(plan: CheckPlan<'_>) -> CheckPlan<'_> {
-    CheckPlan { filter: MethodFilter { tries_quick_proofs: true, ..plan.filter }, ..plan }
+    CheckPlan { filter: MethodFilter { only_proves: true, ..plan.filter }, ..plan }
 }
 
 /// Switches off the searches of small derived bounds, so that a test sees what the proofs and the runs decide alone.

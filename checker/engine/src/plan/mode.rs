@@ -1,12 +1,10 @@
-//! The three modes of a check, which differ in the methods that they apply and in their order.
-//!
-//! An *attempt* is one pass of all methods that need no declared bound: proofs, random runs, and searches of bounds
-//! that the checker derives itself.
+//! The three modes of a check, which differ in what they demand and in the order of their steps.
 
+use crate::declaration::{CommandError, Declaration};
+use crate::ledger::{Claims, Demand};
 use crate::options::Options;
 use selvedge_spec::ir::System;
 
-/// The methods of a check, as the options and the declaration select them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Mode {
     /// The default if bounds are declared. It searches all of them, and makes attempts for what they leave open.
@@ -28,5 +26,20 @@ impl Mode {
         } else {
             Self::BoundsFirst
         }
+    }
+
+    /// Returns the demand before the first attempt.
+    pub(super) fn demand(self, declaration: &Declaration, options: &Options) -> Result<Demand, CommandError> {
+        let mut bounds: Vec<usize> = (0..declaration.lowered.bounds.len()).collect();
+        if !bounds.is_empty() && options.bound.is_some() {
+            bounds = vec![declaration.bound(options.bound.as_deref())?.0];
+        }
+
+        let (claims, main) = match self {
+            Self::BoundsFirst => (Claims::AsDeclared, Some(bounds[0])),
+            Self::ProofsFirst => (Claims::AsDeclared, None),
+            Self::OneBound => (Claims::MainBound, Some(bounds[0])),
+        };
+        Ok(Demand { claims, main, bounds, starts: Vec::new() })
     }
 }

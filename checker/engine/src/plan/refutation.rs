@@ -4,7 +4,7 @@
 //! real, but finding none proves nothing. No proofs are sought, because they rest on the static analysis, which a mutant
 //! has not passed.
 
-use crate::bounded::check_within_bound;
+use crate::bounded::{report_on, search_bound};
 use crate::declaration::{CommandError, Declaration};
 use crate::derived_bounds::{MAX_SMALL_ROWS, small_bound};
 use crate::evidence::{Purpose, interpreter, with_evidence};
@@ -169,7 +169,8 @@ impl RefutationPlan {
             Options { bound: Some(bound.name.text.clone()), engine: EngineChoice::Walk, ..self.options.clone() };
         let steps_per_world = command_count(&declaration.lowered, bound).max(1);
         options.limits.worlds = usize::try_from(steps.div_ceil(steps_per_world)).ok();
-        Ok(violated(check_within_bound(declaration, &options, Box::new(interpreter))?, rules))
+        let result = search_bound(declaration, &options, Box::new(interpreter))?;
+        Ok(violated(report_on(declaration, &options, result), rules))
     }
 
     fn refute_by_runs(&self, declaration: &Declaration, rules: &[String]) -> Result<Vec<String>, CommandError> {

@@ -1,170 +1,242 @@
-//! Runs a check from its first method to its report, and holds the state that its steps share.
+//! Runs a check from its first search to its report.
 //!
-//! The *chosen* bound is the one that the options name, or else the first. An *attempt* is one pass of all methods that
-//! need no bound. Each step stores its report in [`PlanRun::reports`], from which the final report is made.
-//!
-//! All steps share one time limit, so each after the first takes its options from [`PlanRun::remaining_options`].
+//! A check has two kinds of step: it searches a declared bound, or makes an attempt. Take the bounds `a` and `b`, which
+//! begin without rows, and `c`, which begins with an administrator. If none has delays or skews, there is one attempt for
+//! `a` and one for `c`. All steps add to one ledger, and share one time limit.
 
-use super::attempt::has_one_start;
-use super::declared_bounds::Effort;
+use super::advice::Adviser;
+use super::declared_bounds::{DeclaredBounds, Effort};
 use super::mode::Mode;
-use super::sources::MethodReports;
+use super::rounds::Workspace;
 use super::{CheckPlan, PlanProgress};
-use crate::bounded::check_within_bound;
 use crate::declaration::{CommandError, Declaration};
-use crate::evidence::{MakeSubject, ProofFile};
+use crate::evidence::{Evidence, MakeSubject, ProofFile, Purpose, entries_to_keep, notes_on_proof_file, with_attempt};
+use crate::ledger::{Claims, Demand, Judge, Ledger, Start};
 use crate::limits::Stop;
 use crate::options::Options;
-use crate::report::{Report, has_final_violation};
-use crate::support::Instant;
+use crate::report::{Report, ReportBound, report};
 use crate::verdict::{Exit, Verdict};
-use selvedge_report::declaration::with_rules;
+use selvedge_spec::interpret::first_worlds;
+use selvedge_spec::ir::{CommandId, System};
 
 /// A plan in progress.
-pub(super) struct PlanRun<'a> {
-    pub(super) plan: CheckPlan<'a>,
+pub(super) struct Check<'a> {
+    plan: CheckPlan<'a>,
     pub(super) declaration: &'a Declaration,
     pub(super) options: &'a Options,
     /// Creates the system under check.
     pub(super) make: MakeSubject<'a>,
-    pub(super) started: Instant,
     pub(super) mode: Mode,
-    /// The indices of the declared bounds that the check considers: the chosen one alone, or all.
-    pub(super) bounds: Vec<usize>,
-    pub(super) reports: MethodReports,
+    pub(super) demand: Demand,
+    pub(super) ledger: Ledger,
     /// The entries that the attempts have found for the proof file, if the plan keeps proofs.
-    pub(super) proof_entries: Vec<String>,
+    proof_entries: Vec<String>,
 }
 
-/// Applies the methods of a plan, and returns the report. If the plan has a `keeper` and no rule is violated, that
-/// function gets the new text of the proof file.
-pub(super) fn check(
-    mut plan: CheckPlan<'_>,
-    declaration: &Declaration,
-    options: &Options,
-    make: MakeSubject<'_>,
-) -> Result<Report, CommandError> {
-    let mut bounds: Vec<usize> = (0..declaration.lowered.bounds.len()).collect();
-    if !bounds.is_empty() && options.bound.is_some() {
-        bounds = vec![declaration.bound(options.bound.as_deref())?.0];
-    }
-
-    let mode = Mode::of(&declaration.lowered, options);
-    plan.filter.omits_derived_bounds |= mode == Mode::OneBound;
-
-    let mut run = PlanRun {
-        plan,
-        declaration,
-        options,
-        make,
-        started: Instant::now(),
-        mode,
-        bounds,
-        reports: MethodReports::default(),
-        proof_entries: Vec::new(),
-    };
-    run.apply_methods()?;
-
-    let mut report = run.report().expect("the first method has left a report");
-    run.add_next_step(&mut report);
-    if let Some(keeper) = plan.keeper
-        && report.verdict != Verdict::Violated
-    {
-        keeper(&run.into_proof_file()?);
-    }
-    Ok(report)
-}
-
-impl PlanRun<'_> {
-    fn apply_methods(&mut self) -> Result<(), CommandError> {
-        match self.mode {
-            Mode::BoundsFirst => {
-                self.search_chosen_bound()?;
-                // A time limit must not be used up by proofs before the bounds that the user has declared are searched.
-                if self.options.limits.time.is_some() {
-                    self.finish_other_bounds()?;
-                    return self.attempt_beyond_each_bound();
-                }
-                self.search_other_bounds(Effort::Short)?;
-                self.attempt_beyond_each_bound()?;
-                self.finish_other_bounds()
-            }
-            Mode::ProofsFirst => {
-                self.attempt_beyond_each_bound()?;
-                self.search_other_bounds(Effort::Short)?;
-                self.finish_other_bounds()
-            }
-            Mode::OneBound => {
-                self.search_chosen_bound()?;
-                self.search_other_bounds(Effort::Long)?;
-                // A proof can stand in for a search that had too few slots for its messages.
-                if self.reports.overflowing_command.is_some() || self.plan.filter.tries_quick_proofs {
-                    self.attempt_beyond_each_bound()?;
-                }
-                Ok(())
+impl<'a> Check<'a> {
+    pub(super) fn new(
+        mut plan: CheckPlan<'a>,
+        declaration: &'a Declaration,
+        options: &'a Options,
+        make: MakeSubject<'a>,
+    ) -> Result<Self, CommandError> {
+        let mode = Mode::of(&declaration.lowered, options);
+        let mut demand = mode.demand(declaration, options)?;
+        if mode == Mode::OneBound {
+            plan.filter.omits_derived_bounds = true;
+            if plan.filter.only_proves {
+                demand.claims = Claims::MainBoundOrBeyond;
             }
         }
+
+        let ledger = Ledger::new(declaration, options, &|rule| plan.selects(rule));
+        Ok(Self { plan, declaration, options, make, mode, demand, ledger, proof_entries: Vec::new() })
     }
 
-    fn finish_other_bounds(&mut self) -> Result<(), CommandError> {
-        self.search_other_bounds(Effort::Long)?;
-        self.search_other_bounds(Effort::Unlimited)
+    /// Returns the report. Unless a rule is violated, the keeper of the plan gets the new text of the proof file.
+    pub(super) fn run(mut self) -> Result<Report, CommandError> {
+        let overflowing = self.take_steps()?;
+
+        let mut report = match overflowing.filter(|_| self.has_proof_for_main_bound()) {
+            Some(command) => self.report_without_main_bound(command),
+            None => report_so_far(&self.ledger, &self.demand, self.options),
+        };
+        report.next_step = Adviser::new(self.judge(), self.options, &report).next_step();
+
+        if let Some(keeper) = self.plan.keeper
+            && report.verdict != Verdict::Violated
+        {
+            keeper(&self.proof_file()?);
+        }
+        Ok(report)
+    }
+
+    /// Returns a command for whose messages the main bound has too few slots, if a proof may take the place of its search.
+    fn take_steps(&mut self) -> Result<Option<CommandId>, CommandError> {
+        let overflowing = DeclaredBounds::new(self).search_main()?;
+        match self.mode {
+            Mode::BoundsFirst if self.options.limits.time.is_some() => {
+                // The proofs must not use up the time before the bounds that the user has declared are searched.
+                self.search_other_bounds(&[Effort::Long, Effort::Unlimited])?;
+                self.make_attempts()?;
+            }
+            Mode::BoundsFirst => {
+                self.search_other_bounds(&[Effort::Short])?;
+                self.make_attempts()?;
+                self.search_other_bounds(&[Effort::Long, Effort::Unlimited])?;
+            }
+            Mode::ProofsFirst => {
+                self.make_attempts()?;
+                self.search_other_bounds(&[Effort::Short, Effort::Long, Effort::Unlimited])?;
+            }
+            Mode::OneBound => {
+                self.search_other_bounds(&[Effort::Long])?;
+                if overflowing.is_some() || self.plan.filter.only_proves {
+                    self.make_attempts()?;
+                }
+            }
+        }
+        Ok(overflowing)
+    }
+
+    fn search_other_bounds(&mut self, efforts: &[Effort]) -> Result<(), CommandError> {
+        efforts.iter().try_for_each(|effort| DeclaredBounds::new(self).search_others(*effort))
+    }
+
+    /// Makes an attempt for each combination of a start, delays and skews that one of the demanded bounds has.
+    fn make_attempts(&mut self) -> Result<(), CommandError> {
+        let system = &*self.declaration.system;
+        if system.bounds.is_empty() {
+            self.demand.starts = vec![Start::default()];
+            return self.attempt(self.options.bound.as_deref(), Start::default());
+        }
+
+        let starts = starts_of_bounds(system);
+        self.demand.starts = self.demand.bounds.iter().map(|index| starts[*index]).collect();
+
+        let mut attempted = Vec::new();
+        for index in self.demand.bounds.clone() {
+            let bound = &system.bounds[index];
+            let assumptions = (starts[index], &bound.delay, &bound.skew);
+            let is_needed_for_report = attempted.is_empty() && self.demand.main.is_none();
+            if attempted.contains(&assumptions) || (!is_needed_for_report && self.stop().is_some()) {
+                continue;
+            }
+            attempted.push(assumptions);
+
+            // If the declaration is too large for a further attempt, the check goes on, and its report shows the gap.
+            if let Err(error) = self.attempt(Some(bound.name.as_str()), starts[index])
+                && (is_needed_for_report || error.exit == Exit::Internal)
+            {
+                return Err(error);
+            }
+        }
+        Ok(())
+    }
+
+    fn attempt(&mut self, bound: Option<&str>, start: Start) -> Result<(), CommandError> {
+        let options = self.remaining_options(bound);
+        let purpose = Purpose::Check { has_arrangements: self.plan.filter.has_arrangements() };
+        let mut has_report = self.demand.main.is_some() || !self.ledger.attempts.is_empty();
+        let note_proof_file = |evidence: &mut Evidence<'_>| {
+            evidence.ledger.attempt_mut().proof_file_notes = notes_on_proof_file(evidence);
+        };
+
+        with_attempt(&mut self.ledger, start, &options, self.make, purpose, |evidence| {
+            Workspace::new(evidence, self.plan.filter).apply_methods(|evidence, method, round| {
+                if let Some(observer) = self.plan.observer {
+                    note_proof_file(evidence);
+                    let report = has_report.then(|| report_so_far(evidence.ledger, &self.demand, self.options));
+                    observer(&PlanProgress { method, round: Some(round as u8), report: report.as_ref() });
+                }
+                has_report = true;
+                true
+            });
+
+            note_proof_file(evidence);
+            if self.plan.keeper.is_some() {
+                self.proof_entries.extend(entries_to_keep(evidence));
+            }
+        })
+    }
+
+    /// Returns true if the first attempt holds by itself. It then covers every run of the main bound.
+    fn has_proof_for_main_bound(&self) -> bool {
+        let holds = |start| report(&self.ledger, &Demand::of_attempt(start)).verdict == Verdict::Holds;
+        self.ledger.attempts.first().is_some_and(|attempt| holds(attempt.start))
+    }
+
+    fn report_without_main_bound(&mut self, overflowing: CommandId) -> Report {
+        let system = &self.declaration.lowered;
+        let main = self.demand.main.take().expect("its search has overflowed");
+        self.demand.claims = Claims::AsDeclared;
+
+        let mut report = report_so_far(&self.ledger, &self.demand, self.options);
+        report.looks_beyond_bound = self.mode != Mode::OneBound;
+        if let ReportBound::Unbounded { summary } = &mut report.bound {
+            *summary += &format!(
+                " The bound `{}` has no room for all messages to `{}`, so the check went on without a bound.",
+                system.bounds[main].name,
+                system.command(overflowing).name
+            );
+        }
+        report
     }
 
     /// Returns the new text of the proof file.
-    fn into_proof_file(self) -> Result<String, CommandError> {
-        let system = &*self.declaration.system;
-        let has_tried_every_start = self.bounds.len() == system.bounds.len() || has_one_start(system);
+    fn proof_file(&self) -> Result<String, CommandError> {
+        let starts = starts_of_bounds(&self.declaration.system);
+        let has_tried_every_start = starts.iter().all(|start| self.demand.starts.contains(start));
 
         // A check that has left work undone does not know which of the old entries are needless.
-        let selects_rules = !self.plan.rules.is_empty();
-        let has_skipped_work = self.stop().is_some() || selects_rules || self.reports.attempts.is_empty();
+        let has_skipped_work = self.stop().is_some() || !self.plan.rules.is_empty() || self.ledger.attempts.is_empty();
         let is_partial = has_skipped_work || !has_tried_every_start;
 
         let old = ProofFile::of(self.declaration).map_err(CommandError::usage)?;
         Ok(old.rewritten(&self.proof_entries, is_partial))
     }
 
-    /// Searches a bound for the selected rules, and for the hidden rule that stands for its `until`.
-    pub(super) fn search(&self, declaration: &Declaration, options: &Options) -> Result<Report, CommandError> {
-        let selected =
-            with_rules(declaration, &|rule| self.plan.selects(rule.name.as_str()) || rule.end_of_runs().is_some());
-        check_within_bound(&selected, options, Box::new(self.make))
+    pub(super) fn judge(&self) -> Judge<'_> {
+        Judge::new(&self.ledger, &self.demand)
     }
 
     /// Returns the options for a bound, with the time that is left.
     pub(super) fn remaining_options(&self, bound: Option<&str>) -> Options {
-        let mut options = Options { bound: bound.map(str::to_owned), ..self.options.clone() };
-        options.limits.time = options.limits.time.map(|time| time.saturating_sub(self.started.elapsed()));
-        options
+        self.options.remaining_since(self.ledger.started, bound)
     }
 
-    /// Returns the reason to start no further method, if there is one.
+    /// Returns the reason to take no further step, if there is one.
     pub(super) fn stop(&self) -> Option<Stop> {
-        if self.options.limits.fail_fast && self.is_violated() {
+        if self.options.limits.fail_fast && self.judge().has_final_violation() {
             return Some(Stop::Violation);
         }
-        self.options.limits.over(self.started, &self.options.watch)
+        self.options.limits.over(self.ledger.started, &self.options.watch)
     }
 
-    /// Returns true if a rule is violated, whatever further methods find.
-    pub(super) fn is_violated(&self) -> bool {
-        self.findings().as_ref().is_some_and(has_final_violation)
-    }
-
-    /// Tells the observer of the plan which method comes next.
-    pub(super) fn announce(&self, method: &str) {
+    /// Tells the observer of the plan which bound is searched next.
+    pub(super) fn announce_bound(&self, name: &str) {
         if let Some(observer) = self.plan.observer {
-            observer(&PlanProgress { method, report: self.report().as_ref() });
+            let has_report = !self.ledger.searches.is_empty() || !self.ledger.attempts.is_empty();
+            let report = has_report.then(|| report_so_far(&self.ledger, &self.demand, self.options));
+            observer(&PlanProgress { method: &format!("bound {name}"), round: None, report: report.as_ref() });
         }
     }
 }
 
-/// Passes on only an internal error. Any other, as when a method finds the declaration too large, is a *refusal* and
-/// becomes `None`. The report shows the gap that this leaves.
-pub(super) fn unless_refused<T>(result: Result<T, CommandError>) -> Result<Option<T>, CommandError> {
-    match result {
-        Err(error) if error.exit == Exit::Internal => Err(error),
-        result => Ok(result.ok()),
+fn report_so_far(ledger: &Ledger, demand: &Demand, options: &Options) -> Report {
+    let mut report = report(ledger, demand);
+    // A report that is incomplete for a limit has the interruption as its reason.
+    if let Some(unbounded) = &mut report.unbounded
+        && options.watch.is_interrupted()
+        && report.incomplete.is_none()
+    {
+        unbounded.notes.push("The check was interrupted.".to_owned());
     }
+    report
+}
+
+/// Lists the start of each bound. For the example at the top of this file, these are 0, 0 and 2.
+fn starts_of_bounds(system: &System) -> Vec<Start> {
+    let worlds: Vec<_> = system.bounds.iter().map(|bound| first_worlds(system, bound)).collect();
+    worlds.iter().map(|own| Start(worlds.iter().take_while(|other| *other != own).count())).collect()
 }

@@ -1,5 +1,7 @@
 //! Says why a search is incomplete.
 
+use super::SubjectKind;
+use crate::ledger::BoundSearch;
 use crate::limits::Stop;
 use crate::support::numbers::grouped;
 use selvedge_spec::ir::{Bound, Command, EntityId, ListEdit, System, ValueExpr};
@@ -10,10 +12,24 @@ use std::collections::BTreeSet;
 /// The maximum number of entities that a report names as causes.
 const MAX_FACTORS: usize = 4;
 
+/// Joins the reasons why a search is not finished; `None` if it is.
+pub(crate) fn why_unfinished(system: &System, search: &BoundSearch) -> Option<String> {
+    if search.subject == SubjectKind::Undecodable {
+        return Some("the system cannot decode the commands of the bound".to_owned());
+    }
+
+    let stopped = search.stop.map(|stop| match search.method.zones() {
+        Some(zones) if stop == Stop::Undecided => zones.reasons().join("; "),
+        _ => limit_text(system, &system.bounds[search.bound], stop, &search.contents),
+    });
+    let reasons: Vec<_> = stopped.into_iter().chain(search.message_doubts.iter().cloned()).collect();
+    if reasons.is_empty() { None } else { Some(reasons.join("; ")) }
+}
+
 /// Names the limit that ended a search and, if time or memory ran out, the likely causes.
 ///
 /// `contents` has an entry for each row, grouped by entity, with the number of different contents that the row has had.
-pub(super) fn incomplete_reason(system: &System, bound: &Bound, stop: Stop, contents: &[(EntityId, usize)]) -> String {
+fn limit_text(system: &System, bound: &Bound, stop: Stop, contents: &[(EntityId, usize)]) -> String {
     let mut reason = stop.reason().to_owned();
 
     let entities = by_factor(system, contents);

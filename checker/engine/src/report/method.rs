@@ -1,12 +1,21 @@
 //! Describes the method of a search, and what symmetry reduction has done in it.
 
-use crate::explored::{Explored, Method, ZoneSummary};
+use super::SubjectKind;
+use crate::explored::{Method, ZoneSummary};
+use crate::ledger::BoundSearch;
 use crate::support::numbers::grouped;
 
 const INDEPENDENT_ROWS: &str = "this assumes that a command reads and writes only the row that it addresses";
 
-/// The method of the exploration and its assumption, in a sentence.
-pub(super) fn method_text(method: &Method) -> String {
+/// The method of a search and its assumptions, in a sentence.
+pub(super) fn method_of(search: &BoundSearch) -> String {
+    if search.subject == SubjectKind::Undecodable {
+        return "none".to_owned();
+    }
+    method_text(&search.method) + &SymmetryUse::of(search).remark()
+}
+
+fn method_text(method: &Method) -> String {
     let product = |sizes: &[usize]| sizes.iter().map(ToString::to_string).collect::<Vec<_>>().join(" × ");
 
     match method {
@@ -78,7 +87,7 @@ fn zones_text(zones: &ZoneSummary) -> String {
 }
 
 /// The use of symmetry reduction, as far as [`method_text`] does not name it.
-pub(super) enum SymmetryUse {
+enum SymmetryUse {
     NothingToAdd,
     /// These obstacles have kept it from swapping some keys.
     Partial(String),
@@ -89,17 +98,17 @@ pub(super) enum SymmetryUse {
 }
 
 impl SymmetryUse {
-    pub(super) fn of(explored: &Explored, is_asked_for: bool) -> Self {
-        let obstacles = explored.symmetry_obstacles.join("; ");
+    fn of(search: &BoundSearch) -> Self {
+        let obstacles = search.symmetry_obstacles.join("; ");
         // If zones have left the search to a method without clocks, this is that method.
-        let method = explored.method.of_counts();
+        let method = search.method.of_counts();
         match method {
             Method::Classes { .. } if !obstacles.is_empty() => Self::Partial(obstacles),
             // The texts of these methods, or those of their groups, already name any use of the reduction.
             Method::Classes { .. } | Method::Symmetry { .. } | Method::Groups { .. } => Self::NothingToAdd,
             // Any other method has obstacles only if the search has tried the reduction.
             _ if !obstacles.is_empty() => Self::NoEffect(obstacles),
-            _ if is_asked_for => Self::on_request(method),
+            _ if search.asks_for_symmetry => Self::on_request(method),
             _ => Self::NothingToAdd,
         }
     }
@@ -116,7 +125,7 @@ impl SymmetryUse {
     }
 
     /// The words that follow the text of the method.
-    pub(super) fn remark(&self) -> String {
+    fn remark(&self) -> String {
         match self {
             Self::NothingToAdd => String::new(),
             Self::Partial(obstacles) => format!("; not all keys were swapped: {obstacles}"),

@@ -24,6 +24,11 @@ pub(crate) struct RuleResult {
 }
 
 impl RuleResult {
+    /// The result of a rule that is broken before any step, as described.
+    pub(crate) fn broken_at_once(detail: String) -> Self {
+        Self { exercised: 1, decided: Some(Vec::new()), detail, ..Self::default() }
+    }
+
     /// Returns the path on which the verdict rests: `unevaluable` if there is one, and else `decided`.
     pub(crate) fn path(&self) -> Option<&[PathStep]> {
         self.unevaluable.as_deref().or(self.decided.as_deref())

@@ -4,9 +4,10 @@
 //! is a shortened run to one cell.
 
 use super::inputs::RandomInputs;
-use super::{FOUND_BY_RUN, RandomRuns, with_runs};
+use super::{RandomRuns, with_runs};
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{MakeSubject, Purpose, interpreter};
+use crate::ledger::Origin;
 use crate::options::Options;
 use crate::report::Report;
 use crate::simulation::{Run, RunStep};
@@ -83,7 +84,7 @@ pub fn seek_violations_together(
 ) -> Result<(), CommandError> {
     let execute = |mutant: usize, run: &Run| {
         with_runs(declaration, options, mutants[mutant].make, Purpose::violation_of(is_sought), |runs| {
-            runs.evidence.follow(run.clone(), FOUND_BY_RUN);
+            runs.evidence.follow(run.clone(), Origin::Run);
             runs.evidence.report()
         })
     };

@@ -1,9 +1,10 @@
 //! Runs that one system hands to another. `selvedge diff` replays them on a second version, and `selvedge migrate` puts
 //! its step into them.
 
-use super::{FOUND_BY_RUN, with_runs};
+use super::with_runs;
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Purpose, Setting, interpreter};
+use crate::ledger::Origin;
 use crate::options::Options;
 use crate::report::Report;
 use crate::runs::alone::RunEffort;
@@ -58,7 +59,7 @@ pub fn seek_violation_from(
 ) -> Result<Report, CommandError> {
     let is_declared = |name: &str| declaration.lowered.rules.iter().any(|rule| rule.name.text == name);
     with_runs(declaration, options, &interpreter, Purpose::violation_of(&is_declared), |mut runs| {
-        runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), FOUND_BY_RUN);
+        runs.follow_all(seeds.iter().map(|seed| with_waits(runs.setting, seed)).collect(), Origin::Run);
         if effort == RunEffort::Longest {
             runs.run_randomly();
             runs.search_guided();

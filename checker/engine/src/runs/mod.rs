@@ -43,6 +43,7 @@ pub(crate) use swarm::SwarmEffort;
 
 use crate::declaration::{CommandError, Declaration};
 use crate::evidence::{Evidence, MakeSubject, Purpose, Setting, with_evidence};
+use crate::ledger::{Origin, RunTests};
 use crate::options::Options;
 #[cfg(feature = "solver")]
 use crate::simulation::MAX_SHORTENED;
@@ -95,12 +96,6 @@ const MAX_SHORT_PATH_STEPS: usize = 1_000;
 /// The maximum number of steps of a path that is executed in full. That is enough for a `u16` to wrap around.
 const MAX_COUNTEREXAMPLE_STEPS: usize = 150_000;
 
-/// The report's remark on a path from the proof file.
-const FOUND_IN_FILE: &str = "the path is part of one in the proof file, so a shorter one may exist";
-
-/// The report's remark on a path from a run.
-const FOUND_BY_RUN: &str = "a random run found the path, so a shorter one may exist";
-
 /// The results of the runs so far, on which later ones build.
 #[derive(Default)]
 pub(crate) struct RunCorpus {
@@ -141,20 +136,23 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
         Self { setting: evidence.setting, evidence, corpus }
     }
 
+    #[cfg(feature = "solver")]
+    pub(crate) fn parts(&mut self) -> (&mut Evidence<'a>, &mut RunCorpus) {
+        (self.evidence, self.corpus)
+    }
+
     /// Lists runs whose last steps together reach every cell, and every premise of liveness, that any run has.
     pub(crate) fn runs_to_cells(&self) -> impl Iterator<Item = &Run> {
         self.corpus.shortest.iter().chain(&self.corpus.runs_to_new_cells).chain(self.evidence.runs_to_premises.values())
     }
 
-    /// Executes the first runs, unless that has happened or nothing needs them.
+    /// Executes the first runs, as far as they test the built-in rules or some goal needs them.
     pub(crate) fn run_randomly(&mut self) {
-        let is_needed = |evidence: &Evidence<'_>| evidence.reason_for_runs.is_some() || evidence.lacks_path();
-        if self.evidence.run_count > 0 || !is_needed(self.evidence) {
-            return;
-        }
-        let mut inputs = self.random_inputs();
-        self.run_while(RUNS, &mut inputs, &is_needed);
-        self.evidence.runs_stop = self.evidence.stop();
+        let is_needed = |evidence: &Evidence<'_>| evidence.ledger.attempt().tests_by_runs || evidence.goals().exist();
+        self.run_while(RUNS, &mut self.random_inputs(), &is_needed);
+
+        let tests = RunTests { count: self.evidence.run_count, stop: self.evidence.stop() };
+        self.evidence.ledger.attempt_mut().first_runs = Some(tests);
     }
 
     /// Executes the first runs and a short guided search, for a caller that has no plan.
@@ -182,7 +180,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
         let to_guards = self.runs_to_guards();
         for run in &to_guards {
-            self.evidence.follow(run.clone(), FOUND_BY_RUN);
+            self.evidence.follow(run.clone(), Origin::Run);
         }
         self.probe_commands(&to_guards);
     }
@@ -224,7 +222,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     pub(crate) fn continue_run(&mut self, run: Run, inputs: &mut RandomInputs<'_>) {
         let run = self.extended(run, inputs);
         self.evidence.run_count += 1;
-        self.evidence.follow(run, FOUND_BY_RUN);
+        self.evidence.follow(run, Origin::Run);
     }
 
     /// Adds random steps to a run on the interpreter alone, and records its new cells in the corpus.
@@ -261,11 +259,11 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     /// Executes a path from the solver, and some random steps after it.
     #[cfg(feature = "solver")]
-    pub(crate) fn follow_and_continue(&mut self, run: &Run, origin: &'static str) {
+    pub(crate) fn follow_and_continue(&mut self, run: &Run, origin: Origin) {
         self.follow_all(vec![run.clone()], origin);
         let mut inputs = self.random_inputs();
         for _ in 0..FURTHER_RUNS {
-            if run.steps.len() <= MAX_SHORTENED && !self.evidence.fails_fast() {
+            if run.steps.len() <= MAX_SHORTENED && !self.evidence.ledger.has_failed_fast() {
                 self.continue_run(run.clone(), &mut inputs);
             }
         }
@@ -292,11 +290,11 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
     /// Executes the paths of the proof file.
     pub(crate) fn follow_kept_paths(&mut self) {
         let paths = std::mem::take(&mut self.evidence.kept.paths);
-        self.follow_all(paths, FOUND_IN_FILE);
+        self.follow_all(paths, Origin::ProofFile);
     }
 
     /// Executes some runs, which random runs can then continue.
-    fn follow_all(&mut self, runs: Vec<Run>, origin: &'static str) {
+    fn follow_all(&mut self, runs: Vec<Run>, origin: Origin) {
         for run in runs {
             if self.evidence.stop().is_some() {
                 return;

@@ -1,6 +1,6 @@
 //! The things that a run can show.
 
-use crate::report::{is_merged, is_overflow};
+use crate::ledger::{is_merged, is_overflow};
 use crate::rules::RuleId;
 use crate::state_graph::{Cell, StateGraph};
 use selvedge_spec::ir::{MoveId, StateId, System};

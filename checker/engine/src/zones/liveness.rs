@@ -37,9 +37,6 @@ const FINER: [GraphPrecision; 2] =
 /// The maximum number of nodes to which a real run is sought, to show that a rule is not vacuous.
 const MAX_STARTS: usize = 8;
 
-/// The words for a counterexample that the zones allow, and that no execution has confirmed.
-pub(crate) const ENDLESS_RUN: &str = "an endless run that violates it";
-
 /// A finding for which no real run was found, and the reason that the report gives. The finding is that a rule cannot
 /// be evaluated (`Fails`), that it is violated (`Decides`), or that it is not vacuous (`Exercises`).
 type RunDoubt = (Observation, String);
@@ -214,7 +211,7 @@ impl ZoneCheck<'_> {
             } else {
                 "the checker only finds cycles whose rounds are equally long"
             };
-            let reason = whole.doubt_or(model.input, ENDLESS_RUN, cause);
+            let reason = whole.doubt_or(model.input, "an endless run that violates it", cause);
             return Err((Observation::Decides(rule), reason));
         };
 

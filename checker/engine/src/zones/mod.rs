@@ -76,7 +76,6 @@ mod widening;
 mod without_clocks;
 mod zone;
 
-pub(crate) use liveness::ENDLESS_RUN;
 pub(crate) use turning_points::turning_points;
 
 use crate::explored::Explored;

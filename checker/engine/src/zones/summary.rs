@@ -134,6 +134,9 @@ impl ZoneCheck<'_> {
                 }
                 Some(rule) => {
                     self.summary.open.entry(rule).or_insert(reason);
+                    if observation == Observation::Decides(rule) {
+                        self.summary.suspected.insert(rule);
+                    }
                 }
                 // Real runs have reached all that the coverage asks for, so a further item changes no verdict.
                 None if is_covered => {}

@@ -110,8 +110,7 @@ pub fn open_rules(report: &Report) -> Vec<&str> {
 
 /// Returns true for a `reach` or a `hazard` that a search has found no example of, although one may lie beyond its
 /// bound.
-#[must_use]
-pub fn lacks_example(report: &Report, rule: &RuleReport) -> bool {
+fn lacks_example(report: &Report, rule: &RuleReport) -> bool {
     rule.kind.is_search()
         && rule.verdict == Verdict::Violated
         && rule.path.is_none()

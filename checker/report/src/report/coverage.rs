@@ -10,15 +10,33 @@ use crate::report::demands::Demands;
 use crate::report::permanent_rows::PermanentRows;
 use crate::report::{Coverage, Share};
 use crate::steps::Cell;
-use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, MoveId, StateId, System};
+use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, MoveId, OutcomeId, StateId, System};
 use std::collections::BTreeSet;
 
 /// The cells, moves and states that searches have reached, also those of hidden entities.
 #[derive(Clone, Debug, Default)]
 pub struct Reached {
+    /// Each command, state of the addressed row and outcome that have occurred together.
     pub cells: BTreeSet<Cell>,
+    /// The moves, each with the index of its entity.
     pub moves: BTreeSet<(usize, MoveId)>,
+    /// The states, each with the index of its entity.
     pub states: BTreeSet<(usize, StateId)>,
+}
+
+impl Reached {
+    /// Returns true if an outcome has answered, in any state.
+    #[must_use]
+    pub fn has_outcome(&self, command: CommandId, outcome: OutcomeId) -> bool {
+        self.cells.iter().any(|cell| (cell.0, cell.2) == (command, outcome))
+    }
+
+    /// Adds what another search has reached.
+    pub fn extend(&mut self, other: &Self) {
+        self.cells.extend(&other.cells);
+        self.moves.extend(&other.moves);
+        self.states.extend(&other.states);
+    }
 }
 
 /// The declared items that were reached, and those that were not.

@@ -4,7 +4,7 @@ use crate::report::Report;
 use crate::report::demands::Demands;
 use crate::rules::Builtin;
 use crate::verdict::Verdict;
-use selvedge_spec::ir::{ExemptPart, System};
+use selvedge_spec::ir::{Bound, CommandId, ExemptPart, Expr, System};
 
 /// A command, or a part of a built-in rule, about which the check says nothing.
 pub(super) struct LeftOutClaim {
@@ -13,6 +13,25 @@ pub(super) struct LeftOutClaim {
 }
 
 impl Report {
+    /// Returns the bound of the check, if the declaration has it.
+    pub(super) fn declared_bound(&self) -> Option<&Bound> {
+        self.declaration.lowered.bounds.iter().find(|bound| self.bound.is(bound.name.as_str()))
+    }
+
+    /// Lists the commands after `without`.
+    pub(super) fn left_out_commands(&self) -> Vec<&str> {
+        let system = &self.declaration.lowered;
+        let Some(bound) = self.declared_bound() else { return Vec::new() };
+        let commands = (0..system.commands.len()).map(CommandId).filter(|id| bound.leaves_out(system, *id));
+        commands.map(|id| system.command(id).name.as_str()).collect()
+    }
+
+    /// Returns the condition after `until`.
+    pub(super) fn end_of_runs(&self) -> Option<&Expr> {
+        let system = &*self.declaration.system;
+        system.end_of_runs(system.bounds.iter().position(|bound| self.bound.is(bound.name.as_str()))?)
+    }
+
     pub(super) fn left_out_claims(&self) -> Vec<LeftOutClaim> {
         let mut claims = exemptions(&self.declaration.lowered);
         for outcome in self.forbidden_outcomes() {

@@ -13,7 +13,6 @@ pub mod flow;
 pub mod grounds;
 mod left_out;
 mod messages;
-mod other_bounds;
 mod path;
 mod permanent_rows;
 pub mod phrases;
@@ -26,16 +25,15 @@ mod time;
 mod wording;
 pub mod wrapping;
 
-pub use advice::{Gap, NextStep};
+pub use advice::NextStep;
 pub use cells::{CellReport, CellStatus};
-pub use checklist::{finding_of, has_final_violation, judged, lacks_example, open_rules};
-pub use coverage::{coverage, coverage_within};
+pub use checklist::{finding_of, has_final_violation, judged, open_rules};
+pub use coverage::{Reached, coverage, coverage_within};
 pub use demands::Demands;
 pub use first_row::{FirstRowReport, first_rows_text};
 pub use flights::messages_in_flight;
 pub use flow::StepFlow;
 pub use messages::siblings;
-pub use other_bounds::{add_coverage, excuse_missing_way_back};
 pub use path::{Change, ChangedRow, Late, StepReport, command_text, describe_path, describe_path_from};
 pub use permanent_rows::PermanentRows;
 pub use phrases::code_spans;
@@ -51,7 +49,8 @@ pub use wrapping::wrap_words;
 
 use crate::EngineChoice;
 use crate::declaration::Declaration;
-use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
+use crate::rules::{Kind, RuleInfo, rules_of};
+use crate::stop::Stop;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::Bound;
 
@@ -76,6 +75,8 @@ pub struct Report {
     pub verdict: Verdict,
     /// The reason why the exploration is not complete, if it is not.
     pub incomplete: Option<String>,
+    /// The limit among those reasons, if there is one.
+    pub stop: Option<Stop>,
     /// The method of the exploration and its assumption, in a sentence.
     pub method: String,
     /// The number of representatives that symmetry reduction explored. Each stands for all worlds that differ from it
@@ -177,10 +178,6 @@ pub struct RuleReport {
     /// The number of steps before the cycle, if the path is an infinite run. The steps after them repeat forever; if
     /// there are none, the run stutters in the last world.
     pub loop_from: Option<usize>,
-    /// What has hindered the methods without a bound, if this is their result.
-    pub gaps: Vec<Gap>,
-    /// The entries of a derived bound in which the rule has held, if these methods have found no proof.
-    pub held_in_derived_bound: Option<String>,
 }
 
 impl RuleReport {
@@ -197,8 +194,6 @@ impl RuleReport {
             path: None,
             start: Vec::new(),
             loop_from: None,
-            gaps: Vec::new(),
-            held_in_derived_bound: None,
         }
     }
 }
@@ -237,27 +232,6 @@ impl Report {
         self.worlds == usize::MAX
     }
 
-    /// The report on a subject that cannot decode the commands of the bound.
-    #[must_use]
-    pub fn unusable(declaration: &Declaration, bound: &Bound, engine: EngineChoice, fault: String) -> Self {
-        let rule = RuleReport {
-            name: Builtin::WireAsDeclared.name().to_owned(),
-            kind: Kind::Builtin,
-            says: Builtin::WireAsDeclared.says().to_owned(),
-            verdict: Verdict::Violated,
-            worlds_exercised: 1,
-            detail: fault,
-            path: Some(Vec::new()),
-            start: Vec::new(),
-            loop_from: None,
-            gaps: Vec::new(),
-            held_in_derived_bound: None,
-        };
-        let reason = "the system cannot decode the commands of the bound".to_owned();
-        let report = Self::unexamined(declaration, Some(bound), engine, reason);
-        judged(Self { subject: SubjectKind::Undecodable, rules: vec![rule], ..report })
-    }
-
     /// The report on a check that gave no results, for this reason. Without a bound, it was an unbounded check.
     #[must_use]
     pub fn unexamined(declaration: &Declaration, bound: Option<&Bound>, engine: EngineChoice, reason: String) -> Self {
@@ -272,6 +246,7 @@ impl Report {
             subject: SubjectKind::Nothing,
             verdict: Verdict::Incomplete,
             incomplete: Some(reason),
+            stop: None,
             method: "none".to_owned(),
             orbits: None,
             factors: Vec::new(),

@@ -160,7 +160,5 @@ fn stop_of(report: &Report, engine: &MigrationEngine<'_>) -> Option<Stop> {
         return Some(stop);
     }
 
-    // A report has the reason for its early end only as text.
-    let lacks_memory = report.incomplete.as_ref().is_some_and(|reason| reason.contains(Stop::Memory.reason()));
-    if lacks_memory { Some(Stop::Memory) } else { None }
+    report.stop.filter(|stop| *stop == Stop::Memory)
 }

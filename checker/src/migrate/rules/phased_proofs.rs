@@ -15,10 +15,6 @@ use crate::migrate::phases::{Phases, Purpose};
 use selvedge_engine::__private::unbounded::Induction;
 use std::ops::RangeInclusive;
 
-/// The words by which the engine's reason for a failed induction names a construct that it cannot encode.
-/// [`Induction::Failed`] has that fact only as text.
-const UNSUPPORTED_CONSTRUCT: &str = "does not cover";
-
 /// The numbers that make no hint. This is a heuristic: the usual samples begin with 1 and 2 anyway.
 const ORDINARY_NUMBERS: RangeInclusive<i64> = 0..=2;
 
@@ -70,7 +66,12 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction) {
             claim.is_inductive = true;
             claim.finding = ClaimEvidence::of_induction(result).map(Conclusion::Established);
         }
-        Induction::Failed { reason, .. } => claim.failures.proof = Some(advice_after_induction(reason)),
+        Induction::Failed { reason, is_unsupported: true, .. } => {
+            claim.failures.proof = Some(format!("{reason}; see `--bound`"));
+        }
+        Induction::Failed { .. } => {
+            claim.failures.proof = Some("induction does not prove it; a rule about the old rows may help".to_owned());
+        }
     }
 }
 
@@ -87,13 +88,4 @@ fn hints(results: &[Induction]) -> Vec<i64> {
     hints.dedup();
     hints.truncate(MAX_HINTS);
     hints
-}
-
-/// Tells the user what to do about an induction that has failed for this reason.
-fn advice_after_induction(reason: &str) -> String {
-    if reason.contains(UNSUPPORTED_CONSTRUCT) {
-        format!("{reason}; see `--bound`")
-    } else {
-        "induction does not prove it; a rule about the old rows may help".to_owned()
-    }
 }

@@ -113,8 +113,6 @@ impl<C: Controller> Explorer<'_, C> {
             path,
             start: Vec::new(),
             loop_from: None,
-            gaps: Vec::new(),
-            held_in_derived_bound: None,
         };
         Ok(Some((rule, tried.says)))
     }

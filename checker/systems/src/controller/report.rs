@@ -89,6 +89,7 @@ impl<C: Controller> Explorer<'_, C> {
             looks_beyond_bound: false,
             unselected_rules: Vec::new(),
             missing_solver: None,
+            stop: self.stop,
             next_step: None,
             unbounded: None,
             orbits: None,
@@ -154,8 +155,6 @@ impl<C: Controller> Explorer<'_, C> {
             path,
             start: Vec::new(),
             loop_from: None,
-            gaps: Vec::new(),
-            held_in_derived_bound: None,
         })
     }
 

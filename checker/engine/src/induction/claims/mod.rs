@@ -1,8 +1,7 @@
 //! The statements that an induction proves, and the formulas that assume them.
 //!
-//! A *claim* is such a statement: a rule, or an auxiliary invariant that helps to prove rules. The induction assumes
-//! the claims before a step, and asks the solver whether the step can break one. An assumption may be too weak or
-//! missing, which only costs proofs.
+//! The induction assumes the claims before a step, and asks the solver whether the step can break one. An assumption may
+//! be too weak or missing, which only costs proofs.
 //!
 //! | module | job |
 //! |---|---|
@@ -11,6 +10,8 @@
 
 mod declared;
 mod violation;
+
+pub(super) use declared::claims_of;
 
 use crate::entity_reads::EntityReads;
 use crate::evidence::Setting;
@@ -262,6 +263,12 @@ pub(super) fn assume_invariants_after(script: &mut SmtScript<'_>, claims: &[Indu
             script.assert(&formula);
         }
     }
+}
+
+/// Names a step as in `Ship.shipped`.
+pub(super) fn step_name(system: &System, (command, outcome): StepId) -> String {
+    let command = system.command(command);
+    format!("{}.{}", command.name, command.outcome(outcome).name)
 }
 
 /// Lists all outcomes of all commands.

@@ -3,14 +3,11 @@
 //! The encoding approximates some constructs, such as the order of a list, by admitting more than is possible. The
 //! solver's step may then be impossible, and showing it would mislead. So it is shown only if the interpreter confirms
 //! it.
-//!
-//! `setting.declared_system` is the system as declared, which the interpreter executes. `setting.system_with_logs` adds hidden
-//! entities that log its messages. Claims and the solver's worlds are about that one.
 
-use super::ShownStep;
-use crate::induction::Prover;
-use crate::induction::claims::{InductiveClaim, StepId};
+use crate::evidence::Setting;
+use crate::induction::claims::{InductiveClaim, StepId, step_name};
 use crate::induction::model::SolverModel;
+use crate::ledger::{FailedInduction, InductionFailure};
 use crate::report::{FirstRowReport, describe_path_from, first_rows_text, instant_text, skew_text};
 use crate::simulation::tenants::{has_several_tenants, mixes_tenants};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery, PathStep};
@@ -50,106 +47,105 @@ impl Clocks {
     const AT_START: Self = Self { now: CLOCK_START, read: CLOCK_START };
 }
 
-impl Prover<'_, '_> {
-    /// Describes the step of a model that breaks a claim; `None` if the model cannot be read.
-    ///
-    /// `approximated` names a construct that the question has approximated: in the guards of the command, in what the
-    /// step writes, or in the claim. If the interpreter does not confirm the step, the text blames that construct.
-    pub(super) fn describe_model(
-        &self,
-        mut model: SolverModel<'_, '_, '_>,
-        claim: &InductiveClaim<'_>,
-        step: StepId,
-        approximated: Option<&str>,
-    ) -> Option<ShownStep> {
-        let (command, _) = step;
-        let world = model.world(Moment::Before)?;
-        let input = model.input(self.setting.declared_system, command, ONLY_STEP)?;
-        let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
+/// Describes the step of a model that breaks a claim; `None` if the model cannot be read.
+///
+/// `approximated` names a construct that the question has approximated: in the guards of the command, in what the
+/// step writes, or in the claim. If the interpreter does not confirm the step, the text blames that construct.
+pub(super) fn describe_model(
+    setting: &Setting<'_>,
+    mut model: SolverModel<'_, '_, '_>,
+    claim: &InductiveClaim<'_>,
+    step: StepId,
+    approximated: Option<&str>,
+) -> Option<FailedInduction> {
+    let (command, _) = step;
+    let world = model.world(Moment::Before)?;
+    let input = model.input(setting.declared_system, command, ONLY_STEP)?;
+    let clocks = model.instant(NOW).zip(model.clock()).map(|(now, read)| Clocks { now, read });
 
-        let has_mixed_tenants = has_several_tenants(self.setting.declared_system, command, &input)
-            || world.all_rows().any(|(entity, row)| mixes_tenants(self.setting.system_with_logs, entity, row));
-        let advice = if has_mixed_tenants {
-            "That mixes tenants, which a server never does, but a direct call can"
-        } else {
-            "If no run reaches that world, add a rule or a lemma that excludes it"
-        };
+    let has_mixed_tenants = has_several_tenants(setting.declared_system, command, &input)
+        || world.all_rows().any(|(entity, row)| mixes_tenants(setting.system_with_logs, entity, row));
+    let advice = if has_mixed_tenants {
+        "That mixes tenants, which a server never does, but a direct call can"
+    } else {
+        "If no run reaches that world, add a rule or a lemma that excludes it"
+    };
 
-        let example = ExampleStep { world, step, input, clocks };
-        let text = match approximated {
-            Some(construct) if !self.interpreter_confirms(&example, claim) => format!(
-                "Z3 could not prove that `{}` keeps the rule: induction does not cover {construct}",
-                self.step_name(step)
-            ),
-            // The solver has more values of a Rust type than there are examples, so the shown step can be another.
-            None if !self.interpreter_confirms(&example, claim) => {
-                format!("Z3 could not prove that `{}` keeps the rule", self.step_name(step))
-            }
-            _ => format!("{}\n{advice}", self.describe_step(example)),
-        };
-        Some(ShownStep { text, numbers: model.numbers, mixes_tenants: has_mixed_tenants })
-    }
-
-    /// Executes the solver's step, and returns true if no approximation has falsified it.
-    fn interpreter_confirms(&self, example: &ExampleStep, claim: &InductiveClaim<'_>) -> bool {
-        let ExampleStep { world, step, input, clocks } = example;
-        let (command, outcome) = *step;
-        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
-
-        // An approximated guard may have let the wrong outcome answer.
-        let Ok(result) = interpret::step_at(self.setting.declared_system, world, command, input, read) else {
-            return false;
-        };
-        if result.outcome != outcome {
-            return false;
+    let example = ExampleStep { world, step, input, clocks };
+    let cause = if has_mixed_tenants { InductionFailure::MixedTenants } else { InductionFailure::Step };
+    let unproved = format!("Z3 could not prove that `{}` keeps the rule", step_name(setting.system_with_logs, step));
+    let (cause, description) = match approximated {
+        _ if interpreter_confirms(setting, &example, claim) => {
+            (cause, format!("{}\n{advice}", describe_step(setting, example)))
         }
-
-        // If only guards were approximated, the solver is right that this outcome breaks the claim.
-        let places = self.setting.places;
-        if !claim.is_approximated(places, *step) {
-            return true;
+        Some(construct) if !has_mixed_tenants => {
+            (InductionFailure::UnsupportedConstruct, format!("{unproved}: induction does not cover {construct}"))
         }
+        // The solver has more values of a Rust type than there are examples, so the shown step can be another.
+        _ => (cause, unproved),
+    };
+    Some(FailedInduction { cause, description, numbers: model.numbers })
+}
 
-        let mut after = world.clone();
-        interpret::apply(&mut after, &result);
-        let with_logs = places.system;
-        claim.holds_at(with_logs, world, now) && !claim.holds_at(with_logs, &after, now)
+/// Executes the solver's step, and returns true if no approximation has falsified it.
+fn interpreter_confirms(setting: &Setting<'_>, example: &ExampleStep, claim: &InductiveClaim<'_>) -> bool {
+    let ExampleStep { world, step, input, clocks } = example;
+    let (command, outcome) = *step;
+    let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
+
+    // An approximated guard may have let the wrong outcome answer.
+    let Ok(result) = interpret::step_at(setting.declared_system, world, command, input, read) else {
+        return false;
+    };
+    if result.outcome != outcome {
+        return false;
     }
 
-    fn describe_step(&self, example: ExampleStep) -> String {
-        let ExampleStep { world, step: (command, _), input, clocks } = example;
-        let rows: String =
-            world.all_rows().map(|(entity, row)| format!("\n  {}", self.describe_row(entity, row))).collect();
-        let rows = if rows.is_empty() { " no rows.".to_owned() } else { rows };
-        let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
-
-        let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
-        // An action names its command by an index into a list, which here has only this command.
-        let commands = [(command, input)];
-        let action = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
-        let path_step = PathStep { before: Arc::new(world), action, after: None };
-        let taken = &describe_path_from(self.setting.declaration, &commands, &[path_step], now)[0];
-        format!(
-            "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
-            skew_text(taken),
-            taken.command,
-            taken.outcome
-        )
+    // If only guards were approximated, the solver is right that this outcome breaks the claim.
+    let places = setting.places;
+    if !claim.is_approximated(places, *step) {
+        return true;
     }
 
-    fn describe_row(&self, id: EntityId, row: &Row) -> String {
-        let system = self.setting.system_with_logs;
-        let entity = system.entity(id);
-        let mut row = wire::encode_row(system, id, row);
-        if let Some(columns) = row.as_object_mut() {
-            // Of a row in a log of messages, only the fields are shown.
-            if system.is_hidden(id) {
-                columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
-            }
-            columns.values_mut().for_each(shorten_long_list);
+    let mut after = world.clone();
+    interpret::apply(&mut after, &result);
+    let with_logs = places.system;
+    claim.holds_at(with_logs, world, now) && !claim.holds_at(with_logs, &after, now)
+}
+
+fn describe_step(setting: &Setting<'_>, example: ExampleStep) -> String {
+    let ExampleStep { world, step: (command, _), input, clocks } = example;
+    let rows: String =
+        world.all_rows().map(|(entity, row)| format!("\n  {}", describe_row(setting, entity, row))).collect();
+    let rows = if rows.is_empty() { " no rows.".to_owned() } else { rows };
+    let at = clocks.map_or_else(String::new, |clocks| format!(" at {}", instant_text(clocks.now)));
+
+    let Clocks { now, read } = clocks.unwrap_or(Clocks::AT_START);
+    // An action names its command by an index into a list, which here has only this command.
+    let commands = [(command, input)];
+    let action = Action::send(CommandIndex::new(0), Delivery::with_skew(read - now));
+    let path_step = PathStep { before: Arc::new(world), action, after: None };
+    let taken = &describe_path_from(setting.declaration, &commands, &[path_step], now)[0];
+    format!(
+        "induction fails: {}{} answers `{}`{at} and breaks the rule, in a world with{rows}",
+        skew_text(taken),
+        taken.command,
+        taken.outcome
+    )
+}
+
+fn describe_row(setting: &Setting<'_>, id: EntityId, row: &Row) -> String {
+    let system = setting.system_with_logs;
+    let entity = system.entity(id);
+    let mut row = wire::encode_row(system, id, row);
+    if let Some(columns) = row.as_object_mut() {
+        // Of a row in a log of messages, only the fields are shown.
+        if system.is_hidden(id) {
+            columns.retain(|name, _| entity.fields.iter().any(|field| field.wire == *name));
         }
-        first_rows_text(&[FirstRowReport { entity: entity.name.text.clone(), row }])
+        columns.values_mut().for_each(shorten_long_list);
     }
+    first_rows_text(&[FirstRowReport { entity: entity.name.text.clone(), row }])
 }
 
 fn shorten_long_list(value: &mut serde_json::Value) {

@@ -1,7 +1,6 @@
 //! Seeks a small world from which one step breaks a claim: a counterexample to induction.
 //!
-//! A *claim* is a rule or an auxiliary invariant. The world may be unreachable, so it explains a failed induction and
-//! refutes nothing.
+//! The world may be unreachable, so it explains a failed induction and refutes nothing.
 //!
 //! | module | job |
 //! |---|---|
@@ -15,13 +14,15 @@ mod world_size;
 
 pub(super) use world_size::rows_for_step;
 
-use super::Prover;
 use super::assumptions::assume;
-use super::claims::{InductiveClaim, StepId};
+use super::claims::{InductiveClaim, StepId, step_name};
 use super::model::SolverModel;
 use super::proof::FailedClaim;
 use super::session::SmtSession;
 use super::solver::{SolverAnswer, SolverError};
+use crate::evidence::Setting;
+use crate::ledger::{FailedInduction, InductionFailure};
+use description::describe_model;
 use selvedge_smt::encoding::script::SmtScript;
 use selvedge_spec::ir::EntityId;
 
@@ -38,21 +39,6 @@ const QUESTION_WORK: u64 = 500_000;
 /// The work for all questions about one claim.
 const CLAIM_WORK: u64 = 3_000_000;
 
-/// A step that breaks a rule, from a world that may be unreachable.
-pub(super) struct ShownStep {
-    pub(super) text: String,
-    /// The integers of the world and of the input.
-    pub(super) numbers: Vec<i128>,
-    /// True if the input or a row has several tenants.
-    pub(super) mixes_tenants: bool,
-}
-
-impl ShownStep {
-    fn without_world(text: String) -> Self {
-        Self { text, numbers: Vec::new(), mixes_tenants: false }
-    }
-}
-
 /// The claims that a counterexample should satisfy before its step.
 struct Background<'c, 'a> {
     /// The world must satisfy these.
@@ -63,27 +49,36 @@ struct Background<'c, 'a> {
 
 /// The result of the search for one step among the worlds of one size.
 enum WorldSearch {
-    Found(ShownStep),
+    Found(FailedInduction),
     /// There is no such world, or it cannot be encoded or read.
     NotFound,
     /// The solver has given up on the question.
     GaveUp,
 }
 
-impl<'a> Prover<'_, 'a> {
+/// The search for the world of a failing step.
+pub(super) struct StepSearch<'s, 'a> {
+    setting: &'a Setting<'a>,
+    session: &'s mut SmtSession<'a>,
+}
+
+impl<'s, 'a> StepSearch<'s, 'a> {
+    pub(super) fn new(setting: &'a Setting<'a>, session: &'s mut SmtSession<'a>) -> Self {
+        Self { setting, session }
+    }
+
     /// Describes a simple world from which a step breaks the failed claim, or says why none was found. The world
     /// satisfies all proved `claims`, and as many of the unproved ones as it can.
-    pub(super) fn counterexample(
-        &self,
-        session: &mut SmtSession<'_>,
+    pub(super) fn failing_step(
+        &mut self,
         failure: &FailedClaim<'a>,
         claims: &[InductiveClaim<'a>],
-    ) -> Result<ShownStep, SolverError> {
-        let Some(failed_step) = failure.step else { return Ok(ShownStep::without_world(failure.reason.clone())) };
+    ) -> Result<FailedInduction, SolverError> {
+        let Some(failed_step) = failure.step else { return Ok(failure.gap.clone()) };
         let claim = &failure.claim;
         let (proved, likely) = claims.iter().chain(&failure.guesses).partition(|it| it.is_proved);
         let background = Background { proved, likely };
-        session.renew(CLAIM_WORK);
+        self.session.renew(CLAIM_WORK);
 
         // The failed step is sought in ever larger worlds. Invariants that were proved after the failure may exclude
         // it, so the other steps follow, each with one spare row.
@@ -91,20 +86,20 @@ impl<'a> Prover<'_, 'a> {
         let tries = (0..=MAX_SPARE).map(|spare| (failed_step, spare)).chain(other_steps.map(|step| (step, 1)));
         let mut gave_up = false;
         for (step, spare) in tries {
-            match self.seek_world(session, claim, step, spare, &background)? {
+            match self.seek_world(claim, step, spare, &background)? {
                 WorldSearch::Found(shown) => return Ok(shown),
                 WorldSearch::NotFound => {}
                 WorldSearch::GaveUp => gave_up = true,
             }
         }
 
-        Ok(ShownStep::without_world(self.describe_missing_world(session, claim, failed_step, gave_up)?))
+        let description = self.describe_missing_world(claim, failed_step, gave_up)?;
+        Ok(FailedInduction::without_world(InductionFailure::Step, description))
     }
 
     /// Seeks a world from which a step breaks a claim, with `spare` rows beyond those that these two name.
     fn seek_world(
-        &self,
-        session: &mut SmtSession<'_>,
+        &mut self,
         claim: &InductiveClaim<'a>,
         step: StepId,
         spare: usize,
@@ -124,13 +119,14 @@ impl<'a> Prover<'_, 'a> {
         };
         assume(&mut small, background.proved.iter().copied().chain([claim]));
 
-        session.with_script(small, |session, mut small| match session.check(&[], QUESTION_WORK)? {
+        let setting = self.setting;
+        self.session.with_script(small, |session, mut small| match session.check(&[], QUESTION_WORK)? {
             SolverAnswer::Unsat => Ok(WorldSearch::NotFound),
             SolverAnswer::Unknown => Ok(WorldSearch::GaveUp),
             SolverAnswer::Sat => {
                 wishes::simplify(session, &mut small, step, &background.likely)?;
                 let model = SolverModel::new(&mut session.solver, &mut small);
-                let shown = self.describe_model(model, claim, step, unbounded.gaps.approximated);
+                let shown = describe_model(setting, model, claim, step, unbounded.gaps.approximated);
                 Ok(shown.map_or(WorldSearch::NotFound, WorldSearch::Found))
             }
         })
@@ -138,8 +134,7 @@ impl<'a> Prover<'_, 'a> {
 
     /// Says that a step has neither a proof nor a small counterexample. `gave_up` is true if a search for one was cut short.
     fn describe_missing_world(
-        &self,
-        session: &mut SmtSession<'_>,
+        &mut self,
         claim: &InductiveClaim<'_>,
         step: StepId,
         gave_up: bool,
@@ -157,7 +152,10 @@ impl<'a> Prover<'_, 'a> {
             }
             (false, false) => none_found,
         };
-        let solver = session.solver.name()?;
-        Ok(format!("{solver} gave up on proving that `{}` keeps the rule, {outcome}", self.step_name(step)))
+        let solver = self.session.solver.name()?;
+        Ok(format!(
+            "{solver} gave up on proving that `{}` keeps the rule, {outcome}",
+            step_name(self.setting.system_with_logs, step)
+        ))
     }
 }

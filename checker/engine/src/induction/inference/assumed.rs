@@ -5,102 +5,118 @@
 //! of the induction: a rule, an invariant, or the types or facts of an entity. A *goal* is a rule whose proof the
 //! caller wants. A *candidate*, or *guess*, is a condition that may be an invariant.
 //!
-//! [`Prover::fewer_invariants`] shortens the list of invariants for proofs that exist. [`Prover::prove_guesses`] finds
-//! all invariants of a declaration that it can, without any goal.
+//! [`needed_invariants`] shortens the list of invariants for proofs that exist. [`prove_guesses`] finds all invariants of
+//! a declaration that it can, without any goal.
 
 use super::ROUND_WORK;
 use super::candidates::Candidates;
+use super::screening::screen;
 use super::selection::Selection;
+use crate::evidence::Evidence;
 use crate::induction::Prover;
-use crate::induction::claims::InductiveClaim;
+use crate::induction::claims::{InductiveClaim, claims_of};
+use crate::induction::proof::Houdini;
 use crate::induction::session::SmtSession;
 use crate::induction::solver::{SmtSolver, SolverError};
+use crate::rules::RuleId;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
-use selvedge_spec::ir::{Expr, Rule};
+use selvedge_spec::ir::Expr;
 
 /// The maximum number of candidates that are screened, that is, tested by the solver in small worlds before the proof.
 const MAX_CANDIDATES: usize = 1_500;
 
-impl<'a> Prover<'_, 'a> {
-    /// Proves the proved goals again, with as few of the costly ones among `self.state.invariants` as the solver finds.
-    /// Returns the invariants of the new proof; `None` if that fails, or no invariant is costly.
-    pub(in crate::induction) fn fewer_invariants(
-        &mut self,
-        is_goal: &dyn Fn(&Rule) -> bool,
-        is_costly: &dyn Fn(&Expr) -> bool,
-    ) -> Result<Option<Vec<Expr>>, SolverError> {
-        let (costly, free): (Vec<_>, Vec<_>) = self.state.invariants.iter().cloned().partition(is_costly);
-        if costly.is_empty() {
-            return Ok(None);
+/// Returns invariants from which the proved goals follow, with as few costly ones as the solver finds.
+pub(crate) fn needed_invariants<'a>(
+    evidence: &mut Evidence<'a>,
+    prover: &Prover<'a>,
+    is_costly: &dyn Fn(&Expr) -> bool,
+) -> Vec<Expr> {
+    let all = prover.induction().map(|state| conditions_of(&state.proved)).unwrap_or_default();
+    // If none can be spared, or a limit ends the attempt, the proofs stand with all invariants that were proved.
+    fewer_invariants(evidence, &all, is_costly).ok().flatten().unwrap_or(all)
+}
+
+/// Proves the proved goals again, with few of the costly `invariants`. Returns the invariants of the new proof; `None` if
+/// that fails, or no invariant is costly.
+fn fewer_invariants(
+    evidence: &mut Evidence<'_>,
+    invariants: &[Expr],
+    is_costly: &dyn Fn(&Expr) -> bool,
+) -> Result<Option<Vec<Expr>>, SolverError> {
+    let (costly, free): (Vec<_>, Vec<_>) = invariants.iter().cloned().partition(is_costly);
+    if costly.is_empty() {
+        return Ok(None);
+    }
+
+    let claims = claims_to_prove_again(evidence, free);
+    // The goals and the types must be proved. The facts and the free invariants are proved only if these need them.
+    let is_required = |index: &usize| claims[*index].is_rule() || claims[*index].is_about_types();
+    let required: Vec<_> = (0..claims.len()).filter(is_required).collect();
+
+    // A selection takes a candidate only if a proof needs it. So the costly invariants are its only candidates.
+    let setting = evidence.setting;
+    let mut session = SmtSession::start(setting.options, setting.started, ROUND_WORK)?;
+    let flow = ValueFlow::new(setting.places);
+    let mut selection = Selection::new(claims, Candidates::only(&flow, costly));
+    let Some(needed) = selection.prove(evidence, &mut session, &required)? else { return Ok(None) };
+
+    // The selection only suggests claims. They count if the induction proves every one of them.
+    let suggested = needed.iter().map(|index| selection.claims[*index].clone()).collect();
+    let mut solver = SmtSolver::start(setting.options, setting.started)?;
+    let proved = Houdini::new(evidence, &mut solver).prove_all(suggested)?.proved;
+    Ok((proved.len() == needed.len()).then(|| conditions_of(&proved)))
+}
+
+/// Lists the proved goals, the types and the facts, and then the `free` invariants, which are not costly. All count as
+/// unproved, since their proofs may have used a costly invariant.
+fn claims_to_prove_again<'a>(evidence: &Evidence<'a>, free: Vec<Expr>) -> Vec<InductiveClaim<'a>> {
+    let mut claims = claims_of(evidence);
+    claims.retain(|claim| match claim.rule() {
+        Some(rule) => claim.is_proved && evidence.ledger[RuleId::declared(rule)].is_selected,
+        // A proved invariant comes back among the free or the costly ones. That leaves the types and the facts.
+        None => claim.condition().is_none(),
+    });
+    claims.iter_mut().for_each(|claim| claim.is_proved = false);
+
+    let of_goals = conditions_of(&claims);
+    claims.extend(free.into_iter().filter(|it| !of_goals.contains(it)).map(InductiveClaim::guess));
+    claims
+}
+
+/// Returns each wanted rule and guess that is an invariant, whether or not a rule needs it. The runs should have begun,
+/// because their rows refute most guesses cheaply.
+pub(crate) fn prove_guesses(
+    evidence: &mut Evidence<'_>,
+    is_wanted: &dyn Fn(&Expr) -> bool,
+) -> Result<Vec<Expr>, String> {
+    proved_guesses(evidence, is_wanted).map_err(|error| error.to_string())
+}
+
+fn proved_guesses(evidence: &mut Evidence<'_>, is_wanted: &dyn Fn(&Expr) -> bool) -> Result<Vec<Expr>, SolverError> {
+    let setting = evidence.setting;
+    let mut solver = SmtSolver::start(setting.options, setting.started)?;
+    let mut session = SmtSession::start(setting.options, setting.started, ROUND_WORK)?;
+
+    let mut candidates = Candidates::new(evidence, &ValueFlow::new(setting.places), Breadth::Plain).all();
+    candidates.retain(|candidate| is_wanted(&candidate.invariant(setting.system_with_logs)));
+    // Those with a premise go last, so they are the first to be cut off.
+    candidates.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
+    candidates.truncate(MAX_CANDIDATES);
+
+    let mut claims = claims_of(evidence);
+    claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
+    let survivors = screen(setting, &mut session, claims, &candidates)?;
+    Ok(conditions_of(&Houdini::new(evidence, &mut solver).prove_all(survivors)?.proved))
+}
+
+/// Lists the conditions that some claims state of every world, each once.
+fn conditions_of(claims: &[InductiveClaim<'_>]) -> Vec<Expr> {
+    let mut conditions = Vec::new();
+    for condition in claims.iter().filter_map(InductiveClaim::condition) {
+        if !conditions.contains(&condition) {
+            conditions.push(condition);
         }
-
-        let claims = self.claims_to_prove_again(is_goal, free);
-        // The goals and the types must be proved. The facts and the free invariants are proved only if these need them.
-        let is_required = |index: &usize| claims[*index].is_rule() || claims[*index].is_about_types();
-        let required: Vec<_> = (0..claims.len()).filter(is_required).collect();
-
-        // A selection takes a candidate only if a proof needs it. So the costly invariants are its only candidates.
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
-        let flow = ValueFlow::new(self.setting.places);
-        let mut selection = Selection::new(claims, Candidates::only(&flow, costly));
-        let Some(needed) = selection.prove(self.evidence, &mut session, &required)? else { return Ok(None) };
-
-        // The selection only suggests claims. They count if the induction proves every one of them.
-        let suggested = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
-        let proved = self.prove_all(&mut solver, suggested)?.proved;
-        if proved.len() < needed.len() {
-            return Ok(None);
-        }
-        Ok(Some(proved.iter().filter_map(InductiveClaim::condition).collect()))
     }
-
-    /// Lists the proved goals, the types and the facts, and then the `free` invariants, which are not costly. All count
-    /// as unproved, since their proofs may have used a costly invariant.
-    fn claims_to_prove_again(&self, is_goal: &dyn Fn(&Rule) -> bool, free: Vec<Expr>) -> Vec<InductiveClaim<'a>> {
-        let rules = &self.setting.system_with_logs.rules;
-        let mut claims = self.claims();
-        claims.retain(|claim| {
-            if let Some(rule) = claim.rule() {
-                return claim.is_proved && is_goal(&rules[rule]);
-            }
-            // An invariant is left out here, since a proved one comes back among the free or the costly ones. That leaves
-            // the types, the facts, and any rule about steps that the check skips.
-            let is_invariant = claim.condition().is_some();
-            !is_invariant
-        });
-        claims.iter_mut().for_each(|claim| claim.is_proved = false);
-
-        let of_goals: Vec<_> = claims.iter().filter_map(InductiveClaim::condition).collect();
-        claims.extend(free.into_iter().filter(|it| !of_goals.contains(it)).map(InductiveClaim::guess));
-        claims
-    }
-
-    /// Returns each wanted rule and guess that is an invariant, whether or not a rule needs it.
-    pub(in crate::induction) fn prove_guesses(
-        &mut self,
-        is_wanted: &dyn Fn(&Expr) -> bool,
-    ) -> Result<Vec<Expr>, SolverError> {
-        let mut solver = SmtSolver::start(self.setting.options, self.setting.started)?;
-        let mut session = SmtSession::start(self.setting.options, self.setting.started, ROUND_WORK)?;
-
-        // Observed rows refute most guesses cheaply, so runs are made even if no rule needs them. `explore` would
-        // skip them in that case.
-        self.runs().explore();
-        self.runs().run_at_least_once();
-        let mut candidates = Candidates::new(self.evidence, &ValueFlow::new(self.setting.places), Breadth::Plain).all();
-        candidates.retain(|candidate| is_wanted(&candidate.invariant(self.setting.system_with_logs)));
-        // Those with a premise go last, so they are the first to be cut off.
-        candidates.sort_by_key(|candidate| candidate.rows.as_ref().is_some_and(|rows| rows.premise.is_some()));
-        candidates.truncate(MAX_CANDIDATES);
-
-        let mut claims = self.claims();
-        claims.retain(|claim| claim.condition().is_none_or(|condition| is_wanted(&condition)));
-        let surviving_claims_and_guesses = self.screen(&mut session, claims, &candidates)?;
-
-        // The induction collects the condition of each claim that it proves in `self.state.invariants`.
-        self.prove_all(&mut solver, surviving_claims_and_guesses)?;
-        Ok(std::mem::take(&mut self.state.invariants))
-    }
+    conditions
 }

@@ -24,7 +24,7 @@
 //! Most guesses are such *clauses*: rows in certain states that satisfy some premises also satisfy a conclusion. A
 //! `Breadth` says which premises and conclusions are tried.
 //!
-//! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves
+//! None of this has to be right. Its result is a list of further claims for [`Houdini`], which proves
 //! them like declared rules, or drops them.
 
 mod assumed;
@@ -52,15 +52,20 @@ mod support;
 mod table;
 mod wider_limits;
 
+pub(crate) use assumed::{needed_invariants, prove_guesses};
+pub(super) use reporting::report_kept;
+
 use super::claims::InductiveClaim;
-use super::proof::{GiveUp, ProofTarget};
+use super::proof::{GiveUp, Houdini, ProofTarget};
 use super::session::SmtSession;
 use super::stages::InductionState;
-use crate::induction::Prover;
+use crate::evidence::{Evidence, Setting};
 use crate::induction::solver::SolverError;
+use crate::ledger::Proof;
 use crate::rules::RuleId;
 use candidates::Candidates;
 use pool::ClaimSet;
+use reporting::report_invariant;
 use selection::Selection;
 use selvedge_smt::guesses::candidates::Breadth;
 use selvedge_smt::guesses::flow::ValueFlow;
@@ -73,21 +78,50 @@ const RULE_WORK: u64 = 15_000_000;
 /// The work after which a range of guesses is tried for no further rule.
 const ROUND_WORK: u64 = 60_000_000;
 
-impl<'a> Prover<'_, 'a> {
-    /// Tries to prove the open rules that are goals, with each range of guesses in turn. The user's failed lemmas only
+/// The invariants that an inference considers.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Guesses {
+    /// Clauses with at most one premise, over one row.
+    OneRow,
+    /// Those, and then the same over two rows.
+    Plain,
+    /// Linear inequalities between the numbers of one row, such as `padding - fill <= 8`.
+    Polyhedra,
+    /// More conditions, totals over entities, and several premises over up to three rows.
+    Wide,
+}
+
+/// The search for the invariants that the failed rules of an induction need.
+pub(super) struct Inference<'e, 'a> {
+    setting: &'a Setting<'a>,
+    evidence: &'e mut Evidence<'a>,
+    state: &'e mut InductionState<'a>,
+}
+
+impl<'e, 'a> Inference<'e, 'a> {
+    pub(super) fn new(evidence: &'e mut Evidence<'a>, state: &'e mut InductionState<'a>) -> Self {
+        Self { setting: evidence.setting, evidence, state }
+    }
+
+    pub(super) fn infer(&mut self, guesses: Guesses) -> Result<(), SolverError> {
+        match guesses {
+            Guesses::OneRow => self.infer_invariants(&[Breadth::Plain]),
+            Guesses::Plain => self.infer_invariants(&[Breadth::Plain, Breadth::Pairs]),
+            Guesses::Polyhedra => self.infer_for_single_rows(),
+            Guesses::Wide => self.infer_invariants(&[Breadth::Wide, Breadth::Long]),
+        }
+    }
+
+    /// Tries to prove the open rules, with each range of guesses in turn. The user's failed lemmas only
     /// serve those rules, so they are tried first, but only while such a rule is left.
-    pub(super) fn infer_invariants(
-        &mut self,
-        breadths: &[Breadth],
-        state: &mut InductionState<'a>,
-        is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), SolverError> {
+    fn infer_invariants(&mut self, breadths: &[Breadth]) -> Result<(), SolverError> {
         let flow = ValueFlow::new(self.setting.places);
         for breadth in breadths {
             // The inference works on the step at which a claim fails. A failure without a step, such as a missing
             // encoding, is left alone.
-            let failed = state.failures.iter().filter(|failure| failure.step.is_some()).map(|failure| &failure.claim);
-            let rules: Vec<_> = failed.clone().filter(|claim| self.is_open_goal(claim, is_goal)).collect();
+            let failed =
+                self.state.failures.iter().filter(|failure| failure.step.is_some()).map(|failure| &failure.claim);
+            let rules: Vec<_> = failed.clone().filter(|claim| self.is_open_goal(claim)).collect();
             if rules.is_empty() {
                 break;
             }
@@ -95,14 +129,14 @@ impl<'a> Prover<'_, 'a> {
             // `kept` has the entries of the proof file.
             let lemmas = failed.filter(|claim| self.evidence.kept.lemma(&claim.name).is_some());
             let goals: Vec<_> = lemmas.chain(rules).cloned().collect();
-            self.infer_for(&goals, *breadth, &flow, state)?;
+            self.infer_for(&goals, *breadth, &flow)?;
         }
         Ok(())
     }
 
-    /// Returns true for the claim of an undecided rule whose index `is_goal` accepts.
-    fn is_open_goal(&self, claim: &InductiveClaim<'_>, is_goal: &dyn Fn(usize) -> bool) -> bool {
-        claim.rule().is_some_and(|rule| is_goal(rule) && self.evidence.is_open(rule))
+    /// Returns true for the claim of an open rule.
+    fn is_open_goal(&self, claim: &InductiveClaim<'_>) -> bool {
+        claim.rule().is_some_and(|rule| self.evidence.open().is_safety(rule))
     }
 
     /// Seeks invariants for each goal in turn among one range of guesses, and lets the induction confirm them.
@@ -111,32 +145,32 @@ impl<'a> Prover<'_, 'a> {
         goals: &[InductiveClaim<'a>],
         breadth: Breadth,
         flow: &ValueFlow<'a>,
-        state: &mut InductionState<'a>,
     ) -> Result<(), SolverError> {
         // The solver gets its budget for each goal, below.
         let first_budget = 0;
         let mut session = SmtSession::start(self.setting.options, self.setting.started, first_budget)?;
         // A guess that has failed for one goal fails for the next, so all goals share one selection.
-        let mut selection = Selection::new(self.unbroken_claims(state), Candidates::new(self.evidence, flow, breadth));
+        let mut selection =
+            Selection::new(self.state.unbroken_claims(self.evidence), Candidates::new(self.evidence, flow, breadth));
 
         for goal in goals {
             // The proof of an earlier goal may have proved this one too.
-            let Some(failure) = state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
+            let Some(failure) = self.state.failures.iter().position(|it| it.claim.is_same(goal)) else { continue };
             let work_left_in_round = ROUND_WORK.saturating_sub(session.spent());
             session.renew(RULE_WORK.min(work_left_in_round));
 
             let goal_index = selection.claims.index_of(goal);
             if let Some(needed) = selection.prove(self.evidence, &mut session, &[goal_index])? {
-                self.confirm_selected(state, &mut selection, needed, goal)?;
+                self.confirm_selected(&mut selection, needed, goal)?;
             } else if let Some((step, guesses)) = selection.obstacle(goal_index) {
                 // To explain the failure, keep the step at which the search got stuck, and the guesses tried for it.
-                state.failures[failure].step = Some(step);
-                state.failures[failure].guesses = guesses;
+                self.state.failures[failure].step = Some(step);
+                self.state.failures[failure].guesses = guesses;
             }
 
-            if let Some(rule) = goal.rule().filter(|rule| self.evidence.is_open(*rule)) {
+            if let Some(rule) = goal.rule().filter(|rule| self.evidence.open().is_safety(*rule)) {
                 let has_reached_budget = selection.is_exhausted(&session) || selection.candidates.is_cut();
-                self.evidence.rules[RuleId::declared(rule).0].is_inference_cut |= has_reached_budget;
+                self.evidence.ledger[RuleId::declared(rule)].gaps_mut().is_inference_cut |= has_reached_budget;
             }
         }
         Ok(())
@@ -146,13 +180,12 @@ impl<'a> Prover<'_, 'a> {
     /// and proofs, which the later goals can use.
     fn confirm_selected(
         &mut self,
-        state: &mut InductionState<'a>,
         selection: &mut Selection<'_, 'a>,
         needed: ClaimSet,
         goal: &InductiveClaim<'a>,
     ) -> Result<(), SolverError> {
         let claims = needed.iter().map(|index| selection.claims[*index].clone()).collect();
-        let not_dropped = self.confirm(state, claims, ProofTarget::Only(goal))?;
+        let not_dropped = self.confirm(claims, ProofTarget::Only(goal))?;
         // If none was dropped, the two lists have the same order.
         if not_dropped.len() == needed.len() {
             for (index, claim) in needed.into_iter().zip(not_dropped) {
@@ -169,17 +202,16 @@ impl<'a> Prover<'_, 'a> {
     /// as the target fails.
     fn confirm(
         &mut self,
-        state: &mut InductionState<'a>,
         mut claims: Vec<InductiveClaim<'a>>,
         target: ProofTarget<'_, 'a>,
     ) -> Result<Vec<InductiveClaim<'a>>, SolverError> {
         let names_of_guesses = self.name_guesses(&mut claims);
         let were_open: Vec<_> = claims.iter().filter(|claim| !claim.is_proved).cloned().collect();
-        self.prove_until(&mut state.solver, &mut claims, target, GiveUp::Never)?;
+        Houdini::new(self.evidence, &mut self.state.solver).prove_until(&mut claims, target, GiveUp::Never)?;
 
         let is_new = |claim: &&InductiveClaim<'a>| claim.is_proved && were_open.iter().any(|open| open.is_same(claim));
         let newly_proved = claims.iter().filter(is_new).cloned().collect();
-        self.record_newly_proved(state, newly_proved, &names_of_guesses);
+        self.record_newly_proved(newly_proved, &names_of_guesses);
         Ok(claims)
     }
 
@@ -190,7 +222,7 @@ impl<'a> Prover<'_, 'a> {
             let condition = claim.condition().expect("a guess is about worlds");
             // This keeps the meaning, and makes sure that a duration is compared only with durations.
             let condition = units::with_units(self.setting.places, &condition, &PathRoots::new(None, None));
-            *claim = InductiveClaim::invariant(self.evidence.name_for_invariant(), condition);
+            *claim = InductiveClaim::invariant(self.evidence.kept.name_for_invariant(self.setting), condition);
             names.push(claim.name.clone());
         }
         names
@@ -198,23 +230,16 @@ impl<'a> Prover<'_, 'a> {
 
     /// Moves some claims from the failed to the proved ones, and reports the invariants among them that were guessed or
     /// come from the proof file.
-    fn record_newly_proved(
-        &mut self,
-        state: &mut InductionState<'a>,
-        proved: Vec<InductiveClaim<'a>>,
-        names_of_guesses: &[String],
-    ) {
+    fn record_newly_proved(&mut self, proved: Vec<InductiveClaim<'a>>, names_of_guesses: &[String]) {
         for claim in &proved {
-            state.failures.retain(|failure| !failure.claim.is_same(claim));
+            self.state.failures.retain(|failure| !failure.claim.is_same(claim));
             if let Some(rule) = claim.rule() {
-                self.evidence.rules[RuleId::declared(rule).0]
-                    .grounds
-                    .push("it needs the inferred invariants".to_owned());
+                self.evidence.prove(RuleId::declared(rule), Proof::Induction { needs_inferred_invariants: true });
             } else if names_of_guesses.contains(&claim.name) {
-                self.report_invariant(claim);
+                report_invariant(self.evidence, claim);
             }
         }
-        self.report_kept(&proved);
-        state.proved.extend(proved);
+        report_kept(self.evidence, &proved);
+        self.state.proved.extend(proved);
     }
 }

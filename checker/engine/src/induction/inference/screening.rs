@@ -7,7 +7,6 @@
 //! the caller passes the survivors to the induction.
 
 use crate::evidence::Setting;
-use crate::induction::Prover;
 use crate::induction::assumptions::{declare_switch, switch_name, under_switch};
 use crate::induction::claims::{InductiveClaim, StepId, steps_of};
 use crate::induction::session::SmtSession;
@@ -51,54 +50,56 @@ struct Screening<'s, 'a> {
     world: SmtScript<'a>,
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Returns the claims and the candidates that are inductive together in small worlds. The claims come first, and the
-    /// candidates follow as guesses.
-    pub(super) fn screen(
-        &self,
-        session: &mut SmtSession<'_>,
-        claims: Vec<InductiveClaim<'a>>,
-        candidates: &[Candidate],
-    ) -> Result<Vec<InductiveClaim<'a>>, SolverError> {
-        let system = self.setting.system_with_logs;
-        let claim_count = claims.len();
-        let mut all = claims;
-        all.extend(candidates.iter().map(|candidate| InductiveClaim::guess(candidate.invariant(system))));
+/// Returns the claims and the candidates that are inductive together in small worlds. The claims come first, and the
+/// candidates follow as guesses.
+pub(super) fn screen<'a>(
+    setting: &Setting<'a>,
+    session: &mut SmtSession<'_>,
+    claims: Vec<InductiveClaim<'a>>,
+    candidates: &[Candidate],
+) -> Result<Vec<InductiveClaim<'a>>, SolverError> {
+    let system = setting.system_with_logs;
+    let claim_count = claims.len();
+    let mut all = claims;
+    all.extend(candidates.iter().map(|candidate| InductiveClaim::guess(candidate.invariant(system))));
 
-        let (mut screening, text_of_world) = Screening::new(self.setting, &all);
-        session.with(&text_of_world, |session| self.drop_claims(session, &mut screening))?;
+    let (mut screening, text_of_world) = Screening::new(setting, &all);
+    session.with(&text_of_world, |session| drop_claims(setting, session, &mut screening))?;
 
-        let (is_claim_alive, is_candidate_alive) = screening.is_alive.split_at(claim_count);
-        let claims = survivors(&all[..claim_count], is_claim_alive).cloned();
-        let guesses = merge(system, survivors(candidates, is_candidate_alive)).into_iter().map(InductiveClaim::guess);
-        Ok(claims.chain(guesses).collect())
-    }
+    let (is_claim_alive, is_candidate_alive) = screening.is_alive.split_at(claim_count);
+    let claims = survivors(&all[..claim_count], is_claim_alive).cloned();
+    let guesses = merge(system, survivors(candidates, is_candidate_alive)).into_iter().map(InductiveClaim::guess);
+    Ok(claims.chain(guesses).collect())
+}
 
-    /// Asks about each outcome in turn, until none breaks a claim.
-    fn drop_claims(&self, session: &mut SmtSession<'_>, screening: &mut Screening<'_, 'a>) -> Result<(), SolverError> {
-        let system = self.setting.system_with_logs;
-        let changes_rows = |&(command, outcome): &StepId| system.command(command).outcome(outcome).changes_rows();
-        let mut waiting: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
-        let mut settled = Vec::new();
-        while let Some(step) = waiting.pop_front()
-            && !session.is_exhausted()
-        {
-            let alive_before = screening.alive_count();
-            let Some(question) = screening.pose_question(step) else { continue };
-            let end = session.with(&question.text, |session| screening.drop_broken(session, &question))?;
+/// Asks about each outcome in turn, until none breaks a claim.
+fn drop_claims<'a>(
+    setting: &Setting<'a>,
+    session: &mut SmtSession<'_>,
+    screening: &mut Screening<'_, 'a>,
+) -> Result<(), SolverError> {
+    let system = setting.system_with_logs;
+    let changes_rows = |&(command, outcome): &StepId| system.command(command).outcome(outcome).changes_rows();
+    let mut waiting: VecDeque<_> = steps_of(system).filter(changes_rows).collect();
+    let mut settled = Vec::new();
+    while let Some(step) = waiting.pop_front()
+        && !session.is_exhausted()
+    {
+        let alive_before = screening.alive_count();
+        let Some(question) = screening.pose_question(step) else { continue };
+        let end = session.with(&question.text, |session| screening.drop_broken(session, &question))?;
 
-            let dropped = alive_before - screening.alive_count();
-            self.setting.options.watch.found(dropped as u64, 0);
-            // The settled steps have assumed the dropped claims.
-            if dropped > 0 {
-                waiting.extend(settled.drain(..));
-            }
-            if end == StepEnd::Settled {
-                settled.push(step);
-            }
+        let dropped = alive_before - screening.alive_count();
+        setting.options.watch.found(dropped as u64, 0);
+        // The settled steps have assumed the dropped claims.
+        if dropped > 0 {
+            waiting.extend(settled.drain(..));
         }
-        Ok(())
+        if end == StepEnd::Settled {
+            settled.push(step);
+        }
     }
+    Ok(())
 }
 
 fn survivors<'i, T>(items: &'i [T], is_alive: &[bool]) -> impl Iterator<Item = &'i T> {

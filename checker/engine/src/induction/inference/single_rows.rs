@@ -9,12 +9,11 @@
 //! 3. A brief analysis, without the invariants that were found for earlier rules.
 //! 4. Brief analyses for a smaller goal: that the counters in the rule never saturate.
 
+use super::Inference;
 use super::polyhedra::{self, BRIEF, THOROUGH};
-use crate::induction::Prover;
 use crate::induction::claims::InductiveClaim;
 use crate::induction::proof::ProofTarget;
 use crate::induction::solver::SolverError;
-use crate::induction::stages::InductionState;
 use crate::runs::constants_of;
 use selvedge_smt::guesses::horn::{RowFacts, RowGoal, RowTuple};
 use selvedge_spec::ir::build::{self, not};
@@ -37,29 +36,25 @@ impl<'a> RowProblem<'a> {
     }
 }
 
-impl<'a> Prover<'_, 'a> {
-    /// Tries to prove each open rule about one row for which the induction has failed, if `is_goal` accepts its index.
+impl<'a> Inference<'_, 'a> {
+    /// Tries to prove each open rule about one row for which the induction has failed.
     /// Each success adds the rule and its invariants to `state.proved`, so the later rules can use them.
-    pub(in crate::induction) fn infer_for_single_rows(
-        &mut self,
-        state: &mut InductionState<'a>,
-        is_goal: &dyn Fn(usize) -> bool,
-    ) -> Result<(), SolverError> {
-        let failed: Vec<_> = state.failures.iter().map(|failure| failure.claim.clone()).collect();
-        let proved_at_start = state.proved.clone();
+    pub(super) fn infer_for_single_rows(&mut self) -> Result<(), SolverError> {
+        let failed: Vec<_> = self.state.failures.iter().map(|failure| failure.claim.clone()).collect();
+        let proved_at_start = self.state.proved.clone();
         for claim in failed {
-            if !self.is_open_goal(&claim, is_goal) {
+            if !self.is_open_goal(&claim) {
                 continue;
             }
             let Some(problem) = RowProblem::of(self.setting.system_with_logs, &claim) else { continue };
 
-            match self.conditions_for(&problem, &state.proved, &proved_at_start) {
+            match self.conditions_for(&problem, &self.state.proved, &proved_at_start) {
                 Some(conditions) => {
                     let guesses = conditions.into_iter().map(|condition| guess_for_each_row(problem.entity, condition));
-                    let claims = state.proved.iter().cloned().chain(guesses).chain([claim.clone()]).collect();
-                    self.confirm(state, claims, ProofTarget::Only(&claim))?;
+                    let claims = self.state.proved.iter().cloned().chain(guesses).chain([claim.clone()]).collect();
+                    self.confirm(claims, ProofTarget::Only(&claim))?;
                 }
-                None => self.prove_unsaturated_counters(&problem, state)?,
+                None => self.prove_unsaturated_counters(&problem)?,
             }
         }
         Ok(())
@@ -122,18 +117,14 @@ impl<'a> Prover<'_, 'a> {
     /// A counter *saturates* if it stops at the greatest value of its type, such as 255. An equation like
     /// `sent == acked + lost` holds only while none does. Proving `sent < 255` involves few variables, and lets a later
     /// inference prove an equation between more variables than one analysis can follow.
-    fn prove_unsaturated_counters(
-        &mut self,
-        problem: &RowProblem<'a>,
-        state: &mut InductionState<'a>,
-    ) -> Result<(), SolverError> {
+    fn prove_unsaturated_counters(&mut self, problem: &RowProblem<'a>) -> Result<(), SolverError> {
         let RowProblem { entity, tuple, goal } = problem;
-        let known = facts_about(*entity, &state.proved);
+        let known = facts_about(*entity, &self.state.proved);
         for limit in tuple.unsaturated_counters(&tuple.clauses(&known, goal)) {
             if let Some(invariant) = self.invariant_for(tuple, &known, &RowGoal::Condition(limit.clone()), BRIEF) {
                 let lemma = guess_for_each_row(*entity, build::all([limit, invariant]));
-                let claims = [&state.proved[..], &[lemma]].concat();
-                self.confirm(state, claims, ProofTarget::AllClaims)?;
+                let claims = [&self.state.proved[..], &[lemma]].concat();
+                self.confirm(claims, ProofTarget::AllClaims)?;
             }
         }
         Ok(())

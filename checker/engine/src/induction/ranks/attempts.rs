@@ -15,12 +15,12 @@
 //! the fact `is_urgent`. A step `Start` adds the node `Running`, which has that fact too unless `Start` can clear it.
 //! A step `Finish` reaches the goal, and so adds nothing.
 
+use super::Ranks;
 use super::deadlines::early_rows;
 use super::elimination::{Elimination, EliminationEnd, EndlessWait};
 use super::fairness::Assumption;
 use super::questions::{Abort, QuestionBudget, RowQuestions};
 use super::regions::{Growth, Regions};
-use crate::induction::Prover;
 use crate::induction::solver::SolverError;
 use crate::rules::row_liveness::RowLiveness;
 use selvedge_smt::encoding::formula::Moment;
@@ -57,7 +57,7 @@ impl AssumedRows {
     }
 }
 
-impl<'a> Prover<'_, 'a> {
+impl<'a> Ranks<'_, 'a> {
     /// Makes the first attempt.
     pub(super) fn attempt_without_facts(
         &self,
@@ -134,7 +134,7 @@ impl<'a> Prover<'_, 'a> {
     /// groups that the proof file names for the rule.
     fn measures_in_order_of_trial(&self, rule: RowLiveness<'a>) -> Vec<Vec<Measure>> {
         let groups = measures(rule.system, rule.entity, &rule.read_fields());
-        let names_in_proof_file = self.evidence.kept.rank(rule.index);
+        let names_in_proof_file = self.runs.evidence.kept.rank(rule.index);
         let named = groups.iter().flatten().filter(|measure| names_in_proof_file.contains(&measure.text));
         [named.cloned().collect()].into_iter().chain(groups).collect()
     }

@@ -26,12 +26,14 @@ mod questions;
 mod regions;
 mod traps;
 
-use super::Prover;
 use super::claims::InductiveClaim;
-use crate::evidence::RuleEvidence;
+use super::paths::path_of_one_row;
+use crate::evidence::{Evidence, Setting};
 use crate::induction::solver::SolverError;
+use crate::ledger::{MissingRank, Proof};
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
+use crate::runs::RandomRuns;
 use attempts::Attempt;
 use questions::RowQuestions;
 use selvedge_smt::guesses::flow::ValueFlow;
@@ -46,7 +48,7 @@ const MAX_OBSERVED: usize = 200;
 
 /// The attempts that a search for a rank may make.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum RankEffort {
+pub(crate) enum RankEffort {
     /// Only the first attempt.
     Brief,
     Full,
@@ -69,9 +71,36 @@ enum RankSearch {
     },
 }
 
-impl<'a> Prover<'_, 'a> {
+/// The search for ranks.
+pub(super) struct Ranks<'e, 'a> {
+    setting: &'a Setting<'a>,
+    runs: RandomRuns<'e, 'a>,
+    proved: &'e [InductiveClaim<'a>],
+}
+
+impl<'e, 'a> Ranks<'e, 'a> {
+    pub(super) fn new(runs: RandomRuns<'e, 'a>, proved: &'e [InductiveClaim<'a>]) -> Self {
+        Self { setting: runs.setting, runs, proved }
+    }
+
+    /// Lists the open rules that a rank may prove.
+    pub(super) fn open_rules(evidence: &Evidence<'a>) -> Vec<RowLiveness<'a>> {
+        let mut rules = evidence.open().row_liveness();
+        rules.retain(|rule| rule.has_fairness() && evidence.ledger.proof(RuleId::declared(rule.index)).is_none());
+        rules
+    }
+
+    pub(super) fn decide(&mut self, effort: RankEffort) -> Result<(), SolverError> {
+        for rule in Self::open_rules(self.runs.evidence) {
+            if !self.runs.evidence.ledger.has_failed_fast() {
+                self.decide_liveness(rule, self.proved, effort)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Proves a rule, or else seeks a hang with the solver's help.
-    pub(super) fn decide_liveness(
+    fn decide_liveness(
         &mut self,
         rule: RowLiveness<'a>,
         proved: &[InductiveClaim<'a>],
@@ -87,7 +116,7 @@ impl<'a> Prover<'_, 'a> {
 
         // The rule also stays open if a step on the entity cannot be encoded for the solver.
         let Some(mut questions) = RowQuestions::new(self.setting, rule.entity, proved)? else { return Ok(()) };
-        self.runs().run_at_least_once();
+        self.runs.run_at_least_once();
 
         match self.seek_rank(rule, &mut questions, effort)? {
             RankSearch::Proved(rank) => self.record_rank(rule, rank, &questions),
@@ -110,7 +139,7 @@ impl<'a> Prover<'_, 'a> {
     ) -> Result<RankSearch, SolverError> {
         // A row that no timer and no fair command frees has no rank. The attempts could only guide a search for a hang,
         // but that follows a single row. It is impossible if, say, a fair command touches a second one.
-        if !self.runs().can_seek_hang(rule)
+        if !self.runs.can_seek_hang(rule)
             && self.observed_rows(rule).into_iter().flatten().any(|row| waits_for_others(rule, row))
         {
             return Ok(RankSearch::Abandoned);
@@ -121,7 +150,7 @@ impl<'a> Prover<'_, 'a> {
         }
 
         // Most hangs are found in less time than the further attempts need.
-        if self.runs().seek_hang_briefly(rule, &mut TrapSolver::new(rule, questions, &[])) {
+        if self.runs.seek_hang_briefly(rule, &mut TrapSolver::new(rule, questions, &[])) {
             return Ok(RankSearch::Refuted);
         }
         if effort == RankEffort::Brief {
@@ -144,23 +173,23 @@ impl<'a> Prover<'_, 'a> {
         guesses: &[Expr],
     ) -> Result<(), SolverError> {
         // The paths are only worth the work if a search for a hang can use them.
-        if !self.runs().can_seek_hang(rule) {
+        if !self.runs.can_seek_hang(rule) {
             return Ok(());
         }
 
         let mut suspects = Vec::new();
         for is_stuck in stuck {
             let has_stuck_row = Expr::Quantified { all: false, entity: rule.entity, body: is_stuck.into() };
-            suspects.extend(self.path_of_one_row(&has_stuck_row)?);
+            suspects.extend(path_of_one_row(&mut self.runs, &has_stuck_row)?);
         }
-        self.runs().seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
+        self.runs.seek_hang(rule, Some(&mut TrapSolver::new(rule, questions, guesses)), &suspects);
         Ok(())
     }
 
     /// Lists, for each state, some different rows of the runs.
     fn observed_rows(&self, rule: RowLiveness<'a>) -> Vec<Vec<&Row>> {
         let mut by_state: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-        for row in self.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(rule.entity)) {
+        for row in self.runs.evidence.seen_worlds.iter().flat_map(|(world, _)| world.rows(rule.entity)) {
             by_state.entry(row.state).or_default().insert(row);
         }
         let spread = |rows: BTreeSet<_>| rows.iter().copied().step_by(rows.len().div_ceil(MAX_OBSERVED)).collect();
@@ -179,27 +208,17 @@ impl<'a> Prover<'_, 'a> {
     }
 
     fn record_missing_rank(&mut self, rule: RowLiveness<'a>, questions: &RowQuestions<'a>) {
-        let reason = match questions.too_late.first() {
-            Some(command) => format!(
-                "a deadline of `{}` may lie after the year 4000, and so never pass: limit it by a guard or a type",
-                rule.system.command(*command).name
-            ),
-            None => "Z3 found no rank that shows progress for every value".to_owned(),
-        };
-        self.evidence.rules[RuleId::declared(rule.index).0].failed_induction = Some(reason);
+        let too_late = questions.too_late.first().map(|timer| rule.system.command(*timer).name.text.clone());
+        let missing = too_late.map_or(MissingRank::NotFound, MissingRank::DeadlineTooLate);
+        self.runs.evidence.ledger[RuleId::declared(rule.index)].gaps_mut().rank = Some(missing);
     }
 
     fn record_rank(&mut self, rule: RowLiveness<'a>, rank: Vec<String>, questions: &RowQuestions<'a>) {
-        let id = RuleId::declared(rule.index);
-        let measures: String = rank.iter().map(|measure| format!(", `{measure}`")).collect();
-        let grounds = vec![format!(
-            "Z3 proved it by a rank that no command raises while the rule waits, and that a fair command lowers: the state{measures}"
-        )];
-        self.evidence.rules[id.0] =
-            RuleEvidence { grounds, is_inductive: true, rank: Some(rank), ..RuleEvidence::default() };
+        self.runs.evidence.prove(RuleId::declared(rule.index), Proof::Rank(rank));
 
         if self.setting.options.unbounded.certificate {
-            self.evidence.report.certificate += &questions.certificate(rule.system.rules[rule.index].name.as_str());
+            self.runs.evidence.ledger.certificate +=
+                &questions.certificate(rule.system.rules[rule.index].name.as_str());
         }
     }
 }

@@ -7,7 +7,8 @@
 use super::GuidedSearch;
 use super::pool::{Gain, Path};
 use super::trial::StepNews;
-use crate::runs::{FOUND_BY_RUN, MAX_SHORT_PATH_STEPS};
+use crate::ledger::Origin;
+use crate::runs::MAX_SHORT_PATH_STEPS;
 use crate::simulation::Simulation;
 
 /// The steps of a path that are executed. If only the last steps are, and they decide a rule, the whole path is then
@@ -66,11 +67,11 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
     /// Executes a path on the system under check, and forgets the goals that it reaches.
     pub(super) fn execute(&mut self, path: &Path<'a>, execution: PathExecution<'a>) {
         match execution {
-            PathExecution::Whole => self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN),
+            PathExecution::Whole => self.runs.evidence.follow(self.pool.run(path), Origin::Run),
             PathExecution::LastStepFrom(start) => {
                 let decided = self.runs.evidence.follow_after(&start, &self.pool.last_steps(path, 1));
                 if !decided.is_empty() {
-                    self.runs.evidence.follow(self.pool.run(path), FOUND_BY_RUN);
+                    self.runs.evidence.follow(self.pool.run(path), Origin::Run);
                 }
             }
             PathExecution::SinceLeap => self.execute_after_leap(path),

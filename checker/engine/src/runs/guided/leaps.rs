@@ -10,8 +10,9 @@
 
 use super::GuidedSearch;
 use super::pool::{Gain, Path, PathBeginning};
+use crate::ledger::Origin;
+use crate::runs::MAX_COUNTEREXAMPLE_STEPS;
 use crate::runs::acceleration::{AlikeRounds, accelerate};
-use crate::runs::{FOUND_BY_RUN, MAX_COUNTEREXAMPLE_STEPS};
 use crate::simulation::{Run, RunStep, Simulation};
 use selvedge_spec::ir::CommandId;
 use std::collections::BTreeSet;
@@ -185,7 +186,7 @@ impl<'a> GuidedSearch<'_, '_, 'a> {
 
         let length = path.unfolded_length();
         if length <= MAX_COUNTEREXAMPLE_STEPS as u128 && !decided.is_empty() {
-            self.runs.evidence.follow(self.unfolded(path, usize::MAX), FOUND_BY_RUN);
+            self.runs.evidence.follow(self.unfolded(path, usize::MAX), Origin::Run);
         } else {
             self.runs.evidence.note_overlong_run(&decided, length);
         }

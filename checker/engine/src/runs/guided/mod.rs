@@ -108,7 +108,7 @@ impl<'e, 'a> RandomRuns<'e, 'a> {
 
     /// Seeks the missing paths. The main phase takes at most `max_work`.
     pub(crate) fn search_guided_within(&mut self, max_work: usize) {
-        if !self.evidence.lacks_path() {
+        if !self.evidence.goals().exist() {
             return;
         }
 

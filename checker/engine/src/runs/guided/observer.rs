@@ -49,7 +49,8 @@ pub(super) struct Observer<'a> {
 impl<'a> Observer<'a> {
     pub(super) fn new(evidence: &Evidence<'a>, constants: &[Value]) -> Self {
         let system = evidence.setting.declared_system;
-        let targets = evidence.rule_goals().into_iter().filter_map(|goal| RuleTarget::new(system, goal)).collect();
+        let targets =
+            evidence.goals().of_rules().into_iter().filter_map(|goal| RuleTarget::new(system, goal)).collect();
         let mut observer = Self {
             system,
             targets,
@@ -62,7 +63,7 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn forget_reached_goals(&mut self, evidence: &Evidence<'_>) {
-        self.goals = evidence.path_goals();
+        self.goals = evidence.goals().all();
         self.behind_limits = self.goals.iter().filter_map(|goal| behind_limit(self.system, *goal)).collect();
 
         let is_open_rule = |goal| matches!(goal, PathGoal::Decision(_)) && self.goals.contains(&goal);

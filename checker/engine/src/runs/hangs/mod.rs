@@ -30,7 +30,7 @@ mod walk;
 
 use super::RandomRuns;
 use super::inputs::RandomInputs;
-use crate::evidence::Hang;
+use crate::evidence::{Hang, record_hang};
 use crate::rules::RuleId;
 use crate::rules::row_liveness::RowLiveness;
 use crate::simulation::Run;
@@ -134,8 +134,8 @@ impl<'a> RandomRuns<'_, 'a> {
             return false;
         };
         let id = RuleId::declared(rule.index);
-        self.evidence.record_hang(id, &hang);
-        self.evidence.has_path(id)
+        record_hang(self.evidence, id, &hang);
+        self.evidence.ledger[id].has_path()
     }
 
     /// Says that the user's limit may hide a hang. The rule can still pass within a derived bound.
@@ -143,7 +143,7 @@ impl<'a> RandomRuns<'_, 'a> {
         if let (Some(depth), HangEffort::Full) = (self.setting.options.limits.depth, effort) {
             let name = &rule.system.rules[rule.index].name;
             let steps = plural(depth, "step");
-            self.evidence.note(format!("The limit of depth kept the search for a hang of `{name}` to {steps}."));
+            self.evidence.ledger.note(format!("The limit of depth kept the search for a hang of `{name}` to {steps}."));
         }
     }
 }

@@ -154,7 +154,7 @@ impl<'s, 'a> ProbeSearch<'s, 'a> {
             is_new |= self.is_new(ProbeFeature::Branch(state, branch.side()));
         }
         // The code may refuse to load a row. The next probe of the cell then takes its place.
-        if is_new || !self.evidence.found.cells.contains(&answer.cell) {
+        if is_new || !self.evidence.ledger.attempt().reached.cells.contains(&answer.cell) {
             self.execute(probe);
         }
         if is_new || self.keeps_combinations && self.is_new(ProbeFeature::Combination(answer.cell, answer.sides())) {
@@ -183,7 +183,8 @@ impl<'s, 'a> ProbeSearch<'s, 'a> {
         let demands = &self.evidence.setting.demands;
         let mut outcomes = self.system.command(self.command).outcome_ids();
         outcomes.any(|outcome| {
-            !self.evidence.is_reached((self.command, outcome)) && demands.is_wanted(self.command, outcome)
+            !self.evidence.ledger.attempt().reached.has_outcome(self.command, outcome)
+                && demands.is_wanted(self.command, outcome)
         })
     }
 }

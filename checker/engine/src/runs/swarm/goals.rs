@@ -15,8 +15,9 @@ use super::program::RowTransition;
 use super::rollout::{Rollout, RolloutStep};
 use super::{Swarm, WORK_PER_TRANSITION};
 use crate::evidence::PathGoal;
+use crate::ledger::Origin;
 use crate::runs::targets::MAX_HITS;
-use crate::runs::{FOUND_BY_RUN, MAX_COUNTEREXAMPLE_STEPS, MAX_SHORT_PATH_STEPS};
+use crate::runs::{MAX_COUNTEREXAMPLE_STEPS, MAX_SHORT_PATH_STEPS};
 use crate::simulation::Run;
 use std::collections::BTreeMap;
 
@@ -103,11 +104,11 @@ impl Swarm<'_, '_, '_> {
     /// Executes a path that seems to reach a goal, and forgets the goals that it does reach.
     fn execute(&mut self, goal: PathGoal, path: CandidatePath<'_>) {
         match self.choose_execution(goal, path) {
-            GoalExecution::WholeAndKeep(run) => self.runs.follow_all(vec![run], FOUND_BY_RUN),
-            GoalExecution::Whole(run) => self.runs.evidence.follow(run, FOUND_BY_RUN),
+            GoalExecution::WholeAndKeep(run) => self.runs.follow_all(vec![run], Origin::Run),
+            GoalExecution::Whole(run) => self.runs.evidence.follow(run, Origin::Run),
             GoalExecution::LastStep => self.execute_last_step(path),
         }
-        self.open_goals.note_execution(goal, &self.runs.evidence.path_goals());
+        self.open_goals.note_execution(goal, &self.runs.evidence.goals().all());
     }
 
     /// Chooses the execution of a path. A short path is cheap, but a long one is executed in full only for a reason.
@@ -141,7 +142,7 @@ impl Swarm<'_, '_, '_> {
             && let Some(mut run) = self.run_to(path.before_last)
         {
             run.steps.extend(steps);
-            self.runs.evidence.follow(run, FOUND_BY_RUN);
+            self.runs.evidence.follow(run, Origin::Run);
         } else {
             let skipped = self.skipped_steps(path.before_last.origin);
             self.runs.evidence.note_overlong_run(&decided, skipped + path.last.length as u128);

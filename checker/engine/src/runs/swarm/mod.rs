@@ -177,14 +177,14 @@ struct Swarm<'p, 'e, 'a> {
 impl RandomRuns<'_, '_> {
     /// Spends some work on the missing paths, if each command and each rule concerns one row.
     pub(crate) fn search_by_swarm(&mut self, effort: SwarmEffort) {
-        if !self.setting.needs_one_row() || self.evidence.fails_fast() {
+        if !self.setting.needs_one_row() || self.evidence.ledger.has_failed_fast() {
             return;
         }
         // This count is a part of the random seed, so the swarm makes other choices than earlier searches.
         self.corpus.searches += 1;
 
         let system = self.setting.declared_system;
-        let goals = self.evidence.path_goals();
+        let goals = self.evidence.goals().all();
         let mut programs: Vec<_> =
             (0..system.entities.len()).map(|it| RowProgram::new(system, EntityId(it), &goals)).collect();
         programs.retain(|program| program.goals().next().is_some());

@@ -22,8 +22,9 @@
 
 use super::separation::Group;
 use crate::explored::{Explored, Method, ZoneSummary};
+use crate::ledger::is_overflow;
 use crate::limits::Stop;
-use crate::report::{Coverage, coverage, is_overflow};
+use crate::report::{Coverage, coverage};
 use crate::rules::{RuleId, RuleRef, RuleResult};
 use crate::task::Task;
 use selvedge_spec::ir::{RuleBody, System};
@@ -146,11 +147,13 @@ fn combined_zones(groups: &[Group], parts: &[Explored]) -> ZoneSummary {
     let mut declined = None;
     let mut open_coverage = None;
     let mut open = BTreeMap::new();
+    let mut suspected = BTreeSet::new();
     for (index, part) in parts.iter().enumerate() {
         if let Method::Zones(zones) = &part.method {
             declined = declined.or_else(|| zones.declined.clone());
             open_coverage = open_coverage.or_else(|| zones.open_coverage.clone());
             open.extend(zones.open.clone().into_iter().filter(|(rule, _)| is_responsible(groups, index, *rule)));
+            suspected.extend(zones.suspected.iter().filter(|rule| is_responsible(groups, index, **rule)));
         }
     }
 
@@ -163,6 +166,7 @@ fn combined_zones(groups: &[Group], parts: &[Explored]) -> ZoneSummary {
     ZoneSummary {
         declined,
         open,
+        suspected,
         open_coverage,
         settled,
         // These describe a single search. `Method::Groups` has them for each part.

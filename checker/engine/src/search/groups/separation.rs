@@ -56,9 +56,9 @@ pub(super) fn can_separate(task: &Task) -> bool {
     // Independent rows are explored one at a time anyway.
     let is_useful = system.relates_rows() || !task.starts_without_rows() || system.uses_time();
 
-    // The first three limits name a point in one search of the whole system. Time and memory can end any search.
-    let Limits { depth, worlds, fail_fast, time: _, bytes: _ } = task.limits;
-    let is_unlimited = depth.is_none() && worlds.is_none() && !fail_fast;
+    // The first two limits name a point in one search of the whole system. The others can end any search.
+    let Limits { depth, worlds, fail_fast: _, time: _, bytes: _ } = task.limits;
+    let is_unlimited = depth.is_none() && worlds.is_none();
 
     // The rows of the table above that `groups` does not cover, except the clock.
     let has_one_start = task.first.len() == 1;

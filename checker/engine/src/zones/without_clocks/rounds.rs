@@ -106,13 +106,9 @@ impl DividedRules {
             Stop::Depth if round.skips_open_rule => AfterRound::LeaveToZones,
             // After any other limit, such as that of time or memory, the result is reported as incomplete, unless the
             // caller tries again with more memory.
-            Stop::Depth
-            | Stop::Worlds
-            | Stop::Time
-            | Stop::Memory
-            | Stop::Numbers
-            | Stop::Interrupted
-            | Stop::Undecided => AfterRound::Finish,
+            Stop::Depth | Stop::Worlds | Stop::Time | Stop::Memory | Stop::Interrupted | Stop::Undecided => {
+                AfterRound::Finish
+            }
         }
     }
 }

@@ -16,11 +16,11 @@ mod blocked;
 mod copies;
 mod rollback;
 
-pub(super) use blocked::blocked_messages;
+pub(crate) use blocked::blocked_messages;
 
+use super::{SearchInput, declared_rule};
 use crate::explored::Explored;
-use crate::report::CheckRun;
-use crate::rules::{Builtin, RuleId, RuleRef};
+use crate::rules::{Builtin, RuleId, RuleResult};
 use crate::state_graph::PathStep;
 use copies::uncounted_reason;
 use rollback::{rollback_text, undone_reason};
@@ -52,37 +52,33 @@ fn merged_text(command: &Command) -> String {
 }
 
 /// Says why the result for a rule does not count, if it relies on messages that the search has not followed exactly.
-pub(super) fn inexact_reason(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> Option<String> {
-    let system = &run.declaration.lowered;
-    let rule_result = &explored.rule_results[rule.0];
-
+pub(super) fn inexact_reason(
+    input: SearchInput<'_>,
+    explored: &Explored,
+    rule: RuleId,
+    rule_result: &RuleResult,
+) -> Option<String> {
+    let system = &input.declaration.lowered;
     let merged = match rule_result.path() {
         // Merging adds runs, so a path that goes on after a merge may not be real.
         Some(path) => merged_on(system, path),
         // It can also hide a run that waits forever, so the absence of such a run proves nothing.
-        None if is_about_endless_runs(run, explored, rule) => first_merged(system, explored),
+        None if is_about_endless_runs(input, rule, rule_result) => first_merged(system, explored),
         None => None,
     };
 
     merged
         .map(merged_text)
-        .or_else(|| uncounted_reason(system, run.commands, rule_result))
-        .or_else(|| undone_reason(system, run.commands, rule_result))
+        .or_else(|| uncounted_reason(system, input.commands, rule_result))
+        .or_else(|| undone_reason(system, input.commands, rule_result))
 }
 
 /// Returns true for a liveness rule that the check has to decide.
-fn is_about_endless_runs(run: &CheckRun<'_>, explored: &Explored, rule: RuleId) -> bool {
-    let system = &run.declaration.lowered;
-    match rule.rule() {
-        // `rows_come_back` claims that a row can always return to an initial state. It applies to some entities only.
-        RuleRef::Builtin(builtin) => builtin == Builtin::RowsComeBack && explored.rule_results[rule.0].exercised > 0,
-        RuleRef::Declared(index) => {
-            // The rules for timers are numbered after the declared ones.
-            let Some(declared) = system.rules.get(index) else { return false };
-            let is_this_bound = |bound: &usize| system.bounds[*bound].name.text == run.bound.name.text;
-            matches!(declared.body, RuleBody::Run(_))
-                && (declared.within.is_empty() || declared.within.iter().any(is_this_bound))
-        }
+fn is_about_endless_runs(input: SearchInput<'_>, rule: RuleId, rule_result: &RuleResult) -> bool {
+    match declared_rule(&input.declaration.lowered, rule) {
+        Some(declared) => matches!(declared.body, RuleBody::Run(_)) && declared.is_decided_within(input.bound),
+        // `rows_come_back` applies to some entities only.
+        None => rule == Builtin::RowsComeBack.into() && rule_result.exercised > 0,
     }
 }
 
@@ -97,9 +93,9 @@ fn first_merged<'s>(system: &'s System, explored: &Explored) -> Option<&'s Comma
     explored.states.iter().find_map(|(entity, state)| merged_command(system, *entity, *state))
 }
 
-/// Says why messages make the whole check incomplete, if they do: some did not fit into the bound, were rolled back, or
-/// were merged although messages have a `delay`.
-pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explored) -> Option<String> {
+/// Lists the reasons why messages leave a search unfinished for all rules: some did not fit into the bound, were rolled
+/// back, or were merged although messages have a `delay`.
+pub(super) fn overflow_reasons(system: &System, bound: &Bound, explored: &Explored) -> Vec<String> {
     let mut reasons = Vec::new();
     for (command, room) in system.commands.iter().zip(&bound.messages) {
         let Some(inbox) = &command.inbox else { continue };
@@ -126,12 +122,11 @@ pub(super) fn overflow_reason(system: &System, bound: &Bound, explored: &Explore
     if has_delay {
         reasons.extend(first_merged(system, explored).map(merged_text));
     }
-    if reasons.is_empty() { None } else { Some(reasons.join("; ")) }
+    reasons
 }
 
 /// Forgets the paths on which a message was lost. No real run need follow them.
-pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Explored {
-    let mut explored = explored.clone();
+pub(super) fn forget_paths_with_lost_messages(system: &System, explored: &mut Explored) {
     for rule_result in &mut explored.rule_results {
         if rule_result.unevaluable.as_ref().is_some_and(|path| goes_on_after_loss(system, path, false)) {
             rule_result.unevaluable = None;
@@ -152,7 +147,6 @@ pub(super) fn without_lost_messages(system: &System, explored: &Explored) -> Exp
     let come_back = &mut explored.rule_results[Builtin::RowsComeBack.index()];
     come_back.decided = None;
     come_back.detail.clear();
-    explored
 }
 
 /// Returns true if a run continues after a message was lost. A finite path is still real if only its last step loses

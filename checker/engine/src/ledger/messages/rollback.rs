@@ -1,9 +1,9 @@
 //! Recognises a path that ends within a transaction which is then rolled back.
 
 use super::{listed, time_after};
-use crate::report::siblings;
 use crate::rules::RuleResult;
 use crate::state_graph::PathStep;
+use selvedge_report::report::siblings;
 use selvedge_spec::interpret::{self, Input, World};
 use selvedge_spec::ir::{Command, CommandId, Inbox, System};
 

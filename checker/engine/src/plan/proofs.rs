@@ -1,7 +1,4 @@
-//! Induction without the searches, for callers that search in their own way.
-//!
-//! `selvedge migrate` is such a caller. *Inference* guesses auxiliary invariants for the rules that are not inductive
-//! by themselves. The module `methods` applies the induction and the inference in turn.
+//! Proofs by induction, for callers that search in their own way, such as `selvedge migrate`.
 //!
 //! | function | messages | result | if the induction refuses the declaration |
 //! |---|---|---|---|
@@ -9,20 +6,23 @@
 //! | [`prove_with_invariants`] | are followed | also the invariants that the proofs need | each rule fails |
 //! | [`all_invariants`] | are followed | all invariants that it can prove | an error |
 
-mod methods;
-
-use super::explanations::FailingNumbers;
-use super::{Prover, ProverState};
+use super::filter::MethodFilter;
+use super::rounds::{Round, Workspace};
+use super::solver_methods::infer;
 use crate::declaration::{CommandError, Declaration};
 use crate::entity_reads::EntityReads;
-use crate::evidence::{Purpose, interpreter, with_evidence};
+use crate::evidence::{Evidence, Purpose, interpreter, with_evidence};
+use crate::induction::{Guesses, needed_invariants, prove_guesses};
+use crate::ledger::InductionFailure;
 use crate::options::Options;
+use crate::report::row_limits_text;
 use crate::rules::RuleId;
-use crate::runs::RunCorpus;
 use selvedge_report::declaration::with_system;
 use selvedge_spec::ir::{Expr, LoweredSystem, Rule, RuleBody, System};
 use selvedge_spec::print::Printer;
-use std::mem::take;
+
+/// The methods of a check that add nothing to a proof by induction, or only at a high price.
+const NEEDLESS_METHODS: [&str; 5] = ["arrangements", "paths", "ranks", "hangs", "runs:5"];
 
 /// The result of an induction for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +35,8 @@ pub enum Induction {
         reason: String,
         /// The integers of a step that breaks the rule, from a world that may be unreachable.
         numbers: Vec<i64>,
+        /// True if the solver cannot be told about some construct of the rule or of a step.
+        is_unsupported: bool,
     },
 }
 
@@ -114,7 +116,7 @@ impl Proofs {
     /// The results for some rules of which none can be proved.
     #[must_use]
     pub fn none(rules: usize, reason: String) -> Self {
-        let failed = Induction::Failed { reason, numbers: Vec::new() };
+        let failed = Induction::Failed { reason, numbers: Vec::new(), is_unsupported: false };
         Self {
             rules: vec![failed; rules],
             invariants: Vec::new(),
@@ -134,7 +136,7 @@ pub fn prove_with_invariants(
     options: &Options,
     task: ProofTask<'_>,
 ) -> Result<Proofs, String> {
-    with_prover(declaration, options, |prover| proofs(prover, task))
+    with_workspace(declaration, options, task, |attempt| proofs(attempt, task))
         .unwrap_or_else(|refusal| Ok(Proofs::none(declaration.lowered.rules.len(), refusal.message)))
 }
 
@@ -152,57 +154,82 @@ pub fn all_invariants(
     system.rules.retain(|rule| matches!(rule.body, RuleBody::World(_)));
     let own = with_system(declaration, system);
 
-    let proved = with_prover(&own, options, |mut prover| prover.prove_guesses(is_wanted));
-    proved.map_err(|refusal| refusal.message)?.map_err(|error| error.to_string())
+    let proved = with_workspace(&own, options, ProofTask::new(Inference::None), |attempt| {
+        // The rows of the runs refute most guesses cheaply.
+        attempt.runs().explore();
+        attempt.runs().run_at_least_once();
+        prove_guesses(attempt.evidence, is_wanted)
+    });
+    proved.map_err(|refusal| refusal.message)?
 }
 
-/// Runs some work on a new prover. An error means that the declaration or the options are refused before the work begins.
-fn with_prover<T>(
+/// Begins an attempt for a task. An error means that the declaration or the options are refused before the work begins.
+fn with_workspace<T>(
     declaration: &Declaration,
     options: &Options,
-    work: impl FnOnce(Prover<'_, '_>) -> T,
+    task: ProofTask<'_>,
+    work: impl FnOnce(&mut Workspace<'_, '_>) -> T,
 ) -> Result<T, CommandError> {
-    with_evidence(declaration, options, &interpreter, Purpose::Induction, |evidence| {
-        work(Prover::new(evidence, &mut RunCorpus::default(), &mut ProverState::default()))
-    })
+    let rules = &declaration.system.rules;
+    let purpose = Purpose::Proofs {
+        selected: &|name| rules.iter().any(|rule| rule.name.text == name && (task.is_goal)(rule)),
+        reads_proof_file: task.inference != Inference::None,
+        is_forbidden: task.is_forbidden,
+    };
+    let omitted = &NEEDLESS_METHODS.map(str::to_owned);
+    let filter = MethodFilter { omits_derived_bounds: true, only_proves: false, omitted };
+    with_evidence(declaration, options, &interpreter, purpose, |evidence| work(&mut Workspace::new(evidence, filter)))
 }
 
 /// Carries out a task, and collects its results.
-fn proofs(prover: Prover<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
-    let mut prover = Prover { is_forbidden: task.is_forbidden, ..prover };
+fn proofs(attempt: &mut Workspace<'_, '_>, task: ProofTask<'_>) -> Result<Proofs, String> {
+    let may_pause = false;
+    attempt.solver.prover.induce(attempt.evidence, may_pause);
+    match task.inference {
+        Inference::Plain if attempt.evidence.open().has_safety() => {
+            attempt.runs().follow_kept_paths();
+            attempt.runs().explore();
+            infer(attempt, Guesses::OneRow);
+            infer(attempt, Guesses::Polyhedra);
+        }
+        Inference::Wide => {
+            attempt.apply_methods(|evidence, _, round| round <= Round::Wide && evidence.open().has_safety())
+        }
+        Inference::None | Inference::Kept | Inference::Plain => {}
+    }
+
+    let (evidence, prover) = (&mut *attempt.evidence, &mut attempt.solver.prover);
+    let timers_advance = evidence.setting.declared_system.has_timers() && prover.proves_timers_advance(evidence);
+    // After a try with the proof file alone, the caller has further ones, which explain a failure.
+    if task.inference != Inference::Kept {
+        prover.explain(evidence);
+    }
+    prover.check(evidence)?;
+
     // Proofs reason about the declared entities and about further ones, which log the messages.
-    let system = prover.setting.system_with_logs;
-    let failing = prover.prove_alone(task).map_err(|error| error.to_string())?;
-    let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(&prover, rule, &failing)).collect();
+    let system = evidence.setting.system_with_logs;
+    let rules: Vec<_> = (0..system.rules.len()).map(|rule| result_of_rule(evidence, RuleId::declared(rule))).collect();
 
     let mut results = system.rules.iter().zip(&rules);
     let has_proved_goal = results.any(|(rule, result)| (task.is_goal)(rule) && *result == Induction::Proved);
-    let needed = if has_proved_goal { needed_invariants(&mut prover, task) } else { Vec::new() };
-    let row_limits = prover.evidence.row_limits_in_words();
+    let needed = if has_proved_goal { needed_invariants(evidence, prover, task.is_costly) } else { Vec::new() };
 
     let (beyond, invariants): (Vec<_>, Vec<_>) = needed.into_iter().partition(|it| reads_beyond_service(system, it));
     let beyond_service = beyond.iter().map(|invariant| Printer::new(system).expr(invariant)).collect();
-    Ok(Proofs { rules, invariants, beyond_service, row_limits, timers_advance: prover.state.timers_advance })
+    Ok(Proofs { rules, invariants, beyond_service, row_limits: row_limits_text(evidence.ledger), timers_advance })
 }
 
-/// Returns the result for the declared rule with an index. `failing` has the steps that break the unproved rules.
-fn result_of_rule(prover: &Prover<'_, '_>, rule: usize, failing: &[FailingNumbers]) -> Induction {
-    let evidence = &prover.evidence.rules[RuleId::declared(rule).0];
-    if evidence.is_proof() {
+fn result_of_rule(evidence: &Evidence<'_>, rule: RuleId) -> Induction {
+    if evidence.ledger.proof(rule).is_some() {
         return Induction::Proved;
     }
 
-    let numbers = failing.iter().filter(|step| step.rule == rule).flat_map(|step| &step.numbers);
-    let numbers = numbers.filter_map(|number| i64::try_from(*number).ok()).collect();
-    Induction::Failed { reason: evidence.describe(), numbers }
-}
-
-/// Returns invariants from which the proved goals follow, with as few costly ones as the solver finds.
-fn needed_invariants(prover: &mut Prover<'_, '_>, task: ProofTask<'_>) -> Vec<Expr> {
-    match prover.fewer_invariants(task.is_goal, task.is_costly) {
-        Ok(Some(fewer)) => fewer,
-        // If none can be spared, or a limit ends the attempt, the proofs stand with all invariants that were proved.
-        Ok(None) | Err(_) => take(&mut prover.state.invariants),
+    let failure = evidence.ledger[rule].gaps().induction.as_ref();
+    let numbers = failure.iter().flat_map(|failure| &failure.numbers);
+    Induction::Failed {
+        reason: failure.map(|failure| failure.description.clone()).unwrap_or_default(),
+        numbers: numbers.filter_map(|number| i64::try_from(*number).ok()).collect(),
+        is_unsupported: failure.is_some_and(|failure| failure.cause == InductionFailure::UnsupportedConstruct),
     }
 }
 

@@ -1,17 +1,13 @@
 //! Names the messages that wait at the end of a path, because their commands reject them.
 
 use super::{listed, time_after};
-use crate::report::{command_text, siblings};
 use crate::state_graph::PathStep;
+use selvedge_report::report::{command_text, siblings};
 use selvedge_spec::interpret::{self, Input, World, is_repeat};
 use selvedge_spec::ir::{CommandId, System};
 
 /// Describes the messages of the outbox that are rejected at the end of a path, and everything that waits for them.
-pub(in crate::report) fn blocked_messages(
-    system: &System,
-    commands: &[(CommandId, Input)],
-    path: &[PathStep],
-) -> String {
+pub(crate) fn blocked_messages(system: &System, commands: &[(CommandId, Input)], path: &[PathStep]) -> String {
     let Some(world) = path.last().and_then(|step| step.after.as_deref()) else { return String::new() };
     let now = time_after(system, path);
 

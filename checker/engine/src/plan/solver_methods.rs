@@ -1,0 +1,132 @@
+//! The methods that ask the solver. `rounds` has a table of their work.
+
+use super::rounds::{Method, Round, Work, Workspace};
+use crate::evidence::PathGoal;
+use crate::induction::{Guesses, PathTarget, Prover, RankEffort};
+use crate::runs::RandomRuns;
+
+/// What these methods keep from one round to the next.
+#[derive(Default)]
+pub(super) struct SolverState<'a> {
+    pub(super) prover: Prover<'a>,
+    /// The paths that rules still lacked after the solver was last asked for them.
+    unreached_goals: Vec<PathGoal>,
+    /// The number of claims that the last full search for ranks could assume.
+    claims_at_rank_search: Option<usize>,
+}
+
+/// Asks whether any step can break a safety rule, and later for a world in which one does.
+pub(super) struct Induction;
+
+impl Method for Induction {
+    fn name(&self) -> &'static str {
+        "induction"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        if !attempt.evidence.open().has_safety() {
+            return None;
+        }
+
+        let prover = &attempt.solver.prover;
+        match round {
+            Round::Quick if !prover.has_induction() => Some(|attempt| {
+                // With a time limit it does not pause, because the runs could use up all the time.
+                let may_pause = attempt.may_pause() && attempt.evidence.setting.options.limits.time.is_none();
+                attempt.solver.prover.induce(attempt.evidence, may_pause);
+            }),
+            // This ends a pause. It precedes the inference, so that the report has a world even if a limit ends that.
+            Round::Plain | Round::Last if prover.has_induction() => {
+                Some(|attempt| attempt.solver.prover.explain(attempt.evidence))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Asks for the paths that no run has found.
+pub(super) struct Paths;
+
+impl Method for Paths {
+    fn name(&self) -> &'static str {
+        "paths"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        let goals = attempt.evidence.goals();
+        // A proof changes the goals: its rule needs a path to the premise, and leaves more of the budget to the others.
+        let has_new_goals = || {
+            let of_rules = goals.of_rules();
+            !of_rules.is_empty() && of_rules != attempt.solver.unreached_goals
+        };
+        match round {
+            _ if attempt.solver.prover.has_failed() => None,
+            Round::Plain if !goals.of_coverage().is_empty() => {
+                Some(|attempt| seek_paths(attempt, PathTarget::Coverage))
+            }
+            Round::Numeric if !attempt.needs_one_row() && has_new_goals() => Some(seek_paths_for_rules),
+            Round::Long if has_new_goals() => Some(seek_paths_for_rules),
+            _ => None,
+        }
+    }
+}
+
+fn seek_paths_for_rules(attempt: &mut Workspace<'_, '_>) {
+    seek_paths(attempt, PathTarget::Rules);
+    attempt.solver.unreached_goals = attempt.evidence.goals().of_rules();
+}
+
+fn seek_paths(attempt: &mut Workspace<'_, '_>, target: PathTarget) {
+    attempt.solver.prover.seek_paths(&mut RandomRuns::new(attempt.evidence, &mut attempt.corpus), target);
+}
+
+/// Guesses the invariants that a rule needs to be inductive.
+pub(super) struct Inference;
+
+impl Method for Inference {
+    fn name(&self) -> &'static str {
+        "inference"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        match round {
+            _ if !attempt.solver.prover.has_induction() || !attempt.evidence.open().has_safety() => None,
+            Round::Plain => Some(|attempt| infer(attempt, Guesses::Plain)),
+            Round::Numeric => Some(|attempt| infer(attempt, Guesses::Polyhedra)),
+            Round::Wide => Some(|attempt| infer(attempt, Guesses::Wide)),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn infer(attempt: &mut Workspace<'_, '_>, guesses: Guesses) {
+    attempt.solver.prover.infer(&mut RandomRuns::new(attempt.evidence, &mut attempt.corpus), guesses);
+}
+
+/// Proves a liveness rule by a *rank*: numbers that fall while a row waits.
+pub(super) struct Ranks;
+
+impl Method for Ranks {
+    fn name(&self) -> &'static str {
+        "ranks"
+    }
+
+    fn work(&self, round: Round, attempt: &Workspace<'_, '_>) -> Option<Work> {
+        let SolverState { prover, claims_at_rank_search, .. } = &attempt.solver;
+        let open = attempt.evidence.open();
+        match round {
+            _ if prover.has_failed() || open.row_liveness().is_empty() => None,
+            // A full search takes long to fail, and often needs a rule that the inference has yet to prove.
+            Round::Plain if open.has_safety() => Some(|attempt| seek_ranks(attempt, RankEffort::Brief)),
+            Round::Plain | Round::Long if *claims_at_rank_search != Some(prover.proved_claims()) => Some(|attempt| {
+                seek_ranks(attempt, RankEffort::Full);
+                attempt.solver.claims_at_rank_search = Some(attempt.solver.prover.proved_claims());
+            }),
+            _ => None,
+        }
+    }
+}
+
+fn seek_ranks(attempt: &mut Workspace<'_, '_>, effort: RankEffort) {
+    attempt.solver.prover.seek_ranks(&mut RandomRuns::new(attempt.evidence, &mut attempt.corpus), effort);
+}
