@@ -1,21 +1,20 @@
-//! Arrangements: one world stands for all whose values relate in the same way to each other and to the constants.
+//! Replaces a world by the representative of its arrangement.
 //!
-//! That world is their *representative*. Two worlds may share one only if no guard or rule can distinguish them.
+//! Two worlds may share one only if no guard or rule can distinguish them.
 //!
 //! For example, if a declaration compares `price` and `limit` with each other and with 100, then (3, 5) and (10, 99)
 //! have one arrangement: `price < limit < 100`. Both (5, 3) and (3, 100) have others.
 //!
-//! Fields and inputs (*places*) that are compared or copied form a [class](super::value_class). The representative keeps
-//! only what the declaration can observe of each class:
+//! The representative keeps only what the declaration can observe of each class:
 //!
 //! | use of the class | the declaration | a value becomes |
 //! |---|---|---|
 //! | `Copied` | only copies the values | a fixed example for its place |
-//! | `Equated` | tests them for equality | the next unused value of the class's *pool*, a fixed list |
-//! | `Ordered` | tests their order | one of evenly spaced numbers in its *gap*, the range between two constants |
+//! | `Equated` | tests them for equality | the next unused value of the pool |
+//! | `Ordered` | tests their order | one of evenly spaced numbers in its gap |
 //! | `Exact` | computes with them | itself |
 //!
-//! The constants of an equated or ordered class stay as they are. Its other values are called *symbolic*.
+//! The constants of an equated or ordered class stay as they are.
 
 use super::classes::ValueClasses;
 use super::usage::ValueUse;

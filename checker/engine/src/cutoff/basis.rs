@@ -1,8 +1,7 @@
-//! The command in flight of a search: one that is issued, but not yet executed.
+//! The command in flight of a search.
 //!
-//! A rule can read the *basis* of a command, the addressed row as it was at the time of issue. So a search stores a
-//! copy of that row after the rows of its world. It stores nothing else of the command: any command to that key can
-//! turn out to be the one in flight.
+//! A rule can read the basis of a command. So a search stores a copy of the addressed row after the rows of its world.
+//! It stores nothing else of the command: any command to that key can turn out to be the one in flight.
 
 use super::arrangement::{FlatRow, RowRole};
 use crate::state_graph::{CommandIndex, InFlightCommand};

@@ -1,4 +1,4 @@
-//! Finds out what the built-in rules do with the values at each *place*: a key, a field or an input.
+//! Finds out what the built-in rules do with the values at each place.
 //!
 //! Two of these rules test values in ways that no guard shows. A search distinguishes only what is recorded here or in
 //! `usage.rs`, so missing a test is unsound.

@@ -3,9 +3,6 @@
 //! The invariant says that the row has one of the arrangements that the search reached. The questions show that the
 //! empty world satisfies it, that every step keeps it, and that it implies the rules. They are only written here, each
 //! with its expected answer: no verdict depends on them.
-//!
-//! An *arrangement* says how the fields compare with each other and with the constants, such as
-//! `state = 1, 0 < price < limit`. A *class* is a set of fields that are compared or copied to each other.
 
 use super::Cutoffs;
 use super::classes::ValueClasses;

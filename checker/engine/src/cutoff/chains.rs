@@ -1,8 +1,7 @@
 //! Chooses integers for variables of which only the order is known.
 //!
-//! Each variable lies in a *gap* between two constants of its *class*, a set of fields and inputs that are compared
-//! with each other. A *chain* is a sequence of variables of one gap, each of which has to be less than the next. The
-//! *height* of a variable is the length of the longest chain that ends in it.
+//! Each variable lies in a gap of its class. A *chain* is a sequence of variables of one gap, each of which has to be
+//! less than the next. The *height* of a variable is the length of the longest chain that ends in it.
 //!
 //! For example, a path raises a bid three times, so it has the chain `a < b < c`, with the heights 1, 2 and 3. Between
 //! the constants 0 and 100, the bids become 1, 2 and 3. Between 0 and 3 they would not fit: that is a [`NarrowGap`].

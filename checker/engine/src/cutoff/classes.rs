@@ -1,7 +1,6 @@
 //! Divides the places of a system into classes.
 //!
-//! A *place* is a key, a field or an input. Places form one [class](ValueClass) if the declaration compares them or
-//! copies between them. Values of different classes never meet, so a search chooses and renames them independently.
+//! A search chooses and renames the values of each [class](ValueClass) independently.
 //!
 //! For example, `set { owner = input.user }` and the guard `self.owner == input.caller` put `owner`, `user` and
 //! `caller` into one class. A search has a few rows of some entities, and `plan.rows` says how many of each.

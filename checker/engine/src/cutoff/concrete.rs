@@ -1,13 +1,8 @@
 //! Chooses real values for a path between arrangements.
 //!
-//! An *arrangement*, such as `0 < price < bid < 100`, stands for all worlds whose values compare in that way. `price`
-//! and `bid` are in one *class*, because the declaration compares or copies them with each other. Their values are
-//! *symbolic*, which means no constants, and lie in the *gap* between 0 and 100. This class is *ordered*. One that is
-//! only tested for equality is *equated*, and takes its values from a fixed list, its *pool*.
-//!
-//! After each step, the search replaces the values of a gap by evenly spaced ones, their *representatives*. A real run
-//! cannot do that. So each symbolic value of the path becomes a variable, and each step orders the variables that it
-//! sees. [`Chains`] finds integers that keep this order.
+//! After each step, the search replaces the values of a gap by evenly spaced ones. A real run cannot do that. So each
+//! symbolic value of the path becomes a variable, and each step orders the variables that it sees. [`Chains`] finds
+//! integers that keep this order.
 //!
 //! The search assumes that another integer fits between any two. That only adds runs, so a proof stays valid, but a
 //! path may need more integers between two constants than exist.

@@ -1,11 +1,9 @@
-//! Finds the *support* of a condition: the rows that have to stay so that it keeps its value, whichever other rows are
-//! dropped.
+//! Finds the support of a condition.
 //!
-//! The support depends on that value. If `some a in Lock: a in Held` is true, it needs its one witness. If it is false,
-//! it stays false without any rows. A true `all a in Lock: some b in Lock: a.id != b.id` needs another row for each row,
-//! so no number of rows is enough, and the result is an error with the reason.
-//!
-//! A support that is too large only makes a search larger. One that is too small is unsound.
+//! The support depends on the value that the condition has to keep. If `some a in Lock: a in Held` is true, it needs
+//! its one witness. If it is false, it stays false without any rows. A true
+//! `all a in Lock: some b in Lock: a.id != b.id` needs another row for each row, so no number of rows is enough, and
+//! the result is an error with the reason.
 //!
 //! `a.and(&b)` keeps two values at once, so it adds up the numbers of rows. `a.or(&b)` is enough to keep either value,
 //! so it takes the greater numbers.

@@ -1,8 +1,4 @@
 //! The words in which a report describes a search of arrangements.
-//!
-//! If a declaration only compares `price` with `limit`, the rows with (1, 2) and with (5, 90) behave alike. They are
-//! one *arrangement*, `price < limit`, which is searched once. A number that is *computed* with cannot be treated so,
-//! and each of its values counts. A *place* is a key, a field or an input.
 
 use super::classes::ValueClasses;
 use super::plan::SearchPlan;

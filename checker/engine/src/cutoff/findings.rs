@@ -1,12 +1,8 @@
 //! Adds the results of a search of arrangements to the evidence.
 //!
-//! An *arrangement* stands for all worlds whose values are in the same order: the world with the price 3 and the limit
-//! 5 has the same arrangement as that with 10 and 99.
-//!
-//! After each step the search replaces the world by a *representative*, whose values are in the same order but evenly
-//! spaced. So its paths need not be real: it can raise a bid forever between the constants 0 and 100. Therefore new
-//! coverage counts only if [`ConcretePath`] finds integers for its path, and a rule is decided only by a replay with
-//! real values.
+//! After each step the search replaces the world by its representative, whose values are evenly spaced. So its paths
+//! need not be real: it can raise a bid forever between the constants 0 and 100. Therefore new coverage counts only if
+//! [`ConcretePath`] finds integers for its path, and a rule is decided only by a replay with real values.
 //!
 //! A rule is *exercised* where its premise holds.
 //!

@@ -1,8 +1,7 @@
 //! The room between the values of an ordered class.
 //!
-//! An *ordered class* is a set of fields and inputs whose values the declaration compares with `<`, but never computes
-//! with. Its constants divide its range into *gaps*. Within a gap only the order of the values matters, so the search
-//! spaces the stored values evenly after each step, and tries an input in the middle between any two neighbours.
+//! Within a gap only the order of the values matters, so the search spaces the stored values evenly after each step,
+//! and tries an input in the middle between any two neighbours.
 //!
 //! Each input halves the distance that is left for the next input of the same command. So neighbours have to be
 //! [2 to the power of the number of inputs](ValueClass::spacing) apart.

@@ -1,13 +1,12 @@
 //! The few inputs that stand for all inputs of a command.
 //!
-//! A *place* is a key, a field or an input. Places form one *class* if the declaration compares them or copies between
-//! them. An *arrangement* says how the stored values of each class compare. The inputs must reach every arrangement that
-//! a real input reaches, unless the [class](super::value_class) records that it lacks some values.
+//! The inputs must reach every arrangement that a real input reaches, unless the [class](super::value_class) records
+//! that it lacks some values.
 //!
-//! For example, a class has the constant 0, and a row stores 40. If the class is *ordered* (tested with `<`), an input
-//! has five choices: 0, 40, and one number each below 0, between the two, and above 40. If it is *equated* (tested only
-//! for equality), there are three: 0, 40, and any other value. If it is *exact* (computed with), each value of the type
-//! is a choice, or else each sample. If it is only copied, one example is enough.
+//! For example, a class has the constant 0, and a row stores 40. If the class is ordered, an input has five choices: 0,
+//! 40, and one number each below 0, between the two, and above 40. If it is equated, there are three: 0, 40, and any
+//! other value. If it is exact, each value of the type is a choice, or else each sample. If it is only copied, one
+//! example is enough.
 
 use super::arrangement::FlatRow;
 use super::classes::ValueClasses;

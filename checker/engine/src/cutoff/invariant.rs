@@ -1,11 +1,4 @@
-//! Writes the arrangements of one row as a formula of SMT-LIB.
-//!
-//! An *arrangement* says how the fields compare with each other and with the constants, such as
-//! `state = 1, 0 < price < limit`. The search keeps one *representative* row for it, whose values other than constants
-//! are *symbolic*.
-//!
-//! A *place* is a key or a field, also one inside a record. Places that are compared or copied to each other form a
-//! *class*, which has the constants that they are compared with. A *gap* is the range between two neighbouring constants.
+//! Writes the arrangements of one row as a formula of SMT-LIB, such as that for `state = 1, 0 < price < limit`.
 
 use super::arrangement::FlatRow;
 use super::classes::ValueClasses;

@@ -1,9 +1,47 @@
 //! Proves safety rules by searching a few rows, with one world for each order of their values.
 //!
-//! Take a declaration that stores a `price` and compares it with a `limit`. It cannot tell the world with 3 and 5 from
-//! that with 10 and 99, so one of them stands for both (data independence). Such worlds have one *arrangement*, or order
-//! type, and there are finitely many arrangements. If a rule also needs only some number of rows, its *cutoff*, a search
-//! of them proves it. Arrangements know no clock and no messages.
+//! # An example
+//!
+//! An auction stores a `price` and a `limit`, and its guards compare them with each other and with 100. It cannot tell
+//! the world with 3 and 5 from that with 10 and 99 (data independence). Both have the *arrangement*, or order type,
+//! `price < limit < 100`. One world, the *representative*, stands for all that have this arrangement. To *expand* it is
+//! to execute each command there, with one input for each way in which its values can compare.
+//!
+//! There are finitely many arrangements of a few rows. If a rule needs only some number of rows, its *cutoff*, then a
+//! search of them proves it for any number. "No two auctions sell the same item" needs two. Arrangements know no clock
+//! and no messages.
+//!
+//! # Values
+//!
+//! Places form one *class* if the declaration compares them or copies between them, as with `price`, `limit` and the
+//! input of a bid. Values of different classes never meet. The most demanding operation on any member decides the
+//! values that a search needs:
+//!
+//! | the class is | if the declaration | the search needs |
+//! |---|---|---|
+//! | *copied* | only copies the values | one example value for each place |
+//! | *equated* | tests them for equality | the constants, and a fixed list of other values, its *pool* |
+//! | *ordered* | tests their order | the constants, and room in each *gap*, the range between two neighbouring ones |
+//! | *exact* | computes with them | every value, or a few *samples* if an input has too many |
+//!
+//! A value of an equated or ordered class that is no constant is *symbolic*: only its relations to the others count.
+//!
+//! # Rows
+//!
+//! The *support* of a condition is the rows that have to stay so that it keeps its value, whichever other rows are
+//! dropped. That of a true `some a in Auction: ...` is its one witness. A row that stays also needs its *references*,
+//! the rows on which its own changes depend. Together they give the cutoff. A support or a cutoff that is too large
+//! only makes a search larger, but one that is too small is unsound.
+//!
+//! A rule that reads the basis also needs a command *in flight*: one that is issued, but not yet executed.
+//!
+//! # What counts
+//!
+//! A search is a proof only if it is complete, has the cutoff of the rule, and has neither samples nor too small a
+//! pool. A path between representatives may be impossible, so it counts only once it has been executed with real
+//! values.
+//!
+//! # Modules
 //!
 //! | modules | job |
 //! |---|---|

@@ -1,12 +1,9 @@
 //! Distributes the rules among searches. Rules that need several rows, commands in flight or arithmetic get searches of
 //! their own, so that they do not burden the others.
 //!
-//! A *cutoff* is a number of rows that is enough to decide a rule for any number. A rule without one is still searched
-//! for counterexamples, but `obstruct` records that this is no proof.
+//! A rule without a cutoff is still searched for counterexamples, but `obstruct` records that this is no proof.
 //!
 //! For example, two bookings are enough to break "no two bookings have the same seat", so its search needs only two.
-//! A rule that reads the *basis*, the row as the sender of a command saw it, also needs a command *in flight*: one that
-//! is sent but not yet executed.
 
 use super::Cutoffs;
 use super::lists::depends_on_lists;

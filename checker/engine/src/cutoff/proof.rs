@@ -1,14 +1,13 @@
 //! Runs the planned searches, and records what each of them proves.
 //!
-//! A search visits *arrangements*: one world for each order of the stored values. Its description becomes the *grounds*
-//! of its rules, even if it gave up. A rule with grounds counts as proved unless a reason against that is recorded too,
-//! mostly as an *obstacle*. A search can miss a violation only if it lacks rows, lacks values, or ends early. So each
-//! of the following has to be recorded, or a false rule could pass:
+//! The description of a search becomes the *grounds* of its rules, even if it gave up. A rule with grounds counts as
+//! proved unless a reason against that is recorded too, mostly as an *obstacle*. A search can miss a violation only if
+//! it lacks rows, lacks values, or ends early. So each of the following has to be recorded, or a false rule could pass:
 //!
 //! | the search is no proof, because | recorded by |
 //! |---|---|
-//! | it has no *cutoff*, a number of rows that is enough for any number | `plan.rs` |
-//! | it tries only *samples* of a number with which the declaration computes | `obstruct_for_samples` |
+//! | it has no cutoff | `plan.rs` |
+//! | it tries only samples of a number with which the declaration computes | `obstruct_for_samples` |
 //! | it has too few different values of a type | `too_few_values.rs` |
 //! | it gave up for its number of steps or inputs | `conclude` |
 //! | it reached a limit of the whole check, or a step or a replay failed | `records.rs`, from `SearchEnd::Stopped` |

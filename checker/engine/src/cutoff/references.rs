@@ -7,8 +7,8 @@
 //! For example, a booking stores `seat` at its creation and never changes it. Then `Seat[self.seat]` is a reference, and
 //! each booking needs one seat. If a command could set `seat` again, one booking could depend on any number of seats.
 //!
-//! The *support* of an outcome is the rows that have to stay so that it has the same result. It has `lookups`, which
-//! know their rows by key, and *counted* rows, of which only the number is known.
+//! The support of an outcome is the rows that have to stay so that it has the same result. It has `lookups`, which know
+//! their rows by key, and *counted* rows, of which only the number is known.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 

@@ -1,7 +1,4 @@
-//! The rows that have to stay so that a condition keeps its value, whichever other rows are dropped.
-//!
-//! These rows are the *support* of the condition. A support that is too large only makes a search larger, but one that
-//! is too small is unsound.
+//! The support of a condition, and the ways to combine supports.
 //!
 //! A support has two parts. Of most rows only the number is known, such as the one witness of `some b in Booking: ...`.
 //! A row that a *lookup* such as `Seat[self.seat]` reads is known by its key, so two equal lookups need only one row.

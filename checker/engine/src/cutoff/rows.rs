@@ -1,17 +1,14 @@
-//! Cutoffs: numbers of rows that are enough to decide a rule for any number.
+//! Computes the cutoff of a rule.
 //!
 //! Take a run that breaks a rule, choose some keys, and drop every command to another key. The rest is a run that
-//! breaks the rule too, if each guard and the rule keep their values without the other rows. The *support* of a
-//! condition is the rows that have to stay for that.
+//! breaks the rule too, if each guard and the rule keep their values without the other rows.
 //!
 //! For example, a run breaks `never two: some a in Lock: some b in Lock: a.id != b.id && a in Held && b in Held`. The
 //! two witnesses are the support of that condition. If no command reads another row and runs start without rows, the
 //! commands to these two locks break the rule by themselves. So its cutoff is two locks.
 //!
-//! A row that stays also needs its *references*, the rows on which its own changes depend. If the guards of a booking
-//! read `Seat[self.seat]`, a rule whose support is two bookings has a cutoff of two bookings and two seats.
-//!
-//! A cutoff that is too large only makes the search larger. One that is too small is unsound.
+//! A row that stays also needs its references. If the guards of a booking read `Seat[self.seat]`, a rule whose support
+//! is two bookings has a cutoff of two bookings and two seats.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 

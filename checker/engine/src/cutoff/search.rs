@@ -1,18 +1,13 @@
 //! Breadth-first search over arrangements.
 //!
-//! An *arrangement* is a set of worlds whose values compare alike, such as all with `price < limit < 100`. One of them,
-//! the *representative*, stands for all. To *expand* an arrangement is to execute each command in that world, with one
-//! input for each way in which its values can compare. [`ValueClasses`] supplies representatives and inputs.
-//!
-//! At most one command is *in flight*: issued, but not yet executed. Its *basis* is a copy of the addressed row from
-//! the time of issue.
+//! [`ValueClasses`] supplies representatives and inputs. At most one command is in flight.
 //!
 //! A complete search is not yet a proof, because it drops two kinds of worlds:
 //!
 //! - Those with more rows than the plan has. With a cutoff, no counterexample needs them (`rows.rs`). Without one,
 //!   `plan.rs` has already recorded that the search proves nothing.
-//! - Those with a computed number outside its *samples*, the few values that are tried of a wide type. If a search has
-//!   samples, `proof.rs` has already recorded that it proves nothing.
+//! - Those with a computed number outside its samples. If a search has samples, `proof.rs` has already recorded that it
+//!   proves nothing.
 //!
 //! `step_limits.rs` decides when a search gives up, and `findings.rs` records what its steps have shown.
 

@@ -1,7 +1,6 @@
 //! Decides when a search of arrangements gives up for its number of steps.
 //!
-//! An *arrangement* is one order of the stored values, such as `0 < price < limit`, and a search *expands* it by trying
-//! the commands in it. A search with *samples* tries only some values of a number, so it is smaller, but no proof.
+//! A search with samples is smaller, but no proof.
 //!
 //! No search goes on beyond its `max_steps`. One that looks long is *postponed* before that, if its limits allow it: the
 //! other methods go first, and the search is repeated for the rules that they leave open.

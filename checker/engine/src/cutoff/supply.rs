@@ -1,7 +1,6 @@
 //! The values that a search tries for one class, apart from its constants.
 //!
-//! A *class* is a set of keys, fields and inputs that the declaration compares or copies with each other. A search with
-//! samples, or with a pool that has run out, misses some worlds, and must not count as a proof.
+//! A search with samples, or with a pool that has run out, misses some worlds, and must not count as a proof.
 
 use super::plan::{ComputedInputs, SearchPlan};
 use super::value_class::ValueClass;

@@ -3,8 +3,7 @@
 //! Of a Rust type, the checker may know only the examples after `like`. If there are two, and a rule breaks only with
 //! three different values, the search misses that. Its paths are real, but what it has not reached may still happen.
 //!
-//! A *place* is a key, a field or an input. Places form a *class* if the declaration compares them or copies between
-//! them. A class *has run out* if it got fewer different values than the search needs, although its type may have more.
+//! A class *has run out* if it got fewer different values than the search needs, although its type may have more.
 
 use super::Cutoffs;
 use super::classes::ValueClasses;

@@ -1,8 +1,7 @@
-//! Finds out what a declaration does with the values at each *place*: a key, a field or an input.
+//! Finds out what a declaration does with the values at each place.
 //!
-//! Two places belong to one class if the declaration compares them or copies between them. The search distinguishes
-//! only what this analysis reports, so every [`Flow`] needs an answer here.
-//! `builtin_usage.rs` adds those of the built-in rules.
+//! The search distinguishes only what this analysis reports, so every [`Flow`] needs an answer here. `builtin_usage.rs`
+//! adds those of the built-in rules.
 //!
 //! For example, `Bid` has the guard `amount > self.highest`, and stores `amount` in `highest` and `note` in
 //! `last_note`. The first two places form an ordered class, and the notes one that is only copied. With the guard

@@ -1,14 +1,7 @@
 //! One class of places, and the values with which a search represents all of its values.
 //!
-//! A *place* is a key, a field or an input. Places form one *class* if the declaration compares them or copies between
-//! them. The [use](ValueUse) of a class is the most demanding operation on any member. In ascending order:
-//!
-//! | use | the declaration | the search needs |
-//! |---|---|---|
-//! | `Copied` | only copies the values | one example value for each place |
-//! | `Equated` | tests them for equality | the constants, and a *pool* of other values (`supply.rs`) |
-//! | `Ordered` | tests their order | the constants, and room between them (`gaps.rs`) |
-//! | `Exact` | computes with them | every value, or *samples* if an input has too many (`supply.rs`) |
+//! The [use](ValueUse) of a class is the most demanding operation on any member. `supply.rs` has the pools and the
+//! samples, and `gaps.rs` the room between constants.
 
 use super::plan::SearchPlan;
 use super::supply::{PROOF_RANGE, ValueSupply};

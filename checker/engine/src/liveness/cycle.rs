@@ -3,9 +3,8 @@
 //! Finding the shortest one is NP-hard in the number of fairness constraints. [`greedy`] always finds some cycle, and
 //! [`shortest`] may give up.
 //!
-//! A *fair component* is a strongly connected set of worlds in which a fair run can stay forever. It is given as a
-//! sorted list of its worlds. The *status* of a path says, for each fairness constraint, whether repeating these worlds
-//! and steps forever would violate it.
+//! A fair component is given as a sorted list of its worlds. The *status* of a path says, for each fairness constraint,
+//! whether repeating these worlds and steps forever would violate it.
 
 use crate::liveness::fairness::{FairnessConstraints, FairnessStatus};
 use crate::liveness::graph::{GraphStep, ProductGraph};

@@ -1,11 +1,7 @@
 //! Checks a liveness rule on a graph whose caller says which infinite runs count, as the search over zones does.
 //!
-//! Each of the caller's *demands* marks some worlds as *requests* and some as *responses* (a Streett pair), with one
-//! `Recurrence` for each world. A cycle that visits a request counts only if it also visits a response. To demand that
-//! an enabled timer fires, the requests are where it is enabled, and the responses are where it fires.
-//!
-//! For `P leads to Q`, an *obligation* starts in a world in which `P` holds and `Q` is still to come. A violation is a
-//! *lasso*: a finite path (the *stem*), and then a cycle that never fulfils the obligation.
+//! Each of the caller's *demands* is a Streett pair, with one `Recurrence` for each world. To demand that an enabled
+//! timer fires, the requests are where it is enabled, and the responses are where it fires.
 
 use crate::limits::Stop;
 use crate::liveness::budget::{SearchBudget, USUAL_INTERVAL};

@@ -1,8 +1,7 @@
 //! Finds the sets of worlds in which a fair run can stay forever.
 //!
-//! A *weak* constraint demands that a command is executed if it stays enabled, and a *strong* one if it is enabled
-//! again and again. Say that the worlds A and B form a component, in which no step executes the strongly fair command
-//! C. Only B enables C. Then a fair run cannot keep visiting B, so the search removes B, and goes on in the rest.
+//! Say that the worlds A and B form a component, in which no step executes the strongly fair command C. Only B enables
+//! C. Then a fair run cannot keep visiting B, so the search removes B, and goes on in the rest.
 
 use crate::liveness::components::Components;
 use crate::liveness::fairness::{FairnessConstraints, FairnessStatus};

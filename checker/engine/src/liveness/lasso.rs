@@ -1,7 +1,4 @@
-//! Lassos: infinite runs that violate a liveness rule, given as a finite stem and a cycle that repeats forever.
-//!
-//! An *obligation* starts in a world that satisfies the premise of the rule, and is *pending* until its goal is met. A
-//! *fair component* is a strongly connected set of worlds in which a fair run can stay forever.
+//! Finds a lasso that violates a liveness rule.
 //!
 //! The search finds the fair components among the worlds in which an obligation is pending, then the shortest stems to
 //! them, and then a cycle from the end of a stem. [`Lasso::is_valid`] checks the result against the definition.

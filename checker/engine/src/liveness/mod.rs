@@ -1,14 +1,40 @@
 //! Liveness checking: rules about infinite runs (`eventually`).
 //!
-//! The rule `P leads to Q` starts an *obligation* in each world with `P`, which is *pending* until a world has `Q`.
+//! # An example
 //!
-//! A fair run violates such a rule if an obligation stays pending on it forever. Such a run exists exactly if the state
-//! graph has a reachable, fair, strongly connected set of worlds in which the obligation is pending. The counterexample
-//! is a lasso: a stem that leads to that set, and a cycle in it.
+//! A job must get from `Queued` to `Done`. `Start` moves it to `Running`, from where `Fail` leads back and `Finish` to
+//! `Done`. The cycle of `Start` and `Fail` violates the rule even if `Start` and `Finish` are weakly fair, because
+//! `Finish` is disabled in `Queued`. If `Finish` is strongly fair, that cycle is unfair, and the rule holds.
 //!
-//! For example, a job must get from `Queued` to `Done`. `Start` moves it to `Running`, from where `Fail` leads back and
-//! `Finish` to `Done`. The cycle of `Start` and `Fail` violates the rule even if `Start` and `Finish` are weakly fair,
-//! because `Finish` is disabled in `Queued`. If `Finish` is strongly fair, that cycle is unfair, and the rule holds.
+//! # Terms
+//!
+//! The rule `P leads to Q` starts an *obligation* in each world with its *premise* `P`. The obligation is *pending*
+//! until a world has the *goal* `Q`. A fair run violates the rule if an obligation stays pending on it forever.
+//!
+//! *Weak* fairness demands that a command is executed if it stays enabled, and *strong* fairness if it is enabled again
+//! and again. A *fair component* is a strongly connected set of worlds in which a fair run can stay forever.
+//!
+//! A violation exists exactly if the state graph has a reachable fair component in which an obligation is pending. The
+//! counterexample is a *lasso*: a finite path to that component, the *stem*, and then a *cycle* in it that repeats
+//! forever. In the example, the stem creates the job, and the cycle is `Start, Fail`.
+//!
+//! A *Streett pair* marks some worlds as *requests* and some as *responses*. A cycle satisfies it if it visits a
+//! response, or no request.
+//!
+//! The state graph may be a product of *parts*, the graphs of independent rows. A world is then one world of each part,
+//! and a step changes only one of these.
+//!
+//! # Modules
+//!
+//! | modules | job |
+//! |---|---|
+//! | `world_graph`, `graph`, `budget` | read the result of a search as a graph, within the limits of the check |
+//! | `obligations`, `fairness` | what a rule demands, and which runs count |
+//! | `components`, `fair_components` | find the fair components |
+//! | `stems`, `cycle`, `lasso` | find a short lasso |
+//! | `rule_check`, `part_paths` | check one rule on a product of parts |
+//! | `demanded` | check one rule under the Streett pairs of a caller, for zones |
+//! | `resettable` | the built-in rule that a row can return to its initial state |
 
 mod budget;
 mod components;

@@ -1,12 +1,10 @@
 //! The obligations of a liveness rule.
 //!
-//! The rule `eventually r: premise leads to goal` creates an obligation in each world that satisfies the premise;
-//! without a premise, only in the first worlds. The obligation is pending until a world satisfies the goal. A rule
-//! over rows creates the obligation for each row, and it also ends when the row is deleted.
+//! Without a premise, a rule creates an obligation only in the first worlds. A rule over rows creates the obligation
+//! for each row, and it also ends when the row is deleted.
 //!
 //! With `forever` or a nested `leads to`, no single world fulfils the obligation: only the worlds that a run visits
-//! infinitely often, its *cycle*, decide. Such a rule adds *Streett pairs*. A pair marks some worlds as *requests* and
-//! some as *responses*, and a cycle satisfies it if it visits a response, or no request.
+//! infinitely often, its cycle, decide. Such a rule adds Streett pairs.
 //!
 //! The pairs describe a violation, which is a run that meets the premises and misses the goal. So the pair of a nested
 //! premise states that premise, and the pair of the goal states its negation:

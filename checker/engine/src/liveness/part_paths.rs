@@ -1,6 +1,5 @@
-//! Paths through a system whose state graph is a product of *parts*, the graphs of independent rows. A world is one
-//! world of each part, and a step changes only one of these. Unlike a [`GraphStep`], that needs no numbering of the
-//! product.
+//! Paths through a system whose state graph is a product of parts. They name one world of each part, so unlike a
+//! [`GraphStep`] they need no numbering of the product.
 
 use crate::liveness::graph::{GraphStep, ProductGraph};
 use crate::liveness::lasso::{Lasso, LassoLength};

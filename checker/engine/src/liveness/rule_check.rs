@@ -1,9 +1,9 @@
-//! Checks one liveness rule on a state graph that is the product of *parts*, the graphs of independent rows.
+//! Checks one liveness rule on a state graph that is the product of parts.
 //!
-//! If the rule evaluates each row separately, it is checked on each part alone. A violation, which is a *lasso* of a
-//! stem and a cycle, then needs a fair run of every other part as well, whose steps are added to it.
+//! If the rule evaluates each row separately, it is checked on each part alone. A lasso in one part then needs a fair
+//! run of every other part as well, whose steps are added to it.
 //!
-//! An *obligation* starts in a world that satisfies the premise of the rule. Each `Err` here is a fault of the checker.
+//! Each `Err` here is a fault of the checker.
 
 use crate::liveness::budget::SearchBudget;
 use crate::liveness::fairness::FairnessConstraints;

@@ -1,7 +1,6 @@
-//! Finds the shortest *stems*: paths from a first world on which an obligation starts, and from then on stays pending.
+//! Finds the shortest stems: paths from a first world on which an obligation starts, and from then on stays pending.
 //!
-//! For `P leads to Q`, an *obligation* starts in a world with `P`, and is *pending* until a world has `Q`. The search
-//! visits each world at most twice: on a path that has not taken on an obligation yet, and on one that has.
+//! The search visits each world at most twice: on a path that has not taken on an obligation yet, and on one that has.
 //!
 //! The graph has a *budget*: once a limit such as that of time is reached, `graph.steps` yields no more steps.
 

@@ -1,7 +1,6 @@
 //! Random runs without searches and proofs, for callers that only ask whether faulty code is caught, or need examples.
 //!
-//! A *mutant* is the system with one planted fault. A *cell* is an outcome of a command in one state, and a *short run*
-//! is a shortened run to one cell.
+//! A *mutant* is the system with one planted fault.
 
 use super::inputs::RandomInputs;
 use super::{FOUND_BY_RUN, RandomRuns, with_runs};

@@ -1,7 +1,18 @@
 //! Random runs. They go deeper than a search, and have more rows and other values. They prove nothing; they find paths,
-//! and their worlds refute most wrong guesses of invariants. The seeds are fixed, so a check has the same runs each time.
+//! and their worlds refute most wrong guesses of invariants. Their generators have fixed seeds, so a check has the same
+//! runs each time.
 //!
-//! A *cell* is an outcome of a command in one state of its row. A *first world* is one in which runs start.
+//! Take a team that may have at most ten members. Plain random runs soon find `Found, Invite, Accept`, and keep a
+//! *short run* to each cell that they have reached. The other searches build on these. Each seeks *goals*: the paths
+//! that the report still lacks, such as one to an unreached cell, or one that breaks the rule about ten members.
+//!
+//! Such a goal often lies just beyond a *boundary*, at which a comparison changes its answer. Getting there may take
+//! many *rounds*, which are repetitions of the same steps, here of `Invite, Accept`. If it takes millions, a *leap*
+//! computes the row after them instead of taking them.
+//!
+//! All these searches only propose paths, and a path counts once it has been executed. So a poor choice here only
+//! wastes work. But adding, removing or moving a random draw changes all later runs, and with them the paths in
+//! reports.
 //!
 //! | modules | job |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! Short runs on which other methods build: one to each reached *cell*, which is an outcome of a command in one state.
+//! Short runs on which other methods build: one to each reached cell.
 
 use super::RandomRuns;
 use crate::simulation::{Run, RunStep};

@@ -1,7 +1,7 @@
 //! The goals of searches that concern a rule, as conditions that a step can be tested for.
 //!
-//! A *goal* is a path that the report still lacks. For `always C`, the goal `Decision` seeks a path after which `C` is
-//! false. The goal `Premise` seeks one on which the rule's premise holds, which shows that the rule is not vacuous.
+//! For `always C`, the goal `Decision` seeks a path after which `C` is false. The goal `Premise` seeks one on which the
+//! rule's premise holds, which shows that the rule is not vacuous.
 
 use crate::evidence::PathGoal;
 use crate::rules::premise;

@@ -1,4 +1,14 @@
-//! The search for all reachable worlds.
+//! The search for all reachable worlds of one bound.
+//!
+//! Take three doors, each with 7 worlds of its own. A plain breadth-first search executes each command in each of the
+//! 343 worlds. The other searches find the same with less work, by what the declaration says about its rows. If no door
+//! reads another, each is explored alone. If some do, a step is executed once for all worlds that agree in what it
+//! reads.
+//!
+//! A *level* is the worlds at one distance from the first worlds. A world *exercises* a rule if the rule's premise
+//! holds in it. A *witness*, or *finding*, is a world or a step that *decides* a rule, as its counterexample or as the
+//! example that it asks for, or at which the rule cannot be evaluated. A command is *in flight* if it is sent, but not
+//! yet executed.
 //!
 //! | module | search |
 //! |---|---|

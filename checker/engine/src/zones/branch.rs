@@ -1,8 +1,7 @@
 //! Branches: the courses that a step, or the evaluation of a rule, can take in a shape.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values (*points*) of these variables and of `now`. For example, a command with the guard `now <= expires` has two
-//! branches: one for the points at which the guard holds, and one for the others.
+//! For example, a command with the guard `now <= expires` has two branches: one for the points at which the guard
+//! holds, and one for the others.
 
 use super::cases::NoValue;
 use super::guard::Guard;

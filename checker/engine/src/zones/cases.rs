@@ -15,9 +15,7 @@
 //!
 //! The computation must be deterministic: a case is identified only by the sequence of these results.
 //!
-//! A *point* gives a value to `now` and to each stored value that depends on the clock. A *zone* is a set of points,
-//! given by constraints of the form `x - y <= c`. A value that has no such form, such as `a + b`, gets a further
-//! variable: an [`Unknown`].
+//! A value that a zone cannot express, such as `a + b`, becomes an [`Unknown`].
 
 use super::guard::{Guard, Unknown};
 use super::linear::LinearSum;

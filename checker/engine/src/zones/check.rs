@@ -1,9 +1,6 @@
 //! The state of a check with zones, and its searches of all rows together.
 //!
-//! A *zone* stands for many values of the clock and the stored instants, and may have some that no run reaches. So an
-//! *observation* of a search, such as a violated rule, is only a *doubt* until a *real run*, one with concrete
-//! instants, has shown it too. The modules `finite_runs` and `liveness` add the results, and `summary` makes a verdict
-//! of them.
+//! The modules `finite_runs` and `liveness` add the results, and `summary` makes a verdict of them.
 
 use super::Shortcuts;
 use super::control::WorkLimit;

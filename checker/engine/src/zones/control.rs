@@ -1,9 +1,7 @@
 //! Decides when a breadth-first search over zones stops, and when it starts again.
 //!
-//! A search *widens* its zones: it forgets distances between instants that are beyond the constants which it has met so
-//! far. If it then meets a larger constant, such as a deadline of an hour after those of a minute, the earlier zones
-//! may have forgotten too much. So a search consists of *passes*, each from the first worlds, and only the last one
-//! counts.
+//! Say that a search meets a deadline of an hour after those of a minute. Widening may then have forgotten too much, so
+//! a new pass starts from the first worlds. Only the last pass counts.
 
 use super::model::TimedModel;
 use super::shape::ShapeId;

@@ -1,13 +1,10 @@
 //! Cuts: the comparisons by which zones are split for the check of liveness.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values of these variables and of `now`. Fairness can only be judged in a zone if each step is enabled in all of it
-//! or in none of it, and likewise for the conditions of a rule. So each comparison that they make is a cut. For
-//! example, the guard `now <= x` splits the zone `0 <= now - x <= 5s` into the *pieces* `now = x` and
-//! `1ms <= now - x <= 5s`.
+//! Fairness can only be judged in a zone if each step is enabled in all of it or in none of it, and likewise for the
+//! conditions of a rule. So each comparison that they make is a cut. For example, the guard `now <= x` splits the zone
+//! `0 <= now - x <= 5s` into the *pieces* `now = x` and `1ms <= now - x <= 5s`.
 //!
-//! A comparison may also read an *unknown*: a value that has no variable in the shape, such as the reading of a skewed
-//! clock or the result of `months`.
+//! A comparison may also read an unknown, which has no variable in the shape.
 
 use super::branch::{BranchOf, DeclinedItem};
 use super::cases::{NoValue, all_cases};

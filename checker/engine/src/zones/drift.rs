@@ -10,9 +10,7 @@
 //! For example, a command that sets `expires = now + 1d` keeps that instant within a day of the clock. One that sets
 //! `expires = expires + 1d` without a guard can move it without end: that command *drifts* to the last instant.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock. A *branch* is one case of a
-//! step or a rule, such as `Pay` where `now <= expires`. The analysis is a fixed point over shapes, with an interval
-//! for each distance.
+//! The analysis is a fixed point over shapes, with an interval for each distance.
 
 use super::branch::{Arrival, BranchOf};
 use super::model::TimedModel;

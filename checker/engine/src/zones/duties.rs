@@ -1,7 +1,6 @@
 //! Duties: the steps that fairness demands of an endless run.
 //!
-//! A duty is judged in a *node*, a set of worlds that differ only in `now` and in their stored instants. A *branch* is
-//! one case of a step, such as `Pay` where `now <= expires`.
+//! A duty is judged in a node.
 //!
 //! A step usually has one branch in a node, but it can have several. If the sender's clock may be wrong by 1s, then
 //! just before `expires` it may read either side of that instant, and `Pay` may succeed or be refused. Likewise, zones

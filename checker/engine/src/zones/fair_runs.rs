@@ -1,7 +1,6 @@
 //! The demands that a cycle of a [`RunGraph`] must meet to count as a fair run in which time passes without end.
 //!
-//! A node of the graph is a set of worlds that differ only in `now` and in their *slots*, the stored values that depend
-//! on the clock. An edge is a step, or one millisecond that passes. The *sides* of a node are the constraints that hold
+//! An edge of the graph is a step, or one millisecond that passes. The *sides* of a node are the constraints that hold
 //! while a run stays in it. A *duty* is a set of steps of which a fair run takes one.
 //!
 //! Each demand is a [`Recurrence`] on the nodes and edges: if the run visits a *request* again and again, it also

@@ -1,12 +1,8 @@
 //! Checks the rules that a finite run decides: searches zones, and seeks a real run for each observation.
 //!
-//! A *zone* stands for many values of the clock and the stored instants, such as all with `now <= expires`. *Widening*
-//! keeps the zones few: it forgets the distances between instants beyond a multiple of the largest constant, its
-//! *reach*. So a search has every *real run*, one with concrete instants, but may have impossible ones too.
-//!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. One without a
-//! real run is a *doubt*. For example, zones that have forgotten which of two old deadlines is earlier may show a
-//! violation that no real instants allow. A greater reach can remove that doubt.
+//! Widening forgets the distances between instants beyond a multiple of the largest constant, its *reach*. Zones that
+//! have forgotten which of two old deadlines is earlier may show a violation that no real instants allow. A greater
+//! reach can remove that doubt.
 //!
 //! While a verdict depends on a doubt, the search is repeated more precisely, and the last complete one gives the
 //! result. A repetition that a limit cuts off proves nothing, and does not replace the search before it.

@@ -1,8 +1,6 @@
 //! Guards: the conditions on time under which a step or a rule takes one course.
 //!
-//! A *point* gives a value to `now` and to each stored value that depends on the clock. A *zone* is a set of points,
-//! given by constraints of the form `x - y <= c`. A value that has no such form gets a further variable, after those of
-//! the zone: an [`Unknown`]. For example, `now <= months(placed, 1)` is the guard
+//! The variable of an [`Unknown`] comes after those of the zone. For example, `now <= months(placed, 1)` is the guard
 //!
 //! ```text
 //! unknowns      u = months(placed, 1), of which a zone knows only 28d <= u - placed <= 31d

@@ -1,8 +1,5 @@
 //! The commands, timers and rules from which a model is built.
 //!
-//! A *model* describes the steps of a bound for the search with zones. A *branch* is one way in which a command or a
-//! rule can go: a command with the guard `now <= self.expires` has one before that instant and one after it.
-//!
 //! The *index* of a command is its position in [`Task::commands`], where a declared command appears once for each
 //! input of the bound: `Expire(1)` and `Expire(2)` have two indices and one `CommandId`. If rows do not affect each
 //! other, a model may have only the commands to one row. They keep their indices.

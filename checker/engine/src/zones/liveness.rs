@@ -1,11 +1,11 @@
 //! Checks the rules about runs of a timed system. Only runs in which time passes without end count.
 //!
-//! A node of a [`RunGraph`] stands for many worlds, which differ only in values that depend on the clock. Every real
-//! run follows a path of the complete graph, so a rule holds if no fair cycle there violates it. The converse is false.
+//! Every real run follows a path of the complete [`RunGraph`], so a rule holds if no fair cycle there violates it. The
+//! converse is false.
 //!
 //! Take `Held leads to Released`. The graph may have a *lasso*: a stem to a held seat, and a cycle that never releases
-//! it. That is only a *route*, a list of steps (*legs*) without instants. It is a counterexample once instants are
-//! found at which the steps really execute. Until then it is a *doubt*, and a finer graph is tried.
+//! it. That is only a route. It is a counterexample once instants are found at which the steps really execute. Until
+//! then it is a doubt, and a finer graph is tried.
 //!
 //! The search for cycles numbers both the nodes and the edges of the graph, so a `WorldId` here can be either.
 //! `nodes_among` and `edges_among` pick one kind, and `node_of` maps an edge to the node to which it leads.

@@ -1,11 +1,10 @@
 //! Computes and caches what the search over time needs to know about some rows, whatever their instants are.
 //!
-//! Take the row `Hold[1]` in `Open`, with `placed = 9:00`. Its *shape* is that row with a blank, a *slot*, in place of
-//! 9:00. A variable `x` stands for the slot, and a *zone* is a set of values of `x` and `now`, such as `now - x <= 3s`.
-//! A *location* is a shape with the facts that are true in all its zones.
+//! The result is a location. Take the row `Hold[1]` in `Open`, with `placed = 9:00`. A variable `x` stands for the slot
+//! of `placed`, and the location serves all zones of that shape, such as `now - x <= 3s`.
 //!
-//! The instant `y` since which a timer is due has a slot too. If the timer has a `delay` of 5s, the location has the
-//! limit `now - y <= 5s`, which timed automata call an invariant.
+//! The instant `y` since which a timer is due has a slot, like a stored instant. If the timer has a `delay` of 5s, the
+//! location has the limit `now - y <= 5s`, which timed automata call an invariant.
 
 use super::cases::all_cases;
 use super::input::ModelInput;

@@ -1,12 +1,9 @@
-//! Checks a declaration with time, for every instant at which a step can happen.
+//! Checks a declaration with time, for every instant at which a step can happen, as a checker of timed automata does.
 //!
-//! A world is a *shape*, its rows without the values that depend on the clock, and a *zone*, which limits the
-//! differences between these values and `now`. Zones have every real run, and sometimes more. So what no zone shows is
-//! impossible, and what one shows counts only after a run with real instants has shown it too. If there is no such
-//! run, the search is repeated more precisely, and in the end the rule is *incomplete*.
+//! # An example
 //!
-//! Take a hold that stores `expires = now + 10s` when it is placed. All worlds after that step have one shape and one
-//! zone. A command with the guard `now <= expires` divides the zone between its two *branches*:
+//! Take a hold that stores `expires = now + 10s` when it is placed. The worlds after that step differ only in their
+//! instants, so the search treats them as one. `Pay`, with the guard `now <= expires`, divides them in two:
 //!
 //! ```text
 //! shape        a hold whose field `expires` is the variable x
@@ -14,6 +11,42 @@
 //! guard holds  0 <= x - now <= 10s
 //! guard fails  x - now <= -1ms
 //! ```
+//!
+//! # Sets of worlds
+//!
+//! A *shape* is a world's rows with a *placeholder* for each value that depends on the clock. The position of such a
+//! value is a *slot*, and has a variable. A *point* gives a value to `now` and to each slot. A *zone* is a set of
+//! points, given by constraints of the form `x - y <= c`. A value that has no such form, like `months(x, 1)` or the
+//! reading of a skewed clock, gets a further variable, an *unknown*.
+//!
+//! A *location* is a shape with what is true in all its zones: whether time passes in it, and the limits by which
+//! assumed delays keep time from passing further. A *node* of a search is a location with one zone.
+//!
+//! # Steps
+//!
+//! A step or a rule is evaluated once for each *case*, which is one choice of results for its comparisons with time.
+//! The result is a *branch*, such as "`Pay` succeeds where `now <= expires`". If it changes something, it has an
+//! *arrival*: the next shape, with the values of its variables. The *model* has the branches of each shape. A command
+//! is *in flight* between being sent and being executed.
+//!
+//! *Widening* keeps the zones few: it forgets the distances between instants that no comparison can read. It learns the
+//! constants of these comparisons on the way. When they change, earlier zones may have forgotten too much, so the
+//! search starts a new *pass*.
+//!
+//! # What counts
+//!
+//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. Zones have
+//! every real run, and sometimes more. So what no zone shows is impossible, but what one shows is at first only a
+//! *doubt*.
+//!
+//! It comes with a *route*: a list of *legs*, which are waits and branches without their instants, such as "place a
+//! hold, wait, pay where `now > expires`". A *schedule* chooses the instants, and each *attempt* makes other choices.
+//! The result is a *real run* once it has been executed, on the system under check and on the interpreter. Only that
+//! counts. If there is no such run, the search is repeated more precisely, and in the end the rule is incomplete.
+//!
+//! `docs/internals/soundness.md` lists the assumptions.
+//!
+//! # Modules
 //!
 //! | modules | job |
 //! |---|---|
@@ -34,8 +67,6 @@
 //! | `without_clocks` | decide as much as possible of a large system without zones |
 //! | `summary` | turn real runs and remaining doubts into a result |
 //! | `turning_points` | list the instants at which given rows start to behave differently |
-//!
-//! `docs/internals/soundness.md` lists the assumptions.
 
 mod branch;
 mod cases;

@@ -1,9 +1,7 @@
 //! The timed automaton of a bound, which is built as far as a search asks for it.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock. A *branch* is one case of a
-//! step or a rule in a shape. For example, a command with the guard `now <= expires` has two branches in a shape that
-//! stores `expires` as the variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`. Each has its outcome
-//! and, if it changes something, its *arrival*: the next shape with the values of its variables.
+//! For example, a command with the guard `now <= expires` has two branches in a shape that stores `expires` as the
+//! variable `x`: one with `now - x <= 0`, and one with `x - now <= -1`.
 //!
 //! The branches of a shape cover all values of its variables, so they are computed once and kept.
 //!

@@ -1,9 +1,9 @@
 //! Turns a cycle of zones into a real run that repeats forever.
 //!
 //! The *stem* is the part of the run before the cycle, and a *round* is one pass through the cycle. Both are given as
-//! *legs*: waits and *branches* (cases of steps) without their instants. The stem and three rounds are scheduled, and
-//! the module `rounds` chooses instants from which the rounds can go on forever. That much of the run is then executed,
-//! and must take the planned branches. If that fails, the rule stays open.
+//! legs. The stem and three rounds are scheduled, and the module `rounds` chooses instants from which the rounds can go
+//! on forever. That much of the run is then executed, and must take the planned branches. If that fails, the rule stays
+//! open.
 //!
 //! For example, the stem takes a lease of 10s, and each round waits and renews it. The result may be a path that takes
 //! the lease, waits 10s and renews it, with a mark that it repeats from the wait on.

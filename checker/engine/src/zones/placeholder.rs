@@ -1,4 +1,4 @@
-//! Placeholders: the values that stand in a row for an instant or a number that depends on the clock.
+//! Encodes the placeholders of a shape as values.
 //!
 //! The interpreter's `Value` has no variant for them, so they are encoded as variants of an enum that no declaration
 //! has. Only [`Placeholder::read`] and [`Placeholder::value`] know how.

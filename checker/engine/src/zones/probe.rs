@@ -4,13 +4,10 @@
 //! outcome and its rows. A branch with comparisons is executed at its earliest and its latest point, where code that
 //! confuses `<` with `<=` differs.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
-//! `now <= expires`. Its *part* of a zone has the points that satisfy its guard. A point need not be reachable, so a
-//! fault counts only after a real run has shown it.
+//! The *part* of a branch in a zone has the points that satisfy its guard. A point need not be reachable, so a fault
+//! counts only after a real run has shown it.
 //!
-//! A *location* is a shape with its limits on time, and a *node* of a search is a location with one zone. A branch is
-//! *tested* once it has been executed without a fault. It is then usually skipped in later nodes.
+//! A branch is *tested* once it has been executed without a fault. It is then usually skipped in later nodes.
 
 mod plan;
 mod prediction;

@@ -1,7 +1,4 @@
-//! Real runs: steps that are executed at concrete instants, on the system under check and on the interpreter.
-//!
-//! A [`Route`] lists steps and waits without their instants, such as "place a hold, wait, pay where `now > expires`".
-//! A [`Schedule`] chooses the instants, and each *attempt* makes other choices.
+//! Makes a real run of a [`Route`]: executes its steps at the instants that a [`Schedule`] chooses.
 
 use super::chooser::Chooser;
 use super::input::ModelInput;

@@ -1,11 +1,8 @@
-//! Collects what routes through zones show when they are executed at real instants. Only that counts as found.
+//! Collects what the [routes](Route) through zones show when they are executed at real instants. Only that counts as
+//! found.
 //!
 //! [`Confirmed::add`] reads its observations from the executed run, never from the route that suggested it. So a wrong
 //! zone or schedule cannot make it report something that did not happen.
-//!
-//! A [`Route`] lists steps and waits without their instants, such as "place a hold, wait, pay where `now > expires`".
-//! A *schedule* chooses the instants. An *observation* is something on which a verdict depends, such as a violated rule
-//! or a reached state.
 
 use super::input::ModelInput;
 use super::model::TimedModel;

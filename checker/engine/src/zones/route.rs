@@ -1,7 +1,7 @@
 //! Routes: the steps and waits of a run whose instants are yet to be chosen.
 //!
-//! For example: place a hold, wait, pay where `now > expires`. Each step is a *branch*, one case of a command. A search
-//! over zones finds routes, and may find some for which no real instants exist.
+//! For example: place a hold, wait, pay where `now > expires`. A search over zones finds routes, and may find some for
+//! which no real instants exist.
 
 use super::branch::{Branch, BranchOf};
 use super::input::ModelInput;

@@ -1,9 +1,5 @@
 //! The graph of zones on which liveness is checked.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values (*points*) of these variables and of `now`. A node is a shape with a zone. A *branch* is one case of a step,
-//! such as `Pay` where `now <= expires`.
-//!
 //! Each zone lies on one side of every *cut*: a comparison that decides a step or a condition of a rule. So these have
 //! one value in a node, and time passing across a cut is an edge of its own. No zone is dropped for a larger one,
 //! because that would close cycles which no run takes. Every real run follows a path of the graph.

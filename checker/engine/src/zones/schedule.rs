@@ -1,6 +1,6 @@
 //! Chooses real instants for a route through zones.
 //!
-//! A *route* lists waits and branches without their instants. For example:
+//! For example:
 //!
 //! ```text
 //! leg                               effect
@@ -12,13 +12,12 @@
 //!
 //! The earliest solution is `t1 = 0` and `t2 = 10.001s`.
 //!
-//! A *branch* is one case of a step. It speaks of the variables of a *shape*: `now`, and the stored values that depend
-//! on the clock, such as `expires`. These change from leg to leg. The variables of the [`Solver`], `t1` and `t2`, each
-//! stand for one instant of the whole run. Here, a `ZoneVariable` or a `Constraint` always refers to a shape, and
-//! [`ShapeValues`] translates it to a `LinearSum` of the solver's variables. All instants count in milliseconds from
-//! [`CLOCK_START`].
+//! A branch speaks of the variables of a shape, such as `now` and `expires`. These change from leg to leg. The
+//! variables of the [`Solver`], `t1` and `t2`, each stand for one instant of the whole run. Here, a `ZoneVariable` or a
+//! `Constraint` always refers to a shape, and [`ShapeValues`] translates it to a `LinearSum` of the solver's variables.
+//! All instants count in milliseconds from [`CLOCK_START`].
 //!
-//! The solver never takes a choice back, so `None` means that this *attempt* has failed, not that no instants exist.
+//! The solver never takes a choice back, so `None` means that this attempt has failed, not that no instants exist.
 
 mod guards;
 mod solver;

@@ -1,17 +1,12 @@
 //! Breadth-first search over zones, for everything that a finite run can show.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values (*points*) of these variables and of `now`. A *branch* is one case of a step or a rule, such as `Pay` where
-//! `now <= expires`. The *location* of a shape says whether time passes in it, and has the *limits* by which assumed
-//! delays keep time from passing further.
-//!
-//! A node is a shape with a zone in which time has passed as far as the assumptions allow. A node whose zone is
-//! included in a known one adds no run, and is dropped.
+//! In the zone of each node, time has passed as far as the assumptions allow. A node whose zone is included in a known
+//! one adds no run, and is dropped.
 //!
 //! [`Widening`] enlarges each zone so that their number is finite. It learns its constants from the branches that the
-//! search takes. When they change, earlier zones may have forgotten too much, so the search starts a new *pass*.
+//! search takes. When they change, a new pass starts.
 //!
-//! The result lists the *observations*, such as a violated rule or a reached state, each with some nodes that show it.
+//! The result lists the observations, each with some nodes that show it.
 
 mod nodes;
 mod sightings;

@@ -1,7 +1,6 @@
 //! Shapes: the rows of a world, with a placeholder for each value that depends on the clock.
 //!
-//! The position of such a value is a *slot*, and a zone has one variable for each slot of its shape. Instants that are
-//! only copied from constants stay in the rows.
+//! A zone has one variable for each slot of its shape. Instants that are only copied from constants stay in the rows.
 //!
 //! For example, two worlds in which a hold stored `now + 10s` at different instants have one shape:
 //!

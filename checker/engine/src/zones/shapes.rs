@@ -1,8 +1,6 @@
 //! Interns the shapes of a search, with their parts and slots.
 //!
-//! A *shape* is a world's rows with a placeholder for each value that depends on the clock, and a *slot* is the
-//! position of such a value. Shapes are compared by the numbers of their parts, so replacing one row needs no look at
-//! the others.
+//! Shapes are compared by the numbers of their parts, so replacing one row needs no look at the others.
 
 use super::placeholder::{Placeholder, Referent, for_each_placeholder, replaced};
 use super::shape::{Shape, ShapeId, SlotId, TimeSlot};

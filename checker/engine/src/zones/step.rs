@@ -4,9 +4,8 @@
 //! instants. Guards and assigned values read the rows before the step, and the clock of the sender, which may be
 //! skewed. Rules and assumed delays read the true time.
 //!
-//! A *shape* is a world's rows with a *placeholder* for each value that depends on the clock. For example, `Pay` with
-//! the guard `now <= expires` is executed twice on a shape: in the *case* that the comparison holds, and in the case
-//! that it fails. The *basis* of a command is its row at the time when the command was sent.
+//! For example, `Pay` with the guard `now <= expires` is executed twice on a shape: in the case that the comparison
+//! holds, and in the case that it fails.
 //!
 //! A step that sets `due = self.due + 1d` has *shifted* a stored instant. If the sum lies beyond the range of
 //! `Timestamp`, it is *clamped*: the end of the range is stored instead. The result notes both, so that the search can

@@ -1,8 +1,6 @@
 //! Computes a step once for all shapes that agree in the rows which it can read or change.
 //!
-//! A *shape* is a world's rows with a *slot*, which has a variable, for each value that depends on the clock. Its
-//! *parts* are its rows, its timers with a delay, and its commands in flight. A *branch* is one case of a step: a guard
-//! on these variables, with the result that the step has there.
+//! The *parts* of a shape are its rows, its timers with a delay, and its commands in flight.
 //!
 //! The parts that a step can read or change are a shape of their own, the step's *footprint*. The branches of the
 //! footprint are computed as any others, and then *lifted*: their variables get the numbers that they have in the whole

@@ -1,11 +1,9 @@
 //! The result of a check with zones.
 //!
-//! Paths and coverage come from real runs alone. A *doubt*, an observation of zones that no real run has shown, must
-//! leave open each verdict that depends on it.
+//! Paths and coverage come from real runs alone. A doubt must leave open each verdict that depends on it.
 //!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. For example,
-//! zones reach the state `Expired`, but no real instants are found for that path. The coverage is then reported as
-//! undecided.
+//! For example, zones reach the state `Expired`, but no real instants are found for that path. The coverage is then
+//! reported as undecided.
 //!
 //! | the doubt is about | it goes to | which leaves open |
 //! |---|---|---|

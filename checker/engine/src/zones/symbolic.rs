@@ -1,11 +1,10 @@
 //! Evaluates expressions on a shape, in one case of their comparisons.
 //!
-//! A *shape* is a world's rows with a *placeholder*, which names a variable, for each value that depends on the clock.
 //! For example, if `placed` is the variable `x`, then `placed + 10s` evaluates to the sum `x + 10000`. The condition
 //! `now <= placed + 10s` has the value that the current case gives to the constraint `NOW - x <= 10000`.
 //!
-//! A placeholder of the shape names one of its *slots*, the stored values that have a variable. A placeholder that
-//! [`Symbolic::stored`] creates during a step is *computed*: it names a sum in [`Symbolic::computed`].
+//! A placeholder of the shape names one of its slots. A placeholder that [`Symbolic::stored`] creates during a step is
+//! *computed*: it names a sum in [`Symbolic::computed`].
 //!
 //! | expression | function | result |
 //! |---|---|---|

@@ -3,8 +3,7 @@
 //! The variables of the zone are renamed with their rows. A route through such shapes is a real one after its
 //! commands have been renamed back, which `schedule` does.
 //!
-//! A *shape* is a world's rows with a *slot*, which has a variable, for each value that depends on the clock. For
-//! example, placing only `Hold[1]` and placing only `Hold[2]` lead to one sorted shape. If that has `Hold[1]`, then
+//! For example, placing only `Hold[1]` and placing only `Hold[2]` lead to one sorted shape. If that has `Hold[1]`, then
 //! after placing `Hold[2]` its command `Pay(1)` stands for the real `Pay(2)`.
 
 use super::branch::Arrival;

@@ -1,7 +1,7 @@
 //! Finds the instants at which waiting makes a difference for given rows.
 //!
 //! For example, a row stores `expires = 12:00`, and a command has the guard `now >= expires`. Then 12:00 is a turning
-//! point. The instants are read from the guards of the *branches*: the cases into which the model splits each step.
+//! point. The instants are read from the guards of the branches.
 
 use super::input::ModelInput;
 use super::model::TimedModel;

@@ -1,10 +1,6 @@
 //! Guesses limits for counts and sums over rows, such as `count(b in Booking: b.room == a.id) <= a.beds`.
 //!
-//! Here each booking *names* a room: it has the key of that room. In the guess, the room `a` is `ROW`, and the booking
-//! `b` is `INNER_ROW`. A *log* is the hidden entity whose rows are the emitted messages.
-//!
-//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
-//! missing guess can only lose a proof.
+//! Here each booking names a room. In the guess, the room `a` is `ROW`, and the booking `b` is `INNER_ROW`.
 
 use super::bound_row::BoundRow;
 use super::candidates::Breadth;

@@ -3,8 +3,6 @@
 //! Plot two numbers of all rows in one state. In snooker, the points for `reds` and `break` lie below a line, whose equation
 //! gives `break + 8 * reds <= 120`. No guard says so. If one of the numbers has few values, each of these also gets a limit of
 //! its own. All this is worth trying only if runs have been to the boundaries of the guards.
-//!
-//! The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
 use super::hull::{MIN_POINTS, upper_edges};
 use super::linear::compared_with_zero;

@@ -1,8 +1,7 @@
-//! Classes of places whose values have to do with each other: the declaration copies, adds or compares them.
+//! The classes of places, whose values have to do with each other.
 //!
 //! An invariant rarely compares values of two classes, even if they have one type.
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields.
 //! `set { total = self.total + input.amount }` puts `total` and `amount` into one class. The classes only guide guesses
 //! and the search for paths; no proof relies on them.
 

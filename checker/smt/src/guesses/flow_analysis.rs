@@ -1,7 +1,7 @@
 //! Reads the commands and rules of a declaration to find its [`ValueFlow`].
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. Each place starts in a class of
-//! its own, and each assignment, comparison or lookup joins the classes of its operands:
+//! Each place starts in a class of its own, and each assignment, comparison or lookup joins the classes of its
+//! operands:
 //!
 //! | text | joins | the class is then |
 //! |---|---|---|

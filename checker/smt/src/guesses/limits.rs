@@ -1,8 +1,5 @@
 //! Guesses the limits of the numbers in a row: other integers, and the constants with which their type is compared.
 //!
-//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
-//! missing guess can only lose a proof.
-//!
 //! For example, a guard has `input.amount <= 100`, and the field `used` has the type of `amount`. Then `used` is
 //! compared with 100 in each of the `ORDERS`: `<=`, `>=`, `<` and `>`.
 

@@ -1,7 +1,5 @@
-//! The rows that a row names: by a field, by a constant, or by a key that is built of its values.
-//!
-//! A booking names the room `Room[a.room]`, and such a lookup is a *link*. Guessed invariants can speak about linked
-//! rows. The engine proves each guess, so a wrong or missing link can only lose a proof.
+//! The links of a row, through which guesses can speak about the rows that it names: by a field, by a constant, or by a
+//! key that is built of its values.
 //!
 //! The *target* is the entity of the linked row. `ValueFlow` knows which values the declaration copies, adds or
 //! compares with each other. `Restated` has its guards, assignments and rules, rewritten as conditions on the row `a`.

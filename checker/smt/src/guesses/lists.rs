@@ -1,7 +1,6 @@
 //! Guesses conditions on the lists of a row.
 //!
-//! An example is `all e in a.levels: e <= a.depth`. A *guess* is a condition that may be an invariant. The engine
-//! proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
+//! An example is `all e in a.levels: e <= a.depth`.
 //!
 //! Guesses are built from the `Vocabulary` of one row, which is `a` in the example and `ROW` in the code. Its `terms`
 //! are the values that conditions can compare, such as `a.depth`. `over(ListQuery::All, list, condition)` builds

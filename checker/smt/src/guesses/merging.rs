@@ -1,7 +1,6 @@
 //! Joins candidates into fewer invariants that say the same, so that a proof needs few and a person can read them.
 //!
-//! A *candidate* is a guessed condition on the rows in some states. A *linked row* is one that the condition looks up,
-//! such as `T[k]`.
+//! A *linked row* is one that a candidate looks up, such as `T[k]`.
 
 use super::candidates::{Candidate, CandidateRows};
 use super::terms::not;

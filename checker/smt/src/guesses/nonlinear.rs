@@ -6,8 +6,6 @@
 //!
 //! Remainders: a rule says `sent % 188 == 0` between packets, so `sent` is *aligned*. If `room` is what the current
 //! packet still lacks, that suggests `(sent + room) % 188 == 0` at all times.
-//!
-//! The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
 
 use super::equations::equations_of;
 use super::templates::{Guesses, MAX_FACTOR, Vocabulary};

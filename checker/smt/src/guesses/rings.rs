@@ -3,8 +3,7 @@
 //! The indices `head` and `tail` of a queue are in no order, and satisfy no linear equation. But their *distance*
 //! `(tail - head) % 65536` is an ordinary number: it is at most 256, and equal to `256 - free`.
 //!
-//! A *ring* is the counters of a row that wrap at one modulus, and these are its *indices*. A *guess* is a condition
-//! that may be an invariant. The engine proves each before relying on it, so a wrong guess can only lose a proof.
+//! A *ring* is the counters of a row that wrap at one modulus, and these are its *indices*.
 
 use super::equations::equations_of;
 use super::linear::written;

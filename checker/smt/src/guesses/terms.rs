@@ -1,6 +1,4 @@
 //! The values of a row as expressions, and short constructors for the expressions that guesses are built from.
-//!
-//! A *guess* is a condition that may be an invariant. Most guesses have the form `all a in Entity: ...`.
 
 use selvedge_spec::ir::build;
 use selvedge_spec::ir::{

@@ -1,9 +1,7 @@
 //! The invariants that a migration assumes of the stored rows, and therefore has to test.
 //!
-//! A proof of a migration starts from the rows in a database, so the invariants that it uses must hold there. The
-//! caller says which invariants are *costly*, and the proofs do without those where they can. A *claim* is a statement
-//! of the induction: a rule, an invariant, or the types or facts of an entity. A *goal* is a rule whose proof the
-//! caller wants. A *candidate*, or *guess*, is a condition that may be an invariant.
+//! A proof of a migration starts from the rows in a database, so the invariants that it uses must hold there. Here
+//! the caller says which invariants count as costly, and the proofs do without those where they can.
 //!
 //! [`Prover::fewer_invariants`] shortens the list of invariants for proofs that exist. [`Prover::prove_guesses`] finds
 //! all invariants of a declaration that it can, without any goal.

@@ -4,9 +4,7 @@
 //! need an equation that follows from other guesses. So the solver first gets the *base*: all guesses that seem to be of
 //! use. It then gets the base with one *extra* guess at a time.
 //!
-//! A *claim* is a statement to prove, known by its index. It is *given*, like a rule, or is a *guess*: a possible
-//! invariant. It is *accepted* if it is proved or needed anyway. It is *costly* if it counts, adds or asks for rows;
-//! several of these together soon use up the solver's work. The order of the guesses decides which proofs are found.
+//! The order of the guesses decides which proofs are found.
 //!
 //! The *laws* are axioms about counts and sums over rows. Every try has the basic ones. The further laws take a second
 //! question to the solver, so only the most promising tries get all laws.

@@ -1,11 +1,4 @@
 //! The guessed invariants that no observed world refutes. Testing one costs far less than a question to the solver.
-//!
-//! A few guesses are about whole worlds, such as "no two seats have the same holder". Most are *clauses*: "each order in
-//! `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)". A *space* lists the possible premises and
-//! conclusions for some entities, and its *table* finds the clauses that hold in all observed rows. A guess *excludes* a
-//! world in which it is false.
-//!
-//! The induction proves each guess that is used, so a guess that is wrong or missing can only lose a proof.
 
 use super::equations::{EquationGuesser, Speculation};
 use super::generalisation::generalised;

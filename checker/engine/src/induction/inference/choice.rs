@@ -1,14 +1,9 @@
-//! Chooses the guesses that exclude one counterexample: a world from which a step breaks a claim.
+//! Chooses the guesses that exclude one counterexample.
 //!
-//! - A *claim* is a statement to prove, known by its index. It is *given*, like a rule, or it is a *guess*.
-//! - A guess is a *clause* about a few rows ("packed orders are paid"), or is about whole worlds, like a `unique`.
-//! - A claim *excludes* the worlds in which it is false.
-//! - A claim is *accepted* if it is proved or needed anyway, so that assuming it needs no further proof.
-//! - A claim is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question.
-//! - The *rank* of a claim is a preference: a proof uses one with a high rank only if the lower ones are not enough.
+//! The *rank* of a claim is a preference: a proof uses one with a high rank only if the lower ones are not enough.
 //!
-//! No edit here can prove a false rule. The limits below decide which proofs are found within the budget, and
-//! `benches/scoreboard.sh right/` shows what a change wins or loses.
+//! The limits below decide which proofs are found within the budget, and `benches/scoreboard.sh right/` shows what a
+//! change wins or loses.
 
 use super::candidates::RankedClause;
 use super::observations::TimedWorld;

@@ -1,10 +1,9 @@
 //! Guesses equations and limits from the observed rows of an entity, and adds them to its table.
 //!
-//! The *table* of an entity has a sample of its rows, and the *conclusions* that its guessed invariants can have. Most
-//! conclusions come from templates. Those of this file are computed from the rows: if all of them satisfy
-//! `total == paid + open`, that equation becomes a conclusion.
+//! Most conclusions of a table come from templates. Those of this file are computed from the rows: if all of them
+//! satisfy `total == paid + open`, that equation becomes a conclusion.
 //!
-//! A *speculative* conclusion is less likely, and is tried only if it excludes a world that the solver has shown:
+//! Some further ones are speculative:
 //!
 //! | kind | example |
 //! |---|---|

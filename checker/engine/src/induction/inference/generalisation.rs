@@ -1,7 +1,6 @@
 //! Makes one guessed invariant do the work of many, by stating it as strongly as the observed rows allow.
 //!
-//! A *clause* says that rows in certain states that satisfy some *premises* also satisfy a *conclusion*. Its table has
-//! found it for one state of each row, and knows the observations that would refute a stronger one.
+//! A table has found a clause for one state of each row, and knows the observations that would refute a stronger one.
 
 use super::premises::Premises;
 use super::table::{Clause, ClauseTable};

@@ -1,9 +1,7 @@
 //! Lists the simple guesses about the rows of each entity, for a caller that wants all invariants, such as a migration.
 //!
-//! A guess is a *clause*: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)". The
-//! *table* of an entity finds the clauses that hold in all observed rows. The *support* of a clause is the number of
-//! observed rows that satisfy its premise. The conclusion `NO_ROWS` says that there is no such row. A *speculative*
-//! conclusion is one that is worth a try only when it excludes a counterexample from the solver, so it is not listed.
+//! Each is a clause. The *support* of a clause is the number of observed rows that satisfy its premise. The conclusion
+//! `NO_ROWS` says that there is no such row. A speculative conclusion is not listed.
 
 use super::premises::first_premises;
 use super::ranking::MIN_SUPPORT;

@@ -1,5 +1,41 @@
 //! Finds the auxiliary invariants that make a true rule inductive.
 //!
+//! # An example
+//!
+//! Take the rule `all o in Order: o is Shipped implies o.is_charged`. The induction fails on it, because the solver can
+//! start from a paid order that is not charged, and ship it. No run reaches that world. The condition `all o in Order:
+//! o is Paid implies o.is_charged` holds in every world that runs have reached, and is false in the solver's. With it,
+//! the rule is inductive. The condition then needs a proof of its own, which may need further ones.
+//!
+//! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves them
+//! like declared rules, or drops them. So a mistake here can only lose a proof.
+//!
+//! # Claims
+//!
+//! A *claim* is a statement to prove by induction, known by its index. It is either *given* by the caller, like a rule
+//! or the types or facts of an entity, or it is a *guess*: a condition that may be an invariant. A *goal* is a given
+//! claim whose proof the caller wants, like the rule above.
+//!
+//! - A claim *excludes* the worlds in which it is false.
+//! - It is *accepted* if it is proved or needed anyway, so that assuming it needs no further proof.
+//! - It is *costly* if it counts, adds or asks for rows, and otherwise *cheap*. Assuming it brings further rows into a
+//!   question, so several of these together soon use up the solver's work.
+//!
+//! A *question* asks the solver whether one step can break one claim, while some others are assumed. A *counterexample*
+//! is a world from which it can.
+//!
+//! # Clauses
+//!
+//! A few guesses are about whole worlds, such as "no two seats have the same holder". Most are *clauses*: "each order
+//! in `Packed` with `is_express` (a *premise*) has `fee > 0` (the *conclusion*)".
+//!
+//! A *space* lists the possible premises and conclusions for some entities, and a `Breadth` says which spaces are
+//! tried. An *observation* has a row of each of these entities, all from one world of a run. The *table* of a space
+//! finds the clauses that hold in all observations. A guess that no observation refutes is a *candidate*. A
+//! *speculative* conclusion is an unlikely one, which is tried only if it excludes a counterexample.
+//!
+//! # Modules
+//!
 //! | module | job |
 //! |---|---|
 //! | `selvedge_smt::guesses` | the premises and conclusions of clauses |
@@ -15,17 +51,6 @@
 //! | `single_rows`, `polyhedra` | derive the invariant for a rule about one row from the commands |
 //! | `assumed`, `listing`, `screening` | find the invariants that a migration has to test |
 //! | `reporting` | writes the proved invariants into the report |
-//!
-//! Take the rule `all o in Order: o is Shipped implies o.is_charged`. The induction fails on it, because the solver can
-//! start from a paid order that is not charged. That failed claim is the *goal*. The *guess*
-//! `all o in Order: o is Paid implies o.is_charged` holds in every world that runs have reached, and *excludes* the
-//! solver's world. With it, the goal is inductive.
-//!
-//! Most guesses are such *clauses*: rows in certain states that satisfy some premises also satisfy a conclusion. A
-//! `Breadth` says which premises and conclusions are tried.
-//!
-//! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves
-//! them like declared rules, or drops them.
 
 mod assumed;
 mod blind_tries;

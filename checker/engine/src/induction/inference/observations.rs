@@ -1,7 +1,4 @@
-//! The rows of the runs on which guessed invariants are tested.
-//!
-//! A guess says that rows which satisfy some *premises* also satisfy a *conclusion*. It may be about several rows, so
-//! an *observation* has one row for each of some entities, all from one world.
+//! The observations: the rows of the runs on which guessed invariants are tested.
 
 use super::premises::{Premises, is_subset, smallest_beyond};
 use selvedge_spec::interpret::{Row, Scope, World};

@@ -1,7 +1,5 @@
 //! Numbers the claims among which the inference selects.
 //!
-//! A *claim* is a statement to prove. It is *given* by the caller, like a rule, or it is a *guess*. A guess is about
-//! whole worlds ("no two seats have the same holder"), or is a *clause* about a few rows ("packed orders are paid").
 //! The rest of the inference and the solver know a claim by its index, so none is ever removed.
 
 use crate::induction::claims::InductiveClaim;

@@ -1,13 +1,11 @@
 //! Asks the solver whether a step keeps a claim, and which assumptions that takes.
 //!
-//! For example, does `Ship` keep the *claim* "shipped orders are paid"? The solver seeks a world in which it does not,
-//! and finds a packed order that is unpaid. The *guess* "packed orders are paid" is false there, so it *excludes* that
+//! For example, does `Ship` keep the claim "shipped orders are paid"? The solver seeks a world in which it does not,
+//! and finds a packed order that is unpaid. The guess "packed orders are paid" is false there, so it excludes that
 //! world. Once it is assumed, the solver finds no world, which is the proof. The *core* is the assumptions that it
 //! used.
 //!
-//! A guess is a claim too, and both are indices into [`Selection::claims`]. A claim is *accepted* if it is proved or
-//! needed anyway. It is *costly* if it counts, adds or asks for rows, because assuming it brings further rows into a
-//! question. Any other is *cheap*.
+//! Claims and guesses are both indices into [`Selection::claims`].
 
 use super::pool::ClaimSet;
 use super::selection::Selection;

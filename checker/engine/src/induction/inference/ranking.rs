@@ -1,9 +1,8 @@
 //! Ranks the clauses that could help to prove that a step keeps a claim. The lowest rank is tried first.
 //!
-//! A *claim* is a statement to prove. A *clause* is a guessed invariant: rows that satisfy its premises satisfy its
-//! conclusion. Its *support* is the number of observations that satisfy the premises. For example, the clause
-//! `o in Shipped implies some p in Payment: p.order == o.id` has one premise, and its support counts the shipped orders
-//! that were seen. Its conclusion *asks for a row*: it can only be true if some row, the *witness*, exists.
+//! The *support* of a clause is the number of observations that satisfy the premises. For example, the clause `o in
+//! Shipped implies some p in Payment: p.order == o.id` has one premise, and its support counts the shipped orders that
+//! were seen. Its conclusion *asks for a row*: it can only be true if some row, the *witness*, exists.
 //!
 //! A rank is a sum of penalties. Their weights are heuristics: they decide only which proofs are found in time.
 

@@ -1,8 +1,7 @@
 //! Finds the places that decide whether a step keeps a claim. A guessed invariant that reads them is likelier to help.
 //!
-//! A *place* is a key, a field or an input, with records taken apart into their fields. Take the claim `paid <= total`,
-//! and an outcome that has the guard `input.amount <= self.limit` and sets `paid = input.amount`. The deciding places
-//! are `paid`, `total`, `amount` and `limit`.
+//! Take the claim `paid <= total`, and an outcome that has the guard `input.amount <= self.limit` and sets
+//! `paid = input.amount`. The deciding places are `paid`, `total`, `amount` and `limit`.
 
 use crate::induction::claims::{InductiveClaim, StepId};
 use selvedge_smt::guesses::flow::{ValueFlow, bound_by, roots_of, roots_within};

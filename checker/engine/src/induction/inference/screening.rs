@@ -1,10 +1,8 @@
 //! Drops the candidates that are not inductive in small worlds (the Houdini algorithm).
 //!
 //! With few rows the formulas need no quantifiers, so the solver answers quickly, and each of its worlds refutes many
-//! candidates at once. A candidate that fails here would fail for any number of rows too.
-//!
-//! A *claim* is a statement to prove by induction, and a *candidate* is a guessed invariant. Screening proves nothing:
-//! the caller passes the survivors to the induction.
+//! candidates at once. A candidate that fails here would fail for any number of rows too. Screening still proves
+//! nothing: the caller passes the survivors to the induction.
 
 use crate::evidence::Setting;
 use crate::induction::Prover;

@@ -3,10 +3,6 @@
 //! Each step must keep the rule, for which it may assume some guesses. Each of these needs a proof in turn. A guess
 //! without one fails, and the steps that assumed it are examined again. This is the Houdini algorithm, but it looks only
 //! at the guesses that some proof asks for. This file has its loop, and `support.rs` finds the guesses for one step.
-//!
-//! A *claim* is a statement to prove, known by its index. It is *given* by the caller, like a rule, or it is a *guess*.
-//! A guess is about whole worlds ("no two seats have the same holder"), or is a *clause* about a few rows ("packed
-//! orders are paid"). The caller proves the selected claims again, so a mistake here can only lose a proof.
 
 use super::candidates::Candidates;
 use super::observations::TimedWorld;

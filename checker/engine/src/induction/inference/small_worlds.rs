@@ -1,14 +1,8 @@
 //! Collects guesses that exclude the small worlds from which a step breaks a claim.
 //!
-//! A rule says that shipped orders are paid. The solver shows an unpaid order in `Packed`, which `Ship` would take. Every run
-//! agrees with the guess "packed orders are paid", and that world does not. So the guess is assumed, and the solver is asked again.
-//!
-//! - A *claim* is a statement to prove, known by its index. A *guess* is a claim that may be an invariant.
-//! - A [`Question`] asks whether one step can break one claim, while some guesses are assumed.
-//! - A claim *excludes* the worlds in which it is false. `choice.rs` chooses the guesses that exclude one world.
-//! - A claim is *costly* if it counts, adds or asks for rows: assuming it brings further rows into a question.
-//!
-//! No edit here can prove a false rule, since the selected guesses are proved again.
+//! A rule says that shipped orders are paid. The solver shows an unpaid order in `Packed`, which `Ship` would take.
+//! Every run agrees with the guess "packed orders are paid", and that world does not. So the guess is assumed, and the
+//! [`Question`] is asked again. `choice.rs` chooses the guesses that exclude one world.
 
 use super::observations::TimedWorld;
 use super::question::{Question, RankedGuess, WORK, best_core};

@@ -1,9 +1,5 @@
 //! Holds the spaces of clauses, and builds the table of each when it is first needed.
 //!
-//! A *clause* is a guessed invariant: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
-//! *conclusion*)". A *space* lists the possible premises and conclusions for some entities, and its *table* finds the
-//! clauses that hold in all observed rows.
-//!
 //! The first spaces come from *templates*, fixed patterns of guesses. Others come from a *weakest precondition*: what
 //! must hold before a step so that a claim holds after it. If `Ship` requires only `Packed`, the rule "a shipped order
 //! is paid" has the precondition "a packed order is paid".

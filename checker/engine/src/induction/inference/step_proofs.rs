@@ -1,8 +1,7 @@
 //! Records how far the proof of each claim has got, and on which other claims it rests.
 //!
-//! A *claim* is a statement to prove by induction, known by its index. Its proof *begins* once it has passed its tests
-//! in the observed worlds. It then needs a proof for each step that could break it, and each of these assumes some
-//! claims.
+//! The proof of a claim *begins* once it has passed its tests in the observed worlds. It then needs a proof for each
+//! step that could break it, and each of these assumes some claims.
 
 use super::pool::ClaimSet;
 use crate::induction::claims::StepId;

@@ -7,13 +7,8 @@
 //! Take the claim "shipped orders are paid", and the step `Ship`. The solver shows an unpaid order in `Packed`. The guess
 //! "packed orders are paid" excludes that world, and no other is left. So this guess is the *support* of the step.
 //!
-//! A *claim* is a statement to prove, known by its index. A *guess* is a claim that may be an invariant, and *excludes*
-//! the worlds in which it is false. A claim is *accepted* if it is proved or needed anyway. It is *costly* if it
-//! counts, adds or asks for rows, because assuming it brings further rows into a question.
-//!
-//! An edit here cannot prove a false rule, since the result is proved again. But it can lose proofs, even by reordering
-//! assumptions, because the solver's work is limited. The tests in `checker/tests/unbounded/inference.rs` show that.
-//! They need Z3.
+//! An edit here can lose proofs, even by reordering assumptions, because the solver's work is limited. The tests in
+//! `checker/tests/unbounded/inference.rs` show that. They need Z3.
 
 use super::pool::ClaimSet;
 use super::question::{Question, SumLaws};

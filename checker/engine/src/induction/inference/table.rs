@@ -1,10 +1,5 @@
 //! Finds the clauses that hold for all observed rows, and fail for some other rows.
 //!
-//! A *clause* is a guessed invariant: "each order in `Packed` with `is_express` (a *premise*) has `fee > 0` (the
-//! *conclusion*)". A *space* lists the possible premises and conclusions for some entities. An *observation* is a row
-//! of each of these entities, all from one world. The induction proves each clause that is used, so a mistake here can
-//! only lose a proof.
-//!
 //! There are far too many clauses to list. So a table keeps, for each conclusion, the sets of premises under which it
 //! was seen to fail. A clause holds if its premises are part of no such set.
 //!

@@ -1,9 +1,7 @@
 //! The features of one condition: the value of each part, and how far each comparison is from its other value.
 //!
 //! For `is_open && count < 10` with a count of 7, it records that both parts are true, and that the sides of the
-//! comparison are 3 apart. "`count < 10` is true" is a *feature*, and its record with the difference is a *sighting*.
-//! The guided search keeps the paths that show a new feature or a smaller difference. A part is identified by its
-//! address in memory.
+//! comparison are 3 apart. A part is identified by its address in memory.
 
 use super::features::{Feature, FeatureKind, Sighting, bucket, plain};
 use crate::support::fast_map::hash;

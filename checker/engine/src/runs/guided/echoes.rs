@@ -1,8 +1,7 @@
 //! Keeps sequence numbers right when some steps are repeated.
 //!
-//! An *echo* is a numeric input that was equal to a field of the addressed row, or one more. Say that `Receive(seq: 5)`
-//! was sent to a row with `last_seq = 4`. Sent again as it is, it would be refused as a duplicate. As an echo of
-//! `last_seq` with the offset 1, it becomes `Receive(seq: 6)` once the row has `last_seq = 5`.
+//! Say that `Receive(seq: 5)` was sent to a row with `last_seq = 4`. Sent again as it is, it would be refused as a
+//! duplicate. As an echo of `last_seq` with the offset 1, it becomes `Receive(seq: 6)` once the row has `last_seq = 5`.
 
 use crate::runs::boundaries::{number_inputs, set_number};
 use crate::runs::stored::own_numbers;

@@ -1,8 +1,7 @@
 //! Decides which paths of the guided search are executed on the system under check, and executes them.
 //!
 //! The search takes its steps on the interpreter alone, which is cheap but counts for nothing in the report. So a path
-//! is executed if its last step may add to the report. A *cell* is an outcome in a state, and a *leap* skips many equal
-//! rounds of steps by computing their result.
+//! is executed if its last step may add to the report.
 
 use super::GuidedSearch;
 use super::pool::{Gain, Path};

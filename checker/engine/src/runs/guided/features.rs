@@ -1,8 +1,4 @@
-//! The features of a step, which are to the guided search what covered branches are to a fuzzer.
-//!
-//! For example, "`count < 10` in this guard is true" is a *feature*. A step with a count of 7 gives a *sighting* of it,
-//! with the distance 4. A path is worth keeping if it is the first to show a feature, or has a smaller distance.
-//! Features only steer the search, and no verdict depends on them.
+//! The kinds of features, and their sightings.
 
 use crate::state_graph::Cell;
 use crate::support::fast_map::hash;

@@ -1,4 +1,4 @@
-//! Chooses unused keys, so that repeating some steps creates further rows. A *round* is one such repetition.
+//! Chooses unused keys, so that repeating some steps creates further rows.
 //!
 //! In `Found(1), Invite(7, team 1), Accept(7)`, the last two steps create the member 7. Each round of them gets another
 //! unused value in place of 7. The team was there before these steps, so its key stays.

@@ -1,12 +1,12 @@
 //! Lets the search go on from worlds that lie very many equal rounds away.
 //!
-//! Say that a session renews its cipher after 1,048,576 packets. No run is that long. A *round* is one pass through a
-//! loop of steps, here one `Send`. The search *leaps*: it [computes](crate::runs::acceleration) the row after all these
-//! rounds, and begins new paths there. Their steps are executed from that row, and count for coverage. A counterexample
-//! counts only once it is *unfolded*: all the skipped rounds are written out, and executed too.
+//! Say that a session renews its cipher after 1,048,576 packets. No run is that long. Each round is one `Send`. A leap
+//! [computes](crate::runs::acceleration) the row after all these rounds, and new paths begin there. Their steps are
+//! executed from that row, and count for coverage. A counterexample counts only once it is *unfolded*: all the skipped
+//! rounds are written out, and executed too.
 //!
-//! A path is *closer* if it brings a comparison nearer to an answer that it has not had yet. In one *turn*, the search
-//! leaps from each of its closest paths, and then goes on as usual for a while.
+//! Here a path is closer if it brings a comparison nearer to an answer that it has not had yet. In one *turn*, the
+//! search leaps from each of its closest paths, and then goes on as usual for a while.
 
 use super::GuidedSearch;
 use super::pool::{Gain, Path, PathBeginning};

@@ -1,7 +1,6 @@
-//! The queue of *milestones*: paths that have got somewhere new, and so get one turn of systematic variations.
+//! The queue of milestones.
 //!
-//! A *feature* is something that a step can show, such as an outcome or the value of a comparison. The *pool* keeps the
-//! best path to each feature. A milestone holds only its feature, so its turn goes to the path that is best by then.
+//! A milestone holds only its feature, so its turn goes to the path that is best by then.
 
 use super::features::{Feature, FeatureKind, Sighting};
 use super::pool::{Gain, Path, Pool};

@@ -1,9 +1,32 @@
 //! A search that keeps each path which shows something new, and makes further paths from the kept ones, as a
 //! coverage-guided fuzzer does with its inputs.
 //!
-//! Take a team of at most ten members, and the faulty guard `count(active) <= 10`. Random runs find `Found, Invite, Accept`,
-//! but hardly eleven members. The search keeps that path, repeats its last two steps with a fresh key, and sees the
-//! count come closer to 10. So it repeats them again, until the rule breaks.
+//! # An example
+//!
+//! Take a team of at most ten members, and the faulty guard `count(active) <= 10`. Random runs find
+//! `Found, Invite, Accept`, but hardly eleven members. The search keeps that path, repeats its last two steps with a
+//! fresh key, and sees the count come closer to 10. So it repeats them again, until the rule breaks.
+//!
+//! # Terms
+//!
+//! A *feature* is something that a step can show, such as its cell, or "`count(active) <= 10` in this guard is true".
+//! It is to this search what a covered branch is to a fuzzer. A *sighting* is one occurrence of a feature. For a
+//! comparison it has a *distance*, which is one more than the difference of the sides: 4 with seven members.
+//!
+//! The *pool* keeps the best path to each feature: the *closest*, which has the least distance, and among those the
+//! shortest. After each step, the path so far is *offered* to it. A *milestone* is a path that has got somewhere new,
+//! and so gets one turn of systematic variations.
+//!
+//! A *stretch* is some consecutive steps that are repeated in rounds, here `Invite, Accept`. A repeated input may be an
+//! *echo*: a number that was equal to a field of the addressed row, or one more, and follows that field in later
+//! rounds.
+//!
+//! The steps are taken on the interpreter alone, and a path counts only after
+//! [`Evidence::follow`](crate::evidence::Evidence::follow) has *executed* it on the system under check. So features and
+//! the pool only steer the search, and no verdict depends on what they leave out. *Work* measures the effort, in steps
+//! on a small world.
+//!
+//! # Modules
 //!
 //! | module | job |
 //! |---|---|
@@ -17,10 +40,6 @@
 //! | `stretch`, `rounds` | repeat some consecutive steps |
 //! | `fresh_keys`, `rewriting`, `echoes` | adapt the inputs of repeated steps |
 //! | `leaps` | skips the millions of equal rounds before a counter reaches its limit |
-//!
-//! *Work* measures effort, in steps on a small world. A *cell* is an outcome of a command in one state of its row.
-//!
-//! The search only proposes paths. One counts after [`Evidence::follow`](crate::evidence::Evidence::follow) has executed it.
 
 mod boundary_inputs;
 mod conditions;

@@ -1,13 +1,9 @@
-//! Collects the *features* of each step of the guided search: its outcome, the values of the parts of guards and rules,
-//! and the shape of the rows. The search keeps a path that shows a new feature, as a fuzzer does with new coverage.
+//! Collects the features of each step of the guided search: its outcome, the values of the parts of guards and rules,
+//! and the shape of the rows.
 //!
-//! A *sighting* is one occurrence of a feature. Say that `Join` has the guard `size < 10`, and is sent to an `Open`
-//! team of size 7. Before the step, the observer lists the sighting "in `Open`, `size < 10` is true", with the distance
-//! between 7 and 10. After the step, it adds sightings for the outcome, the rows and the rules. The search keeps the
-//! path if one of these features is new, or has a smaller distance than before.
-//!
-//! A *goal* is a path that the report still lacks, such as one to a *cell* (an outcome in a state) or to a violation of an
-//! *open* (undecided) rule. Features only steer the search, so leaving one out cannot make a verdict wrong.
+//! Say that `Join` has the guard `size < 10`, and is sent to an `Open` team of size 7. Before the step, the observer
+//! lists the sighting "in `Open`, `size < 10` is true", with the distance between 7 and 10. After the step, it adds
+//! sightings for the outcome, the rows and the rules.
 
 use super::conditions::{ConditionContext, ConditionRecorder};
 use super::features::{FeatureKind, Sighting, StepFact};

@@ -1,15 +1,13 @@
-//! The best path to each feature: the closest, and among those the shortest.
+//! The pool: the best path to each feature.
 //!
-//! A *feature* is something that a step can show, such as "`count < 10` is true". A step with a count of 7 gives a
-//! *sighting* of it with the *distance* 4, which is one more than the difference of the sides. A path with a count of 8
-//! is closer to making the comparison false, and replaces the kept one. That is an *approach* by 1.
+//! Take the feature "`count < 10` is true", and a kept path with a count of 7. A path with a count of 8 is closer to
+//! making the comparison false, and replaces the kept one. That is an *approach* by 1.
 //!
 //! The comparison is a feature of the kind `Goal` in a guard of a command with an unreached outcome, `Guard` in any
 //! other guard, and `Rule` in an open rule. A `Cell` is an outcome that answers in a state. `Rows` and `Number`
 //! describe the world, such as the number of rows in a state, or a positive field.
 //!
-//! A *leap* skips many equal rounds of steps, and new paths begin at its end.
-//! The pool only steers the guided search, so no verdict depends on what it drops.
+//! New paths also begin at the end of a leap.
 
 use super::features::{Feature, FeatureKind, Sighting};
 use super::observer::Observer;

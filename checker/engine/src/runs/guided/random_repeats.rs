@@ -1,5 +1,4 @@
-//! Makes new paths by repeating a random *stretch*, which is some consecutive steps of a kept path. A *round* is one
-//! repetition.
+//! Makes new paths by repeating a random stretch of a kept path.
 //!
 //! From `Found(1), Invite(7), Accept(7), Close(1)`, repeating the two steps in the middle may give
 //! `Found(1), Invite(7), Accept(7), Invite(8), Accept(8), Close(1)`.

@@ -1,11 +1,10 @@
-//! Repeats the ends of a promising path. A *stretch* is the repeated steps, and a *round* is one repetition.
+//! Repeats the ends of a promising path.
 //!
 //! Take the path `OpenAccount, Reserve, PickUp, Settle`. Repeated from `Reserve` on with a fresh key, it settles a
 //! second rental of the same account. That shows `balance = share` to be a fault, which the first rental cannot tell
 //! from `balance = balance + share`.
 //!
-//! The new paths are not returned, because taking a step also offers the result to the pool. The *pool* keeps the best
-//! path to each *feature*, such as a value of a comparison.
+//! The new paths are not returned, because taking a step also offers the result to the pool.
 
 use super::GuidedSearch;
 use super::features::Feature;

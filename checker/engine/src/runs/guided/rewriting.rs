@@ -1,5 +1,5 @@
 //! Rewrites the inputs of a step that is repeated: it puts in fresh keys for the rows that the original steps have
-//! created, and moves instants with the clock. A *round* is one repetition of these steps.
+//! created, and moves instants with the clock.
 //!
 //! An input that equals a created key need not name that row, so the place in which it stands decides. Say that the
 //! original steps have created a `Booking` with the key `{ shop: 1, number: 3 }`, of which `number` is the replaced

@@ -1,12 +1,11 @@
-//! Appends repetitions of a *stretch*, which is some consecutive steps, to a path. A *round* is one repetition.
+//! Appends repetitions of a stretch to a path.
 //!
 //! Each round of `Invite, Accept` adds a member, and so brings `count(active) <= 10` closer to being false. The rounds
 //! go on as long as they make such progress. Each step offers the path to the pool of kept paths.
 //!
 //! A step is adjusted to the path in three ways before it is taken:
 //!
-//! 1. An *echo*, which is an input that followed a field of its row, follows it again: `Receive(seq: 5)` becomes
-//!    `Receive(seq: 6)` once the row has `last_seq = 5`.
+//! 1. An echo follows its field again: `Receive(seq: 5)` becomes `Receive(seq: 6)` once the row has `last_seq = 5`.
 //! 2. A step that went to the same row as the step before it does so again. In `Deliver(7), Accept(7)`, the delivery may
 //!    go to row 8 in this round. Then `Accept` goes to row 8 too.
 //! 3. `adapt_and_offer` waits until a timer is due. If a delivery changes nothing, it delivers another message to the

@@ -1,4 +1,4 @@
-//! A *stretch* is some consecutive steps of a path that can be taken again later. A *round* is one such repetition.
+//! A stretch of a path, in a form that can be taken again later.
 //!
 //! By default a round repeats the steps as they are, except that the instants in their inputs move with the clock. Each
 //! of four methods lets it change one more thing:

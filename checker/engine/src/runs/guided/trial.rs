@@ -1,11 +1,7 @@
 //! Takes the steps of a new path on the interpreter, and offers the path after each step to the pool.
 //!
-//! A *feature* is something that a step can show, such as its *cell* (its outcome in a state) or the value of a
-//! comparison, and a *sighting* is one occurrence of it. The *pool* keeps the best path to each feature, and rates each
-//! sighting with a [`Gain`]. If it has a path on which `count < 10` is true with a count of 7, then a count of 8 is
-//! `Closer`, and a count of 10 is `New`.
-//!
-//! A path counts for a verdict only once it is *executed* on the system under check.
+//! The pool rates each sighting with a [`Gain`]. If it has a path on which `count < 10` is true with a count of 7, then
+//! a count of 8 is `Closer`, and a count of 10 is `New`.
 
 use super::GuidedSearch;
 use super::execution::{PathExecution, PathToExecute};

@@ -1,10 +1,8 @@
 //! Makes new paths from kept ones at random, as the mutators of a fuzzer do: it extends a path, edits one of its steps,
 //! or leaves it to `random_repeats` to repeat some steps.
 //!
-//! After each step, the path so far is *offered* to the pool, which decides whether to keep it. `adapt_and_offer` takes
-//! a step of another path, and first fits it to this one, such as by waiting until its timer is due.
-//!
-//! All of this only guesses, but moving a random draw changes the paths in reports.
+//! `adapt_and_offer` takes a step of another path, and first fits it to this one, such as by waiting until its timer is
+//! due.
 
 use super::GuidedSearch;
 use super::pool::{KeptPath, ListedPath, Path};

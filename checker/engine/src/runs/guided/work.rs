@@ -1,11 +1,10 @@
-//! Estimates the effort of the steps of the guided search. The search ends after a fixed amount of this *work* rather
+//! Estimates the effort of the steps of the guided search. The search ends after a fixed amount of this work rather
 //! than of time, so that its result is the same on every machine.
 //!
 //! A step on a small world costs one unit. With 16 rows and a guard that has two nested quantifiers, it costs
 //! `1 + 16 / 8 + 16 * 16 / 64 = 7` units.
 //!
-//! The search steers by *features* such as "`count < 10` in this guard is true". Observing a step gives *sightings* of
-//! features, which cost work too.
+//! The sightings of a step cost work too.
 
 use crate::entity_reads::quantifier_depth;
 use crate::runs::stored::stored_elements;

@@ -1,8 +1,8 @@
 //! Random commands for a run. Their values are small, or near a constant or a stored value, because that is where
-//! guards change their answers. Each run has a style of its own: some have many rows, some never use a command.
+//! guards change their answers. Each run has a *style* of its own, the odds that all its inputs share: some runs have
+//! many rows, and some never use a command.
 //!
-//! All draws come from one seeded generator. Adding, removing or moving a draw changes all later runs, and with them
-//! the paths in reports.
+//! All draws come from one seeded generator, so their order matters.
 
 mod values;
 

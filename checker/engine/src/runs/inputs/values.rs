@@ -1,7 +1,4 @@
-//! Draws the value of one input. It is small, or near a constant or a stored value, because that is where guards change
-//! their answers. The *style* of the run has the odds that all its inputs share.
-//!
-//! Adding, removing or moving a draw changes all later runs, and with them the paths in reports.
+//! Draws the value of one input, with the odds of the run's style.
 
 use super::{MAX_LENGTH, RandomInputs};
 use crate::random_values::DrawValues;

@@ -1,4 +1,4 @@
-//! Interprets a probe, and records its *branches*: the decisions that the generated code has to make on the way.
+//! Interprets a probe, and records its branches.
 //!
 //! With a balance of 7, `self.balance < 10` is a branch with the difference -3. A `min`, a `max` and a remainder are
 //! branches too, because a number saturates or wraps around there. A condition without an order, such as

@@ -1,4 +1,4 @@
-//! The *dials* of a probe: the numbers that can be varied one at a time.
+//! The dials of a probe.
 //!
 //! A dial is the clock, an integer, an instant, a Boolean, the variant of an enum, or the length of a list or a text.
 //! One more dial shifts all integers at once, which keeps `a == b` true on the way to the boundary of `a > 500`.

@@ -1,11 +1,14 @@
 //! Tests generated code in single steps from made-up rows.
 //!
 //! A run to `balance == 5_000_000` is hard to find, but code and interpreter have to agree on a step from such a row
-//! whether or not it is reachable. A *probe* is such a step: some rows, an instant, and a command with its input.
+//! whether or not it is reachable. A *probe* is such a step: some rows, an instant, and a command with its input. Its
+//! *branches* are the decisions that the generated code has to make on the way, such as that comparison. Its *dials*
+//! are the numbers that can be varied one at a time, such as `balance`.
 //!
 //! Each command is searched on its own, on the interpreter. A probe that shows something new is executed and kept. Each
-//! kept probe is *swept*: one number after the other moves through its range, to both sides of each boundary at which
-//! some comparison changes. Random changes supply the values that have no order, such as texts and further rows.
+//! kept probe is *swept*: one dial after the other moves through its range, to both sides of each boundary. Here that
+//! gives the balances 4,999,999, 5,000,000 and 5,000,001. Random changes supply the values that have no order, such as
+//! texts and further rows.
 //!
 //! | module | job |
 //! |---|---|

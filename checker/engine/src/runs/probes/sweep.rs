@@ -1,4 +1,4 @@
-//! Turns each dial of a probe to the ends of its range, and to both sides of each *boundary* on the way. That is where
+//! Turns each dial of a probe to the ends of its range, and to both sides of each boundary on the way. That is where
 //! the outcome or the sign of some branch changes.
 //!
 //! Take `sold_out when self.sold + input.seats > 500`, and a probe with 120 and 1. The difference is -379 there, and far

@@ -1,8 +1,7 @@
-//! The rows from which later *rollouts*, which are runs of one row, start. The idea is Go-Explore (Ecoffet and others).
+//! The rows from which later rollouts start. The idea is Go-Explore (Ecoffet and others).
 //!
-//! Take the guards `used < 100` and `credit > 0`. Each has a *boundary* at which its value changes, and a
-//! [margin](super::margins), a number that is 0 there: `used - 100` and `credit`. A row in `Open` with `used` 90 and
-//! `credit` 5 has the margins -10 and 5. It can be kept for two reasons:
+//! Take the guards `used < 100` and `credit > 0`. Their [margins](super::margins) are `used - 100` and `credit`. A row
+//! in `Open` with `used` 90 and `credit` 5 has the margins -10 and 5. It can be kept for two reasons:
 //!
 //! - A *niche* is a state with the sign of one margin, such as "in `Open` with `used < 100`". It keeps the row that is
 //!   nearest to its boundary. So this row replaces one with `used` 80 there.
@@ -10,7 +9,7 @@
 //!   pattern goes to the emptiest of its niches, so the many patterns near the start do not crowd out the few beyond a
 //!   far boundary.
 //!
-//! A *goal* is a path that the report still lacks. Niches whose margin occurs in a goal are chosen more often.
+//! Niches whose margin occurs in a goal are chosen more often.
 
 use super::margin_values::{MarginValues, SignPattern};
 use super::margins::Margins;

@@ -4,9 +4,7 @@
 //! boundary, so the swarm's archive has such a row. A rollout of only the fair commands gets stuck after it. That is
 //! just a suspicion: the [search for hangs](crate::runs::hangs) then judges the run.
 //!
-//! A *rollout* is a run of one row under a policy. A *margin* is the distance of a row from a boundary, and the
-//! *archive* keeps the rows with the smallest margins. A row *waits* from the step at which it meets the rule's premise
-//! until it meets its goal.
+//! A row *waits* from the step at which it meets the rule's premise until it meets its goal.
 
 use super::archive::ArchivedRow;
 use super::margin_values::MarginValues;

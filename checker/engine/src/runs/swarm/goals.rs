@@ -1,12 +1,7 @@
-//! Executes the paths on which a rollout seems to reach a *goal*: an outcome, or a rule that the report has no path
-//! for.
+//! Executes the paths on which a rollout seems to reach a goal.
 //!
-//! A *rollout* is a run of one row. It evaluates commands by itself, and may be wrong. So a goal counts only after the
-//! interpreter has taken the steps again, and the system under check has executed at least the last. To decide a rule,
-//! it must execute them all.
-//!
-//! A *transition* is an outcome of a command in one state. A *leap* skips many equal rounds of steps by computing their
-//! result.
+//! A rollout evaluates commands by itself, and may be wrong. So a goal counts only after the interpreter has taken the
+//! steps again, and the system under check has executed at least the last. To decide a rule, it must execute them all.
 
 use super::archive::{ArchivedRow, RowOrigin};
 use super::paths::RowAddress;

@@ -1,11 +1,8 @@
 //! Skips the many equal rounds that a run would need to reach a distant limit.
 //!
 //! For example, a node renews its key after 8 million packets. A run that queues 32 packets and then sends them repeats
-//! a *round* of 33 steps. A *leap* [computes](crate::runs::acceleration) the row after the last round before the limit,
-//! and offers it to the *archive*, from whose rows later runs start. What they reach counts only for the coverage.
-//!
-//! Such a run of one row is a *rollout*. Its *policy* chooses the steps, and is *regular* if it leaves nothing to
-//! chance. A *margin* is a number that is 0 at the limit, here `sent - 8_000_000`; `margin` is the index of one.
+//! a round of 33 steps. A leap [computes](crate::runs::acceleration) the row after the last round before the limit, and
+//! offers it to the archive. What rollouts reach from there counts only for the coverage.
 
 use super::archive::RowOrigin;
 use super::paths::RowAddress;

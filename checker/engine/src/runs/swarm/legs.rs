@@ -1,11 +1,8 @@
-//! Runs one *rollout*, a run of a single row under a policy, and decides how long it goes on.
+//! Runs one rollout, and decides how long it goes on.
 //!
-//! A *margin* is a number that is 0 at a boundary, such as `used - 100` for the guard `used <= 100`. Margins are named
-//! by their indices. The *archive* keeps the rows with the smallest margins.
-//!
-//! A rollout is judged after each *leg*, a batch of steps. Say that a leg of 24 steps has moved `used` from 0 to 48. At
-//! that pace, the boundary is 26 steps away, so the rollout gets another leg. Its work is then charged to the *account*
-//! of that margin, which limits the share of the search that one boundary can get.
+//! Say that a guard has `used <= 100`, and a leg of 24 steps has moved `used` from 0 to 48. At that pace, the boundary
+//! is 26 steps away, so the rollout gets another leg. Its work is then charged to the *account* of that margin, which
+//! limits the share of the search that one boundary can get.
 
 use super::archive::RowOrigin;
 use super::margin_values::MarginValues;

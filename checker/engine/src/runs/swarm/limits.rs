@@ -1,11 +1,8 @@
 //! The limits on the paths of a swarm, which follow from its purpose.
 //!
-//! A swarm makes many *rollouts*: runs of one row, each under a *policy* that chooses its commands. It keeps the most
-//! promising rows in an *archive*, from which later rollouts start.
-//!
-//! A path that decides a rule is executed in full and printed, so it must not be too long. It should also be *regular*:
-//! its policy leaves nothing to chance, so it repeats the same steps, which a report can fold. A path to an outcome need
-//! only be taken by the interpreter, and may contain a *leap*, which skips such repetitions by computing their result.
+//! A path that decides a rule is executed in full and printed, so it must not be too long. It should also come from a
+//! regular policy, so that it repeats the same steps, which a report can fold. A path to an outcome need only be taken
+//! by the interpreter, and may contain a leap.
 //!
 //! | purpose | a goal is about a rule | length | prefers regular paths | may leap |
 //! |---|---|---|---|---|

@@ -1,7 +1,4 @@
 //! The values of all [margins](super::margins) for one row, kept up to date step by step.
-//!
-//! A *margin* is a number that is 0 where a comparison changes its answer, such as `used - 100`. It is named by its
-//! index.
 
 use super::margins::Margins;
 use super::timed_row::{TimedRow, state_index};

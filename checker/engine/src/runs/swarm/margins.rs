@@ -1,11 +1,7 @@
 //! The distances of a row from the boundaries at which its commands behave differently.
 //!
-//! A *margin* is a number that is 0 at such a boundary. The guard `self.used + input.size <= 100` has the margin
-//! `used - 100`, since inputs count as 0. The assignment `next = (self.next + 1) % 256` has `next + 1 - 256`. A margin
-//! is named by its index.
-//!
-//! The *program* lists the commands of one entity as *transitions*: one for each outcome in each state. A *goal* is
-//! something to which a path is sought, such as an outcome or the violation of a rule.
+//! The guard `self.used + input.size <= 100` has the margin `used - 100`, since inputs count as 0. The assignment
+//! `next = (self.next + 1) % 256` has `next + 1 - 256`.
 
 use super::program::{AssignedValue, RowAssignment, RowProgram, RowTransition, TransitionGoal};
 use super::terms::{RowCondition, RowNumber, RowScope};

@@ -1,4 +1,6 @@
-//! Seeks long paths of a single row by *swarm testing* (Groce and others): each of many runs keeps to a random policy.
+//! Seeks long paths of a single row by swarm testing (Groce and others): each of many runs keeps to a random policy.
+//!
+//! # An example
 //!
 //! A postage meter loses count once it has been loaded with 2^32 tenths of a cent. That takes 43 refills and 43,000
 //! letters, but only one *policy*, or way to choose each step: debit as much as possible, or else refill as much as
@@ -6,13 +8,23 @@
 //!
 //! 1. It takes a row from the *archive*, a store of promising rows, or else begins with a new meter.
 //! 2. It draws a policy and runs it from that row. This run is a *rollout*.
-//! 3. It measures each row on the way. `loaded - 2^32` is a *margin*: a number that is 0 at a *boundary*, where a
-//!    comparison changes its value. The rollout goes on while it nears a boundary, and the archive keeps the rows with
-//!    the smallest margins.
-//! 4. If a step seems to reach a *goal*, such as breaking a rule, it executes the path. Only then does the path count.
+//! 3. It measures each row on the way. `loaded - 2^32` is a *margin*: a number that is 0 at a boundary. After each
+//!    *leg*, a batch of steps, the rollout goes on if it nears a boundary. The archive keeps the rows with the smallest
+//!    margins.
+//! 4. If a step seems to reach a goal, such as breaking a rule, it executes the path. Only then does the path count.
 //!
-//! If a boundary is millions of steps away and the steps repeat, a *leap* computes the row just before it. That needs a
+//! If a boundary is millions of steps away and the steps repeat, a leap computes the row just before it. That needs a
 //! *regular* policy, which leaves nothing to chance.
+//!
+//! # Terms
+//!
+//! The *program* has the commands of one entity as *transitions*: one for each outcome in each state. For each state, a
+//! policy lists *entries* in the order in which it tries them. Each is a transition with odds and preferred inputs.
+//! Transitions and margins are named by their indices.
+//!
+//! The budget is counted in *work*, of which a unit is about one evaluation of a guard or a number.
+//!
+//! # Modules
 //!
 //! | module | job |
 //! |---|---|
@@ -25,8 +37,6 @@
 //! | `paths`, `goals` | list the steps to a row, and execute those that reach a goal |
 //! | `samples` | hands rows to the inference of invariants |
 //! | `dead_ends` | suggests where a row may wait forever |
-//!
-//! The budget is counted in *work*, of which a unit is about one evaluation of a guard or a number.
 
 mod archive;
 mod dead_ends;

@@ -1,13 +1,11 @@
 //! Decides which rollouts go on.
 //!
-//! A *rollout* is a run of one row. It is judged after each *leg*, which is a batch of its steps, and its legs grow.
-//! The guard `used <= 65000` has a *boundary*, at which its [margin](super::margins) `used - 65000` is 0.
+//! A rollout is judged after each leg, and its legs grow. The guard `used <= 65000` has the [margin](super::margins)
+//! `used - 65000`.
 //!
 //! Say that a leg of 32 steps has raised `used` from 0 to 16. At that pace, the boundary is 130,000 steps away. The
 //! rollout goes on if the search can afford these, and if earlier rollouts towards the same boundary have not used up
 //! its share of the work.
-//!
-//! Margins are named by their indices. A *goal* is an outcome or a rule for which the report still lacks a path.
 
 use super::margins::Margins;
 

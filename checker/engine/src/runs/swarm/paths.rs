@@ -1,12 +1,12 @@
 //! Recovers the path to a row that the swarm has reached.
 //!
-//! A *rollout* is a run of one row, which starts at a row of an earlier rollout or of a *seed*, a reachable world. It
-//! does not store its steps, but its *plan* determines them.
+//! A rollout starts at a row of an earlier rollout or of a *seed*, a reachable world. It does not store its steps, but
+//! its *plan* determines them.
 //!
 //! Say that rollout 0 starts at a seed of 5 steps, and rollout 1 at its row of length 40. The path to the row of
 //! rollout 1 with the length 100 has the steps of the seed, then 35 steps of plan 0, and then 60 of plan 1.
 //!
-//! A seed is the end of a run or of a *leap*, which skips many equal rounds of steps by computing their result.
+//! A seed is the end of a run or of a leap.
 
 use super::archive::RowOrigin;
 use super::rollout::RolloutStep;

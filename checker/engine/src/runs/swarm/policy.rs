@@ -1,11 +1,10 @@
-//! A *policy* lists for each state the transitions that a run tries, in their order, and the inputs that it prefers.
+//! Policies, which choose the transition and the inputs of each step.
 //!
 //! "Debit as much as possible, or else refill as much as possible, and never withdraw" is one. A run that chose each step
 //! anew would hardly do the same thing ten times.
 //!
-//! The *program* has the commands of one entity as *transitions*: one for each outcome in each state. A preferred input
-//! need not satisfy the guard, because the *repair* then changes it as little as possible. So a preference for the
-//! greatest `u32` means "as much as the guard allows".
+//! A preferred input need not satisfy the guard, because the *repair* then changes it as little as possible. So a
+//! preference for the greatest `u32` means "as much as the guard allows".
 
 use super::program::InputRange;
 use super::terms::as_number;

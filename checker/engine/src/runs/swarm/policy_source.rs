@@ -1,9 +1,4 @@
 //! Draws random [policies](super::policy), and variations of them.
-//!
-//! The *program* has the commands of one entity as *transitions*: one for each outcome in each state. They are named by
-//! their indices. A policy has an *entry*, with odds and preferred inputs, for each transition that it tries.
-//!
-//! A policy is only a guess: a poor one wastes work. But reordering the random draws changes the paths in reports.
 
 use super::policy::{AlternativeChoice, InputPreference, PolicyEntry, RunPolicy};
 use super::program::{InputRange, RowProgram, RowTransition};

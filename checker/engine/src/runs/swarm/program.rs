@@ -1,4 +1,4 @@
-//! The commands of one entity as a list of guarded transitions: one for each outcome in each state.
+//! The commands of one entity as a list of guarded transitions.
 //!
 //! Take a command with the outcomes `full when self.used >= 100` and then `stored`. In each state, `stored` becomes a
 //! transition with the guard `used < 100`. An outcome that changes no row, as `full`, is kept only if it can reach a goal.

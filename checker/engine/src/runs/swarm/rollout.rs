@@ -1,9 +1,6 @@
-//! A *rollout* is a run of one row under a policy. Its start, its policy and its seed determine it, so its steps need
-//! not be stored.
+//! Takes the steps of a rollout. Its start, its policy and its seed determine it, so its steps need not be stored.
 //!
-//! A *transition* is an outcome of a command in one state. A *policy* lists for each state some *entries*, each of
-//! which is a transition with preferred inputs. Under the entries "debit, refill", a rollout debits if it can, and else
-//! refills.
+//! Under the entries "debit, refill", a rollout debits if it can, and else refills.
 
 use super::policy::{Dice, PolicyEntry, RunPolicy};
 use super::program::RowProgram;

@@ -1,9 +1,8 @@
 //! Hands rows that the swarm has reached to the inference of invariants. They refute guesses that hold only near the
 //! start.
 //!
-//! The *swarm* makes many long random runs of one row. A *boundary* is where a comparison in a guard or a rule changes
-//! its answer, and the *archive* keeps the rows that came nearest to each. For `count < 1000`, that may be a row with
-//! 999. It refutes the guess `count <= 10`, which all short runs would support.
+//! For the guard `count < 1000`, the archive may have a row with 999. It refutes the guess `count <= 10`, which all
+//! short runs would support.
 
 use super::timed_row::TimedRow;
 use super::{Swarm, SwarmEffort};

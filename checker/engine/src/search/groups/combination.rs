@@ -1,8 +1,7 @@
 //! Makes one result of the separate searches of unrelated groups of entities.
 //!
-//! Say that nothing relates orders to support tickets, so each is a *group*. A *joint* search of both visits the
-//! nearest worlds, and stops at a limit. Then each group is searched alone, and the result of that search is a *part*.
-//! A [`RuleResult`] is what one search has found for one rule.
+//! After the joint search, each group is searched alone, and the result of that search is a *part*. A [`RuleResult`] is
+//! what one search has found for one rule.
 //!
 //! Each path of any of these searches is one of the system. So whatever one has found counts. But that something was
 //! not found counts only if the responsible part is complete: for a rule of a group that is its own part, and for

@@ -1,8 +1,8 @@
 //! Rules that relate several rows. They are evaluated on the combinations of the rows' state spaces, all other rules on
 //! each row alone.
 //!
-//! A *combination* is one world of each row. For example, `never some d in Door: d in Broken` is decided by one door,
-//! but "no two doors are open" needs each combination. A *witness* decides a rule: it violates it, or is its example.
+//! For example, `never some d in Door: d in Broken` is decided by one door, but "no two doors are open" needs each
+//! combination.
 
 use crate::rules::compiled::CompiledRules;
 use crate::rules::{Evaluation, RuleId, evaluate};

@@ -1,7 +1,6 @@
 //! Goes through the combinations of the rows' state spaces, and evaluates the rules that relate rows in each.
 //!
-//! Each row was explored alone. Its worlds are *local worlds*, and a *combination* has one of each row. An *orbit* is a
-//! set of combinations that differ only by swapped keys. The first of these methods that applies is used:
+//! The first of these methods that applies is used:
 //!
 //! | method | visits | applies if |
 //! |---|---|---|

@@ -1,8 +1,12 @@
 //! The engine `exact`: explores each row alone, then enumerates the product of these state spaces.
 //!
-//! For example, three doors with 7 worlds each give 7³ = 343 combinations, but only 3 × 7 worlds are explored. A rule
-//! about one door is decided there. Only a rule that relates doors is evaluated in each combination. A world of one row
-//! is a *local world*.
+//! For example, three doors with 7 worlds each give 7³ = 343 worlds, but only 3 × 7 are explored. A rule about one door
+//! is decided there. Only a rule that relates doors, such as "no two doors are open", is evaluated in all 343.
+//!
+//! A world of one row is a *local world*. The local worlds of a row and the steps between them are a *component* of the
+//! product. A *combination* has one local world of each row, and so is a world of the system. Its number is a
+//! mixed-radix number with these local worlds as its digits: with components of 3 and 5 local worlds, the combination
+//! (2, 1) has the number 2 + 1 × 3 = 5. An *orbit* is a set of combinations that differ only by swapped keys.
 //!
 //! This works if commands, views and rules over steps use only their own row, and the only first world is empty: each
 //! row then starts absent and moves by itself, so the worlds are exactly the combinations. Otherwise the engine uses

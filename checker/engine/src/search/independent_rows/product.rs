@@ -1,10 +1,6 @@
 //! The product of independent components, enumerated breadth first in a bitmap.
 //!
-//! A component is the state space of one row: its *local worlds* and the steps between them. A combination is one local
-//! world of each component. Its number is a mixed-radix number with one digit for each component. Each combination has
-//! a bit of its own, so the search is exact and hashes nothing.
-//!
-//! For example, with components of 3 and 5 local worlds, the combination (2, 1) has the number 2 + 1 × 3 = 5.
+//! Each combination has a bit of its own, so the search is exact and hashes nothing.
 
 mod factor;
 mod level;

@@ -1,9 +1,7 @@
 //! Derives the result for the whole system from the rows' state spaces.
 //!
-//! Each row was explored alone. Its worlds are *local worlds*, and a world of the system is a *combination* of one
-//! local world of each row. For example, if 2 of the 7 local worlds of each of two doors exercise a rule, then 7² - 5²
-//! = 24 combinations do. The *sweep* enumerates the combinations, or only counts them if they are many and nothing
-//! needs each of them.
+//! For example, if 2 of the 7 local worlds of each of two doors exercise a rule, then 7² - 5² = 24 combinations do. The
+//! *sweep* enumerates the combinations, or only counts them if they are many and nothing needs each of them.
 //!
 //! The path `decided` of a [`RuleResult`] leads to a world that decides the rule, and its path
 //! `unevaluable` to one in which the rule cannot be evaluated.

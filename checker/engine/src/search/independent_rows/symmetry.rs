@@ -1,11 +1,9 @@
 //! Symmetry reduction: if combinations differ only by swapped identities, only one of them is enumerated.
 //!
-//! Each row, or *identity*, was explored alone. Its worlds are *local worlds*, and a *combination* has one of each row.
-//! They are the digits of the combination's number.
+//! Here a row is called an *identity*.
 //!
 //! Identities can be swapped if their state spaces are equal except for the key, and no rule that relates rows
-//! distinguishes keys. Consecutive rows that can be swapped form a *group*, and the combinations that result from each
-//! other by swaps form an *orbit*.
+//! distinguishes keys. Consecutive rows that can be swapped form a *group*.
 //!
 //! The depth of a combination is the sum of its local worlds' depths, so no search is needed: one representative of
 //! each orbit is generated directly, with the size of the orbit. The caller compares the sum of these sizes with the

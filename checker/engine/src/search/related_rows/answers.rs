@@ -1,11 +1,7 @@
 //! The queries of a search, and one answer for each value of a query's key.
 //!
-//! A *query* is a command, a rule or a view's filter. Take a command with the guard `Shelf[1].stock > 0`. Its *key* is
-//! the data on which its answer depends by the declaration, such as whether that guard holds. Worlds with the stocks 1
-//! and 2 can so share an answer. The stock itself is a *probe*: further data that faulty code might read.
-//!
-//! A query's *term* is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world, and
-//! asks for the answer to that *value*. Only a new value of the key creates an answer.
+//! The term of a query is a tuple of its [key](super::keys) and its probes. The caller evaluates the term in a world,
+//! and asks for the answer to that *value*. Only a new value of the key creates an answer.
 //!
 //! The key determines the interpreter's answer. Code under check could depend on more, so [`Retests`] executes it
 //! again. After any error the table is inconsistent and must be dropped. Queries and answers are only appended, because

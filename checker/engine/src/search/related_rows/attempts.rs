@@ -1,7 +1,7 @@
 //! Starts the search again until an attempt runs to its end.
 //!
-//! An attempt has to know two things in advance: the *identities*, which are the keys of all rows that can exist, and
-//! whether it uses symmetry reduction. If it learns better, it ends with an error:
+//! An attempt has to know two things in advance: the identities of all rows that can exist, and whether it uses
+//! symmetry reduction. If it learns better, it ends with an error:
 //!
 //! | error | handled by | which |
 //! |---|---|---|

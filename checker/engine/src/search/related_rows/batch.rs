@@ -1,8 +1,4 @@
-//! Visits a *batch*: consecutive worlds of one level.
-//!
-//! A *query* is a command, a rule or a view's filter, and a cache has its *answer* in a world. For a command, that is
-//! a step, whose *target* is the world after it. A *chunk* is the part of a batch that one thread expands, and a
-//! *shard* is a part of the hash table of visited worlds.
+//! Visits one batch of worlds, in five phases.
 //!
 //! | phase | threads | job |
 //! |---|---|---|

@@ -1,9 +1,7 @@
 //! Finds the answers to all queries in a world.
 //!
-//! A *query* is a command, a rule or a view's filter. If `Pay(1)` reads only `Booking[1]`, it has the same *answer* in
-//! all worlds that agree on that booking, so the answer is cached. `Booking[1]` is an *identity*, and its *content* is
-//! its row, if there is one, and the commands in flight to it. The answer has the step as a *transition*: the bits that
-//! it flips in a world, which is packed into words. Its *tally* counts steps and exercised rules.
+//! If `Pay(1)` reads only `Booking[1]`, it has the same answer in all worlds that agree on that booking, so the answer
+//! is cached. The *tally* of an answer counts steps and exercised rules.
 //!
 //! Commands that address the same row read much the same rows, so they form a [`QueryGroup`] with one decision diagram.
 //! A group whose diagram grows too large is split.

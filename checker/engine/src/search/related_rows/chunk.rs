@@ -1,10 +1,8 @@
 //! The steps that one thread has found from some consecutive worlds.
 //!
-//! The *target* of a step is the world after it, packed into `width` words. It is *new* if it was not visited before
-//! the *batch*, the worlds that all threads expand together.
+//! The target of a step is packed into `width` words. It is *new* if it was not visited before the batch.
 //!
-//! A *shard* is a part of the hash table of visited worlds. A chunk sorts its steps by shard, so that each thread of
-//! the next phase reads only its own.
+//! A chunk sorts its steps by shard, so that each thread of the next phase reads only its own.
 
 use crate::search::related_rows::shard::{SHARDS, WorldHash};
 use crate::search::related_rows::tally::TallySums;

@@ -1,6 +1,4 @@
 //! Small sets of contents, which record the worlds in which the code under check was tested.
-//!
-//! A *content* is the part of a world that belongs to one key of an entity: its row, and the commands in flight to it.
 
 /// A set of contents of any identities. If a bound has more than 256 contents, several share a bit. Some repeated tests
 /// of the code under check are then skipped, but no cached answer depends on these sets.

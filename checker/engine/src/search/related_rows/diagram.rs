@@ -1,8 +1,5 @@
 //! Decision diagrams that evaluate a term with one table access for each identity that it reads.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. A *residual* is what remains of a term once some contents are known.
-//!
 //! A node stands for a residual term. It reads the content of one identity, and has an edge for each content to the
 //! next residual. Equal residuals share a node, so `count(...) == 3` over n rows needs n² nodes and not 2^n. A leaf
 //! stands for a value. A diagram grows lazily: it has only the edges that some reachable world has taken.

@@ -1,11 +1,8 @@
 //! Answers a query in one world: executes a command in lock-step with the interpreter, or evaluates a rule.
 //!
-//! A *query* is a command of the bound, such as `Book(1)`, or a rule. The search caches each answer, and reuses it in
-//! all worlds that agree on the rows that the query reads. A world *exercises* a rule if the rule's premise holds.
+//! The search caches each answer, and reuses it in all worlds that agree on the rows that the query reads.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands *in flight* to it: sent, but not yet executed. A *packed* world has the numbers of these contents as
-//! bits. If `Book(1)` changes the content of `Seat[1]` from number `01` to `10`, it is cached as "flip these two bits".
+//! If `Book(1)` changes the content of `Seat[1]` from number `01` to `10`, it is cached as "flip these two bits".
 //! Wherever the code under check breaks an assumption of the cache, the result is [`Unfit::System`], and the engine
 //! starts again without a cache.
 //!

@@ -1,11 +1,9 @@
 //! Finds the steps from some worlds. It only reads the cache and the visited worlds, so threads do it at once.
 //!
-//! A world is packed into `width` words, and the cache keeps a step as a *transition*: the bits that it flips. A step's
-//! *target* is the world after it. Lists of targets are flat, with `width` words for each.
+//! A world is packed into `width` words. Lists of targets are flat, with `width` words for each.
 //!
-//! The search expands a *batch* of consecutive worlds together, and a [`Chunk`] is a part of that for one thread. An
-//! [`Expander`] collects the steps of several worlds, seeks their targets together, and moves those that matter into
-//! the chunk. This is the innermost loop of the search, so the buffers are reused.
+//! An [`Expander`] collects the steps of several worlds, seeks their targets together, and moves those that matter into
+//! a [`Chunk`]. This is the innermost loop of the search, so the buffers are reused.
 //!
 //! For example, the world `0b0101` has two cached transitions, which flip `0b0001` and `0b0010`. If the target `0b0100`
 //! was visited before, its step is dropped unless a rule needs the edges. If `0b0111` was not, its step goes into the

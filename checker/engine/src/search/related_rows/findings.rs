@@ -1,7 +1,4 @@
 //! The worlds and steps that a search has found for each rule.
-//!
-//! A *witness* is a world or a step that *decides* a rule, as its counterexample or as the example that it asks for, or
-//! at which the rule cannot be evaluated. A *query* is a command or a rule, which the search answers in some world.
 
 use crate::rules::RuleId;
 use crate::rules::compiled::CompiledRules;

@@ -1,9 +1,6 @@
 //! Grounding: translates expressions of the declaration to terms. Inputs become constants, and a quantifier becomes a
 //! chain with one operand for each identity.
 //!
-//! An *identity* is an entity with a key, whether its row exists or not. Terms serve as cache keys: worlds in which a
-//! term has the same value share an answer.
-//!
 //! For example, with the seats 1 and 2, `some s in Seat: s in Free` becomes:
 //!
 //! ```text

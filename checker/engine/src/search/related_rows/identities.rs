@@ -1,8 +1,5 @@
 //! The identities of a bound, and the contents found for each.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it.
-//!
 //! Contents are numbered in the order of their discovery, and a packed world holds one such number for each identity.
 //! The [`BitLayout`] says which bits hold it.
 

@@ -1,9 +1,6 @@
 //! Cache keys. The key of a command or a rule is a term, and the interpreter gives the same result in all worlds in
 //! which that term has the same value.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. A *term* is an expression over contents.
-//!
 //! For example, take a command that changes only its booking, and whose first of two outcomes has the guard `count(s in
 //! Seat: s in Free) > 0`. Its key is this term, so worlds share an answer whichever seats are free:
 //!

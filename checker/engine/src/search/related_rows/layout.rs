@@ -1,4 +1,4 @@
-//! Packs worlds into bits. A world has one *content number* for each *identity*, such as `Seat[1]`.
+//! Packs worlds into bits. A world has one *content number* for each identity.
 //!
 //! The numbers grow during a search. An identity whose numbers need another bit gets the lowest unused one. So its bits
 //! are not adjacent, and all worlds that were packed before keep their meaning.

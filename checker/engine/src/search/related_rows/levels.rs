@@ -1,4 +1,4 @@
-//! Advances the breadth-first search by one *batch*: consecutive worlds of one level, which threads expand together.
+//! Advances the breadth-first search by one batch.
 //!
 //! The limits are checked between batches. The worlds have consecutive numbers, in three parts:
 //!

@@ -3,13 +3,39 @@
 //! It is a breadth-first search that finds the same worlds in the same order as [`BreadthFirst`](super::BreadthFirst).
 //! But a world is a string of bits, and the search looks its steps up instead of executing them.
 //!
-//! An *identity* names a row, such as `Seat[1]`, whether it exists or not. Its *content* is the row, if it exists, and
-//! the commands in flight to it. A world assigns a content to each identity. A *query* is a command of the bound or a
-//! rule, and its *cache key* is the data on which its answer depends.
+//! # An example
 //!
-//! For example, take a command `Book(1)` that reads and changes only `Booking[1]` and `Seat[1]`. Its cache key has the
-//! contents of these two. The search executes it in the first world in which the booking is absent and the seat is
-//! free, and notes which bits flip. In every other world with these two contents, the step is a lookup and an XOR.
+//! Take a command `Book(1)` that reads and changes only `Booking[1]` and `Seat[1]`. The search executes it in the first
+//! world in which the booking is absent and the seat is free, and notes which bits flip. In every other world that
+//! agrees in these two rows, the step is a lookup and an XOR.
+//!
+//! # Worlds
+//!
+//! An *identity* is an entity with a key, such as `Seat[1]`, whether its row exists or not. Its *content* in a world is
+//! its row, if there is one, and the commands in flight to it. Contents are numbered, and a *packed* world has the
+//! number for each identity as bits, in a few words.
+//!
+//! # Answers
+//!
+//! A *query* is a command of the bound, a rule or a view's filter, and has an *answer* in each world. That of a command
+//! has its step as a *transition*: the bits that it flips. The world after the step is its *target*.
+//!
+//! A *term* is an expression over contents, without inputs and quantifiers. It is evaluated one identity at a time, and
+//! what remains of it once some contents are known is a *residual*. The *key* of a query, or cache key, is the term
+//! that decides its answer according to the declaration. For `Book(1)`, it has the contents of the booking and the
+//! seat. For the guard `Shelf[1].stock > 0`, it has only whether that holds, so the stocks 1 and 2 share an answer.
+//!
+//! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
+//! cache assumes that this code reads no more than the declaration says, and `answers` tests that. For example, it
+//! executes the code again for each new value of a *probe*: further data that faulty code might read, such as the stock
+//! itself. If the test fails, or the system does not fit for another reason, the engine searches without a cache.
+//!
+//! # Threads
+//!
+//! A *batch* is some consecutive worlds of one level, which all threads expand together. A *chunk* is the part of a
+//! batch that one thread expands. A *shard* is a part of the hash table of visited worlds.
+//!
+//! # Modules
 //!
 //! | module | job |
 //! |---|---|
@@ -26,10 +52,6 @@
 //! | `reachable` | keep the worlds, to compare changed declarations in them |
 //! | `examples` | keep the executed steps, to repeat them with clocks |
 //! | `graph`, `result` | provide paths, the graph for liveness checking, and the result |
-//!
-//! Terms only decide which worlds share an answer; each answer comes from the interpreter and the code under check. The
-//! cache assumes that this code reads no more than the declaration says, and `answers` tests that. If the test fails,
-//! or the system does not fit for another reason, the engine searches without a cache.
 
 mod answers;
 mod attempts;

@@ -1,7 +1,6 @@
 //! Searches only until it finds a world or a step that someone asks for.
 //!
-//! That world or step is a *finding*. The search advances by *batches* of consecutive worlds, nearest first, and ends
-//! after the first batch that gives one.
+//! The search advances by batches, nearest first, and ends after the first batch that gives such a finding.
 
 use crate::rules::RuleId;
 use crate::search::related_rows::attempts::with_all_identities;

@@ -1,8 +1,5 @@
 //! Finds the worlds that a batch is the first to reach.
 //!
-//! A *batch* is some consecutive worlds that the search expands together, and a *chunk* has the steps from a part of
-//! them. A *shard* is a part of the hash table of visited worlds. The *target* of a step is the world after it.
-//!
 //! Several steps of a batch may lead to one new world. The first of them decides the world's parent and its number, as
 //! in a search with one thread. Equal worlds have the same shard, so threads can examine different shards at once.
 //!

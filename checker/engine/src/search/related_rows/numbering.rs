@@ -1,6 +1,6 @@
-//! Numbers the new worlds that a *batch* reaches. A batch is a group of worlds that the search expands together.
+//! Numbers the new worlds that a batch reaches.
 //!
-//! The steps of a batch are listed in *chunks*, and have consecutive positions across them. New worlds are numbered in
+//! The steps of a batch are listed in chunks, and have consecutive positions across them. New worlds are numbered in
 //! the order of the *first step* to each. So the positions of these steps form a set of bits, and the number of a world
 //! follows from the count of the bits below its own.
 //!

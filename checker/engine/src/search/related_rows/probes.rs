@@ -1,9 +1,6 @@
 //! Probes: terms that distinguish more worlds than a cache key. The search executes the code under check again for each
 //! new value of a probe.
 //!
-//! A *term* is an expression over the rows of a world. The *key* of a command is the term that decides its result
-//! according to the declaration.
-//!
 //! The probe of a guard holds the values of all its operands. Any condition over the same operands is a function of
 //! these values. So if the code has another operator, constant, set of states or quantifier, and that matters in some
 //! world, it also matters in the first world with the same probe value.

@@ -1,8 +1,6 @@
 //! Finds contents that a term cannot tell apart, so that it is evaluated for only one of them.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. A *term* is an expression over contents, without inputs and quantifiers. The
-//! *projection* of a content to some columns is the values of these columns.
+//! The *projection* of a content to some columns is the values of these columns.
 //!
 //! For example, `Seat[1]` has 40 contents, and a term reads only its field `is_sold`. The first sold seat and the first
 //! unsold one then stand for all that have a row.

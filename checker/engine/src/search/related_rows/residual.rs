@@ -1,8 +1,5 @@
 //! Evaluates a term one identity at a time.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. Substituting a content gives the *residual* term, which reads only other identities.
-//!
 //! For example, take `a.stock + b.stock > 3`. A content of `a` with the stock 1 leaves the residual `1 + b.stock > 3`,
 //! whatever its other fields are. A content of `b` with the stock 5 then leaves [`GroundTerm::TRUE`].
 

@@ -1,8 +1,8 @@
 //! Makes the result of the search from the worlds that it has visited, and from what it has found about each rule.
 //!
-//! A rule has up to two *findings*, each the nearest world or step of its kind. One *decides* the rule: it violates an
-//! `always`, say, or is the example for a `reach`. At the other, the rule is *unevaluable*: it cannot be evaluated.
-//! The rule's [`RuleResult`] has the path to each, which is rebuilt from the parent of each world.
+//! A rule has up to two findings, each the nearest world or step of its kind. One decides the rule. At the other, the
+//! rule is *unevaluable*: it cannot be evaluated. The rule's [`RuleResult`] has the path to each, which is rebuilt from
+//! the parent of each world.
 
 use crate::explored::{Explored, Method};
 use crate::limits::Stop;

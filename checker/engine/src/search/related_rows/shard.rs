@@ -1,6 +1,6 @@
 //! The hash of a packed world, and a hash table that leads from it to a number.
 //!
-//! The table of all visited worlds consists of [`SHARDS`] such tables, the *shards*. A shard stores no worlds, so its
+//! The table of all visited worlds consists of [`SHARDS`] such tables, the shards. A shard stores no worlds, so its
 //! user has to compare them.
 //!
 //! ```text

@@ -5,8 +5,7 @@
 //! For example, `a && true && a` becomes `a`, and `Sum(1, a, 2)` becomes `Sum(a, 3)`. But `a && false` becomes `false`
 //! only if `a` cannot fail, because the interpreter evaluates `a` first.
 //!
-//! Terms are evaluated one row at a time, and what remains after each row is a *residual*. A term is *known* if it
-//! reads neither a row nor an element of a list any more, and *open* otherwise.
+//! A term is *known* if it reads neither a row nor an element of a list any more, and *open* otherwise.
 //!
 //! Two constants are special. `ERROR` is a failed evaluation, and `ABSENT` an optional value that is missing:
 //!

@@ -1,6 +1,6 @@
-//! Counts the steps from worlds, and the worlds that *exercise* each rule: those in which its premise holds.
+//! Counts the steps from worlds, and the worlds that exercise each rule.
 //!
-//! A *query* is a command, a rule or a view's filter. The tally of a world is the sum of those of all queries.
+//! The tally of a world is the sum of those of all queries.
 
 use crate::rules::compiled::CompiledRules;
 use crate::state_graph::RuleSet;

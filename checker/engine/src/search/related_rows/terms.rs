@@ -1,8 +1,5 @@
 //! Ground terms: expressions over the contents of identities, without inputs and quantifiers.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it.
-//!
 //! Terms are hash-consed, so equal terms have equal numbers. The module `simplify` builds them, and `residual`
 //! evaluates them, one identity at a time.
 

@@ -1,6 +1,6 @@
 //! The visited worlds, numbered in the order of their discovery. The set is exact: it compares whole packed worlds.
 //!
-//! A hash table leads from a world to its number. It consists of *shards*, and a world's hash decides its shard. So
+//! A hash table leads from a world to its number. It consists of shards, and a world's hash decides its shard. So
 //! threads can fill different shards without locks, and the table never needs its memory twice while it grows.
 
 use crate::search::related_rows::bits::trimmed;

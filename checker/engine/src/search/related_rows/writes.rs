@@ -1,8 +1,7 @@
 //! Grounds the changes that an outcome makes to rows, as terms over the world before the step.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. For example, `also Seat[self.seat] { Sell }` may change
-//! either of two seats. So it gives two [`RowWrite`]s, of which the first applies when `self.seat == 1`. Its new value
-//! of `Column(Seat[1], State)` is `Sold`.
+//! For example, `also Seat[self.seat] { Sell }` may change either of two seats. So it gives two [`RowWrite`]s, of which
+//! the first applies when `self.seat == 1`. Its new value of `Column(Seat[1], State)` is `Sold`.
 
 use crate::search::related_rows::ground::{Grounder, RowWrite};
 use crate::search::related_rows::identities::Identity;

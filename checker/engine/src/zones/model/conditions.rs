@@ -1,7 +1,7 @@
 //! Evaluates the rules over worlds and the filters of views in a shape.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock. A condition can have several
-//! *cases* there: `now <= expires` has one for the values at which it holds, and one for the others.
+//! A condition can have several cases: `now <= expires` has one for the values at which it holds, and one for the
+//! others.
 //!
 //! `all_cases` gets the number of variables, and calls a closure once for each case.
 //! A comparison that does not change the result of the closure separates no cases.

@@ -1,7 +1,7 @@
 //! The first worlds of a model.
 //!
-//! Each is an *arrival*: a shape, which has the rows, with the values of `ZERO`, of `NOW` and of each slot. They are
-//! offsets from the variables before it, where `NOW` is the constant [`CLOCK_START`]. The system's own clock starts at
+//! Each is an arrival: a shape with the values of `ZERO`, of `NOW` and of each slot. They are offsets from the
+//! variables before it, where `NOW` is the constant [`CLOCK_START`]. The system's own clock starts at
 //! `system.clock_start`. If that is an hour later, and one timer is due from then on, the values are
 //! `[ZERO, NOW + 1h, NOW + 1h]`.
 

@@ -1,4 +1,4 @@
-//! Turns the cases of a step or a rule into *branches*, which are numbered.
+//! Turns the cases of a step or a rule into branches, which are numbered.
 //!
 //! A model never gives two branches the same `id`, because searches keep tables by it.
 

@@ -1,7 +1,7 @@
 //! Chooses instants from which the rounds of a cycle can go on forever.
 //!
-//! A cycle is a list of *legs*, which are steps and *pauses* (waits of any length), and a *round* is one pass through
-//! it. A [`Schedule`] has a variable for the end of each pause, and a *point* gives each variable an instant. Its
+//! A cycle is a list of legs, which are steps and *pauses* (waits of any length), and a *round* is one pass through it.
+//! A [`Schedule`] has a variable for the end of each pause, and a *point* gives each variable an instant. Its
 //! *conditions* are sums of these variables that must not be positive. Its *jumps* are the choices by which it turns
 //! other operations into sums, such as the number of periods that a `next` adds.
 //!

@@ -1,8 +1,6 @@
 //! Decides at which instants a branch is executed on the system under check.
 //!
-//! A *branch* is one case of a step, a rule or the views, such as `Pay` where `now <= expires`. A search meets it in
-//! many *zones*, which are sets of *points*: values of `now` and of the stored instants. It is usually enough to
-//! execute the branch in the first of these zones. It is then *tested*.
+//! A search meets a branch in many zones. It is usually enough to execute it in the first of these. It is then tested.
 //!
 //! A model is *large* once it has many branches. It then copies a branch to all worlds that agree in the rows which the
 //! step reads, instead of computing it again.

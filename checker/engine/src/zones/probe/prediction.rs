@@ -1,7 +1,7 @@
-//! Tests that a branch, one case of a step, predicts what the interpreter does at concrete instants.
+//! Tests that a branch predicts what the interpreter does at concrete instants.
 //!
 //! For example, a branch says that `Pay` succeeds where `now <= expires`, and stores `paid = now`. Executed at the
-//! *point* `now = 3s, expires = 10s`, the step must have that outcome and store 3s.
+//! point `now = 3s, expires = 10s`, the step must have that outcome and store 3s.
 
 use super::{Bystander, ORIGIN, with_bystander};
 use crate::state_graph::StateGraph;

@@ -1,8 +1,8 @@
 //! Limits the numbers that depend on the clock to the values that their fields can have.
 //!
 //! Say that a row stores `now - placed` in a field with the range 0 to 60,000. The row then has only a placeholder
-//! there (a *slot*), and the zone has a variable for its value. A zone may be too large, and allow 70,000. No real run
-//! has that value, so no step may be executed with it.
+//! there, and the zone has a variable for its value. A zone may be too large, and allow 70,000. No real run has that
+//! value, so no step may be executed with it.
 //!
 //! A *fact* can narrow the range further: it is what the static analysis knows of a field in one state.
 

@@ -1,13 +1,10 @@
 //! Builds a [`RunGraph`] by breadth-first search.
 //!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values of these variables and of `now`. A *branch* is one case of a step, such as `Pay` where `now <= expires`.
+//! The zone after a step is split into *pieces* by the cuts of its shape. Each piece becomes a node, after time has
+//! passed in it as far as it can without crossing a cut.
 //!
-//! The zone after a step is split into *pieces* by the *cuts* of its shape: the comparisons that decide a step or a
-//! rule there. Each piece becomes a node, after time has passed in it as far as it can without crossing a cut.
-//!
-//! [`Widening`] enlarges each zone so that their number is finite. It learns its constants on the way. When they
-//! change, earlier zones may have forgotten too much, so the graph is built again in a new *pass*.
+//! [`Widening`] enlarges each zone so that their number is finite. When its constants change, the graph is built again
+//! in a new pass.
 
 use super::{GraphPrecision, RunEdge, RunGraph, RunNode};
 use crate::progress::Stage;

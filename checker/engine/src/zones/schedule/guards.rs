@@ -1,8 +1,8 @@
 //! Turns the guard of a step into conditions on the instants of a run.
 //!
-//! A guard may have *unknowns*: intermediate values that zones only approximate. A real run needs their exact values.
-//! For `now <= months(placed, 1)`, the solver fixes `placed`, say at 31 January. The unknown is then the constant
-//! 28 February, and the guard a condition on `now`.
+//! A guard may have unknowns: intermediate values that zones only approximate. A real run needs their exact values. For
+//! `now <= months(placed, 1)`, the solver fixes `placed`, say at 31 January. The unknown is then the constant 28
+//! February, and the guard a condition on `now`.
 //!
 //! `None` means that the solver has found no instants with its choices so far.
 

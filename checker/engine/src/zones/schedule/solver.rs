@@ -3,8 +3,8 @@
 //! Most conditions limit the difference of two variables, and a [`Zone`] solves these exactly. For another condition,
 //! variables are fixed until it has that form. For example, `t1 + t2 - t3 <= 0` becomes `t2 - t3 <= -5` once `t1 = 5`.
 //!
-//! A value that was fixed is never taken back. So `None` means that this *attempt* has failed, and another attempt,
-//! which chooses other values, may succeed.
+//! A value that was fixed is never taken back. So `None` means that this attempt has failed, and another attempt, which
+//! chooses other values, may succeed.
 
 use crate::zones::chooser::Chooser;
 use crate::zones::linear::LinearSum;

@@ -1,7 +1,6 @@
 //! The nodes of a breadth-first search over zones, as a tree from the first worlds.
 //!
-//! A node is a *shape*, which has the rows, with a *zone*, a set of values of `now` and of the stored instants. A node
-//! is *maximal* if no later one of its shape includes its zone. A new zone only has to be compared with these.
+//! A node is *maximal* if no later one of its shape includes its zone. A new zone only has to be compared with these.
 //!
 //! For example, once a shape has a node with `x - now <= 10s`, an arrival there with `x - now <= 5s` is included. In
 //! the opposite order both become nodes, and only the larger one stays maximal.

@@ -1,4 +1,4 @@
-//! The places at which a search has seen an *observation*, such as a violated rule or a reached state.
+//! Records where a search has seen each observation.
 
 use crate::zones::branch::Branch;
 use std::rc::Rc;

@@ -1,7 +1,6 @@
 //! Builds the shape after a step, and expresses each of its variables by those before the step.
 //!
-//! A *shape* is a world's rows with a *placeholder* for each value that depends on the clock. The position of such a
-//! value is a *slot*, and has a variable. A timer with a `delay` has a slot too, for the instant from which it is due.
+//! A timer with a `delay` also has a slot, for the instant from which it is due.
 //!
 //! Equal worlds must get the same shape. So each placeholder gets the slot of its position, wherever its value came
 //! from, and both the slots and the commands in flight are sorted.

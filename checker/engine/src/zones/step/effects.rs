@@ -1,4 +1,4 @@
-//! Applies an outcome to rows in which *placeholders* stand for the values that depend on the clock.
+//! Applies an outcome to rows with placeholders.
 //!
 //! All expressions read the rows before the step, and all changes go to a copy. For example, `expires = now + 10s`
 //! writes a new placeholder that stands for this sum. `NoValue::Unevaluable` means that the interpreter fails too.

@@ -1,7 +1,6 @@
 //! Evaluates the declared rules over steps, after a command has changed the rows.
 //!
-//! A step *touches* the row that its command addresses, and the targets of each `also`. A command is *in flight*
-//! between being sent and being executed, and its *basis* is the addressed row at the time when it was sent.
+//! A step *touches* the row that its command addresses, and the targets of each `also`.
 
 use super::SymbolicStep;
 use super::effects::TouchedRows;

@@ -1,7 +1,6 @@
-//! Translates a step that was computed on some of the rows, its *footprint*, to all rows.
+//! Translates a step that was computed on some of the rows, its footprint, to all rows.
 //!
-//! A *shape* is a world's rows with a *slot* for each value that depends on the clock. Its variables are `ZERO`, `NOW`
-//! and one for each slot, so a slot has other variables in different shapes.
+//! The variables of a shape are `ZERO`, `NOW` and one for each slot, so a slot has other variables in different shapes.
 //!
 //! For example, a command that reads only `Hold[2]` has that row as its footprint, whatever `Hold[1]` contains. Let it
 //! set `expires = expires + 5s` if `now <= expires`, and write `vN` for the variable with the number N:

@@ -1,7 +1,4 @@
 //! Reduces each comparison that depends on time to `<=` between sums, which the current case decides.
-//!
-//! A *case* is one choice of results for the comparisons of an evaluation, which is repeated for each such choice. A
-//! *placeholder* stands in a row for a value that depends on the clock, and names a variable or a sum of variables.
 
 use super::Symbolic;
 use crate::zones::cases::NoValue;

@@ -1,7 +1,7 @@
 //! Makes sure that the key of a row does not depend on the clock.
 //!
-//! If `placed` was set to `now`, the row does not store an instant there, but a *placeholder* for a variable. The
-//! interpreter would take that for a constant, so `Slot[self.placed]` would be the wrong row. Such a key is declined.
+//! If `placed` was set to `now`, the row does not store an instant there, but a placeholder. The interpreter would take
+//! that for a constant, so `Slot[self.placed]` would be the wrong row. Such a key is declined.
 
 use super::{Surroundings, Symbolic};
 use crate::zones::cases::NoValue;

@@ -1,6 +1,6 @@
 //! Evaluates the values that a step stores.
 //!
-//! A number that depends on the clock is stored as a *placeholder*, which names a sum of variables. For example,
+//! A number that depends on the clock is stored as a placeholder, which names a sum of variables. For example,
 //! `expires = now + 10s` appends `NOW + 10000` to the computed sums, and stores a placeholder with its index.
 
 use super::{Clamping, Surroundings, Symbolic};

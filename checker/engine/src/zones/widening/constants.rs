@@ -1,7 +1,7 @@
 //! Decides which limits of a zone can be forgotten, given the constants with which its variables may be compared.
 //!
-//! The *age* of a variable is `now` minus its value, so `now` itself has the age 0. Each limit of a zone says that one
-//! variable is at most so much older than another. A *place* is a set of variables that share their constants.
+//! The module `widening` defines ages, by which `now` itself has the age 0. Each limit of a zone says that one variable
+//! is at most so much older than another. Here a *place* is a set of variables that share their constants.
 //!
 //! This follows the extrapolation Extra⁺ by lower and upper bounds of Behrmann, Bouyer, Larsen and Pelánek.
 //!
@@ -22,7 +22,7 @@
 //! | `age(placed) <= age(paid) + 4s` | 8s | no limit, by `allows_old_age`: it always allows an age of 12s |
 //! | `age(placed) <= age(paid) - 12s` | 15s | no limit, by `is_too_old` for `paid` |
 //!
-//! If the two are also compared with each other, such limits stay, up to twice the *horizon*. With a horizon of 20s,
+//! If the two are also compared with each other, such limits stay, up to twice the horizon. With a horizon of 20s,
 //! `+ 50s` becomes no limit, and `- 50s` becomes `- 40s`.
 
 use crate::zones::location::TimedLocation;

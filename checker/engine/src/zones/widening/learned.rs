@@ -1,7 +1,7 @@
 //! Collects the constants with which a search compares stored instants.
 //!
-//! The *age* of a variable is `now` minus its value. Variables with one meaning, such as `placed` in all open holds,
-//! share a *place*, and a *location* gives the place of each variable. For example:
+//! Variables with one meaning, such as `placed` in all open holds, share a *place*, and a location gives the place of
+//! each variable. For example:
 //!
 //! | the search meets | it learns |
 //! |---|---|
@@ -9,8 +9,8 @@
 //! | the guard `paid <= placed + 5s` | the constant 5s, and that both places are *related* to another value |
 //! | the effect `expires = placed + 10s` | the constant 10s, and that comparisons of `expires` also read `placed` |
 //!
-//! The search tells ages apart only up to a *horizon*, which is a multiple of the largest constant. A missed constant
-//! only makes zones larger, so it cannot hide a run.
+//! The search tells ages apart only up to the horizon. A missed constant only makes zones larger, so it cannot hide a
+//! run.
 
 use super::constants::ReadAges;
 use crate::zones::branch::{Arrival, Branch};

@@ -1,15 +1,20 @@
 //! Checks a large system with time by a search without clocks, and leaves only the rest to zones.
 //!
-//! A *zone* limits the distances between stored instants and `now`, and a large system has very many. The
-//! [system without clocks](WithoutClocks) fits the faster `search::related_rows`. It has every real run, so what it
-//! does not show is impossible.
-//!
-//! Each finding is only *possible*, and counts once a real run has shown it too. A rule is *settled* when that has
-//! happened for everything possible about it. The result of the search without clocks is an *outline*.
+//! A large system has very many zones. The [system without clocks](WithoutClocks) fits the faster
+//! `search::related_rows`. It lets a free choice decide what time would, and stores a constant, a *stand-in*, in place
+//! of each value that depends on time. It has every real run, so what it does not show is impossible.
 //!
 //! For example, without clocks a hold may expire at any moment. If no seat is sold twice even then, that rule is
 //! proved. If one is, but only on a path where a hold of an hour expires before an older one of a minute, there may be
 //! no real run for that path. The rule then goes to zones.
+//!
+//! The result of the search without clocks is an *outline*: the *possible* observations, which include those of all
+//! real runs. Each counts only once a real run has shown it too. A rule is *settled* when that has happened for
+//! everything possible about it, so that zones could change neither its verdict nor its path.
+//!
+//! The search runs in *rounds*, each of which ends at the first violation. That violation may not be real, so the next
+//! round has the rule *left out*: it goes to zones, unless a real run decides it. A rule that reads the clock is left
+//! out from the start.
 //!
 //! | module | job |
 //! |---|---|

@@ -1,17 +1,15 @@
 //! Searches without clocks, and lists what real runs may show.
 //!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. An *outline*
-//! is a set of possible observations that includes those of all real runs. A rule is proved by the absence of its
-//! violation from that set. So a rule that the search leaves out must be entered as possibly decided, which hands it to
-//! zones unless a real run decides it.
+//! A rule is proved by the absence of its violation from the outline. So a rule that the search leaves out must be
+//! entered as possibly decided, which hands it to zones unless a real run decides it.
 //!
 //! For example, of the rules `never sold_twice` and `never paid_late`, only the second reads the clock. The search
 //! checks the first and leaves out the second, so `Decides(paid_late)` is possible.
 //!
-//! The search runs in *rounds*. Each ends at the first violation, and the next leaves that rule out. So a design that
-//! rests on its durations goes to zones before the runs that exist only without clocks have cost much.
+//! Each round ends at the first violation. So a design that rests on its durations goes to zones before the runs that
+//! exist only without clocks have cost much.
 //!
-//! Each rule is either *searched* or *left out*. Add `never expired_early`, which only a run without clocks violates:
+//! Each rule is either *searched* or left out. Add `never expired_early`, which only a run without clocks violates:
 //!
 //! | rule | round 1 | round 2 | `Decides` is possible |
 //! |---|---|---|---|

@@ -1,12 +1,11 @@
 //! Finds real instants for the paths of a search without clocks. Only their execution counts, so nothing here has to be
 //! complete.
 //!
-//! For example, the path `Place, Expire` becomes the *route* "wait, `Place`, wait, `Expire` where `now >= expires`",
-//! which also fixes the *branch* of each step: the results of its comparisons. If no route has real instants, zones
-//! search *near* the path, with only its commands and the timers. Each real run is added to the check.
+//! For example, the path `Place, Expire` becomes the route "wait, `Place`, wait, `Expire` where `now >= expires`",
+//! which also fixes the branch of each step. If no route has real instants, zones search *near* the path, with only its
+//! commands and the timers. Each real run is added to the check.
 //!
-//! A path is *confirmed* once a real run shows its *observation*: that a rule is violated, say, or that an outcome is
-//! reached.
+//! A path is *confirmed* once a real run shows its observation.
 
 use super::routes::routes_along;
 use super::task::{UntimedPath, UntimedTask};

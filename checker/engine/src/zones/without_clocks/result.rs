@@ -1,8 +1,7 @@
 //! Makes one result of the two searches of a system with time.
 //!
-//! The search over *zones* keeps its results in `check`, together with all *real runs*: paths that were executed at
-//! concrete instants. The search without clocks has its results in the *outline*, here `self`. A rule is *settled* if
-//! the outline and the real runs decide it, so that zones could change neither its verdict nor its path.
+//! The search over zones keeps its results in `check`, together with all real runs. The search without clocks has its
+//! results in the outline, here `self`.
 
 use super::outline::UntimedOutline;
 use crate::explored::{Explored, ZoneSummary};

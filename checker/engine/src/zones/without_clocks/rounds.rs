@@ -1,9 +1,7 @@
 //! Divides the declared rules between the search without clocks and zones.
 //!
-//! The search without clocks has every real run, and more. It runs in *rounds*, each of which ends at the first
-//! violation. That violation may not be real, so the rule is then *left out*: it goes to zones, unless a real run
-//! decides it. The next round searches the remaining rules. A rule that reads the clock is left out from the start.
-//! A rule that is left out is *open* as long as no real run has decided it.
+//! Each round searches the rules that are not left out yet. A rule that is left out is *open* as long as no real run
+//! has decided it.
 
 use crate::explored::Explored;
 use crate::limits::Stop;

@@ -1,11 +1,7 @@
 //! Follows a path of the search without clocks through zones.
 //!
-//! For example, the path `Place, Expire` becomes the *route* "wait, `Place`, wait, `Expire` where `now >= expires`",
-//! which also fixes the *branch* of each step: the results of its comparisons. A route only suggests a real run, so
-//! leaving some out is sound.
-//!
-//! A *shape* is a world's rows with a variable for each value that depends on the clock, and a *zone* is a set of
-//! values of these variables and of `now`. An *observation* is something like a violated rule or a reached state.
+//! For example, the path `Place, Expire` becomes the route "wait, `Place`, wait, `Expire` where `now >= expires`",
+//! which also fixes the branch of each step. A route only suggests a real run, so leaving some out is sound.
 
 use super::task::{UntimedPath, UntimedStep};
 use crate::rules::RuleRef;

@@ -1,13 +1,9 @@
 //! Decides which rules need no further search over zones.
 //!
-//! A system with time has two searches. That over *zones*, which are sets of values of the clock and the stored
-//! instants, keeps its results in `check`. These include the *real runs*: paths executed at concrete instants.
-//! The search *without clocks* lets a free choice decide what time would, and its result is the *outline*, here `self`.
+//! The search over zones keeps its results in `check`, with the real runs. Those of the search without clocks are the
+//! outline, here `self`.
 //!
-//! An *observation* is something on which a verdict depends, such as a violated rule or a reached state. The outline
-//! lists the *possible* ones, which include those of all real runs. A rule is *settled* once zones could change neither
-//! its verdict nor its path. The rules about *coverage* ask that every outcome, move or state is reached, and are
-//! settled together.
+//! The rules about *coverage* ask that every outcome, move or state is reached, and are settled together.
 //!
 //! For example, a rule is settled as proved if its violation is not possible and a real run has exercised it. It is
 //! settled as violated if a real run violates it in three commands, and no path without clocks is shorter.

@@ -1,6 +1,6 @@
-//! Turns rows of the system without clocks into a shape: rows with a variable for each value that depends on time.
+//! Turns rows of the system without clocks into a shape.
 //!
-//! That system stores a constant, a *stand-in*, in place of such a value:
+//! Each stand-in becomes a placeholder:
 //!
 //! ```text
 //! rows    Hold[1] { seats: 2, expires: <stand-in> }

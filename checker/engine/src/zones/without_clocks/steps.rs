@@ -3,11 +3,9 @@
 //! That tests the code under check on both sides of each comparison, and decides whether timers advance. The values
 //! include all real ones, so a fault is merely suspected until a real run shows it.
 //!
-//! A *stand-in* is the constant that the system without clocks stores in place of a value that depends on time.
-//!
-//! For example, the search has executed `Pay` on a hold whose `expires` is a stand-in. Here `expires` becomes a
-//! variable (a *slot*), and `Pay` is executed before and after that instant. Rows with slots are a *shape*. A fault is
-//! added to the *outline*, the set of all that real runs may show, so its rule cannot count as proved.
+//! For example, the search has executed `Pay` on a hold whose `expires` is a stand-in. Here `expires` becomes a slot,
+//! and `Pay` is executed before and after that instant. A fault is added to the outline, so its rule cannot count as
+//! proved.
 //!
 //! The search without clocks has commands of its own. Each is a *copy* of a real command, with one choice for the
 //! results of its comparisons with the clock.

@@ -1,8 +1,4 @@
-//! The parts of clauses. A *clause* says: all rows in some states that satisfy a few premises satisfy a conclusion.
-//!
-//! For example: each order in `Packed` with `is_express` has `fee > 0`. A *space* lists the possible premises and
-//! conclusions, and the engine picks the combinations that hold in the observed rows. It proves each clause before
-//! relying on it, so a wrong or missing one can only lose a proof.
+//! The spaces of clauses: their possible premises and conclusions.
 //!
 //! | module | job |
 //! |---|---|

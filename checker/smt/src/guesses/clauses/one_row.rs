@@ -1,12 +1,4 @@
 //! Lists the premises and conclusions from which invariants about one row, and the rows that it names, are guessed.
-//!
-//! A *clause* says that all rows in some states that satisfy a few premises satisfy a conclusion: each `Held` booking
-//! `a` with the premise `a.paid` has the conclusion `a.price > 0`. In expressions, `a` is `ROW`. A *space* lists the
-//! possible premises and conclusions. The engine picks the combinations that hold in the observed rows, and proves them
-//! before relying on them.
-//!
-//! A row *names* another if it has the key of that row, as a booking does with `Room[a.room]`. The declaration
-//! *suggests* a comparison of two values if it copies, adds or compares them itself.
 
 use super::settings::{PremiseKinds, Settings};
 use super::{ClauseSpace, NO_ROWS, negated};

@@ -1,11 +1,7 @@
 //! The clauses that each [`Breadth`] of guessing includes.
 //!
-//! A *clause* says that all rows in some states that satisfy a few premises satisfy a conclusion. A *space* lists the
-//! possible premises and conclusions. The engine picks the combinations that hold in the observed rows, and proves them
-//! before relying on them.
-//!
-//! A row *names* another if it has the key of that row, as a booking does with `Room[a.room]`. A later breadth does not
-//! include all clauses of an earlier one: `Wide` says more about one row, and `Pairs` and `Long` combine more rows.
+//! A later breadth does not include all clauses of an earlier one: `Wide` says more about one row, and `Pairs` and
+//! `Long` combine more rows.
 
 use crate::guesses::candidates::Breadth;
 

@@ -1,11 +1,4 @@
 //! The spaces of the clauses over two or three different rows, such as `a.room == b.room implies a.day != b.day`.
-//!
-//! A *clause* says that all rows in some states that satisfy a few premises satisfy a conclusion. A *space* lists the
-//! possible premises and conclusions. The engine picks the combinations that hold in the observed rows, and proves them
-//! before relying on them.
-//!
-//! A row *names* another if it has the key of that row, as a booking does with `Room[a.room]`. The declaration
-//! *suggests* a comparison of two values if it copies, adds or compares them itself.
 
 use super::settings::{RowCombinations, Settings};
 use super::{ClauseSpace, NO_ROWS};

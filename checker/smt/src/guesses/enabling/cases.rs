@@ -1,9 +1,8 @@
 //! Turns "some input lets this outcome change the row" into conditions on the row alone.
 //!
-//! A *witness* is an expression over the row that is tried as the value of an input. The inputs are replaced one after
-//! the other, and each combination of witnesses is a *case*. For
-//! `when input.w <= self.max && input.h <= input.w => set { width = input.w }`, one case develops as follows, apart from
-//! the tests that each witness is within the type of its input:
+//! The inputs are replaced one after the other, and each combination of witnesses is a *case*. For `when input.w <=
+//! self.max && input.h <= input.w => set { width = input.w }`, one case develops as follows, apart from the tests that
+//! each witness is within the type of its input:
 //!
 //! | witness | the outcome answers | the row changes |
 //! |---|---|---|
@@ -11,8 +10,8 @@
 //! | `w = self.max` | `self.max <= self.max && input.h <= self.max` | `self.width != self.max` |
 //! | `h = 1` | `self.max <= self.max && 1 <= self.max` | `self.width != self.max` |
 //!
-//! Proofs of liveness trust the result. A condition may be false although the command is enabled, which only costs
-//! proofs, but it must never be true otherwise. `all([])` is true, and `any([])` is false.
+//! The result is trusted, so a condition must never be true unless the command is enabled. `all([])` is true, and
+//! `any([])` is false.
 
 use super::changes::changes_of;
 use super::inputs::{reads_input, with_first_element, with_input};

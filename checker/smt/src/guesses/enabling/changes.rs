@@ -1,8 +1,8 @@
 //! Conditions under which an outcome certainly changes its row, such as `self.open != input.n` for
 //! `set { open = input.n }`. An assignment for which there is no such condition is left out.
 //!
-//! Proofs of liveness trust the result. A condition may be false although the command is enabled, which only costs
-//! proofs, but it must never be true otherwise. `all([])` is true, and `any([])` is false.
+//! The result is trusted, so a condition must never be true unless the row changes. `all([])` is true, and `any([])` is
+//! false.
 
 use crate::guesses::terms::{column, compare, element, int, over};
 use selvedge_spec::ir::build::{all, any, not};

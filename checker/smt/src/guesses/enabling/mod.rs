@@ -1,10 +1,11 @@
 //! Conditions under which a fair command is certainly enabled for a row.
 //!
-//! Take `complete(n): when input.n > 0 && input.n <= self.open => set { open = self.open - input.n }`. It is enabled if *some*
-//! input changes the row. With the *witness* `n = 1`, that follows from `1 <= self.open && self.open != self.open - 1`.
+//! Take `complete(n): when input.n > 0 && input.n <= self.open => set { open = self.open - input.n }`. It is enabled if
+//! *some* input changes the row. A *witness* is an expression over the row that is tried as the value of an input. With
+//! the witness `n = 1`, it follows from `1 <= self.open && self.open != self.open - 1`.
 //!
-//! Unlike guessed invariants, these conditions are trusted. They may be false although the command is enabled,
-//! which only costs proofs, so an outcome or an assignment that they cannot express is left out.
+//! Unlike guessed invariants, these conditions are trusted by the proofs of liveness. They may be false although the
+//! command is enabled, which only costs proofs, so an outcome or an assignment that they cannot express is left out.
 //!
 //! | module | job |
 //! |---|---|

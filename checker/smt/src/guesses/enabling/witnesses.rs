@@ -1,8 +1,7 @@
 //! Chooses the witnesses for an input of a command.
 //!
-//! A *witness* is an expression over the row that is tried as the value of an input, to show that some input enables
-//! the command. For the guard `input.n <= self.open`, they are 1, 0, the limits of the type, `self.open`,
-//! `self.open - 1` and `self.open + 1`. A missing witness only costs proofs.
+//! For the guard `input.n <= self.open`, they are 1, 0, the limits of the type, `self.open`, `self.open - 1` and
+//! `self.open + 1`. A missing witness only costs proofs.
 
 use super::inputs::{input_of, reads_input, searched_list};
 use crate::guesses::terms::{add_new, column, compare, int};

@@ -5,9 +5,7 @@
 //! `a.pairs` and `a.shoes` suggest `a.shoes == 2 * a.pairs`. A number can also be a count or a sum over other rows,
 //! which most counters need.
 //!
-//! Each number is a *column*, and a *table* is a list of columns among which equations are sought. A row *names*
-//! another if it has the key of that row, as a booking does with `Room[a.room]`. A *guess* is a condition that may be
-//! an invariant. The engine proves each guess before relying on it, so a wrong or missing guess can only lose a proof.
+//! Each number is a *column*, and a *table* is a list of columns among which equations are sought.
 //!
 //! | module | job |
 //! |---|---|

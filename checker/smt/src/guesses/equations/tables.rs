@@ -1,10 +1,9 @@
 //! Chooses the numbers among which linear equations are sought.
 //!
-//! Each number is a *column*, and a *table* is a list of columns. An equation expresses a column by earlier ones, so the
-//! numbers that should stand on its left side come last.
+//! An equation expresses a column by earlier ones, so the numbers that should stand on its left side come last.
 //!
-//! In the examples, `a` is the row of the equation. An *aggregate* is a count or a sum over rows. A row *names* another if
-//! it has the key of that row, as a booking does with `Room[a.room]`, and is then a *referrer* of that row.
+//! In the examples, `a` is the row of the equation. An *aggregate* is a count or a sum over rows. A row that names
+//! another is a *referrer* of that row.
 
 use crate::guesses::aggregates::Aggregate;
 use crate::guesses::templates::Vocabulary;

@@ -1,8 +1,8 @@
 //! Writes a vector of factors as an equation, with only positive factors on each side.
 //!
-//! The first factor is the constant, and each other belongs to a *column*, which is a number of a row, or a count or a
-//! sum over rows. With the columns `x`, `y` and `z`, the factors `[-7, -3, 2, 1]` mean `-7 - 3 * x + 2 * y + z == 0`.
-//! That is written from the last column to the first, as `z + 2 * y == 3 * x + 7`.
+//! The first factor is the constant, and each other belongs to a column. With the columns `x`, `y` and `z`, the factors
+//! `[-7, -3, 2, 1]` mean `-7 - 3 * x + 2 * y + z == 0`. That is written from the last column to the first, as
+//! `z + 2 * y == 3 * x + 7`.
 
 use super::null_space::last_column;
 use super::tables::Column;

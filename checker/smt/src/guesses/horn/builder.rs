@@ -4,11 +4,11 @@
 //! |---|---|
 //! | a step changes a row | `reachable(row) && known && body => reachable(head)` |
 //! | a step creates a row, so `has_row` is false | `body => reachable(head)` |
-//! | the *goal*, the rule to prove, is broken | `reachable(row) && known && body => false` |
+//! | the goal is broken | `reachable(row) && known && body => false` |
 //!
-//! The *head* is the row after the step. The *body* has the conditions of this one clause: the guards, and in a clause of
-//! the goal its negation as the last part. The *known* facts hold for every existing row, such as the ranges of its
-//! fields. They are the same in all clauses with a row, and are kept apart so that the engine can use them on their own.
+//! The body has the conditions of this one clause: the guards, and in a clause of the goal its negation as the last
+//! part. The *known* facts hold for every existing row, such as the ranges of its fields. They are the same in all
+//! clauses with a row, and are kept apart so that the engine can use them on their own.
 
 use super::clauses::DeclaredChange;
 use super::draft::ClauseDraft;

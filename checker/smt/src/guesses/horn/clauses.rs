@@ -1,9 +1,9 @@
 //! Lists the clauses for a goal: one for each way in which a row comes about, and one for each way in which the goal
 //! can break.
 //!
-//! The *goal* is the statement to prove. A clause of the first kind says that a step leads to a reachable row, and one
-//! of the second that no reachable row breaks the goal in this way. A solution for "reachable" that satisfies all
-//! clauses is a guessed invariant, which the induction then proves.
+//! A clause of the first kind says that a step leads to a reachable row, and one of the second that no reachable row
+//! breaks the goal in this way. A solution for "reachable" that satisfies all clauses is a guessed invariant, which the
+//! induction then proves.
 
 use super::builder::{GuardedStep, violation_of_condition};
 use super::{ElementLimit, HornClause, RowTuple};

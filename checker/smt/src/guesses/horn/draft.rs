@@ -1,11 +1,8 @@
 //! Collects the variables and the formulas of a Horn clause while it is written.
 //!
-//! A clause says: if a reachable row satisfies the *body*, the row in the *head* is reachable too. For
-//! `when input.amount > 0 => set { total = self.total + input.amount }`, the body has `amount > 0`, and the head has
-//! `total + amount` in the place of `total`.
-//!
-//! The variables are numbered. Those of the row come first. An input such as `amount`, or anything without an encoding,
-//! becomes a further variable, an *unknown*.
+//! A clause says: if a reachable row satisfies the body, the row in the head is reachable too. For `when input.amount >
+//! 0 => set { total = self.total + input.amount }`, the body has `amount > 0`, and the head has `total +
+//! amount` in the place of `total`.
 
 use super::{Formula, HornClause, Number};
 use selvedge_spec::ir::Expr;

@@ -5,7 +5,7 @@
 //!
 //! The row consists of its state `v0`, in which `Open` is 0, and of `left`, which is `v1`. The input is `v2`. `reached`
 //! says that a row is reachable. The conditions before `=>` make up `known` and `body`, and `[v0, v1 - v2]` is the
-//! `head`. The *goal* is the rule to prove.
+//! `head`.
 
 use selvedge_spec::ir::{Arithmetic, Comparison};
 use std::collections::BTreeSet;

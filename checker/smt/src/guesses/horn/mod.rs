@@ -1,11 +1,22 @@
-//! States what the commands do to one row as *Horn clauses* over integers, from which the engine derives invariants.
+//! States what the commands do to one row as Horn clauses over integers, from which the engine derives invariants. In
+//! this folder, a clause is always a Horn clause.
 //!
-//! A turn has three darts of at most 60 points, and a rule says `start - left <= 180`. No template has the invariant
-//! `start - left <= 60 * darts`. It follows from the clauses, each of which says that an outcome leads from one reachable row
-//! to another.
+//! A turn has three darts of at most 60 points, and a rule says `start - left <= 180`. That rule is the *goal*. No
+//! template has the invariant `start - left <= 60 * darts`. It follows from the clauses, each of which says that an
+//! outcome leads from one reachable row to another:
 //!
-//! The clauses see a row as a [`RowTuple`] of integers, here `(state, start, left, darts)`. Each of its variables has a
-//! [`Meaning`], by which an invariant over the tuple becomes a condition on the row again.
+//! ```text
+//! reached(state, start, left, darts) && darts < 3 && 0 <= points <= 60 => reached(state, start, left - points, darts + 1)
+//! reached(state, start, left, darts) && start - left > 180             => false
+//! ```
+//!
+//! The *body* of a clause has its guards, here `darts < 3`, and its *head* has the new value of each variable of the
+//! row. The second clause says that no reachable row breaks the goal.
+//!
+//! The clauses see a row as a [`RowTuple`] of integers. Each of its variables has a [`Meaning`], by which an invariant
+//! over the tuple becomes a condition on the row again. The variables of a clause are numbered: first those of the row,
+//! then the *unknowns*. These are the inputs, such as `points`, and each part without an encoding, which so gets any
+//! value.
 //!
 //! | module | job |
 //! |---|---|
@@ -15,8 +26,6 @@
 //! | `elements` | the limits of the numbers in a list |
 //! | `products`, `remainders` | add variables in which more invariants are linear |
 //! | `expansion`, `dividends` | find the products and the remainders that may need a variable |
-//!
-//! A part without an encoding gets any value. The clauses need not be right, since the induction proves each guess.
 
 mod builder;
 mod clauses;

@@ -3,9 +3,8 @@
 //! A guard reserves `dose * cycles`, and each cycle uses up one dose. With a variable `p` for that product,
 //! `cycles - 1` turns `p` into `p - dose`. So the invariant `supply >= p` is linear.
 //!
-//! The variables of a Horn clause are numbered: first the `width` variables of the row, then the inputs. Its *head* has
-//! the new value of each variable of the row. If a step stores two inputs in `dose` and `cycles`, its variables change
-//! so:
+//! The row has the first `width` variables of a clause. If a step stores two inputs in `dose` and `cycles`, the
+//! variables change so:
 //!
 //! ```text
 //! before: state, dose, cycles    | input.dose, input.cycles

@@ -3,9 +3,9 @@
 //! A column grows by 4 while it is below 76. It never exceeds 76, but only because it is a multiple of 4. If
 //! `4 * q + r` takes its place, that reason is the equation `r == 0`.
 //!
-//! The variables of a Horn clause are numbered: first those of the row, then the inputs. A remainder keeps the place of
-//! the variable that it replaces, and the quotients of the row are inserted before the inputs. An input that goes into
-//! the new value of a divided variable is divided too. For the step `column = input.start`, the variables change so:
+//! A remainder keeps the place of the variable that it replaces, and the quotients of the row are inserted before the
+//! inputs. An input that goes into the new value of a divided variable is divided too. For the step
+//! `column = input.start`, the variables change so:
 //!
 //! ```text
 //! before: state, column | input.start

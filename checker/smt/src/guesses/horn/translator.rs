@@ -1,9 +1,7 @@
 //! Translates the conditions and the numbers of a declaration to formulas over the integer variables of a Horn clause.
 //!
 //! The row has a variable for its state and for each number or flag, and two for a list: its length and its sum. An
-//! input, or anything without an encoding, becomes a further variable, an *unknown*. An unknown condition holds if its
-//! variable is at least 1. Equal expressions share their unknown within a clause. The clauses only suggest invariants, so
-//! they may be imprecise.
+//! unknown condition holds if its variable is at least 1. Equal expressions share their unknown within a clause.
 
 use super::draft::ClauseDraft;
 use super::scope::{NamedRow, Scope};

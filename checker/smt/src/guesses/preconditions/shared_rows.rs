@@ -1,11 +1,6 @@
 //! Takes conditions apart into atoms over free variables, and binds these variables again in a space of clauses.
 //!
-//! A *clause* is a guessed invariant of the form "for all rows `a`, `b`: these premises imply this conclusion". A
-//! *space* lists the premises and conclusions from which clauses are put together.
-//!
-//! An *atom* is a part of a condition without `&&`, `||`, `!` or `implies` at the top. A *shared row* is a free variable
-//! for a row, which atoms from different conditions can have in common. The shared row with the index `i` is written
-//! as `Root::Bound(FIRST_SHARED + i)`, and as `s0`, `s1`, ... in comments.
+//! The shared row with the index `i` is written as `Root::Bound(FIRST_SHARED + i)`, and as `s0`, `s1`, ... in comments.
 //!
 //! `all a in Lot: a.size > 0 implies a.size <= a.limit` has the atoms `s0.size > 0` and `s0.size <= s0.limit`. The
 //! [`ClauseSpace`] over `s0` reads that row as `Root::Bound(0)` again, and has both atoms and their negations as possible

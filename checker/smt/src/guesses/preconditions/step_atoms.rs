@@ -1,9 +1,8 @@
 //! The guards and the changes of one outcome, from which the precondition of a claim is built without inputs.
 //!
-//! An *atom* is a part of a condition without `&&`, `||`, `!` or `implies` at the top. A *shared row* is a free variable
-//! for a row, written `s1`, `s2`, ... here. An invariant cannot read `self` or an input, so each row that an input names
-//! becomes a shared row. In a command on `Lot[input.id]`, the atom `Inspection[input.by].size <= self.size` becomes
-//! `s2.size <= s1.size`. A [`ClauseSpace`] then offers such atoms as the premises and conclusions of invariants.
+//! An invariant cannot read `self` or an input, so each row that an input names becomes a shared row. In a command on
+//! `Lot[input.id]`, the atom `Inspection[input.by].size <= self.size` becomes `s2.size <= s1.size`. A [`ClauseSpace`]
+//! then offers such atoms as the premises and conclusions of invariants.
 
 use super::row_change::{RowChange, movable_value};
 use super::shared_rows::{Polarity, SharedRows, rows_of};

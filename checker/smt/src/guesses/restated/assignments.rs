@@ -1,7 +1,6 @@
 //! Guesses that a field keeps the value that an outcome assigns to it.
 //!
-//! A guess is a condition on one row `a`, written `ROW`, that may be an invariant. A [`Viewpoint`] rewrites the assigned
-//! value so that it reads only that row.
+//! A [`Viewpoint`] rewrites the assigned value so that it reads only the row `a`.
 
 use super::viewpoint::Viewpoint;
 use crate::guesses::terms::{ROW, column, compare, millis};

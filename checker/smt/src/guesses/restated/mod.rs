@@ -3,9 +3,6 @@
 //! A guard that lets a row be stored often holds for that row ever after, in some form: `input.amount <= self.limit`
 //! with `set { amount }` suggests `a.amount <= a.limit`.
 //!
-//! Here `a` is the row of the guess, `ROW`. A *guess* is a condition that may be an invariant. The engine proves each
-//! guess before relying on it, so a wrong or missing guess can only lose a proof.
-//!
 //! This file chooses the conditions and the rows. A *viewpoint* is one such row, together with the values that are known
 //! to equal its fields, and the module `viewpoint` rewrites a condition for it. One row can have two viewpoints. With
 //! `set { granted = self.asked }`, the guard `self.asked <= 100` gives `a.asked <= 100` from the first, and

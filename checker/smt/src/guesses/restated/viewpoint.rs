@@ -1,8 +1,7 @@
 //! Rewrites an expression of the declaration so that it reads one row, and the rows that can be reached from it.
 //!
-//! The result is part of a guessed invariant `all a in Entity: ...`, whose row `a` is written `ROW`. For a command with
-//! `set { amount = input.amount }`, the guard `input.amount <= self.limit` becomes `a.amount <= a.limit`. The engine
-//! proves each guess, so the result need not mean the same as the original.
+//! For a command with `set { amount = input.amount }`, the guard `input.amount <= self.limit` becomes
+//! `a.amount <= a.limit`. The result is only a guess, so it need not mean the same as the original.
 
 use crate::guesses::terms::{ROW, column, fields_of, lookup, try_map_children};
 use selvedge_spec::ir::build::compute;

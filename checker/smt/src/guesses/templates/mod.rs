@@ -1,13 +1,6 @@
 //! Guesses conditions on one row: on its values, on the rows that it names, and on the rows that name it.
 //!
-//! A row *names* another if it has the key of that row, as a booking does with `Room[a.room]`. A *log* is the hidden
-//! entity whose rows are the emitted messages. A *restated* condition is a guard or a rule, rewritten to read only one
-//! row.
-//!
-//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
-//! missing guess can only lose a proof.
-//!
-//! The guesses read the row as `ROW`, which is `a` in the examples. This file has their order, and the simple templates.
+//! This file has the order of these guesses, and the simple templates.
 //!
 //! | module | job |
 //! |---|---|

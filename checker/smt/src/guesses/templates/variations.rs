@@ -1,10 +1,6 @@
 //! Guesses variations of the declaration's own conditions.
 //!
-//! A *restated* condition is a part of a guard, an assignment or a rule, rewritten to read only one row, which is `a` in
-//! the examples. It has lost any `!` or `never` around it.
-//!
-//! A *guess* is a condition that may be an invariant. The engine proves each guess before relying on it, so a wrong or
-//! missing guess can only lose a proof.
+//! A restated condition is a part of a guard, an assignment or a rule. It has lost any `!` or `never` around it.
 
 use super::{Guesses, MAX_FACTOR, Vocabulary, guess_constant, times};
 use crate::guesses::restated::for_same_named_fields;

@@ -1,7 +1,4 @@
 //! The values, rows and conditions from which the guessed invariants about the rows of one entity are built.
-//!
-//! All of them read the row as `ROW`, which is `a` in the examples. A row *names* another if it has the key of that row,
-//! as a booking does with `Room[a.room]`.
 
 use crate::guesses::bound_row::BoundRow;
 use crate::guesses::flow::ValueFlow;

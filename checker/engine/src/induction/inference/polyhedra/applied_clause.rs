@@ -1,8 +1,6 @@
 //! Applies one Horn clause to a polyhedron of rows, and splits the step into cases that are linear.
 //!
-//! The *body* of a clause has its guards, and its *head* has the new value of each variable of the row. The analysis
-//! follows two kinds of variables. *Numbers* are variables of the polyhedron. *Flags*, such as the state, have few
-//! values, and belong to the *cell* of a row. So does the interval in which the sum of each *partition* lies.
+//! The numbers of a row are the variables of the polyhedron, and its flags belong to its cell.
 //!
 //! Take the head `fill = min(fill + 8, 64), state = Open` for `fill` in 0..=64, with a partition of `fill` at 56:
 //!

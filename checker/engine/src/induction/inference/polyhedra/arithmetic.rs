@@ -1,7 +1,7 @@
 //! Applies an arithmetic operation to two linear sums over the variables of a polyhedron.
 //!
 //! The result has to be a linear sum again. If it is not, there are two remedies. The polyhedron can be divided into
-//! *cases*: with `x` in 2..=3, `x * y` is `2 * y` in one case, and `3 * y` in the other. If that would take too many
+//! cases: with `x` in 2..=3, `x * y` is `2 * y` in one case, and `3 * y` in the other. If that would take too many
 //! cases, the result is a new variable, which some inequalities limit.
 //!
 //! Each function returns `None` if it can say nothing about the result, as after an overflow.

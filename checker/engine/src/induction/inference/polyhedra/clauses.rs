@@ -1,7 +1,4 @@
 //! Reads from the text of the Horn clauses what an analysis needs to know before it starts.
-//!
-//! The *body* of a clause has its guards, and its *head* has the new value of each variable of the row. The variables
-//! are numbered: first those of the row, then the inputs. An analysis *follows* only some variables of the row.
 
 use super::precision::AnalysisPrecision;
 use selvedge_smt::guesses::horn::{Formula, HornClause, Number};

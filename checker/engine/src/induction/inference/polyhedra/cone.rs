@@ -1,7 +1,7 @@
 //! Computes the generators of a convex cone from its constraints, by Motzkin's double description method.
 //!
 //! A *constraint* says that the dot product of a point with some vector, the *normal*, is not negative. Its *boundary*
-//! has the points where that product is 0. The *generators* describe the same cone from within, as the vectors whose
+//! has the points where that product is 0. The generators describe the same cone from within, as the vectors whose
 //! multiples add up to its points. A cone starts as a whole space, and [`ConvexCone::cut`] adds one constraint at a
 //! time.
 

@@ -1,13 +1,11 @@
 //! Chooses the facets of a polyhedron that are worth keeping in an invariant.
 //!
-//! A *facet* is one of the inequalities that bound a polyhedron, such as `score - 60 * darts <= 0`. Its left side is
-//! its *direction*. A convex hull of a few rows also has facets such as `17 * x + 23 * y - 41 * z <= 5`, which are
-//! accidents of these rows. They are costly, and the next step would break them.
+//! A convex hull of a few rows has facets such as `score - 60 * darts <= 0`, but also some like
+//! `17 * x + 23 * y - 41 * z <= 5`, which are accidents of these rows. They are costly, and the next step would break
+//! them.
 //!
 //! The *factors* of that first direction are 1 and 60. They are no accident if a command adds 60 to `score`. `Steps`
-//! has the commands as Horn *clauses*, one for each outcome, and a *precision*, which says how detailed the
-//! inequalities may be. `Generators` is a polyhedron, given by its corners and the rays and lines along which it is
-//! unbounded.
+//! has the clauses of the commands, and the precision, which says how detailed the inequalities may be.
 
 use super::affine::Direction;
 use super::cone::Generators;

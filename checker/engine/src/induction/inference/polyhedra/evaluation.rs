@@ -1,8 +1,8 @@
 //! Evaluates the formulas and the numbers of a Horn clause on a polyhedron.
 //!
-//! A polyhedron is convex and a value is a linear sum, so anything else divides the polyhedron into *cases*. With `x`
-//! in 0..=9, the formula `x != 5` holds in the cases `x <= 4` and `x >= 6`. The number `min(x + 1, 5)` is `x + 1` in
-//! the case `x <= 4`, and 5 in the case `x >= 5`. The cases may have too many points, but never too few.
+//! A polyhedron is convex and a value is a linear sum, so anything else divides the polyhedron into cases. With `x` in
+//! 0..=9, the formula `x != 5` holds in the cases `x <= 4` and `x >= 6`. The number `min(x + 1, 5)` is `x + 1` in the
+//! case `x <= 4`, and 5 in the case `x >= 5`. The cases may have too many points, but never too few.
 
 use super::affine::Affine;
 use super::arithmetic::{Case, any_value, results};

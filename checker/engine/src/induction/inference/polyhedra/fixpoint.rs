@@ -1,12 +1,8 @@
 //! Enlarges a region for each cell, until no step leads out of the regions.
 //!
-//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
-//! linear inequalities, such as `padding - fill <= 8`. A *clause* is the Horn clause for an outcome, or for a violation
-//! of the *goal*, the rule to prove.
-//!
 //! The analysis starts with the rows that are created. Whenever a region grows, it applies the clauses to it again, and
-//! adds the resulting rows to the regions of their cells. Usually it *joins* them, which is close to the convex hull. A
-//! counter would then grow by one step at a time, so on a cycle it sometimes *widens*, which jumps to a larger region.
+//! adds the resulting rows to the regions of their cells. Usually it joins them. A counter would then grow by one step
+//! at a time, so on a cycle it sometimes widens.
 
 use super::applied_clause::RowCell;
 use super::cone::Generators;

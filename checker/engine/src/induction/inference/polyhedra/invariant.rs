@@ -1,12 +1,7 @@
 //! Turns regions into a short condition. People read it, and Z3 has to prove it.
 //!
-//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
-//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
-//! *limit*.
-//!
-//! A cell has a value for each *flag* (the state, and some Booleans and enums) and an interval for each *partition* (a
-//! sum whose values are divided into intervals). In the example, the flag is the state and the partition is `fill`.
-//! `steps.precision` lists the flags and partitions, and `steps.tuple` says what each variable means in a row.
+//! `steps.precision` lists the flags and partitions of the cells, and `steps.tuple` says what each variable means in a
+//! row.
 
 use super::affine::Direction;
 use super::applied_clause::RowCell;

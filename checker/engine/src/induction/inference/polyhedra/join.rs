@@ -1,12 +1,11 @@
 //! Adds rows to a region by an approximation of the convex hull.
 //!
-//! A *region* is a set of inequalities, such as `score - 60 * darts <= 0`, whose left side is a *direction* and whose
-//! right side is a *limit*. The exact hull gains facets with each step, and most of them are accidents. So a join first
-//! chooses the directions that are worth keeping, and then takes the limit of the exact hull in each of them.
+//! The exact hull gains facets with each step, and most of them are accidents. So a join first chooses the directions
+//! that are worth keeping, and then takes the limit of the exact hull in each of them.
 //!
-//! A *facet* is an inequality that bounds a hull. It is *simple* if it belongs to an equation, or if its factors are
-//! constants of the declaration or, in most analyses, few and small. So `score - 60 * darts <= 0` is simple, and
-//! `17 * x + 23 * y - 41 * z <= 5` is not. Only simple facets give new directions.
+//! A facet is *simple* if it belongs to an equation, or if its factors are constants of the declaration or, in most
+//! analyses, few and small. So `score - 60 * darts <= 0` is simple, and `17 * x + 23 * y - 41 * z <= 5` is not. Only
+//! simple facets give new directions.
 
 use super::affine::{Affine, Direction};
 use super::cone::Generators;

@@ -1,16 +1,44 @@
-//! Guesses an invariant for a rule about one row by abstract interpretation with convex polyhedra (Cousot and Halbwachs).
+//! Guesses an invariant for a rule about one row by abstract interpretation with convex polyhedra (Cousot and
+//! Halbwachs). The result need not be right, since the induction proves it like any guess.
 //!
-//! For example, a hash function adds `padding` until the `fill` of a block is 56 bytes, and a rule says that it adds at
+//! # An example
+//!
+//! A hash function adds `padding` until the `fill` of a block is 56 bytes, and a rule, the *goal*, says that it adds at
 //! most 64. The reason is `padding <= fill - 56` while `fill > 56`, and `padding <= fill + 8` in the next block.
-//! Guesses of fixed forms miss that.
+//! Guesses of fixed forms miss that. The analysis keeps the rows of these two cases apart, and finds inequalities for
+//! each:
 //!
-//! The analysis divides the possible contents of a row into *cells*, here by comparing `fill` with 56. Such a division
-//! is a *partition*. For each cell it computes a *region*: linear inequalities that all reachable rows in it satisfy.
-//! A *precision* chooses the partitions, and the variables that the regions speak about. It is not known in advance
-//! which precision finds an invariant, so the analysis tries several.
+//! | cell | region |
+//! |---|---|
+//! | in `Open` with `fill > 56` | `padding - fill <= -56` |
+//! | in `Open` with `fill < 56` | `padding - fill <= 8` |
 //!
-//! A *tuple* lists the variables that stand for a row. A *clause* is a Horn clause over them, which describes an
-//! outcome of a command, or a violation of the *goal*, the rule to prove.
+//! It starts with the rows that are created, and applies the commands until no region grows any more.
+//!
+//! # Terms
+//!
+//! A *tuple* lists the variables that stand for a row. Its *flags* are the state, Booleans and enums, and the others
+//! are *numbers*. In this folder, a *clause* is a Horn clause over them, which describes an outcome of a command, or a
+//! violation of the goal. Its *body* has the guards, and its *head* has the new value of each variable of the row. Its
+//! variables are numbered: first those of the row, then the inputs.
+//!
+//! A *partition* keeps rows apart by whether a sum is below, at or above certain values, its *points*. Above, the sum
+//! `fill` has the point 56. A *cell* has a value for each flag and an interval for each partition; it has nothing to do
+//! with the cells of coverage.
+//!
+//! The *region* of a cell is a set of linear inequalities that all reachable rows in it satisfy. The left side of one
+//! is its *direction*, and the right side its *limit*. To compute with a region, the analysis turns it into a
+//! polyhedron. That is given by its *facets*, the inequalities that bound it, or by its *generators*: its vertices, and
+//! the rays and lines along which it is unbounded. What is not linear or not convex, like `fill != 56`, divides a
+//! polyhedron into *cases*.
+//!
+//! A region grows in two ways. A *join* is close to the convex hull. *Widening* lets a limit that keeps growing jump to
+//! the next likely value, a *threshold*.
+//!
+//! A *precision* chooses the partitions, and the variables that the analysis *follows*; all others can have any value.
+//! It is not known in advance which precision finds an invariant, so the analysis tries several.
+//!
+//! # Modules
 //!
 //! | module | job |
 //! |---|---|
@@ -23,8 +51,6 @@
 //! | `fixpoint` | the regions that the clauses reach |
 //! | `weakening`, `invariant` | drop their needless inequalities, and turn them into a condition |
 //! | `work`, `failure` | the limit of the effort, and the reasons to give up |
-//!
-//! The result need not be right, since the induction proves it like any guess.
 
 mod affine;
 mod applied_clause;

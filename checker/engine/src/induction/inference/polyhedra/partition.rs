@@ -1,8 +1,7 @@
 //! Divides the rows of an entity by the value of a sum.
 //!
-//! The analysis describes a set of rows by linear inequalities. If a guard says `fill != 56`, the rows with `fill`
-//! below, at and above 56 may well obey different inequalities. The *partition* of `fill` with the *point* 56 keeps
-//! these three intervals apart.
+//! If a guard says `fill != 56`, the rows with `fill` below, at and above 56 may well obey different inequalities. The
+//! partition of `fill` with the point 56 keeps these three intervals apart.
 
 use super::affine::{Affine, Direction};
 use super::generators::Interval;

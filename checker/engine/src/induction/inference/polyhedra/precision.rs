@@ -1,8 +1,4 @@
 //! Lists the precisions at which the analysis of an entity is tried. A poor choice only loses an invariant.
-//!
-//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`", and finds linear inequalities for
-//! each cell. A *precision* says which variables of the row it *follows*; all others can have any value. It also has
-//! the *partitions* that make the cells. A partition splits the values of a sum at some *points*, here `fill` at 56.
 
 use super::affine::Affine;
 use super::partition::{MAX_SMALL_VALUE, Partition};

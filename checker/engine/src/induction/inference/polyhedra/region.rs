@@ -1,7 +1,4 @@
 //! Sets of rows that are given by linear inequalities, and their conversion to polyhedra.
-//!
-//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
-//! inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a *limit*.
 
 use super::affine::Direction;
 use super::applied_clause::RowCell;

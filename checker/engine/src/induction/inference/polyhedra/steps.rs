@@ -1,11 +1,10 @@
 //! Computes the rows to which the Horn clauses of an entity lead from given rows.
 //!
-//! A *clause* describes an outcome of a command, or a violation of the *goal*, the rule to prove. It is named by its
-//! index. The *precision* says which variables of a row are *followed*; all others can have any value.
+//! A clause is named by its index.
 //!
-//! A set of rows is given in two parts. Its *cell* fixes the followed *flags*, which are the state, Booleans and enums.
-//! A polyhedron limits the followed *numbers*. For example, the cell "in `Open`" with the polyhedron `0 <= fill <= 8`
-//! leads by `fill += 8` to the same cell with `8 <= fill <= 16`.
+//! A set of rows is given in two parts. Its cell fixes the followed flags, and a polyhedron limits the followed
+//! numbers. For example, the cell "in `Open`" with the polyhedron `0 <= fill <= 8` leads by `fill += 8` to the same
+//! cell with `8 <= fill <= 16`.
 
 use super::affine::Affine;
 use super::applied_clause::{AppliedClause, RowCell};

@@ -1,10 +1,7 @@
 //! Finds the partitions that the Horn clauses of an entity suggest.
 //!
-//! A *partition* keeps rows apart by whether a sum is below, at or above certain values, its *points*. Both the guard
-//! `fill != 56` and the assignment `fill = 56` give the sum `fill` the point 56. Each such hint is first written as a
-//! *difference* that is 0 at the point, here `fill - 56`.
-//!
-//! The *body* of a clause has its guards, and its *head* has the new value of each variable of the row.
+//! Both the guard `fill != 56` and the assignment `fill = 56` give the sum `fill` the point 56. Each such hint is first
+//! written as a *difference* that is 0 at the point, here `fill - 56`.
 //!
 //! Any partition is sound, and a poor one only costs time or a proof. So a hint is dropped or simplified wherever it is
 //! not linear, as with most quotients and remainders.

@@ -1,13 +1,9 @@
 //! Collects the inequalities that are likely to be part of an invariant, before the analysis starts.
 //!
-//! The analysis describes the reachable rows by linear inequalities over some of their numbers, which it *follows*.
-//! In an inequality such as `padding - fill <= 8`, the left side is the *direction* and the right side is the *limit*.
-//! If a limit keeps growing, the analysis lets it jump to the next likely value, a *threshold*.
-//!
-//! The hints come from *clauses*, which are formulas for the outcomes and for the *goal*, the rule to prove. Take an
-//! outcome with the guard `fill != 56`. It suggests a `Partition`, which divides the values of the *sum* `fill` at the
-//! *point* 56: below, at and above. The ends of these intervals become thresholds. So do the limits in a
-//! `Postcondition`, which has the rows to which one case of a step can lead from any row.
+//! The hints come from the clauses. Take an outcome with the guard `fill != 56`. It suggests a `Partition`, which
+//! divides the values of the sum `fill` at the point 56: below, at and above. The ends of these intervals become
+//! thresholds. So do the limits in a `Postcondition`, which has the rows to which one case of a step can lead from any
+//! row.
 
 use super::affine::{Affine, Direction};
 use super::clauses::is_goal;

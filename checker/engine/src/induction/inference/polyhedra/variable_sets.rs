@@ -1,7 +1,6 @@
 //! Chooses sets of variables for an analysis to follow. Few variables are cheap, but may lack one that the proof needs.
 //!
-//! A *clause* is the Horn clause for an outcome, or for a violation of the *goal*, the rule to prove. Its variables are
-//! numbered: first those of the row, then the inputs. The sets have only variables of the row, and grow in two ways:
+//! The sets have only variables of the row, and grow in two ways:
 //!
 //! - The *sources* of a variable are those from which it is computed. `total += price` makes `price` a source of
 //!   `total`.

@@ -1,8 +1,4 @@
 //! Drops the inequalities that a proof does not need, so that its invariant is short.
-//!
-//! The analysis divides the rows into *cells*, such as "in `Open` with `fill < 56`". The *region* of a cell is a set of
-//! linear inequalities, such as `padding - fill <= 8`, whose left side is a *direction* and whose right side is a
-//! *limit*. The *goal* is the rule to prove.
 
 use super::affine::Direction;
 use super::applied_clause::RowCell;

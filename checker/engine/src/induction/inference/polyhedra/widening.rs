@@ -1,12 +1,8 @@
 //! Makes a region that keeps growing jump ahead, so that the analysis of a loop ends.
 //!
-//! A *region* is a set of inequalities, whose left side is a *direction* and whose right side is a *limit*. Each dart
-//! adds 1 to `darts`, and up to 60 to `score`. After one dart, the region has `score - 60 * darts <= 0` and
-//! `darts <= 1`. After two, the first limit is the same, and the second has moved. *Widening* keeps what is stable, and
-//! lets the rest jump to the next likely value, a *threshold*. Here that is `darts <= 3`, which holds after any step
-//! with the guard `darts < 3`.
-//!
-//! The rows that a step adds come as `Generators`: the vertices of a polyhedron, and the ways in which it is unbounded.
+//! Each dart adds 1 to `darts`, and up to 60 to `score`. After one dart, the region has `score - 60 * darts <= 0` and
+//! `darts <= 1`. After two, the first limit is the same, and the second has moved. Widening keeps what is stable, and
+//! lets the rest jump to a threshold. Here that is `darts <= 3`, which holds after any step with the guard `darts < 3`.
 
 use super::cone::Generators;
 use super::region::Region;

@@ -1,9 +1,7 @@
 //! The digits of a combination's number.
 //!
-//! A *combination* has one *local world* of each component. Its number is a mixed-radix number with these local worlds
-//! as its digits. For example, with components of 3 and 5 local worlds, the strides are 1 and 3, and the combination
-//! (2, 1) has the number 2 + 1 × 3 = 5. A step of the second component from 1 to 4 has the *offset* (4 - 1) × 3 = 9,
-//! whatever the first digit is.
+//! For example, with components of 3 and 5 local worlds, the strides of the digits are 1 and 3. A step of the second
+//! component from 1 to 4 has the *offset* (4 - 1) × 3 = 9, whatever the first digit is.
 
 use super::{Component, Product};
 

@@ -1,8 +1,6 @@
 //! Visits and expands one level of the breadth-first search over a product.
 //!
-//! A *combination* has one *local world* of each component, and is numbered with these as its digits. With components
-//! of 3 and 5 local worlds, the combination (2, 1) is `2 + 1 * 3`. A set of combinations is a bitmap, of which threads
-//! claim one *block* after another.
+//! A set of combinations is a bitmap, of which threads claim one *block* after another.
 //!
 //! Relaxed atomics suffice: within a level bits are only set, `fetch_or` lets exactly one thread count each new
 //! combination, and all threads are joined before the next level.

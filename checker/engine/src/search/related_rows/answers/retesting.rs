@@ -1,11 +1,10 @@
 //! Tests that the code under check reads no more than its declaration says.
 //!
-//! A command is executed in one world, and its answer is reused wherever its cache *key* has the same value. For the
-//! guard `Shelf[1].stock > 0`, the key has only whether that holds, so the stocks 1 and 2 share an answer. The code is
+//! A command is executed in one world, and its answer is reused wherever its cache key has the same value. The code is
 //! executed again in some of these worlds, and must repeat that answer:
 //!
-//! - for each new value of a *probe*, which is further data that faulty code might read, such as the stock itself, and
-//! - for each pair of an outcome and a *content*: a row with the commands in flight to it (pairwise testing).
+//! - for each new value of a probe, and
+//! - for each pair of an outcome and a content (pairwise testing).
 //!
 //! A difference ends the search with [`Unfit::System`], and the engine starts again without a cache.
 

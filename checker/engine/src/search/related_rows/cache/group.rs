@@ -1,8 +1,7 @@
 //! Queries that share a decision diagram, which leads from a world to the answers of all of them.
 //!
-//! A *query* is a command, a rule or a view's filter. A *content* is a row with the commands in flight to it. The
-//! diagram of `Pay(1)` and `Cancel(1)` has one node, with an edge for each content of `Booking[1]`, and each leaf has
-//! the answers of both commands.
+//! The diagram of `Pay(1)` and `Cancel(1)` has one node, with an edge for each content of `Booking[1]`, and each leaf
+//! has the answers of both commands.
 //!
 //! Generated code might read a row that its declaration does not name. So an answer counts only in worlds whose
 //! contents it was *tested* with: if `Pay(1)` has never answered `paid` while `Seat[2]` had its present content, the

@@ -1,7 +1,6 @@
 //! The steps of one command from one world of the search.
 //!
-//! They form a small state graph of their own, which has that world, the [`ORIGIN`], and its successors. A *witness* is
-//! a world or a step in that graph which decides a rule, or at which the rule cannot be evaluated.
+//! They form a small state graph of their own, which has that world, the [`ORIGIN`], and its successors.
 
 use super::LocalAction;
 use crate::rules::{Builtin, RuleId};

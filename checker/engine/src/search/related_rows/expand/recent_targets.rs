@@ -1,5 +1,5 @@
-//! Drops steps whose *target*, the world after them, was just reached from an earlier world. Neighbouring worlds share
-//! many successors, because most commands commute.
+//! Drops steps whose target was just reached from an earlier world. Neighbouring worlds share many successors, because
+//! most commands commute.
 //!
 //! A dropped step is never the first to its target. So if only first steps matter, the result does not depend on which
 //! steps are dropped. Targets are compared by their hashes, so the caller may use this only if each world is packed

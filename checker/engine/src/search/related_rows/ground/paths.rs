@@ -1,8 +1,8 @@
 //! Grounds paths, such as `self.address.city` or `Seat[input.seat].owner`.
 //!
-//! An *identity* is an entity with a key, whether its row exists or not. The *root* of a path names one, or a value.
-//! A term must have the value that the interpreter gives the path, and fail where that fails. So with `Booking[1]` as
-//! `self`, the path `self.seat` becomes `If(Exists(1), Column(1, seat), ERROR)`.
+//! The *root* of a path names an identity or a value. A term must have the value that the interpreter gives the path,
+//! and fail where that fails. So with `Booking[1]` as `self`, the path `self.seat` becomes
+//! `If(Exists(1), Column(1, seat), ERROR)`.
 //!
 //! A quantifier is grounded once for each identity. Its variable is `Root::Bound(depth)`, and `self.bound[depth]` is
 //! the identity for which that stands at present.

@@ -1,8 +1,7 @@
 //! Lists the first step with each value of a command's cache key.
 //!
-//! The key is a *term*, an expression over the rows, whose value decides the result of the command. Say it depends only
-//! on `count(...) > 0`, and in a changed declaration on `count(...) > 1`. Then three steps stand for all of that
-//! command: the first with a count of 0, of 1, and of more.
+//! Say that the key depends only on `count(...) > 0`, and in a changed declaration on `count(...) > 1`. Then three
+//! steps stand for all of that command: the first with a count of 0, of 1, and of more.
 //!
 //! All lists are in ascending order of world and command.
 

@@ -1,8 +1,6 @@
 //! Numbers for the interchangeable values, and renamings as tables of these numbers.
 //!
-//! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
-//! seats. The atoms of a block have consecutive numbers. A renaming gives each atom a *label*: the atom that replaces
-//! it.
+//! The atoms of a block have consecutive numbers.
 
 use std::ops::{Index, IndexMut, Range};
 

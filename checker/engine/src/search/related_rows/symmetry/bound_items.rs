@@ -1,11 +1,10 @@
 //! Finds the values that a bound treats alike.
 //!
-//! The *items* of a bound are its commands, with their inputs, and its first worlds. A *sort* is a set of keys, fields
-//! and inputs between which the declaration copies or compares values.
+//! The *items* of a bound are its commands, with their inputs, and its first worlds.
 //!
 //! Two values of a sort are *interchangeable* if no expression tells them apart, and swapping them maps the items to
 //! themselves. That is an equivalence, because the swap of `a` and `c` is a product of those of `a` and `b` and of `b`
-//! and `c`. Its classes are the *blocks*.
+//! and `c`. Its classes are the blocks.
 //!
 //! For example, a bound has the seats 1 to 4, and a guard names `Seat[1]`. Then 2, 3 and 4 form a block. If the only
 //! first world has sold seat 4 and no other, the block has just 2 and 3.

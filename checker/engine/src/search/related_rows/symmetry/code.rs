@@ -1,9 +1,7 @@
 //! Tests that the code under check is as symmetric as its declaration.
 //!
-//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class. An *atom* is a value that can be swapped with the others of its *block*,
-//! such as the key of one of three equal seats. A *rotation* shifts the atoms of all blocks by the same distance. A
-//! *neighbour* of a world results from swapping the first two atoms of one block, or from shifting one block by 1.
+//! A *rotation* shifts the atoms of all blocks by the same distance. A *neighbour* of a world results from swapping the
+//! first two atoms of one block, or from shifting one block by 1.
 //!
 //! A fault may concern one key, and no representative need have that key in the right role. For example, code
 //! mishandles the refund of seat 3 alone, and the representative with one sold seat has sold seat 1.

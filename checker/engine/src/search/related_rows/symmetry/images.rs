@@ -1,10 +1,5 @@
 //! Renames worlds through a cache. A world is given as the number of each identity's content.
 //!
-//! An *identity* is an entity with a key, such as `Seat[1]`. Its *content* in a world is its row, if there is one, and
-//! the commands in flight to it. An *atom* is an interchangeable value, and a renaming gives each atom a *label*: the
-//! atom that replaces it. The *image* of a world or a content is what a renaming makes of it. The images of a world
-//! form its *class*, of which one is the *representative*.
-//!
 //! The image of a content may belong to another identity. It depends only on the labels of the content's own atoms, so
 //! the cache is indexed by these. For example, the content `Booking[1] { seat: 2 }` has two atoms. Every renaming that
 //! maps booking 1 to 3 and seat 2 to 1 gives it the image `Booking[3] { seat: 1 }`, so all of them use one entry. Empty

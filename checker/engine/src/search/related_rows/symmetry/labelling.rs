@@ -1,15 +1,13 @@
 //! Canonical labelling by individualisation and refinement, as for graphs (`McKay` and Piperno, "Practical graph
 //! isomorphism, II").
 //!
-//! It chooses one *representative* from a *class* of worlds that differ only by swapped values. An *atom* is a value
-//! that can be swapped with the others of its *block*, such as the key of one of three equal seats. A *content* is a
-//! row with the commands in flight to it.
+//! It chooses the representative of a class.
 //!
-//! The search walks a tree. Each node divides the atoms into an ordered list of *cells*, and the root has one cell for
-//! each block. *Refinement* splits cells by a hash of the contents in which each atom occurs. Where that leaves a
-//! choice, the node has a child for each atom of one cell, in which that atom is *individualised*: it gets a cell of
-//! its own. At a leaf, the position of each atom is its *label*, and renaming each atom to its label gives an *image*
-//! of the world.
+//! The search walks a tree. Each node divides the atoms into an ordered list of *cells*, the usual word for the parts
+//! of such a partition. The root has one cell for each block, and a cell is *open* if it has several atoms.
+//! *Refinement* splits cells by a hash of the contents in which each atom occurs. Where that leaves a choice, the node
+//! has a child for each atom of one cell, in which that atom is *individualised*: it gets a cell of its own. At a leaf,
+//! the position of each atom is its label, and renaming each atom to its label gives an image of the world.
 //!
 //! The tree does not depend on the names of the atoms. So all worlds of a class have the same images at their leaves,
 //! and the least is the representative. A collision of hashes only makes the tree larger, because each conclusion rests

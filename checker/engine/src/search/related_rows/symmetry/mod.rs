@@ -1,14 +1,25 @@
 //! Symmetry reduction: of the worlds that differ only by swapped keys or values, the search visits one.
 //!
-//! A *renaming* permutes values that neither the declaration nor the bound tells apart. It maps first worlds to first
-//! worlds and steps to steps, and keeps the value of each rule. So the worlds that result from each other by renamings,
-//! a *class*, have the same depth, steps and verdicts. The search replaces each world by the *representative* of its
-//! class, and counts that as often as the class has worlds.
+//! # An example
 //!
-//! For example, three seats that are each free or sold give eight worlds in four classes: those with 0, 1, 2 and 3 sold
-//! seats. The search visits four worlds, and counts them 1, 3, 3 and 1 times.
+//! Three seats that are each free or sold give eight worlds in four classes: those with 0, 1, 2 and 3 sold seats. The
+//! search visits four worlds, and counts them 1, 3, 3 and 1 times.
 //!
-//! An *image* of a world is the result of a renaming. A *block* is a set of values that can be swapped with each other.
+//! # Terms
+//!
+//! A *sort* is a set of places between which the declaration copies or compares values, such as the key of `Seat` and
+//! `Booking.seat`. A *block* is a set of values of one sort that neither the declaration nor the bound tells apart,
+//! here the keys 1, 2 and 3. These interchangeable values are its *atoms*.
+//!
+//! A *renaming* permutes the atoms within each block. It gives each atom a *label*: the atom that replaces it. What it
+//! makes of a world or a content is an *image*. An *automorphism* of a world is a renaming that leaves it as it is,
+//! such as the swap of two free seats.
+//!
+//! The images of a world form its *class*. A renaming maps first worlds to first worlds and steps to steps, and keeps
+//! the value of each rule. So the worlds of a class have the same depth, steps and verdicts. The search replaces each
+//! world by one *representative* of its class, and counts that as often as the class has worlds.
+//!
+//! # Modules
 //!
 //! | module | job |
 //! |---|---|

@@ -1,8 +1,5 @@
 //! Decides whether a search uses symmetry reduction.
 //!
-//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class.
-//!
 //! By default a search starts without the reduction, and starts again once it is large. So small checks keep the paths
 //! of the plain search.
 

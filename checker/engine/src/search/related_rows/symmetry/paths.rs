@@ -1,8 +1,5 @@
 //! Turns a path through classes into a real one.
 //!
-//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class. A *finding* is a world or a step that decides a rule.
-//!
 //! A step from a representative leads to some world of the next class, which need not be its representative. But each
 //! world of a class has a step into the next. So the real path begins in the first representative, and takes the first
 //! such step each time.

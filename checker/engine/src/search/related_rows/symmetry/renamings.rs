@@ -1,13 +1,11 @@
 //! The renamings under which a bounded system is symmetric.
 //!
-//! A *sort* is a set of keys, fields and inputs between which the declaration copies or compares values. Its id
-//! is a `PlaceNumber`. A `ValueShape` gives the sort of each part of a value.
+//! The id of a sort is a `PlaceNumber`. A `ValueShape` gives the sort of each part of a value.
 //!
-//! A *block* is a set of values of one sort of which any two can be swapped, and these values are its *atoms*. Swaps
-//! generate all permutations, so each permutation within blocks is a symmetry: a *renaming*. For example, a block of
-//! the seats 2, 3 and 4 gives 3! = 6 renamings.
+//! Any two atoms of a block can be swapped. Swaps generate all permutations, so each permutation within blocks is a
+//! symmetry. For example, a block of the seats 2, 3 and 4 gives 3! = 6 renamings.
 //!
-//! A renaming is stored as `Labels`. The *label* of an atom is the atom that replaces it.
+//! A renaming is stored as `Labels`.
 
 use super::atoms::{Atom, Labels, MAX_ATOMS};
 use super::bound_items::{BoundItems, Occurrences, ValueBlocks, items_of};

@@ -1,8 +1,7 @@
-//! Replaces each successor of a world by the *representative* of its *class*, the worlds that differ from it only by
-//! swapped keys or values.
+//! Replaces each successor of a world by the representative of its class.
 //!
-//! An *image* of a world is the result of such swaps. Its *first image* is a cheap guess at the representative, which
-//! is the *canonical image*. A world is a list of content numbers, one for each key, or is *packed* into words.
+//! The *first image* of a world is a cheap guess at the representative, which is the *canonical image*. A world is a
+//! list of content numbers, one for each key, or is packed into words.
 //!
 //! Threads only read cached images, and fail if one is missing. Then one thread *learns* them, by taking the same
 //! course. So these functions have to change together:

@@ -1,10 +1,7 @@
 //! The parts of the search that only symmetry reduction has.
 //!
-//! Worlds that differ only by a *renaming*, a permutation of interchangeable keys or values, form a *class*. The search
-//! visits one *representative* of each class. A *finding* is a world or a step that decides a rule.
-//!
-//! A world is stored as bits (`Packed`), and renamed as a list with the number of each *content*: the row of one key,
-//! with the commands in flight to it. Renamed contents are cached, and one thread has to *learn* them first.
+//! A world is stored as bits (`Packed`), and renamed as a list with the number of each content. Renamed contents are
+//! cached, and one thread has to *learn* them first.
 
 use super::{Reduction, SymmetryMode};
 use crate::search::related_rows::cache::{AnswerCache, QueryScope};

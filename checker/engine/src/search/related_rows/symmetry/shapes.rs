@@ -1,8 +1,7 @@
 //! The *shape* of a value: the places within it, with records and lists taken apart.
 //!
-//! A *place* is a key, a field or an input whose values a renaming may swap. For example, a row of `Booking` with a
-//! key, a field `seats: List<Int>` and a field `is_paid: Bool` has the shape
-//! `Record[Scalar(0), List(Scalar(2)), Fixed]`.
+//! Only a place whose values a renaming may swap counts. For example, a row of `Booking` with a key, a field
+//! `seats: List<Int>` and a field `is_paid: Bool` has the shape `Record[Scalar(0), List(Scalar(2)), Fixed]`.
 
 use crate::support::fast_map::hash;
 use selvedge_spec::interpret::{Row, Value};

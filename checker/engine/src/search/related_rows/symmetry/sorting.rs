@@ -1,8 +1,5 @@
 //! Renames a world so that its atoms are sorted by the rows in which they occur.
 //!
-//! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
-//! seats. Worlds that differ only by such swaps form a *class*, and a renamed world is an *image*.
-//!
 //! Most worlds of a class get the same image, but not all. That suffices for the search over time (`zones`), which does
 //! not count the worlds of a class: any renaming keeps the verdicts.
 //!

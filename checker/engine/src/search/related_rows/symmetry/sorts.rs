@@ -1,8 +1,7 @@
 //! Divides the places at which values occur into sorts, and records what tells the values of each sort apart.
 //!
-//! A *place* is a key, a field or an input, with records and lists taken apart. A *sort* is a set of places between
-//! which the declaration copies or compares values. A renaming treats all places of a sort alike. It permutes the
-//! values of the sort that the declaration does not tell apart.
+//! A renaming treats all places of a sort alike. It permutes the values of the sort that the declaration does not tell
+//! apart.
 //!
 //! For example, `Book` stores its input `seat` in `Booking.seat`, and looks up `Seat[seat]`. The input, the field and
 //! the key of `Seat` are three places of one sort. The key of `Booking` is of another, even if it has the same type.

@@ -1,8 +1,7 @@
 //! Finds out what a declaration does with the values of each sort.
 //!
-//! A *place* is a key, a field or an input, and a *sort* is a set of places between which values are copied or
-//! compared. Symmetry reduction *renames* the values of a sort, unless a use *fixes* them. Fixing too much only costs
-//! time; a missed use is unsound.
+//! Symmetry reduction renames the values of a sort, unless a use *fixes* them. Fixing too much only costs time; a
+//! missed use is unsound.
 //!
 //! These uses are harmless, because a renaming changes their operands and their result alike:
 //!

@@ -1,8 +1,6 @@
 //! Finds steps that the search can leave out, because another step from the same world leads into the same class.
 //!
-//! An *atom* is a value that can be swapped with others, such as the key of one of three equal seats. Worlds that
-//! differ only by such swaps form a *class*, and the search visits one *representative* of each. Two atoms are *twins*
-//! in a world if swapping them leaves it as it is.
+//! Two atoms are *twins* in a world if swapping them leaves it as it is.
 //!
 //! A step is *redundant* if the inputs of its command have an atom, but not the twin that precedes it. Swapping the two
 //! gives a step from the same world into the same class, with one atom replaced by a smaller one. That cannot go on for

@@ -1,7 +1,7 @@
 //! Describes a content by hashes that no renaming changes. The labelling tells atoms apart by these hashes.
 //!
-//! An *atom* is an interchangeable value. A *content* belongs to one key of an entity, and its *parts* are that key,
-//! the row if there is one, and each command in flight to it. A *shape* says where a part can have atoms.
+//! The *parts* of a content are its key, the row if there is one, and each command in flight to it. A *shape* says
+//! where a part can have atoms.
 //!
 //! Each part is hashed with its atoms erased, and the signature's `rest` is the sum of these hashes. The *role* of an
 //! occurrence of an atom is a hash of that of its part, and of the path to the occurrence within the part. The

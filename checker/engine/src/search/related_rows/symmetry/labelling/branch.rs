@@ -1,13 +1,10 @@
 //! Searches the children of a node for the least image, and counts the automorphisms of the node.
 //!
-//! An *atom* is an interchangeable value. A node of the search tree divides the atoms into *cells*, and has a child for
-//! each atom of one cell, in which that atom has a cell of its own. Each leaf renames the atoms to *labels*, which
-//! gives an *image* of the world. An *automorphism* of a node is a renaming that changes neither the world nor any cell
-//! of the node. The *orbit* of an atom consists of the atoms to which these automorphisms map it.
+//! The *orbit* of an atom consists of the atoms to which the automorphisms of the node map it.
 //!
-//! *Refinement* splits the cells of a node by hashes of the rows in which the atoms occur. A node is a *leaf* if the
-//! order within its cells does not change the image, so a leaf may have cells of several atoms. A *search* finds the
-//! least image of all leaves below a node. A *descent* only follows first children, and so gives one image cheaply.
+//! A node is a *leaf* if the order within its cells does not change the image, so a leaf may have cells of several
+//! atoms. A *search* finds the least image of all leaves below a node. A *descent* only follows first children, and so
+//! gives one image cheaply.
 //!
 //! # The count is exact
 //!

@@ -1,11 +1,10 @@
 //! An ordered partition of the atoms into cells: a node of the search tree.
 //!
-//! An *atom* is a value that can be swapped with the others of its *block*, such as the key of one of three equal
-//! seats. A *cell* has the atoms that the labelling has not distinguished yet. It is *open* if it has several.
+//! A cell has the atoms that the labelling has not distinguished yet.
 //!
-//! The atoms form a list, and a cell is an interval of *positions* in that list. The *label* of an atom is the atom
-//! whose number is its position. Cells are only split, and an atom moves only within its cell. So in every node below
-//! this one, the atoms of a cell get labels from the interval of that cell, and thereby from their own block.
+//! The atoms form a list, and a cell is an interval of *positions* in that list. The label of an atom is the atom whose
+//! number is its position. Cells are only split, and an atom moves only within its cell. So in every node below this
+//! one, the atoms of a cell get labels from the interval of that cell, and thereby from their own block.
 //!
 //! For example, the partition `{2} {0 1}` has cells that start at the positions 0 and 1. It is stored as
 //! `atom_at = [2, 0, 1]`, `cell_of = [1, 1, 0]` and `sizes = [1, 2, 0]`, and gives atom 2 the label 0.

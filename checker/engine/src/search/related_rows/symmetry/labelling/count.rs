@@ -1,8 +1,7 @@
 //! The number of automorphisms of a world, and the size of its class that follows from it.
 //!
-//! A *renaming* permutes the values within each *block* of interchangeable values. An *automorphism* is a renaming that
-//! leaves a world as it is. The *class* of a world has the results of all renamings, and each result arises once for
-//! each automorphism. So its size is the number of renamings divided by that of the automorphisms.
+//! The class of a world has the results of all renamings, and each result arises once for each automorphism. So its
+//! size is the number of renamings divided by that of the automorphisms.
 //!
 //! Both numbers can exceed 128 bits although their quotient is small. So they are kept as products of small factors,
 //! and the division subtracts exponents. For example, a block of 4 values has 2 × 3 × 4 renamings, and a world has 2 ×

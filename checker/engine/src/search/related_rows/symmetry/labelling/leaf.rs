@@ -1,10 +1,5 @@
 //! Ends the search at a node in which the order of the atoms within each cell does not matter.
 //!
-//! A world is a set of *contents*, each a row with the commands in flight to it. An *atom* is an interchangeable value.
-//! A node of the search tree divides the atoms into *cells*, and a cell is *open* if it has several. The position of an
-//! atom in the node is its *label*, and renaming the atoms to their labels gives an *image* of the world. An
-//! *automorphism* is a renaming that leaves the world as it is.
-//!
 //! This module gets the nodes in which no content has two atoms in open cells. Such a node is a *leaf* if every
 //! permutation within its cells is an automorphism. All orders within the cells then give the same image, and the node
 //! has exactly `n! × m! × ...` automorphisms, where `n`, `m`... are the sizes of the cells.

@@ -1,6 +1,5 @@
 //! The orbits of the automorphisms that a search has found, as a union-find structure.
 //!
-//! An *atom* is an interchangeable value, and an *automorphism* is a renaming of atoms that leaves a world as it is.
 //! Two atoms are *united* if some product of the recorded automorphisms maps one to the other.
 //!
 //! The structure is an array, because it is built in the inner loop of a search. That of `ena` allocates.

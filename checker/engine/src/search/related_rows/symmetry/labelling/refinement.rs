@@ -1,8 +1,6 @@
 //! Splits cells by the contents in which their atoms occur, like colour refinement for graphs.
 //!
-//! An *atom* is an interchangeable value, and a *content* is a row with the commands in flight to it. A *cell* has the
-//! atoms that are not distinguished yet. It is *open* if it has several, and so are these atoms. A content *links* its
-//! open atoms if it has at least two.
+//! The atoms of an open cell are called open too. A content *links* its open atoms if it has at least two.
 //!
 //! Each round hashes the contents with every atom replaced by its cell, gives each atom a hash of its contents and its
 //! roles in them, and splits the cells by these hashes. No hash depends on the name of an atom. So refinement treats
@@ -10,7 +8,7 @@
 //!
 //! For example, the bookings `a` and `b` hold the seats 1 and 2, and the cells are `{a b} {1 2 3}`. The first round
 //! splits off seat 3, which occurs in no content. The second splits nothing, and each booking still links two atoms. So
-//! the search for a canonical labelling has to branch: its tree gets a *node* for each atom of `{a b}`, in which that
+//! the search for a canonical labelling has to branch: its tree gets a node for each atom of `{a b}`, in which that
 //! atom has a cell of its own, and the cells are refined again.
 
 use super::ContentSignature;
