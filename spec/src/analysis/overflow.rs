@@ -5,6 +5,7 @@
 //! After `input.n > self.stock` was false, `self.stock - input.n` is one, so that subtracting `n` from the stock never
 //! leaves a negative number. State facts are not used: a row that was loaded by hand may break them.
 
+mod extremes;
 #[cfg(feature = "tools")]
 mod field_ranges;
 mod linear;
@@ -28,6 +29,7 @@ use crate::ir::{
 };
 use crate::print::{Printer, duration};
 use crate::storage::record_fields;
+use std::borrow::Cow;
 
 use relations::{ReadRanges, Relations};
 
@@ -191,12 +193,17 @@ fn collect_parts<'s>(
 impl WrittenNumber<'_> {
     /// The range of the number. `None` if no row receives it.
     fn range(&self, known: &Relations<'_>) -> Option<Range> {
+        Some(self.for_receiving_row(known)?.range(self.value))
+    }
+
+    /// Adds what is known of the row that receives the number. `None` if there is no such row.
+    fn for_receiving_row<'k, 's>(&self, known: &'k Relations<'s>) -> Option<Cow<'k, Relations<'s>>> {
         match self.also.map(|also| &also.target) {
             Some(Target::Each { entity, condition }) => {
                 // The condition can decide parts of the guards, so these are read once more.
-                Some(known.clone().bind(*entity, condition)?.answering(self.outcome)?.range(self.value))
+                Some(Cow::Owned(known.clone().bind(*entity, condition)?.answering(self.outcome)?))
             }
-            _ => Some(known.range(self.value)),
+            _ => Some(Cow::Borrowed(known)),
         }
     }
 
@@ -226,7 +233,9 @@ impl WrittenNumber<'_> {
         } else {
             return false;
         };
-        if known.command.outcome(self.outcome).guard.as_ref().is_some_and(|guard| self.fits_in_each_case(guard, known))
+        let guard = known.command.outcome(self.outcome).guard.as_ref();
+        if guard.is_some_and(|guard| self.fits_in_each_case(guard, known))
+            || self.for_receiving_row(known).is_some_and(|known| extremes::is_within(self.value, allowed, &known))
         {
             return false;
         }

@@ -1,6 +1,7 @@
 //! Relations between numbers that guards establish.
 
 use super::StateOrAbsent;
+use super::extremes::nested_operands;
 use super::linear::{integer, linear_form};
 use crate::analysis::facts::path_field;
 use crate::analysis::ranges::Range;
@@ -189,7 +190,7 @@ impl<'s> Relations<'s> {
     }
 
     /// A lower limit of a linear expression.
-    fn least(&self, linear: &Linear<Expr>) -> Option<i128> {
+    pub(super) fn least(&self, linear: &Linear<Expr>) -> Option<i128> {
         self.proof_about(linear).least(linear, MAX_STEPS)
     }
 
@@ -333,14 +334,13 @@ fn factors(linear: &Linear<Expr>, relation: &Linear<Expr>) -> Vec<i128> {
 /// The relations that hold for a quotient, a minimum or a maximum whatever its operands are.
 fn inherent(part: &Expr) -> Vec<Linear<Expr>> {
     let Expr::Arithmetic(operator, left, right) = part else { return Vec::new() };
-    let (Some(left), Some(right)) = (linear_form(left), linear_form(right)) else { return Vec::new() };
     let whole = Linear::variable(part.clone());
     let differences = match operator {
-        Arithmetic::Min => vec![left.minus(&whole), right.minus(&whole)],
-        Arithmetic::Max => vec![whole.clone().minus(&left), whole.minus(&right)],
+        Arithmetic::Min => nested_operands(part, *operator).into_iter().map(|it| it.minus(&whole)).collect(),
+        Arithmetic::Max => nested_operands(part, *operator).iter().map(|it| whole.clone().minus(it)).collect(),
         // `a - 3 * (a / 3)` is from 0 to 2.
-        Arithmetic::Div if let Some(divisor) = right.as_constant() => {
-            let rest = left.plus_times(-divisor, &whole);
+        Arithmetic::Div if let Some(divisor) = linear_form(right).and_then(|right| right.as_constant()) => {
+            let rest = linear_form(left).and_then(|left| left.plus_times(-divisor, &whole));
             let above = rest.as_ref().and_then(|rest| Linear::constant(divisor - 1).minus(rest));
             vec![rest, above]
         }
