@@ -283,13 +283,21 @@ fn path_test(cursor: &mut Cursor<'_>, path: PathDecl) -> Parsed<PathTest> {
     Ok(PathTest::Missing(path))
 }
 
+/// The help for a condition that asks whether its own row has been deleted.
+pub(crate) const INSTEAD_OF_DELETED: &str = "a deleted row has met every goal, so `leads to false` says that the row \
+                                             gets deleted; to test for a row, write `Entity[key] is none`";
+
 /// `basis is gone`. No other row has this test.
 fn basis_is_gone(row: &Name, at: SpanId) -> Parsed<ConditionDecl> {
     if row.text == "basis" {
         return Ok(ConditionDecl::Gone(at));
     }
     let problem = Diagnostic::new(Code::Syntax, at, format!("`{row} is gone` is not a condition"));
-    Err(Box::new(problem.help("only `basis is gone` is one")))
+    let help = match row.as_str() {
+        "before" | "after" => format!("write `{row} is none`, in a rule about `every step of`"),
+        _ => INSTEAD_OF_DELETED.to_owned(),
+    };
+    Err(Box::new(problem.help(help)))
 }
 
 /// `x in collection` or `x in collection: condition`

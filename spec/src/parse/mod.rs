@@ -60,6 +60,7 @@ use cursor::Cursor;
 use proc_macro2::{Delimiter, Span, TokenStream, TokenTree};
 use std::cell::{Cell, RefCell};
 
+pub(crate) use condition::INSTEAD_OF_DELETED;
 #[cfg(feature = "checks")]
 pub(crate) use token::with_self_as;
 

@@ -204,6 +204,13 @@ impl<'a> LocalScope<'a> {
             self.report(problem.help("write `every step of` to cover creations, deletions and steps without a row"));
             return None;
         }
+        if let Some(row) = path.bare()
+            && self.bound.iter().any(|(name, _)| name.text == row.text)
+        {
+            let problem = Diagnostic::new(Code::TypeMismatch, row.at, "this row is never absent");
+            self.report(problem.help(if some { "remove the test" } else { crate::parse::INSTEAD_OF_DELETED }));
+            return None;
+        }
 
         let (typed, optional) = self.path(path)?;
         if !optional {
