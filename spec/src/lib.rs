@@ -56,6 +56,7 @@ pub mod export {
     pub use crate::unexportable::Unexportable;
 }
 
+pub use analysis::Range;
 #[cfg(feature = "tools")]
 pub use analysis::guard_may_hold;
 pub use code::Code;

@@ -8,7 +8,7 @@
 use super::instants::TimedStep;
 use super::related_rows;
 use super::single_row::SingleRowSearch;
-use selvedge_report::report::instant_text;
+use selvedge_report::report::{Demands, instant_text};
 use selvedge_spec::interpret::wire::{self, Reply};
 use selvedge_spec::interpret::{self, Input, Row, StepResult, World};
 use selvedge_spec::ir::{CommandId, OutcomeId, StateId, System};
@@ -212,10 +212,11 @@ impl VectorSet {
         }
     }
 
-    /// The cells without a vector. Only those count that the static analysis has not excluded, which `answers` lists.
-    /// `oversized` has the commands with too many inputs to try.
+    /// The cells without a vector. Only those count that the static analysis has not excluded, which `answers` lists,
+    /// and that no rule forbids. `oversized` has the commands with too many inputs to try.
     fn missing(&self, system: &System, oversized: &BTreeSet<CommandId>) -> Vec<Missing> {
         let covered: BTreeSet<_> = self.found.keys().map(|class| (class.command, class.place, class.outcome)).collect();
+        let demands = Demands::new(system);
         let mut missing = Vec::new();
         for (index, command) in system.commands.iter().enumerate() {
             let id = CommandId(index);
@@ -223,7 +224,7 @@ impl VectorSet {
             let cells =
                 places.flat_map(|place| command.answers.at(place).iter().map(move |outcome| (id, place, *outcome)));
             let why = if oversized.contains(&id) { "it has too many inputs to try" } else { "no row was found for it" };
-            let unseen = cells.filter(|cell| !covered.contains(cell));
+            let unseen = cells.filter(|cell| !covered.contains(cell) && !demands.forbids_cell(*cell));
             missing.extend(unseen.map(|(id, place, outcome)| Missing {
                 command: id,
                 words: format!("{}: {why}", cell(system, id, place, outcome)),

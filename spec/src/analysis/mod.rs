@@ -49,7 +49,7 @@ pub use exhaustiveness::guard_may_hold;
 pub(crate) use lemma::resolve_lemma;
 #[cfg(feature = "tools")]
 pub(crate) use overflow::{longest_list, stored_numbers};
-pub(crate) use ranges::Range;
+pub use ranges::Range;
 
 use crate::ast::{ActorDecl, Context};
 use crate::diagnostics::Sink;

@@ -5,9 +5,11 @@ use selvedge_instant::millis;
 
 /// An inclusive range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Range {
-    pub(crate) low: i128,
-    pub(crate) high: i128,
+pub struct Range {
+    /// The least integer.
+    pub low: i128,
+    /// The greatest integer.
+    pub high: i128,
 }
 
 impl Range {
@@ -18,7 +20,8 @@ impl Range {
     pub(crate) const INSTANT: Self = Self { low: millis::FIRST as i128, high: millis::LAST as i128 };
 
     /// One integer.
-    pub(crate) fn only(value: i64) -> Self {
+    #[must_use]
+    pub fn only(value: i64) -> Self {
         Self { low: value.into(), high: value.into() }
     }
 
@@ -40,7 +43,8 @@ impl Range {
     }
 
     /// The results of an operation. `None` if some may need more than 128 bits. Divisors are positive.
-    pub(crate) fn combine(self, operator: Arithmetic, other: Self) -> Option<Self> {
+    #[must_use]
+    pub fn combine(self, operator: Arithmetic, other: Self) -> Option<Self> {
         let (low, high) = match operator {
             Arithmetic::Add => (self.low.checked_add(other.low)?, self.high.checked_add(other.high)?),
             Arithmetic::Sub => (self.low.checked_sub(other.high)?, self.high.checked_sub(other.low)?),

@@ -5,7 +5,7 @@
 //!
 //! The demands are derived in this order:
 //!
-//! 1. An outcome is *excused* if the author has exempted it, or a rule forbids it.
+//! 1. An outcome is *excused* if the author has exempted it, or a rule forbids its cells ([`forbidden`]).
 //! 2. A state is *waived* if the author allows it to be unreachable, or a rule forbids it.
 //! 3. An outcome is *wanted* if it is not excused, and can answer outside the waived states. A state into which only
 //!    unwanted outcomes lead is waived too, so this step is repeated.
@@ -15,13 +15,14 @@
 //! A *cell* is an outcome of a command in one *place*: a state of its row, or `None` without a row.
 
 mod forbidden;
+mod known_values;
 mod machines;
 mod overflow;
 mod senders;
 
 use crate::rules::Builtin;
 use crate::steps::Cell;
-use forbidden::{breaks_rule, is_forbidden};
+use forbidden::{Consequence, consequence_of, is_forbidden_state};
 use machines::has_unlisted_sources;
 use overflow::guards_against_overflow;
 use selvedge_spec::ir::{
@@ -36,6 +37,8 @@ pub struct Demands<'a> {
     system: &'a System,
     /// The outcomes that are allowed never to answer, or that a rule forbids.
     excused: BTreeSet<(CommandId, OutcomeId)>,
+    /// The cells that a rule forbids. Their outcomes may be wanted in other states.
+    forbidden_cells: BTreeSet<Cell>,
     waived_states: BTreeSet<(EntityId, StateId)>,
 }
 
@@ -43,8 +46,13 @@ impl<'a> Demands<'a> {
     /// Derives the demands of a system as it is declared.
     #[must_use]
     pub fn new(system: &'a System) -> Self {
-        let mut demands = Self { system, excused: BTreeSet::new(), waived_states: BTreeSet::new() };
+        let mut demands =
+            Self { system, excused: BTreeSet::new(), forbidden_cells: BTreeSet::new(), waived_states: BTreeSet::new() };
         for (id, outcome) in outcomes(system) {
+            let cells = cells_of(system, id, outcome);
+            demands
+                .forbidden_cells
+                .extend(cells.filter(|cell| consequence_of(system, *cell) == Consequence::BreaksRule));
             if system.is_exempt(Builtin::EveryOutcomeReached.name(), id, outcome) || breaks_rule(system, id, outcome) {
                 demands.excused.insert((id, outcome));
             }
@@ -53,7 +61,7 @@ impl<'a> Demands<'a> {
         // The analysis has no facts about a state that it finds unreachable. The author must have allowed that with
         // `#[allow(unreachable_state)]`, or the declaration would be invalid.
         for (entity, state) in states(system) {
-            if system.entity(entity).facts[state.0].is_none() || is_forbidden(system, entity, state) {
+            if system.entity(entity).facts[state.0].is_none() || is_forbidden_state(system, entity, state) {
                 demands.waived_states.insert((entity, state));
             }
         }
@@ -74,6 +82,14 @@ impl<'a> Demands<'a> {
         let forbidden = outcomes(system).filter(|(id, outcome)| breaks_rule(system, *id, *outcome));
         let named = forbidden.map(|(id, outcome)| (system.command(id), outcome));
         named.map(|(command, outcome)| format!("{}.{}", command.name, command.outcome(outcome).name)).collect()
+    }
+
+    /// Returns true if a rule forbids a cell, or the state in which it begins.
+    #[must_use]
+    pub fn forbids_cell(&self, cell @ (id, place, _): Cell) -> bool {
+        let entity = self.system.command(id).entity;
+        self.forbidden_cells.contains(&cell)
+            || place.is_some_and(|state| is_forbidden_state(self.system, entity, state))
     }
 
     /// Returns true if some row has to be in a state.
@@ -111,6 +127,7 @@ impl<'a> Demands<'a> {
         Self::requires_cells(command)
             && self.requires_outcome(id, outcome)
             && place.is_none_or(|state| self.requires_state(command.entity, state))
+            && !self.forbidden_cells.contains(&(id, place, outcome))
             && !has_unlisted_sources(self.system, id, outcome)
             && !rejects_the_rest(command.outcome(outcome))
     }
@@ -160,6 +177,19 @@ impl<'a> Demands<'a> {
 fn outcomes(system: &System) -> impl Iterator<Item = (CommandId, OutcomeId)> {
     let commands = system.commands.iter().enumerate();
     commands.flat_map(|(index, command)| command.outcome_ids().map(move |outcome| (CommandId(index), outcome)))
+}
+
+/// Iterates over the cells in which the analysis expects an outcome.
+fn cells_of(system: &System, id: CommandId, outcome: OutcomeId) -> impl Iterator<Item = Cell> {
+    let command = system.command(id);
+    let places = system.entity(command.entity).state_ids().map(Some).chain([None]);
+    places.filter(move |place| command.answers.at(*place).contains(&outcome)).map(move |place| (id, place, outcome))
+}
+
+/// Returns true if an outcome breaks a rule wherever it can answer while the rules hold.
+fn breaks_rule(system: &System, id: CommandId, outcome: OutcomeId) -> bool {
+    let consequences: Vec<_> = cells_of(system, id, outcome).map(|cell| consequence_of(system, cell)).collect();
+    consequences.contains(&Consequence::BreaksRule) && !consequences.contains(&Consequence::Unknown)
 }
 
 fn states(system: &System) -> impl Iterator<Item = (EntityId, StateId)> {

@@ -2,7 +2,7 @@
 //!
 //! The language demands such an outcome, and its author seldom expects a run to get that far.
 
-use super::forbidden::bare;
+use super::known_values::bare;
 use selvedge_spec::ir::{Command, Expr, Literal, OutcomeId, System, ValueExpr};
 use selvedge_spec::places::{ValueSort, sort_of};
 
