@@ -70,7 +70,9 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction) {
             claim.is_inductive = true;
             claim.finding = ClaimEvidence::of_induction(result).map(Conclusion::Established);
         }
-        Induction::Failed { reason, .. } => claim.failures.proof = Some(advice_after_induction(reason)),
+        Induction::Failed { reason, .. } => {
+            claim.failures.proof = Some(advice_after_induction(reason, claim.limits.is_empty()));
+        }
     }
 }
 
@@ -90,9 +92,9 @@ fn hints(results: &[Induction]) -> Vec<i64> {
 }
 
 /// Tells the user what to do about an induction that has failed for this reason.
-fn advice_after_induction(reason: &str) -> String {
+fn advice_after_induction(reason: &str, can_be_limited: bool) -> String {
     if reason.contains(UNSUPPORTED_CONSTRUCT) {
-        format!("{reason}; see `--bound`")
+        if can_be_limited { format!("{reason}; see `--bound`") } else { reason.to_owned() }
     } else {
         "induction does not prove it; a rule about the old rows may help".to_owned()
     }
