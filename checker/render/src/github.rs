@@ -71,9 +71,11 @@ pub(super) fn render(lines: &[WorkflowLine]) -> String {
 /// Writes one workflow command, such as `::error file=a.life,line=3,title=...::text`.
 fn write_annotation(out: &mut String, level: &str, file: &str, line: usize, title: &str, text: &str) {
     let mut text = text.to_owned();
-    // A text has no more UTF-16 code units than bytes, so counting bytes can only cut too early.
+    // A text has no more UTF-16 code units than bytes, so counting bytes can only cut too much. The end stays, because
+    // it has the last step of a path.
     if text.len() > MAX_MESSAGE {
-        text.replace_range(text.floor_char_boundary(MAX_MESSAGE - 1).., "…");
+        let kept = MAX_MESSAGE / 2 - 1;
+        text.replace_range(text.floor_char_boundary(kept)..text.ceil_char_boundary(text.len() - kept), "…");
     }
     let _ = writeln!(out, "::{level} file={},line={line},title={}::{}", property(file), property(title), data(&text));
 }
@@ -121,13 +123,14 @@ fn annotation(level: &'static str, report: &Report, rule: &RuleReport, word: &st
     }
 }
 
-/// The rule's description, the reason why it does not hold, and the path in short.
+/// The rule's description, the reason why it does not hold, the path in short, and its explanation.
 fn message(report: &Report, rule: &RuleReport) -> String {
     let mut lines = vec![on_one_line(&rule.says), reason(report, rule)];
     if let Some(path) = rule.path.as_ref().filter(|path| !path.is_empty()) {
         let title = if rule.loop_from.is_some() { "Run" } else { report.path_title(&rule.name) };
         lines.push(format!("{title}: {}", Wording::new(report, path).in_short(path)));
     }
+    lines.extend(rule.closing_sentences());
     lines.retain(|line| !line.is_empty());
     lines.join("\n")
 }

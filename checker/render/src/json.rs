@@ -1,6 +1,7 @@
 //! The report as one JSON object.
 
 use selvedge_report::checklist::Checklist;
+use selvedge_report::report::explanation::Explanation;
 use selvedge_report::report::{
     CellReport, CellStatus, FirstRowReport, Report, RuleReport, Share, StepReport, VerdictScope,
 };
@@ -99,6 +100,8 @@ struct RuleEntry<'a> {
     start: &'a [FirstRowReport],
     #[serde(skip_serializing_if = "Option::is_none")]
     loop_from: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    explanation: Option<&'a Explanation>,
 }
 
 #[derive(Serialize)]
@@ -193,6 +196,7 @@ fn rule<'r>(report: &'r Report, rule: &'r RuleReport) -> RuleEntry<'r> {
         path: rule.path.as_deref(),
         start: &rule.start,
         loop_from: rule.loop_from,
+        explanation: rule.explanation.as_ref(),
     }
 }
 

@@ -163,7 +163,8 @@ impl CaseFailure {
         };
         let place = report.deciding_line(rule);
         let path = rule.path.as_ref().map_or_else(String::new, |path| numbered_steps(report, path));
-        let body = format!("{}\n{}:{}\n{path}", on_one_line(&rule.says), place.path, place.line);
+        let closing = rule.closing_sentences().join("\n");
+        let body = format!("{}\n{}:{}\n{path}{closing}", on_one_line(&rule.says), place.path, place.line);
         Some(Self { verdict, message, body })
     }
 }

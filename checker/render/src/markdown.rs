@@ -111,6 +111,9 @@ fn failures(out: &mut String, report: &Report) {
         if let Some(path) = &rule.path {
             steps(out, report, path);
         }
+        for sentence in rule.closing_sentences() {
+            let _ = writeln!(out, "{}\n", prose(&sentence));
+        }
     }
     let undecided = report.undecided();
     if !undecided.is_empty() {

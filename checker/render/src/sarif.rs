@@ -6,7 +6,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use selvedge_report::checklist::Finding;
 use selvedge_report::report::phrases::{field_change, on_one_line, reason, sizes};
 use selvedge_report::report::source_line::SourceLine;
-use selvedge_report::report::{Report, RuleReport, StepReport, Wording};
+use selvedge_report::report::{PathPart, Report, RuleReport, StepReport, Wording, abridged};
 use selvedge_report::rules::Kind;
 use selvedge_report::verdict::Verdict;
 use serde_json::{Value, json};
@@ -132,7 +132,7 @@ fn help(rule: &RuleReport) -> String {
         Kind::Never => "Declared `never`: no world, or no step, within the bound satisfies it.",
         Kind::Reach => "Declared `reach`: some world, or some step, within the bound satisfies it.",
         Kind::Eventually => "Declared `eventually`: every fair run within the bound satisfies the rule.",
-        Kind::Hazard => "A hazard: a danger that the declaration permits. The code flow is the shortest path to it.",
+        Kind::Hazard => "A hazard: a danger that the declaration permits. The code flow is a path to it.",
     };
     format!("{} {claim}", on_one_line(&rule.says)).trim().to_owned()
 }
@@ -143,7 +143,7 @@ fn result(report: &Report, rule: &RuleReport, index: usize) -> Option<Value> {
         (Verdict::Holds, Kind::Hazard) => ("note", "The declaration permits this hazard.".to_owned()),
         // `undecided` writes one result for all incomplete rules.
         (Verdict::Holds | Verdict::Incomplete, _) => return None,
-        (Verdict::Violated, _) => ("error", reason(report, rule)),
+        (Verdict::Violated, _) => ("error", [vec![reason(report, rule)], rule.closing_sentences()].concat().join(" ")),
         (Verdict::Vacuous, _) => ("warning", reason(report, rule)),
     };
     // Readers with little space show only the first sentence, so it says what the rule is about.
@@ -199,19 +199,34 @@ fn undecided(report: &Report, rules: &mut RuleIndex) -> Option<Value> {
     }))
 }
 
+/// The locations of an abridged path. GitHub refuses a whole log if one flow has more than 10,000.
 fn flow(report: &Report, path: &[StepReport]) -> Vec<Value> {
     let wording = Wording::new(report, path);
-    let steps = path.iter().enumerate().map(|(index, step)| {
-        let changes: Vec<String> = step.all_changes().iter().map(field_change).collect();
-        let after = if changes.is_empty() { String::new() } else { format!("; {}", changes.join("; ")) };
-        let text = format!("{} → {}{after}", wording.call(step), wording.result(step));
+    let mut shown: Vec<(usize, &StepReport, String)> = Vec::new();
+    for part in abridged(path) {
+        match part {
+            PathPart::Step(number, step) => shown.push((number, step, step_text(&wording, step))),
+            // The hidden steps have no place in the declaration, so the step before them mentions them.
+            PathPart::Repeats(sentence) if let Some((_, _, text)) = shown.last_mut() => {
+                *text = format!("{}. {sentence}", text.trim_end_matches('.'));
+            }
+            PathPart::Repeats(_) => {}
+        }
+    }
+
+    let locations = shown.into_iter().map(|(number, step, text)| {
         let mut location = json!({ "message": { "text": text } });
         if let Some(place) = report.step_line(step) {
             location["physicalLocation"] = physical(report, &place);
         }
-        json!({ "executionOrder": index + 1, "location": location })
+        json!({ "executionOrder": number, "location": location })
     });
-    steps.collect()
+    locations.collect()
+}
+
+fn step_text(wording: &Wording<'_>, step: &StepReport) -> String {
+    let call = format!("{} → {}", wording.call(step), wording.result(step));
+    std::iter::once(call).chain(step.all_changes().iter().map(field_change)).collect::<Vec<_>>().join("; ")
 }
 
 /// The region of a line without its indentation.

@@ -48,6 +48,34 @@ fn a_path_with_commands_in_flight_is_replayed_and_promoted() {
     ends(&replay, 1, "is not in flight there");
 }
 
+/// The mend may change a step of the saved run, or only let a fair command go on after it.
+#[test]
+fn a_replayed_hang_describes_the_design_that_ran() {
+    let faulty = "machine Task {
+        is_woken: Bool = false;
+        states initial Running, Pending, final Done;
+        pause: Running -> Pending => set { is_woken = false };
+        wake: Pending => set { is_woken = true };
+        poll: Pending -> Done when self.is_woken;
+        eventually resumes under fair poll: self in Pending leads to self in Done;
+    }";
+    let scratch = Scratch::new("explorer");
+    let declaration = scratch.file("faulty.life", faulty);
+    let saved = run_in_root(&["check", &declaration, "--format", "json", "--solver", "./no-solver"]).out;
+    let report = scratch.file("hang.json", saved);
+    let stuck = "From here on nothing changes.\nThe goal is not met, because `self in Done` is false: `self.state` is \
+                 Pending.\n`poll` is disabled, because `self.is_woken` is false.";
+    ends(&["replay", &report], 0, stuck);
+
+    for (old, new, exit) in [("set { is_woken = false }", "set { is_woken = true }", 1), (" when self.is_woken", "", 0)]
+    {
+        let mended = scratch.file("mended.life", faulty.replace(old, new));
+        let replay = ["replay", &report, "--against", &mended];
+        ends(&replay, exit, "`poll` is enabled.");
+        assert!(!run_in_root(&replay).text().contains("nothing changes"), "{new}");
+    }
+}
+
 /// An infinite run is replayed, and its last step has to lead back to the start of the cycle.
 #[test]
 fn an_infinite_run_is_replayed() {

@@ -26,7 +26,8 @@ fn a_violation_is_an_error_at_the_deciding_line() {
     assert_eq!(properties[0], "file=checker/tests/a desk.life");
     assert!(properties[1].strip_prefix("line=").is_some_and(|line| line.parse::<u32>().is_ok()), "{properties:?}");
     assert_eq!(properties[2], "title=never shut_desk violated (office.desk%2C bound two)");
-    assert!(message.ends_with("%0AShortest path: OpenDesk opened → ShutDesk shut"), "{message}");
+    let end = r#"%0AShortest path: OpenDesk opened → ShutDesk shut%0AFor `Desk["a"]`, `state in Shut` is true."#;
+    assert!(message.ends_with(end), "{message}");
 }
 
 /// GitHub shows ten annotations of a level, so the tenth names those that remain.

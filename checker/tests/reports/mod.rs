@@ -1,6 +1,7 @@
 //! Every format of a report, for systems that hold, are violated, are vacuous, or are incomplete.
 
 mod command;
+mod deep;
 mod examples;
 mod github;
 mod golden;

@@ -137,7 +137,7 @@ fn outdated_events(system: &System, command: &Command, decl: &OutcomeDecl, outco
         let Some(also) = outcome.also.iter().find(|also| also.at == *at) else { continue };
         let printer = match (&written.target, &also.target) {
             (TargetDecl::Each(row, _), Target::Each { entity, .. }) => {
-                printer.clone().bind_first(row.as_str(), *entity)
+                printer.clone().with_rows([(*entity, row.as_str().to_owned())])
             }
             _ => printer.clone(),
         };

@@ -42,7 +42,10 @@ impl Printer<'_> {
             }
             Expr::Is(path, true) => format!("{} is some", self.path(path)),
             Expr::Is(path, false) => format!("{} is none", self.path(path)),
-            Expr::In(root, states) => format!("{} in {}", self.root(root), self.state_set(root, states)),
+            Expr::In(root, states) => {
+                let row = self.root(root);
+                format!("{} in {}", if row.is_empty() { "state" } else { &row }, self.state_set(root, states))
+            }
             Expr::Gone => "basis is gone".into(),
             Expr::Exists(Root::Row, true) => "present".into(),
             Expr::Exists(Root::Row, false) => "absent".into(),
@@ -229,7 +232,9 @@ impl Printer<'_> {
             Some(entity) => self.system.entity(entity).state(*id).name.text.clone(),
             None => format!("#{}", id.0),
         };
-        format!("{{{}}}", states.iter().map(name).collect::<Vec<_>>().join(", "))
+        let names: Vec<_> = states.iter().map(name).collect();
+        let needs_no_braces = names.len() == 1 || (self.system.is_machine() && !names.is_empty());
+        if self.is_idiomatic && needs_no_braces { names.join(" | ") } else { format!("{{{}}}", names.join(", ")) }
     }
 
     /// Formats a chain. A chain of one part is that part; an empty chain is its neutral element.

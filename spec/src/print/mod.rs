@@ -33,14 +33,16 @@ pub struct Printer<'a> {
     inputs: &'a [Field],
     /// The entities of the bound rows, outermost first.
     bound: Vec<EntityId>,
-    /// The name that the author has given to the outermost of them.
-    first_row: Option<&'a str>,
+    /// The names that the caller has given to the outermost of them.
+    row_names: Vec<String>,
     /// The types of the bound elements, outermost first.
     elements: Vec<Option<&'a Type>>,
     /// True if `div_euclid` and `rem_euclid` are written as `/` and `%`.
     omits_rounding: bool,
     /// True if the `max(divisor, 1)` around a divisor is written.
     shows_least_divisor: bool,
+    /// True if states and inputs have their usual spelling in the form of the declaration.
+    is_idiomatic: bool,
 }
 
 impl<'a> Printer<'a> {
@@ -53,10 +55,11 @@ impl<'a> Printer<'a> {
             command: None,
             inputs: &[],
             bound: Vec::new(),
-            first_row: None,
+            row_names: Vec::new(),
             elements: Vec::new(),
             omits_rounding: false,
             shows_least_divisor: false,
+            is_idiomatic: false,
         }
     }
 
@@ -72,9 +75,18 @@ impl<'a> Printer<'a> {
         Self { omits_rounding: true, ..self }
     }
 
-    /// Binds the outermost row under the author's name.
-    pub(crate) fn bind_first(self, name: &'a str, entity: EntityId) -> Self {
-        Self { bound: vec![entity], first_row: Some(name), ..self }
+    /// Writes one state without braces. For a machine, it also writes `Idle | Busy`, and `len` for `input.len`.
+    #[must_use]
+    pub fn idiomatic(self) -> Self {
+        Self { is_idiomatic: true, ..self }
+    }
+
+    /// Binds these rows and no others, outermost first, each under a name. If a name is empty, the fields of its row
+    /// stand alone, as in `held <= balance && state in {Open}`.
+    #[must_use]
+    pub fn with_rows(self, rows: impl IntoIterator<Item = (EntityId, String)>) -> Self {
+        let (bound, row_names) = rows.into_iter().unzip();
+        Self { bound, row_names, ..self }
     }
 
     /// Binds an element of a list, whose type may be unknown.
@@ -210,9 +222,16 @@ impl<'a> Printer<'a> {
         self.follow(path).0
     }
 
+    /// The type of a path, if it is known in this scope. The state of a row has none.
+    #[must_use]
+    pub fn type_of(&self, path: &Path) -> Option<&'a Type> {
+        self.follow(path).1
+    }
+
     /// The text of a path, and its type if that is known in this scope.
     fn follow(&self, path: &Path) -> (String, Option<&'a Type>) {
-        let mut names = vec![self.root(&path.root)];
+        let root = self.root(&path.root);
+        let mut names = if root.is_empty() { Vec::new() } else { vec![root] };
         let mut here =
             if let Root::Element(depth) = path.root { self.elements.get(depth).copied().flatten() } else { None };
         for step in &path.steps {
@@ -257,7 +276,8 @@ impl<'a> Printer<'a> {
     }
 
     /// The entity of a row, if it is known in this scope.
-    fn entity_at(&self, root: &Root) -> Option<EntityId> {
+    #[must_use]
+    pub fn entity_at(&self, root: &Root) -> Option<EntityId> {
         match root {
             Root::Bound(depth) => self.bound.get(*depth).copied(),
             Root::Other(lookup) => Some(lookup.entity),
@@ -270,12 +290,13 @@ impl<'a> Printer<'a> {
     #[must_use]
     pub fn root(&self, root: &Root) -> String {
         match root {
+            Root::Input if self.is_idiomatic && self.system.is_machine() => String::new(),
             Root::Input => "input".into(),
             Root::Row => "self".into(),
             Root::Before => "before".into(),
             Root::After => "after".into(),
             Root::Basis => "basis".into(),
-            Root::Bound(0) if let Some(name) = self.first_row => name.into(),
+            Root::Bound(depth) if let Some(name) = self.row_names.get(*depth) => name.clone(),
             Root::Bound(depth) => bound_name(*depth),
             Root::Element(0) => "item".into(),
             Root::Element(depth) => format!("item{}", depth + 1),

@@ -13,7 +13,7 @@ use crate::rules::{Builtin, RuleId, TimerRule};
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::CommandId;
+use selvedge_spec::ir::{CommandId, RuleKind};
 use selvedge_spec::proof_scope::searched_condition;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -43,7 +43,18 @@ impl Evidence<'_> {
         }
 
         let path = PlannedPath { commands: commands.to_vec(), actions, settled: Settled::All, cells: Vec::new() };
-        self.execute(first, path).is_some_and(|executed| self.record(rule, &executed))
+        let is_recorded = self.execute(first, path).is_some_and(|executed| self.record(rule, &executed));
+
+        // A search that has only sampled an input may have missed a shorter path.
+        if is_recorded
+            && issued_after.is_none()
+            && self.setting.declared_rule(rule).is_some_and(|rule| rule.kind != RuleKind::Reach)
+            && let Some(first) = self.setting.first.iter().position(|world| world == first)
+        {
+            let steps = commands.iter().map(|(id, input)| RunStep::Command(*id, input.clone()));
+            self.record_shortened(rule, Run { first, steps: steps.collect() });
+        }
+        is_recorded
     }
 
     /// Executes a run on the system under check, and records everything that it shows. For a rule that it decides, the

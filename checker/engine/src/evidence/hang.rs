@@ -1,6 +1,7 @@
 //! Records the paths of a liveness rule about one row: a run to its premise, and a *hang*, which is its counterexample.
 
 use super::Evidence;
+use super::shortening::shortened_hang;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleResult};
 use crate::simulation::Run;
@@ -13,6 +14,7 @@ use std::collections::BTreeSet;
 const FOUND_BY_SEARCH: &str = "a search for hangs found the path, so a shorter one may exist";
 
 /// The beginning of a fair run in which a row waits forever.
+#[derive(Clone)]
 pub(crate) struct Hang {
     /// Each of its steps changes the row or the time.
     pub(crate) run: Run,
@@ -22,6 +24,7 @@ pub(crate) struct Hang {
 }
 
 /// The reason why the run can go on like that.
+#[derive(Clone)]
 pub(crate) enum HangEnd {
     /// The steps after the stem lead back to the same row.
     Cycle,
@@ -54,6 +57,7 @@ impl<'a> Evidence<'a> {
     pub(crate) fn record_hang(&mut self, id: RuleId, hang: &Hang) {
         // Like any run, it adds to the coverage and may decide other rules.
         self.follow(hang.run.clone(), FOUND_BY_SEARCH);
+        let hang = &shortened_hang(self.setting, id, hang.clone());
 
         // `follow` may cut the run short and returns no steps, so the counterexample needs an execution of its own.
         // Nothing is recorded if the system cannot be started, a step fails, or the rule is not about one row.

@@ -8,8 +8,10 @@
 
 use super::Evidence;
 use super::executed_path::{ExecutedPath, SettledWorld};
+use super::shortening::shortened_run;
 use crate::report::RuleReport;
 use crate::rules::{RuleId, RuleResult};
+use crate::simulation::Run;
 use crate::state_graph::{Action, ActionExt, CommandIndex};
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::{CLOCK_END, CommandId};
@@ -42,6 +44,20 @@ impl Evidence<'_> {
         };
         self.set_result(rule, rule_result, &executed.path.commands);
         true
+    }
+
+    /// Records a run that decides a rule, without the steps that it does not need.
+    pub(super) fn record_shortened(&mut self, rule: RuleId, run: Run) {
+        let setting = self.setting;
+        let run = shortened_run(setting, rule, run, &mut |shorter| {
+            self.stop_at_once().is_none()
+                && self.execute_run(shorter).is_some_and(|executed| executed.decides(setting.declared_system, rule))
+        });
+        if !self.has_path_within(rule, run.steps.len())
+            && let Some(executed) = self.execute_run(&run)
+        {
+            self.record(rule, &executed);
+        }
     }
 
     /// Stores a result whose steps refer to `commands` by index.

@@ -51,6 +51,8 @@ impl Evidence<'_> {
         // A path that was found in a derived bound comes with its own result.
         let result = evidence.from_derived_bound.as_ref().or_else(|| provisional.iter().find(|rule| rule.name == name));
         let mut rule = result?.clone();
+        // Only a search finds the shortest path, and only if it lacks no rows and no values.
+        rule.is_path_shortest &= evidence.path_origin.is_none() && evidence.obstacles.is_empty();
 
         let (verdict, scope) = match self.best_evidence(id, &rule) {
             BestEvidence::NeedsBound(why) => {

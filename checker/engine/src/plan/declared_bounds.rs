@@ -89,8 +89,14 @@ impl PlanRun<'_> {
                     "it fails in the bound `{0}`, which may lack an input or a key: `--bound {0}` shows the path",
                     bound.name
                 );
-                *rule =
-                    RuleReport { verdict: Verdict::Incomplete, detail, path: None, loop_from: None, ..rule.clone() };
+                *rule = RuleReport {
+                    verdict: Verdict::Incomplete,
+                    detail,
+                    path: None,
+                    loop_from: None,
+                    explanation: None,
+                    ..rule.clone()
+                };
             }
         }
         Ok(judged(report))

@@ -102,7 +102,14 @@ impl PlanRun<'_> {
                 Verdict::Incomplete if rule.detail.is_empty() => report.incomplete.clone().unwrap_or_default(),
                 Verdict::Holds | Verdict::Violated | Verdict::Incomplete => continue,
             };
-            *rule = RuleReport { verdict: Verdict::Incomplete, detail, path: None, loop_from: None, ..rule.clone() };
+            *rule = RuleReport {
+                verdict: Verdict::Incomplete,
+                detail,
+                path: None,
+                loop_from: None,
+                explanation: None,
+                ..rule.clone()
+            };
         }
         Some(report)
     }

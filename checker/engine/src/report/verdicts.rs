@@ -4,11 +4,13 @@
 
 use crate::explored::{Explored, Method, ZoneSummary};
 use crate::limits::Stop;
+use crate::report::explanation::{ExecutedSteps, Explanation};
 use crate::report::messages::{blocked_messages, inexact_reason};
 use crate::report::{CheckRun, Coverage, FirstRowReport, RuleReport, describe_path};
 use crate::rules::{Builtin, Kind, RuleId, RuleInfo, RuleRef, RuleResult, TimerRule};
-use crate::state_graph::PathStep;
+use crate::state_graph::{Delivery, PathStep};
 use crate::verdict::Verdict;
+use selvedge_spec::interpret::World;
 use selvedge_spec::ir::{Expr, Rule, RuleBody, System};
 
 /// The advice for `eventually a implies b`, which is met before `a` has ever held.
@@ -62,7 +64,7 @@ impl SearchedRule<'_> {
         } else if verdict == Verdict::Vacuous && self.awaits_implication() {
             IMPLICATION.to_owned()
         } else {
-            doubt.unwrap_or_else(|| self.explanation())
+            doubt.unwrap_or_else(|| self.detail_of_search())
         };
 
         let ShownPath { steps, cycle_start } = self.shown_path(verdict);
@@ -74,6 +76,10 @@ impl SearchedRule<'_> {
             worlds_exercised,
             detail,
             path: steps.map(|steps| describe_path(self.run.declaration, self.run.commands, steps)),
+            // A search with clocks counts only the commands of a path.
+            is_path_shortest: steps
+                .is_some_and(|steps| !steps.iter().any(|it| matches!(it.action.way, Delivery::Wait(_)))),
+            explanation: steps.and_then(|steps| self.explain_path(steps, cycle_start)),
             start: steps.map_or_else(Vec::new, |steps| self.first_rows(steps)),
             loop_from: cycle_start,
             gaps: Vec::new(),
@@ -202,7 +208,7 @@ impl SearchedRule<'_> {
 
     /// The explanation from the search. If that gave none, it names the messages that are blocked at the end of the
     /// path. For `events_rebuild_rows` it names all faults, so that one check suffices to mend them.
-    fn explanation(&self) -> String {
+    fn detail_of_search(&self) -> String {
         let rule_result = self.rule_result();
         if rule_result.decided.is_some() && self.id == Builtin::EventsRebuildRows.into() {
             let faults = self.explored.event_faults.iter().map(String::as_str);
@@ -232,10 +238,28 @@ impl SearchedRule<'_> {
         }
     }
 
+    /// The reason why a path breaks the rule. If the rule cannot be evaluated there, the detail says so instead.
+    fn explain_path(&self, steps: &[PathStep], loop_from: Option<usize>) -> Option<Explanation> {
+        if self.rule_result().unevaluable.is_some() {
+            return None;
+        }
+
+        let system = &self.run.declaration.lowered;
+        let empty = World::empty(system);
+        let first = self.first_world(steps).unwrap_or(&empty);
+        let path =
+            ExecutedSteps { commands: self.run.commands, first, start_time: system.clock_start, steps, loop_from };
+        Explanation::of(system, &self.info.name, path)
+    }
+
+    /// The world in which a path starts; `None` if the search has kept none, because it has no rows.
+    fn first_world<'p>(&'p self, path: &'p [PathStep]) -> Option<&'p World> {
+        path.first().map(|step| &*step.before).or(self.rule_result().first.as_deref())
+    }
+
     /// The rows of the world in which a path starts.
     fn first_rows(&self, path: &[PathStep]) -> Vec<FirstRowReport> {
-        let first = path.first().map(|step| &step.before).or(self.rule_result().first.as_ref());
-        first.map_or_else(Vec::new, |world| FirstRowReport::all(self.system(), world))
+        self.first_world(path).map_or_else(Vec::new, |world| FirstRowReport::all(self.system(), world))
     }
 
     /// The declaration of the rule; `None` for a built-in one. That includes the rules about timers, which are

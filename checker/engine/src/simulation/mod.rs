@@ -8,6 +8,7 @@
 //! the service in one transaction. The ordered messages of one row wait for each other.
 
 mod message_log;
+pub(crate) mod numbers;
 mod run;
 pub(crate) mod tenants;
 

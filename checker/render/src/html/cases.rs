@@ -4,7 +4,7 @@ use crate::html::markup::{code, codes, prose, text, verdict};
 use crate::html::path::{PathEnd, path_section};
 use crate::html::rules::meaning;
 use selvedge_report::numbers::plural;
-use selvedge_report::report::phrases::{on_one_line, reason, short_step, undecided_reason};
+use selvedge_report::report::phrases::{on_one_line, reason, short_step, steps_on_one_line, undecided_reason};
 use selvedge_report::report::{Report, RuleReport, StepReport};
 use selvedge_report::verdict::Verdict;
 use std::fmt::Write as _;
@@ -58,6 +58,9 @@ fn failure(out: &mut String, report: &Report, rule: &RuleReport, twin: Option<&R
             None => out.push_str(&violating_path(report, rule, path)),
         }
     }
+    for sentence in rule.closing_sentences() {
+        let _ = writeln!(out, "<p class=\"reason\">{}</p>", prose(&sentence));
+    }
     out.push_str("</article>\n");
 }
 
@@ -77,7 +80,7 @@ pub(super) fn hazards(report: &Report) -> String {
     if report.findings.is_empty() {
         return String::new();
     }
-    let mut out = String::from("<p>Dangers that the declaration permits, each with the shortest path to it.</p>\n");
+    let mut out = String::from("<p>Dangers that the declaration permits, each with a path to it.</p>\n");
     for finding in &report.findings {
         let _ = writeln!(
             out,
@@ -86,7 +89,7 @@ pub(super) fn hazards(report: &Report) -> String {
             code(&finding.name),
             plural(finding.path.len(), "step"),
             prose(&on_one_line(&finding.says)),
-            short(&finding.path)
+            text(&steps_on_one_line(&finding.path, short_step))
         );
         let ending = PathEnd { class: "danger", text: format!("here: {}", finding.name), loop_from: None };
         out.push_str(&path_section(
@@ -97,8 +100,4 @@ pub(super) fn hazards(report: &Report) -> String {
         out.push_str("</details>\n");
     }
     out
-}
-
-fn short(path: &[StepReport]) -> String {
-    path.iter().map(|step| text(&short_step(step))).collect::<Vec<_>>().join(" → ")
 }

@@ -1,9 +1,9 @@
 //! A path as a sequence diagram, followed by its steps in words.
 
-use crate::html::markup::{HtmlTable, code, plain, text};
+use crate::html::markup::{HtmlTable, code, plain, prose, text};
 use crate::html::sequence;
-use selvedge_report::report::StepReport;
 use selvedge_report::report::phrases::{step_result, value_or_absent};
+use selvedge_report::report::{PathPart, StepReport, abridged};
 use std::fmt::Write as _;
 
 /// The line before the steps of a cycle.
@@ -19,17 +19,29 @@ pub(super) struct PathEnd {
     pub(super) loop_from: Option<usize>,
 }
 
-/// The sequence diagram of a path, and the list of its steps.
+/// The sequence diagram of an abridged path, and the list of its steps.
 pub(super) fn path_section(path: &[StepReport], title: &str, ending: &PathEnd) -> String {
+    let parts = abridged(path);
     let mut out = String::from("<div class=\"story\">\n");
-    out.push_str(&sequence::diagram(path, title, Some(ending)));
+    out.push_str(&sequence::diagram(path, &parts, title, Some(ending)));
     out.push_str("<ol class=\"steps\">\n");
-    for (index, reported) in path.iter().enumerate() {
-        if ending.loop_from == Some(index) {
-            let _ =
-                writeln!(out, "</ol>\n<p class=\"again\">{CYCLE}</p>\n<ol class=\"steps\" start=\"{}\">", index + 1);
+
+    // The remarks that interrupt the list before the next step. The last part is always a step.
+    let mut remarks = String::new();
+    for part in parts {
+        match part {
+            PathPart::Repeats(sentence) => _ = writeln!(remarks, "<p class=\"again\">{}</p>", prose(&sentence)),
+            PathPart::Step(number, reported) => {
+                if ending.loop_from == Some(number - 1) {
+                    let _ = writeln!(remarks, "<p class=\"again\">{CYCLE}</p>");
+                }
+                if !remarks.is_empty() {
+                    let _ = writeln!(out, "</ol>\n{remarks}<ol class=\"steps\" start=\"{number}\">");
+                    remarks.clear();
+                }
+                step(&mut out, number, reported);
+            }
         }
-        step(&mut out, index + 1, reported);
     }
     out.push_str("</ol>\n</div>\n");
     out

@@ -7,6 +7,7 @@ mod cells;
 mod checklist;
 mod coverage;
 mod demands;
+pub mod explanation;
 mod first_row;
 pub mod flights;
 pub mod flow;
@@ -39,7 +40,7 @@ pub use other_bounds::{add_coverage, excuse_missing_way_back};
 pub use path::{Change, ChangedRow, Late, StepReport, command_text, describe_path, describe_path_from};
 pub use permanent_rows::PermanentRows;
 pub use phrases::code_spans;
-pub use repeats::{PathPart, abridged, folded};
+pub use repeats::{PathPart, abridged, folded, unfolded};
 pub use scope::{Extent, INVARIANTS, UnboundedReport, VerdictScope};
 pub use setting::{PolicyName, ReportBound, ReportEngine, SubjectKind};
 pub use text::claims::written_part;
@@ -53,6 +54,7 @@ use crate::EngineChoice;
 use crate::declaration::Declaration;
 use crate::rules::{Builtin, Kind, RuleInfo, rules_of};
 use crate::verdict::Verdict;
+use explanation::Explanation;
 use selvedge_spec::ir::Bound;
 
 /// The result of one check.
@@ -170,8 +172,12 @@ pub struct RuleReport {
     pub worlds_exercised: u64,
     /// An explanation of the verdict; empty if there is none.
     pub detail: String,
-    /// The shortest counterexample, or the shortest path to a hazard or to a world that a `reach` rule asks for.
+    /// A counterexample, or a path to a hazard or to a world that a `reach` rule asks for.
     pub path: Option<Vec<StepReport>>,
+    /// True if a search has excluded a shorter path: within its bound, or else for all values and rows.
+    pub is_path_shortest: bool,
+    /// The reason why that path breaks a declared rule.
+    pub explanation: Option<Explanation>,
     /// The rows of the world in which that path starts.
     pub start: Vec<FirstRowReport>,
     /// The number of steps before the cycle, if the path is an infinite run. The steps after them repeat forever; if
@@ -195,6 +201,8 @@ impl RuleReport {
             worlds_exercised: 0,
             detail: String::new(),
             path: None,
+            is_path_shortest: false,
+            explanation: None,
             start: Vec::new(),
             loop_from: None,
             gaps: Vec::new(),
@@ -210,7 +218,7 @@ pub struct FoundHazard {
     pub name: String,
     /// The hazard's documentation.
     pub says: String,
-    /// The shortest path to it.
+    /// A path to it.
     pub path: Vec<StepReport>,
     /// The rows of the world in which that path starts.
     pub start: Vec<FirstRowReport>,
@@ -248,6 +256,8 @@ impl Report {
             worlds_exercised: 1,
             detail: fault,
             path: Some(Vec::new()),
+            is_path_shortest: true,
+            explanation: None,
             start: Vec::new(),
             loop_from: None,
             gaps: Vec::new(),

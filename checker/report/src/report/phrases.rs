@@ -1,8 +1,9 @@
 //! Sentences about steps and verdicts that all formats share.
 
 use crate::numbers::plural;
+use crate::report::explanation::Explanation;
 use crate::report::{Change, FirstRowReport, Late, Report, RuleReport, StepReport, first_rows_text, skew_text};
-use crate::report::{ReportBound, Wording};
+use crate::report::{PathPart, ReportBound, Wording, abridged};
 use crate::rules::Kind;
 use crate::verdict::Verdict;
 
@@ -48,17 +49,30 @@ pub fn short_step(step: &StepReport) -> String {
     format!("{late}{name} {}", step.outcome_text())
 }
 
-/// A path as numbered lines of plain text.
+/// An [abridged] path as numbered lines of plain text.
 #[must_use]
 pub fn numbered_steps(report: &Report, path: &[StepReport]) -> String {
     let wording = Wording::new(report, path);
-    let steps = path.iter().enumerate().map(|(index, step)| {
+    let steps = abridged(path).into_iter().map(|part| {
+        let (number, step) = match part {
+            PathPart::Step(number, step) => (number, step),
+            PathPart::Repeats(sentence) => return sentence + "\n",
+        };
         let changes = step.all_changes().into_iter().map(|change| field_change(&change));
         let line = format!("{}  {}", step.line, step.source);
         let below: Vec<String> = std::iter::once(wording.result(step)).chain(changes).chain([line]).collect();
-        format!("{}. {}\n   {}\n", index + 1, wording.call(step), below.join("\n   "))
+        format!("{number}. {}\n   {}\n", wording.call(step), below.join("\n   "))
     });
     steps.collect()
+}
+
+/// An [abridged] path on one line, with the words of `name` for each step.
+pub fn steps_on_one_line(path: &[StepReport], name: impl Fn(&StepReport) -> String) -> String {
+    let parts = abridged(path).into_iter().map(|part| match part {
+        PathPart::Step(_, step) => name(step),
+        PathPart::Repeats(sentence) => format!("({})", sentence.trim_end_matches('.')),
+    });
+    parts.collect::<Vec<_>>().join(" → ")
 }
 
 /// A text on one line.
@@ -111,6 +125,12 @@ pub(super) fn describe_run(rule: &RuleReport) -> String {
 }
 
 impl RuleReport {
+    /// The sentences that follow the last step of a counterexample.
+    #[must_use]
+    pub fn closing_sentences(&self) -> Vec<String> {
+        self.explanation.as_ref().map(Explanation::sentences).unwrap_or_default()
+    }
+
     /// Returns true for a hazard to which a path was found.
     #[must_use]
     pub fn is_found_hazard(&self) -> bool {

@@ -33,7 +33,8 @@ pub enum PathPart<'a> {
 }
 
 /// Lists all steps.
-pub(super) fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
+#[must_use]
+pub fn unfolded(path: &[StepReport]) -> Vec<PathPart<'_>> {
     (1..).zip(path).map(|(number, step)| PathPart::Step(number, step)).collect()
 }
 

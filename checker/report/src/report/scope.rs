@@ -105,12 +105,10 @@ impl Report {
         if self.verdict == Verdict::Holds { None } else { self.missing_solver.as_ref() }
     }
 
-    /// Returns the title of a rule's path. Only a search finds the shortest path; any other method names itself in
-    /// `reason`.
+    /// Returns the title of a rule's path.
     #[must_use]
     pub fn path_title(&self, rule: &str) -> &'static str {
-        let has_origin = self.scope(rule).is_some_and(|it| it.extent == Extent::Example && !it.reason.is_empty());
-        if has_origin { "Path" } else { "Shortest path" }
+        if self.rules.iter().any(|it| it.name == rule && it.is_path_shortest) { "Shortest path" } else { "Path" }
     }
 
     /// Returns the inferred invariants; none in a check within a bound.

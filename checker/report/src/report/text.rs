@@ -76,7 +76,8 @@ pub fn hazard_text(report: &Report, hazard: &FoundHazard, style: Style) -> Strin
     let mut page = Page::new(style);
     page.line(0, &hazard.says.replace('\n', " "));
     page.out.push('\n');
-    page.line(0, &format!("Shortest path in {}, {}:", name_and_bound(report), plural(hazard.path.len(), "step")));
+    let title = report.path_title(&hazard.name);
+    page.line(0, &format!("{title} in {}, {}:", name_and_bound(report), plural(hazard.path.len(), "step")));
     page.path_to_hazard(2, report, hazard);
     page.out
 }

@@ -7,7 +7,7 @@
 
 use crate::report::flow::Invocation;
 use crate::report::path::call_text;
-use crate::report::phrases::{short_step, step_result};
+use crate::report::phrases::{short_step, step_result, steps_on_one_line};
 use crate::report::{Report, StepReport};
 use selvedge_spec::ir::System;
 
@@ -46,10 +46,10 @@ impl<'a> Wording<'a> {
         call_text(self.system, command.written.as_str(), &command.inputs, &values)
     }
 
-    /// The whole path on one line.
+    /// The path on one line.
     #[must_use]
     pub fn in_short(&self, path: &[StepReport]) -> String {
-        path.iter().map(|step| self.short(step)).collect::<Vec<_>>().join(" → ")
+        steps_on_one_line(path, |step| self.short(step))
     }
 
     /// The step in a word or two.

@@ -111,6 +111,8 @@ impl<C: Controller> Explorer<'_, C> {
             worlds_exercised: tried.count,
             detail,
             path,
+            is_path_shortest: true,
+            explanation: None,
             start: Vec::new(),
             loop_from: None,
             gaps: Vec::new(),

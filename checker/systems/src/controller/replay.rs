@@ -26,8 +26,13 @@ impl<C: Controller> Loop<C> {
     /// Replays a path from a report on this loop.
     #[must_use]
     pub fn replay(&self, declaration: &Declaration, saved: &SavedPath) -> Replayed {
-        let mut replayed =
-            Replayed { steps: Vec::new(), ends: None, rows: None, subject: "the controller in its loop" };
+        let mut replayed = Replayed {
+            steps: Vec::new(),
+            ends: None,
+            rows: None,
+            explanation: None,
+            subject: "the controller in its loop",
+        };
         let taken = Explorer::new(self, &declaration.lowered)
             .and_then(|mut explorer| explorer.replay_steps(declaration, saved, &mut replayed));
         if let Err(reason_for_early_end) = taken {

@@ -152,6 +152,8 @@ impl<C: Controller> Explorer<'_, C> {
             worlds_exercised: tally.exercised,
             detail,
             path,
+            is_path_shortest: true,
+            explanation: None,
             start: Vec::new(),
             loop_from: None,
             gaps: Vec::new(),

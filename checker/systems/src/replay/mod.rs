@@ -26,10 +26,12 @@ use cycle::broken_cycle;
 use selvedge_engine::__private::interactive::{DynSession, SessionInput, StateView, StepPreview};
 use selvedge_engine::__private::state_graph::{Action, Delivery, PathStep};
 use selvedge_engine::declaration::Declaration;
+use selvedge_report::report::explanation::{ExecutedSteps, Explanation};
 use selvedge_report::report::{FirstRowReport, Late, StepReport, describe_path_from};
 use selvedge_spec::interpret::{Input, World, wire};
 use selvedge_spec::ir::{CommandId, EntityId, LoweredSystem, System};
 use std::collections::BTreeSet;
+use std::slice;
 use std::sync::Arc;
 
 /// The result of a replay.
@@ -41,6 +43,8 @@ pub struct Replayed {
     pub ends: Option<String>,
     /// The rows after the last step, if they can be read.
     pub rows: Option<Arc<World>>,
+    /// The reason why these steps break the saved rule in the current declaration, if they do.
+    pub explanation: Option<Explanation>,
     /// The subject's name in reports.
     pub subject: &'static str,
 }
@@ -79,7 +83,15 @@ pub fn replay(
     let started = session_input(system, saved, &commands).and_then(|input| Ok((start_session(&input)?, input)));
     let (session, input) = match started {
         Ok(started) => started,
-        Err(fault) => return Replayed { steps: Vec::new(), ends: Some(fault), rows: None, subject: "nothing" },
+        Err(fault) => {
+            return Replayed {
+                steps: Vec::new(),
+                ends: Some(fault),
+                rows: None,
+                explanation: None,
+                subject: "nothing",
+            };
+        }
     };
 
     let path = actions(&*session, &input, &commands, saved);
@@ -104,7 +116,8 @@ pub fn replay(
 
     let ends = refused.or(impossible_time).or(not_in_flight).or(undecodable);
     let ends = ends.or_else(|| broken_cycle(system, saved, &first, &previews));
-    Replayed { steps: follower.steps, ends, rows: follower.rows.cloned(), subject: session.describe() }
+    let explanation = if ends.is_none() { follower.explain(saved, &first) } else { None };
+    Replayed { steps: follower.steps, ends, rows: follower.rows.cloned(), explanation, subject: session.describe() }
 }
 
 /// Follows the executed steps, checks that each can come where it does, and compares it with the saved one.
@@ -114,6 +127,8 @@ struct Follower<'a> {
     pending: Pending<'a>,
     /// The steps that have been followed.
     steps: Vec<ReplayedStep>,
+    /// The same steps with their worlds.
+    executed: Vec<PathStep>,
     /// The instant after them.
     now: i64,
     /// The rows after them; `None` if they cannot be read.
@@ -123,7 +138,20 @@ struct Follower<'a> {
 impl<'a> Follower<'a> {
     fn new(declaration: &'a Declaration, input: &'a SessionInput, first: &'a StateView) -> Self {
         let pending = Pending::new(&declaration.lowered);
-        Self { declaration, input, pending, steps: Vec::new(), now: first.now, rows: first.rows.as_ref().ok() }
+        let rows = first.rows.as_ref().ok();
+        Self { declaration, input, pending, steps: Vec::new(), executed: Vec::new(), now: first.now, rows }
+    }
+
+    /// Explains why the steps so far break the saved rule.
+    fn explain(&self, saved: &SavedPath, first: &StateView) -> Option<Explanation> {
+        let path = ExecutedSteps {
+            commands: &self.input.commands,
+            first: first.rows.as_ref().ok()?,
+            start_time: first.now,
+            steps: &self.executed,
+            loop_from: saved.loop_from,
+        };
+        Explanation::of(&self.declaration.lowered, saved.rule.as_ref()?, path)
     }
 
     /// Adds the next step, or returns the reason why the path ends before it.
@@ -139,10 +167,12 @@ impl<'a> Follower<'a> {
         let path_step =
             PathStep { before: Arc::clone(rows), action: preview.action, after: preview.rows_after().cloned() };
         // A path of one step has one description.
-        for current in describe_path_from(self.declaration, &self.input.commands, &[path_step], self.now) {
+        for current in describe_path_from(self.declaration, &self.input.commands, slice::from_ref(&path_step), self.now)
+        {
             self.steps.push(compare_step(&self.declaration.lowered, current, preview, saved));
         }
 
+        self.executed.push(path_step);
         self.now = until;
         self.rows = preview.rows_after();
         Ok(())

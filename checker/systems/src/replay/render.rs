@@ -3,6 +3,7 @@
 use super::comparison::state_change;
 use super::{Replayed, ReplayedStep, SavedPath};
 use selvedge_engine::declaration::Declaration;
+use selvedge_report::report::explanation::Explanation;
 use selvedge_report::report::{Late, skew_text};
 use std::fmt::Write as _;
 
@@ -22,7 +23,10 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
     if let Some(loop_from) = saved.loop_from
         && replayed.ends.is_none()
     {
-        let _ = writeln!(out, "{}", cycle_text(loop_from, count));
+        let _ = writeln!(out, "{}", cycle_text(loop_from, count, replayed.explanation.as_ref()));
+    }
+    for sentence in replayed.explanation.iter().flat_map(Explanation::sentences) {
+        let _ = writeln!(out, "{sentence}");
     }
 
     let departing = replayed.steps.iter().position(|step| !step.departures.is_empty());
@@ -38,10 +42,13 @@ pub fn render(declaration: &Declaration, saved: &SavedPath, replayed: &Replayed)
     out
 }
 
-/// The sentence about an endless run of `count` steps, of which the first `loop_from` precede the cycle.
-fn cycle_text(loop_from: usize, count: usize) -> String {
+/// The sentence about an endless run of `count` steps, of which the first `loop_from` precede the cycle. It is about the
+/// current declaration, in which the saved run need be no hang.
+fn cycle_text(loop_from: usize, count: usize, explanation: Option<&Explanation>) -> String {
+    let is_dead_end = matches!(explanation, Some(Explanation::Hang(hang)) if hang.is_dead_end());
     match count.saturating_sub(loop_from) {
-        0 => "From here on nothing changes.".to_owned(),
+        0 if is_dead_end => "From here on nothing changes.".to_owned(),
+        0 => "The saved run ends here.".to_owned(),
         1 => format!("Step {count} repeats forever."),
         _ => format!("Steps {} to {count} repeat forever.", loop_from + 1),
     }

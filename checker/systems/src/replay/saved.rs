@@ -17,6 +17,8 @@ pub struct SavedPath {
     pub declaration: String,
     /// The target of the path, in words.
     pub leads_to: String,
+    /// The name of the rule to which it leads, if it comes from a report.
+    pub rule: Option<String>,
     /// The rows of the world in which it starts.
     pub start: Vec<FirstRowReport>,
     /// The instant at which it starts, in milliseconds since 1970.
@@ -193,6 +195,7 @@ impl SavedPath {
             return Ok(Self {
                 declaration,
                 leads_to: "the saved path".to_owned(),
+                rule: None,
                 start,
                 clock_start: clock_start_ms.0,
                 steps,
@@ -234,6 +237,7 @@ impl RulePaths {
                 let path = SavedPath {
                     declaration: system.declaration.clone(),
                     leads_to: format!("{what} `{name}`"),
+                    rule: Some(name.clone()),
                     start,
                     clock_start: system.clock_start_ms.0,
                     steps,

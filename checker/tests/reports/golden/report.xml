@@ -95,7 +95,8 @@ checker/tests/a desk.life:28
 2. ShutDesk(name: &quot;a&quot;, note: &quot;&lt;&amp;]]&gt;%|`\&quot;&quot;)
    shut: Open → Shut by the move shut
    note: absent → &quot;&lt;&amp;]]&gt;%|`\&quot;&quot;
-   checker/tests/a desk.life:28  shut when in {Open} =&gt; move shut, set { note }, emit DeskShut;</failure>
+   checker/tests/a desk.life:28  shut when in {Open} =&gt; move shut, set { note }, emit DeskShut;
+For `Desk[&quot;a&quot;]`, `state in Shut` is true.</failure>
     </testcase>
     <testcase name="third" classname="office.desk.two.reach">
       <failure type="violated" message="No world and no step within the bound satisfies it.">No world and no step within the bound satisfies it.
@@ -332,7 +333,8 @@ checker/tests/a desk.life:42</error>
     <testcase name="opened" classname="office.desk.one.eventually">
       <failure type="violated" message="This fair run never satisfies the rule: from the initial world on, nothing changes any more.">This fair run never satisfies the rule: from the initial world on, nothing changes any more.
 Somebody opens a desk.
-checker/tests/a desk.life:43</failure>
+checker/tests/a desk.life:43
+The goal is not met, because `some a in Desk: a in Open` is false.</failure>
     </testcase>
     <testcase name="bare" classname="office.desk.one.eventually">
       <failure type="violated" message="This fair run never satisfies the rule: after 2 steps, steps 3 to 4 repeat forever.">This fair run never satisfies the rule: after 2 steps, steps 3 to 4 repeat forever.
@@ -352,7 +354,10 @@ checker/tests/a desk.life:45
 4. ShutDesk(name: &quot;a&quot;, note: &quot;n&quot;)
    shut: Open → Shut by the move shut
    note: absent → &quot;n&quot;
-   checker/tests/a desk.life:28  shut when in {Open} =&gt; move shut, set { note }, emit DeskShut;</failure>
+   checker/tests/a desk.life:28  shut when in {Open} =&gt; move shut, set { note }, emit DeskShut;
+`Desk[&quot;a&quot;]` still waits, because `note is none` is false: `note` is &quot;n&quot;.
+`OpenDesk` is among the steps that repeat.
+`ShutDesk` is among the steps that repeat.</failure>
     </testcase>
     <testcase name="every_outcome" classname="office.desk.one.reach"/>
     <testcase name="others_untouched" classname="office.desk.one.not_applicable">

@@ -6,7 +6,7 @@ use super::lanes::Lane;
 use super::layout::{GUTTER, Layout, MIN_CHARS, PADDING, TextRoom};
 use super::monospace::{chars_in, shortened, width_of, wrapped};
 use crate::html::markup::text;
-use crate::html::path::{CYCLE, PathEnd};
+use crate::html::path::PathEnd;
 use selvedge_report::report::StepReport;
 use selvedge_report::report::phrases::field_change;
 use std::fmt::Write as _;
@@ -173,14 +173,14 @@ impl<'a> Canvas<'a> {
         self.y = y + height;
     }
 
-    /// Draws a line across all lanes at the start of a cycle, and moves the cursor to the baseline of its caption.
-    pub(super) fn cycle(&mut self) {
+    /// Draws a line across all lanes, and moves the cursor to the baseline of the remark below it.
+    pub(super) fn divider(&mut self, remark: &str) {
         self.y += 14;
         let y = self.y;
         let end = self.layout.width() - 4;
         let _ = writeln!(self.arrows, "<path class=\"q-again\" d=\"M4 {y}H{end}\"/>");
         self.y += LINE;
-        self.text("q-input", GUTTER, CYCLE, Gap::None);
+        self.text("q-input", GUTTER, remark, Gap::None);
     }
 
     /// Draws a box across all lanes with the result of the path, and moves the cursor below it.

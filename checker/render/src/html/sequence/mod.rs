@@ -12,13 +12,13 @@ mod layout;
 mod messages;
 mod monospace;
 
-use crate::html::path::PathEnd;
+use crate::html::path::{CYCLE, PathEnd};
 use canvas::{Canvas, Gap, LINE, STATE_HEIGHT, STATE_WIDTH};
 use lanes::{Lane, lanes};
 use layout::{LEFT_MARGIN, Layout, PADDING};
-use selvedge_report::report::StepReport;
 use selvedge_report::report::flights::{Flight, flights};
 use selvedge_report::report::flow::RowName;
+use selvedge_report::report::{PathPart, StepReport, unfolded};
 
 /// The distance between a step and the baseline of the next.
 const STEP_GAP: usize = 28;
@@ -37,19 +37,32 @@ struct SequenceDrawing<'a> {
 /// The diagram of a path that has no verdict at its end.
 #[must_use]
 pub fn sequence_diagram(path: &[StepReport], title: &str) -> String {
-    diagram(path, title, None)
+    diagram(path, &unfolded(path), title, None)
 }
 
-/// The diagram of a path, in an element that scrolls if there are many lanes.
-pub(super) fn diagram(path: &[StepReport], title: &str, ending: Option<&PathEnd>) -> String {
-    let flights = &flights(path);
+/// The diagram of some parts of a path, in an element that scrolls if there are many lanes.
+pub(super) fn diagram(path: &[StepReport], parts: &[PathPart<'_>], title: &str, ending: Option<&PathEnd>) -> String {
+    let is_shown =
+        |index: &usize| parts.iter().any(|part| matches!(part, PathPart::Step(number, _) if *number == index + 1));
+    let mut flights = flights(path);
+    flights.retain(|flight| is_shown(&flight.sent) || flight.deliveries.iter().any(is_shown));
+    let flights = &flights;
     let canvas = Canvas::with_headings(Layout::new(lanes(path, flights)));
     let mut drawing = SequenceDrawing { path, flights, canvas, step_ends: Vec::new() };
 
     drawing.initial_states();
-    for index in 0..path.len() {
+    for part in parts {
+        let index = match part {
+            PathPart::Step(number, _) => number - 1,
+            PathPart::Repeats(sentence) => {
+                drawing.canvas.divider(sentence);
+                continue;
+            }
+        };
+        // The messages of hidden steps leave below the sentence that stands for them.
+        drawing.step_ends.resize(index, drawing.canvas.y());
         if ending.is_some_and(|ending| ending.loop_from == Some(index)) {
-            drawing.canvas.cycle();
+            drawing.canvas.divider(CYCLE);
         }
         drawing.step(index);
         drawing.step_ends.push(drawing.canvas.y());

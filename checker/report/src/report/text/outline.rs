@@ -155,6 +155,7 @@ fn outline_path(report: &Report, rule: &RuleReport) -> Option<OutlinedPath> {
     if rule.loop_from.is_some() {
         remarks.push(describe_run(rule));
     }
+    remarks.extend(rule.closing_sentences());
     remarks.retain(|remark| !remark.is_empty());
     Some(OutlinedPath {
         rule: kind_and_name(rule),

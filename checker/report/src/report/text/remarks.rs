@@ -47,6 +47,9 @@ impl Page {
             self.line(REMARK_INDENT, &describe_start(&rule.start));
         }
         self.path_or_its_absence(report, rule);
+        for sentence in rule.closing_sentences() {
+            self.line(REMARK_INDENT, &sentence);
+        }
     }
 
     fn path_or_its_absence(&mut self, report: &Report, rule: &RuleReport) {
