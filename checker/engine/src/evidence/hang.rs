@@ -1,6 +1,7 @@
 //! Records a *hang*: the counterexample to a liveness rule.
 
 use super::Evidence;
+use super::shortening::shortened_hang;
 use crate::ledger::Origin;
 use crate::rules::row_liveness::RowLiveness;
 use crate::rules::{RuleId, RuleResult};
@@ -11,6 +12,7 @@ use selvedge_spec::spelling::enumeration;
 use std::collections::BTreeSet;
 
 /// The beginning of a fair run in which a row waits forever.
+#[derive(Clone)]
 pub(crate) struct Hang {
     /// Each of its steps changes the row or the time.
     pub(crate) run: Run,
@@ -20,6 +22,7 @@ pub(crate) struct Hang {
 }
 
 /// The reason why the run can go on like that.
+#[derive(Clone)]
 pub(crate) enum HangEnd {
     /// The steps after the stem lead back to the same row.
     Cycle,
@@ -34,6 +37,7 @@ pub(crate) enum HangEnd {
 pub(crate) fn record_hang(evidence: &mut Evidence<'_>, id: RuleId, hang: &Hang) {
     // Like any run, it adds to the coverage and may decide other rules.
     evidence.follow(hang.run.clone(), Origin::HangSearch);
+    let hang = &shortened_hang(evidence.setting, id, hang.clone());
 
     // `follow` may cut the run short and returns no steps, so the counterexample needs an execution of its own.
     // Nothing is recorded if the system cannot be started, a step fails, or the rule is not about one row.

@@ -9,7 +9,7 @@ use crate::rules::{Builtin, RuleId, RuleResult, TimerRule};
 use crate::simulation::{Run, RunStep, Simulation};
 use crate::state_graph::{Action, ActionExt, CommandIndex, Delivery};
 use selvedge_spec::interpret::{Input, World};
-use selvedge_spec::ir::{CLOCK_END, CommandId};
+use selvedge_spec::ir::{CLOCK_END, CommandId, RuleKind};
 use selvedge_spec::proof_scope::searched_condition;
 use std::sync::Arc;
 
@@ -29,14 +29,21 @@ impl Evidence<'_> {
         }
 
         for rule in self.newly_decided_by(&executed) {
-            let setting = self.setting;
-            let mut decides = |run: &Run| {
-                self.stop_at_once().is_none() && self.executor().run(run).is_some_and(|it| it.decides(system, rule))
-            };
-            let run = shortened_run(setting, rule, run.clone(), &mut decides);
-            if let Some(executed) = self.executor().run(&run) {
-                self.record(rule, &executed, origin);
-            }
+            self.record_shortened(rule, run.clone(), origin);
+        }
+    }
+
+    /// Records a run that decides a rule, without the steps that it does not need.
+    fn record_shortened(&mut self, rule: RuleId, run: Run, origin: Origin) {
+        let setting = self.setting;
+        let run = shortened_run(setting, rule, run, &mut |shorter| {
+            self.stop_at_once().is_none()
+                && self.executor().run(shorter).is_some_and(|executed| executed.decides(setting.declared_system, rule))
+        });
+        if self.ledger[rule].path_length().is_none_or(|known| run.steps.len() < known)
+            && let Some(executed) = self.executor().run(&run)
+        {
+            self.record(rule, &executed, origin);
         }
     }
 
@@ -73,7 +80,18 @@ impl Evidence<'_> {
         }
 
         let path = PlannedPath { commands: commands.to_vec(), actions, settled: Settled::All, cells: Vec::new() };
-        self.executor().path(first, path).is_some_and(|executed| self.record(rule, &executed, origin))
+        let is_recorded = self.executor().path(first, path).is_some_and(|it| self.record(rule, &it, origin));
+
+        // A search that has only sampled an input may have missed a shorter path.
+        if is_recorded
+            && issued_after.is_none()
+            && self.setting.declared_rule(rule).is_some_and(|rule| rule.kind != RuleKind::Reach)
+            && let Some(first) = self.setting.first.iter().position(|world| world == first)
+        {
+            let steps = commands.iter().map(|(id, input)| RunStep::Command(*id, input.clone()));
+            self.record_shortened(rule, Run { first, steps: steps.collect() }, origin);
+        }
+        is_recorded
     }
 
     /// Loads some rows into the system under check, and executes one command at an instant. The rows need not be

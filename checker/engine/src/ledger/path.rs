@@ -2,8 +2,9 @@
 
 use super::Asks;
 use crate::declaration::Declaration;
-use crate::rules::{RuleId, RuleResult};
+use crate::rules::{RuleId, RuleResult, rules_of};
 use crate::state_graph::PathStep;
+use selvedge_report::report::explanation::{ExecutedSteps, Explanation};
 use selvedge_report::report::{StepReport, describe_path};
 use selvedge_spec::interpret::{Input, World};
 use selvedge_spec::ir::CommandId;
@@ -42,8 +43,11 @@ pub(crate) struct FoundPath {
     pub(crate) cycle_start: Option<usize>,
     /// What the evaluation of the rule has observed at the end; empty if the steps say it all.
     pub(crate) observed: String,
+    /// True if it ends where the rule cannot be evaluated, as when a sum overflows.
+    cannot_be_evaluated: bool,
     /// A path can have 150,000 steps, and a check reports after each method.
     described: OnceCell<Vec<StepReport>>,
+    explanation: OnceCell<Option<Explanation>>,
 }
 
 impl FoundPath {
@@ -66,7 +70,9 @@ impl FoundPath {
             first: result.first,
             cycle_start: if cannot_be_evaluated { None } else { result.again },
             observed: result.detail,
+            cannot_be_evaluated,
             described: OnceCell::new(),
+            explanation: OnceCell::new(),
         })
     }
 
@@ -83,6 +89,23 @@ impl FoundPath {
     pub(crate) fn worlds_from(&self, steps: usize) -> impl Iterator<Item = &World> {
         let last = self.steps.last().map_or(self.first.as_deref(), |step| step.after.as_deref());
         self.steps[steps..].iter().map(|step| &*step.before).chain(last)
+    }
+
+    /// Returns the reason why it breaks its rule, unless the rule cannot be evaluated.
+    pub(crate) fn explanation(&self) -> Option<&Explanation> {
+        let explain = || {
+            let system = &self.declaration.lowered;
+            let empty = World::empty(system);
+            let path = ExecutedSteps {
+                commands: &self.commands,
+                first: self.first_world().unwrap_or(&empty),
+                start_time: system.clock_start,
+                steps: &self.steps,
+                loop_from: self.cycle_start,
+            };
+            Explanation::of(system, &rules_of(system)[self.rule.0].name, path)
+        };
+        if self.cannot_be_evaluated { None } else { self.explanation.get_or_init(explain).as_ref() }
     }
 
     /// Returns the steps as a report has them.

@@ -6,6 +6,7 @@ use crate::ledger::{
     Answer, Asks, Entry, FoundPath, Ground, Judge, Judgement, Origin, SearchGap, blocked_messages, declared_rule,
 };
 use crate::rules::{Builtin, Kind};
+use crate::state_graph::Delivery;
 use crate::verdict::Verdict;
 use selvedge_spec::ir::{Expr, RuleBody};
 
@@ -32,8 +33,21 @@ impl<'l> JudgedRule<'_, 'l> {
             rule.path = Some(path.described().to_vec());
             rule.start = path.first_world().map_or_else(Vec::new, |world| FirstRowReport::all(system, world));
             rule.loop_from = path.cycle_start;
+            rule.is_path_shortest = self.is_shortest(path);
+            rule.explanation = path.explanation().cloned();
         }
         rule
+    }
+
+    /// Only a search finds the shortest path, and only if it lacks no rows and no values. With clocks, it counts only the
+    /// commands.
+    fn is_shortest(&self, path: &FoundPath) -> bool {
+        let is_exhaustive = match path.origin {
+            Origin::Bound(_) => true,
+            Origin::Arrangements => self.entry.attempted.iter().all(|it| it.gaps.arrangements.obstacles.is_empty()),
+            _ => false,
+        };
+        is_exhaustive && !path.steps.iter().any(|step| matches!(step.action.way, Delivery::Wait(_)))
     }
 
     /// Says how far the verdict reaches; `None` if the number of worlds in the main bound says enough.

@@ -67,7 +67,8 @@ fn record(claim: &mut RuleClaim<'_>, result: &Induction) {
             claim.finding = ClaimEvidence::of_induction(result).map(Conclusion::Established);
         }
         Induction::Failed { reason, is_unsupported: true, .. } => {
-            claim.failures.proof = Some(format!("{reason}; see `--bound`"));
+            let advice = if claim.limits.is_empty() { "; see `--bound`" } else { "" };
+            claim.failures.proof = Some(format!("{reason}{advice}"));
         }
         Induction::Failed { .. } => {
             claim.failures.proof = Some("induction does not prove it; a rule about the old rows may help".to_owned());

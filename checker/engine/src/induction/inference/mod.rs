@@ -7,7 +7,7 @@
 //! o is Paid implies o.is_charged` holds in every world that runs have reached, and is false in the solver's. With it,
 //! the rule is inductive. The condition then needs a proof of its own, which may need further ones.
 //!
-//! None of this has to be right. Its result is a list of further claims for [`Prover::prove_all`], which proves them
+//! None of this has to be right. Its result is a list of further claims for [`Houdini`], which proves them
 //! like declared rules, or drops them. So a mistake here can only lose a proof.
 //!
 //! # Claims
